@@ -52,8 +52,9 @@ fn json_has_the_leaderships_with_clock_times() {
 
 #[test]
 fn a_log_that_ends_without_a_leader_says_so() {
-    let cut: String = FAILOVER.split_inclusive('\n').take(4).collect();
-    assert_contains(&raft_sim("check -", &cut).out, "S1 has no leader, since 2026-05-04 10:00:05.000.");
+    let cut: String = FAILOVER.split_inclusive('\n').take(3).collect();
+    let cut = cut + "2026-05-04T10:00:06.500Z INFO: a1 became candidate at term 3\n";
+    assert_contains(&raft_sim("check -", &cut).out, "S1 has no leader, since 2026-05-04 10:00:05.000 or earlier.");
     assert_eq!(json(&cut)["ends_without_leader"]["duration_us"], 1_500_000);
 }
 
@@ -62,7 +63,9 @@ fn many_elections_are_all_listed_and_the_longest_are_explained() {
     let election = |term: u32| {
         let line =
             |ms: u32, role: &str| format!("10:{term}:00.{ms:03} INFO: a{} became {role} at term {term}\n", term % 2);
-        line(0, "candidate") + &line(term, "leader")
+        line(0, "pre-candidate").replace(&format!("term {term}"), &format!("term {}", term - 1))
+            + &line(0, "candidate")
+            + &line(term, "leader")
     };
     let log: String = (10..40).map(election).collect();
     let (short, all) = (raft_sim("check -", &log).out, raft_sim("check - --why", &log).out);

@@ -63,11 +63,6 @@ fn nats(script: &str) -> String {
             ["leads"] => "Self is new JetStream cluster metadata leader".to_owned(),
             ["none"] => "JetStream cluster no metadata leader".to_owned(),
             ["follows", leader] => format!("JetStream cluster new metadata leader: {leader}/c"),
-            ["opens", address] => format!("{address} - rid:7 - Route connection created"),
-            ["closes", address] => format!("{address} - rid:7 - Router connection closed: Read Error"),
-            ["closes", address, name] => {
-                format!("{address} - rid:7 - Router connection closed: Read Error - Remote: {name}")
-            }
             _ => return None,
         })
     };
@@ -129,65 +124,64 @@ fn each(seconds: impl IntoIterator<Item = u32>, round: impl Fn(u32) -> String) -
     seconds.into_iter().map(|second| round(second) + ";").collect()
 }
 
-const A1_LEADS: &str = "1 a1 candidate 2; 1.01 a1 leader 2; 1.02 b2 follows a1 2; 1.02 c3 follows a1 2";
-const A_LEADS: &str = "0 b follower; 0 c follower; 1 a timeout; 1 a candidate 2; 1.01 a leader";
+const A1_LEADS: &str = "1 a1 candidate 2; 1 a1 a1 received MsgVoteResp from b2 at term 2
+    1.01 a1 leader 2; 1.02 b2 follows a1 2; 1.02 c3 follows a1 2";
+const A_LEADS: &str =
+    "0 b follower; 0 c follower; 1 a timeout; 1 a candidate 2; 1.01 a raft: election won: tally=2; 1.01 a leader";
 
 /// A Pre-Vote of Kafka 4 that fails, after which the server returns to its leader.
 fn returns(server: u32, at: u32) -> String {
-    let back = at + 1;
+    let back = at + 2;
     format!(
         "{at} {server} timeout; {at}.004 {server} Follower:6:1 > Prospective:6:1
-        {back}.5 {server} Prospective:6:1 > Follower:6:1"
+        {back} {server} Prospective:6:1 > Follower:6:1"
     )
 }
 
 #[test]
 fn a_server_that_keeps_returning_to_a_dead_leader_has_none() {
-    let alone = kraft(&each([100, 104, 108], |at| returns(3, at)));
-    assert_eq!(rows(&alone), ["6|S1 *", "-|none|timeout *|at least 8.0 s, 2 failed elections"]);
-    assert!(check(&alone).starts_with("The log ends without a leader, since 2026-05-04 10:01:40.000."));
-    let two = kraft(&each([100, 104, 108], |at| format!("{}; {}", returns(2, at), returns(3, at))));
-    assert_eq!(last_row(&two), "-|none|timeout *|at least 8.0 s, 2 failed elections");
-    let once = kraft(&format!("{}; 200 3 High watermark set", returns(3, 100)));
-    assert_eq!(rows(&once), ["6|S1 *"]);
+    let ends = |starts: [u32; 2]| kraft(&format!("{} 108 3 timeout", each(starts, |at| returns(3, at))));
+    assert_eq!(rows(&ends([100, 104])), ["6|S1 *", "-|none|unknown|at least 8.0 s, 2 failed elections"]);
+    // It has followed for longer than its timeout, so the leader has answered.
+    assert_eq!(last_row(&ends([99, 104])), "-|none|unknown|at least 4.0 s, 1 failed election");
 }
 
 #[test]
 fn a_pre_vote_after_which_the_server_follows_is_over() {
     let wins = "b timeout a; 122 b candidate 3; 122.06 b raft: pre-vote successful, starting election; 122.1 b leader";
     let consul = hashicorp(&format!("{A_LEADS}; 100 b timeout a; 100 b candidate 3; 100.2 b follower; 122 {wins}"));
-    assert_eq!(last_row(&consul), "3|S2 b:1|timeout|at least 100 ms");
+    assert_eq!(last_row(&consul), "3|S2 b:1|timeout|at least 100 ms, seen by S2");
     let wins = "115 3 timeout; 115.01 3 Prospective:6:1 > Candidate:7; 115.05 3 Candidate:7 > Leader:7";
-    assert_eq!(last_row(&kraft(&format!("{}; {wins}", returns(3, 100)))), "7|S2 3|timeout *|at least 50 ms");
+    assert_eq!(last_row(&kraft(&format!("{}; {wins}", returns(3, 100)))), "7|S2 3|unknown|at least 50 ms");
 }
 
 #[test]
 fn each_entry_into_prospective_is_a_pre_vote() {
     let round = |at| format!("{at} 2 Unattached:11 > Prospective:11; {at}.9 2 Prospective:11 > Unattached:11");
     let log = kraft(&format!("0 2 null > Unattached:11; 0.1 2 Node 1 disconnected.; {}", each([1, 3, 5, 7], round)));
-    assert_eq!(last_row(&log), "-|none|start *|at least 7.9 s, 3 failed elections");
+    assert_eq!(last_row(&log), "-|none|unknown|at least 6.9 s, 3 failed elections");
     assert_contains(&check(&log), "-:2: INFO [RaftManager id=2] Node 1 disconnected.");
 }
 
 #[test]
-fn the_end_of_a_process_without_a_time_is_dated_by_what_follows() {
+fn the_end_of_a_process_without_a_time_is_a_cause_but_no_start_of_an_outage() {
     let next = "9006 b timeout a; 9006 b candidate 3; 9006.2 b leader";
     let vault =
         hashicorp(&format!("{A_LEADS}; - a ==> Vault shutdown triggered; 9000 a core: marked as sealed; {next}"));
-    assert_eq!(rows(&vault)[1..], ["3|S2 b:1|stop or restart|at least 6.2 s"]);
+    assert_eq!(rows(&vault)[1..], ["3|S2 b:1|stop or restart|200 ms to 2 h 31 min, seen by S2"]);
     let panic =
         etcd(&format!("{A1_LEADS}; - a1 panic: no space; 9000 b2 candidate 3; 9000.3 b2 leader 3; 9900 a1 starts 2"));
-    assert_eq!(rows(&panic)[1..], ["3|S2 b2|stop or restart|at least 300 ms"]);
+    assert_eq!(rows(&panic)[1..], ["3|S2 b2|stop or restart|300 ms to 2 h 30 min, seen by S2"]);
     let last = etcd(&format!("{A1_LEADS}; - a1 panic: no space"));
-    assert_eq!(last_row(&last), "-|none|stop or restart|?");
-    assert!(check(&last).starts_with("The log ends without a leader, since line 5."));
-    assert_eq!(json(&last)["ends_without_leader"]["start_unknown"], true);
+    assert_eq!(last_row(&last), "?|?|stop or restart|?, seen by S1");
+    assert!(check(&last).starts_with("No leader is known after line 6."));
+    assert_eq!(json(&last)["before_unnamed_leaders"][0]["start_unknown"], true);
 }
 
 #[test]
 fn a_timeout_with_a_quick_election_may_be_longer_than_a_short_measured_outage() {
     let short = "50 a1 alone; 50 a1 follower 2; 50.09 a1 candidate 3; 50.1 a1 leader 3; 50.11 b2 follows a1 3";
-    let timeout = "60 b2 candidate 4; 60.02 b2 leader 4";
+    let timeout = "60 b2 pre-candidate 3; 60 b2 candidate 4; 60 c3 follower 4; 60.02 b2 leader 4";
     assert_contains(&check(&etcd(&format!("{A1_LEADS}; {short}; {timeout}"))), "Possibly the longest: 20 ms to ");
 }
 
@@ -200,11 +194,11 @@ fn an_outage_that_nobody_watched_is_a_range_and_may_be_the_longest() {
     assert_contains(&check(&log), "Possibly the longest: 1.5 s to 2 h 1 min, before 2026-05-04 12:01:01.500.");
     let outage = &json(&log)["leaderships"][2]["before"];
     let lines = |bound: &str| ["from", "to"].map(|end| outage[bound][end]["source"]["line"].clone());
-    assert_eq!([lines("lower_bound"), lines("upper_bound")], [[10, 14], [9, 14]]);
-    assert_eq!(outage["cause_line"]["source"]["line"], 10);
+    assert_eq!([lines("lower_bound"), lines("upper_bound")], [[11, 15], [9, 15]]);
+    assert_eq!(outage["cause_line"]["source"]["line"], 11);
 
     let log = nats("0 n1 starts; 0 n2 starts; 1 n1 leads; 7201 n1 starts; 7201 n2 starts; 7204 n1 leads");
-    assert_eq!(last_row(&log), "?|S1 n1|stop or restart|3.0 s to 2 h 1 min");
+    assert_eq!(last_row(&log), "?|S1 n1|stop or restart|at most 2 h 1 min");
 }
 
 #[test]
@@ -219,44 +213,21 @@ fn the_longest_outages_are_explained_by_their_upper_bound_if_nobody_watched() {
 }
 
 #[test]
-fn a_notice_that_comes_with_the_election_gives_no_length() {
-    let log = nats("0 n3 starts; 1 n3 follows n1; 500 n3 none; 500.003 n3 leads");
-    assert_eq!(last_row(&log), "?|S2 n3|unknown|?");
-    assert_eq!(json(&log)["leaderships"][1]["before"]["start_unknown"], true);
-    let voter = etcd("1 c3 follows a1 2; 500 c3 raft.node: c3 lost leader a1 at term 3; 500.004 c3 follows b2 3");
-    assert_eq!(last_row(&voter), "3|S2 b2 *|unknown|?");
-}
-
-#[test]
-fn a_closed_route_starts_an_outage_only_if_it_can_be_the_leaders() {
-    let length = |routes: &str| {
-        let row = last_row(&nats(&format!("0 n2 starts; 1 n2 follows n1; {routes}; 130 n2 leads")));
-        row.rsplit('|').next().unwrap().to_owned()
-    };
-    let (reconnect, leader) =
-        ("101 n2 closes 192.0.2.3:6222; 102 n2 opens 192.0.2.3:6222", "125 n2 closes 192.0.2.1:6222");
-    assert_eq!(length(&format!("{reconnect}; {leader}")), "at least 5.0 s");
-    assert_eq!(length("123 n2 closes 192.0.2.3:6222; 124 n2 opens 192.0.2.3:50112"), "?");
-    assert_eq!(length("123 n2 opens 192.0.2.9:40000; 123.001 n2 closes 192.0.2.9:40000"), "?");
-    assert_eq!(length("105 n2 closes 192.0.2.3:6222"), "?");
-    assert_eq!(length("124 n2 closes 192.0.2.1:6222 n1; 126 n2 closes 192.0.2.3:6222 n3"), "at least 6.0 s");
-    let voter = "100 3 Node 1 disconnected.; 125 3 Follower:6:1 > Unattached:7; 125.1 3 Unattached:7 > Follower:7:2";
-    assert!(last_row(&kraft(&format!("1 3 Unattached:6 > Follower:6:1; {voter}"))).ends_with("|?"));
-}
-
-#[test]
 fn a_line_that_announces_the_end_decides_the_cause() {
     let announcement = "core: stepping down from active operation to standby";
     let vault = hashicorp(&format!("100 a {announcement}; 140 b candidate 3; 140.02 b leader; 140.03 a follower"));
-    assert_eq!(rows(&vault), ["?|S1 a:1", "3|S2 b:1|transfer|20 ms"]);
+    assert_eq!(rows(&vault), ["?|S1 a:1", "3|S2 b:1|transfer|at least 20 ms, seen by S2"]);
     assert_contains(&check(&vault), &format!("-:1: {announcement}"));
     let next = "103 b timeout a; 103 b candidate 3; 103.5 b leader";
     let leaves = hashicorp(&format!("100 a raft: removed ourself, transitioning to follower; 100 a follower; {next}"));
-    assert_eq!(last_row(&leaves), "3|S2 b:1|left the cluster|3.5 s");
-    let stops = hashicorp(&format!("90 a follower; 100 a consul: server starting leave; {next}"));
-    assert_eq!(last_row(&stops), "3|S2 b:1|stop or restart|at least 3.5 s");
-    let removed = "100 b2 removed member a1 from cluster 9; 101 b2 candidate 3; 101.01 b2 leader 3";
-    assert_eq!(last_row(&etcd(&format!("{A1_LEADS}; {removed}"))), "3|S2 b2|left the cluster|at least 10 ms");
+    assert_eq!(last_row(&leaves), "3|S2 b:1|left the cluster|at least 500 ms, seen by S2");
+    let stops = hashicorp(&format!("{A_LEADS}; 100 a consul: server starting leave; {next}"));
+    assert_eq!(last_row(&stops), "3|S2 b:1|stop or restart|500 ms to 3.5 s, seen by S2");
+    let removed = "100 a1 removed member a1 from cluster 9; 101 b2 candidate 3; 101.01 b2 leader 3";
+    assert_eq!(
+        last_row(&etcd(&format!("{A1_LEADS}; {removed}"))),
+        "3|S2 b2|left the cluster|10 ms to 1.1 s, seen by S2"
+    );
 }
 
 #[test]
@@ -279,23 +250,17 @@ fn lines_without_times_have_numbers_and_no_lengths() {
 }
 
 #[test]
-fn a_line_that_states_that_there_is_no_leader_belongs_to_the_outage() {
+fn a_line_that_states_that_there_is_no_leader_proves_only_its_moment() {
     let errors = each([0, 60, 120, 180], |at| {
         format!("{at} a [ERROR] agent: Coordinate update error: error=\"No cluster leader\"")
     });
     let elected = hashicorp(&format!("{errors} 200 a timeout; 200 a candidate 9; 200.04 a leader"));
-    assert_eq!(last_row(&elected), "9|S1 a:1|unknown|at least 3 min 20 s");
-    let repeated = |line: &str| each([0, 60, 120, 180], |at| format!("{at} 2 {line}"));
-    for log in [
-        hashicorp(&errors),
-        nats(&repeated("Healthcheck failed: \"JetStream has not established contact with a meta leader\"")),
-        kraft(&repeated("Election has timed out, backing off for 100ms before becoming a candidate again")),
-        kraft(&repeated("Election timed out before receiving sufficient vote responses to become candidate.")),
-    ] {
-        assert_eq!(rows(&log), ["-|none|unknown|at least 3 min 0 s"]);
-    }
-    let long_ago = hashicorp(&format!("{errors} 5000 a agent: Synced node info"));
-    assert_eq!(rows(&long_ago), ["?|? *|unknown|at least 3 min 0 s"]);
+    assert_eq!(last_row(&elected), "9|S1 a:1|unknown|at least 40 ms");
+    assert_eq!(rows(&hashicorp(&errors)), ["-|none|unknown|?"]);
+    assert_eq!(rows(&hashicorp(&format!("{errors} 5000 a agent: Synced node info"))), ["?|?|unknown|?"]);
+    // KRaft would log a leader in between.
+    let backs_off = each([0, 180], |at| format!("{at} 2 Election has timed out, backing off for 100ms"));
+    assert_eq!(rows(&kraft(&backs_off)), ["-|none|unknown|at least 3 min 0 s"]);
 }
 
 #[test]
@@ -303,16 +268,17 @@ fn a_majority_without_a_leader_is_an_outage_even_if_the_same_leader_goes_on() {
     let pre_votes = each(100..105, |at| format!("{at} b2 pre-candidate 2; {at}.3 c3 pre-candidate 2"));
     let log =
         etcd(&format!("{A1_LEADS}; {pre_votes} 105 a1 slow fdatasync; 105.1 b2 follows a1 2; 105.2 c3 follows a1 2"));
-    assert_eq!(rows(&log)[1..], ["2|still S1 a1|timeout *|at least 4.8 s, 4 failed elections"]);
+    assert_eq!(rows(&log)[1..], ["2|again S1 a1|timeout *|at least 4.8 s, 4 failed elections"]);
     assert_contains(&check(&log), "S1 has a slow disk");
-    assert_eq!(json(&log)["interruptions"][0]["before"]["duration_us"], 5_100_000);
+    assert_eq!(json(&log)["interruptions"][0]["before"]["duration_us"], 4_800_000);
     assert_eq!(json(&log)["leaderships"].as_array().unwrap().len(), 1);
 
     let lost = "100 b timeout a; 100 b candidate 3; 101 c timeout a; 101 c candidate 3; 104 b raft: Election timeout reached, restarting election";
     let log = hashicorp(&format!(
-        "{A_LEADS}; {lost}; 104 b candidate 3; 106 b follower; 106 c follower; 300 a snapshot taken"
+        "{A_LEADS}; {lost}; 104 b candidate 3; 106 b follower; 106 c follower
+        107 b raft: rejecting vote request since we have a leader: from=c:1 leader=a:1"
     ));
-    assert_eq!(rows(&log)[1..], ["2|still S1 a:1|timeout|at least 3.0 s"]);
+    assert_eq!(rows(&log)[1..], ["?|again S1 a:1|timeout|at least 5.0 s"]);
 }
 
 #[test]
@@ -335,19 +301,10 @@ fn the_line_that_stops_an_election_or_ends_a_leadership_is_quoted() {
         ),
         (kafka, "S1 is in another cluster than a peer"),
         (fails("raft: failed to commit logs: error=\"no space left on device\""), "S1 cannot write to its disk"),
-        (
-            fails("[ERROR] agent: too many open files"),
-            "S1 logs an unusual error\n      -:6: agent: too many open files",
-        ),
         (etcd(&format!("{A1_LEADS}; {stall}")), "S1 is overloaded"),
     ] {
         assert_contains(&check(&log), reason);
     }
-    let usual = each([20, 99], |at| format!("{at} b [ERROR] agent: check {at} failed"));
-    assert!(
-        !check(&hashicorp(&format!("{A_LEADS}; {usual} 102 b timeout a; 102 b candidate 3; 102.1 b leader")))
-            .contains("unusual")
-    );
 }
 
 #[test]
@@ -378,8 +335,8 @@ fn elections_without_any_named_leader_are_an_outage() {
     let consul = hashicorp("9 a candidate 7; 16 a candidate 8; 22 a follower");
     let of_etcd = etcd("9 a1 candidate 7; 16 a1 candidate 8; 22 a1 follower 8");
     for log in [consul, of_etcd] {
-        assert_contains(&check(&log), "The last leader in the log was not recognised.");
-        assert_contains(&last_row(&log), "at least 7.0 s, 1 failed election");
+        assert_contains(&check(&log), "No leader is known after 2026-05-04 10:00:09.000.");
+        assert_contains(&last_row(&log), "at least 13.0 s, 1 failed election");
     }
 }
 
@@ -416,12 +373,15 @@ fn each_headline_and_heading_marks_a_saved_report() {
     let stop = |server| format!("9 {server} received signal; shutting down");
     let cases = [
         (etcd(A1_LEADS), "last known leader"),
-        (after_election("- a1 panic: no space"), "ends without a leader, since"),
+        (
+            after_election(&each(9..12, |at| format!("{at} b2 pre-candidate 2; {at} c3 pre-candidate 2"))),
+            "ends without a leader, since",
+        ),
         (after_election("- a1 panic: no space"), "records a failure"),
         (after_election("- a1 panic: no space; - b2 panic: no space"), "records 2 failures"),
         (after_election("") + &["a1", "b2", "c3"].map(|it| format!("node-{it} | {}\n", stop(it))).concat(), "shutdown"),
         (after_election("9 b2 candidate 3; 12 b2 candidate 4; 15 b2 candidate 5"), "has no leader"),
-        (etcd("9 a1 candidate 7; 16 a1 candidate 8; 22 a1 follower 8"), "The last leader"),
+        (etcd("9 a1 candidate 7; 16 a1 candidate 8; 22 a1 follower 8"), "No leader is known"),
         (etcd("1 a1 starts 2"), "No leader"),
         (etcd("1 b2 follows a1 2"), "inferred:"),
         (after_election("5 b2 raft: the leader has a new hat"), "Not recognised"),

@@ -102,7 +102,7 @@ fn errors_and_lines_about_leaders_that_were_not_understood_are_quoted_once() {
     };
     assert_eq!([quotes("not_recognised"), quotes("other_errors")], [json!([[3, 2], [5, 1], [7, 1]]), json!([[9, 1]])]);
     let text = folder.run("input").out;
-    assert_contains(&text, "  2 errors of S1: 2026-08-11 07:05:00.000 to 2026-08-11 07:05:01.000\n");
+    assert_contains(&text, "  2 errors of S1: 2026-08-11 07:05:00.000 to 2026-08-11 07:05:01.000, for example\n");
     assert_contains(&text, "Not recognised (1 line)");
     assert_eq!(text.matches("is flooded").count(), 1);
     assert_contains(&text, "input:5: raft: the leader abdicates");
@@ -138,7 +138,7 @@ fn frequent_warnings_stand_before_the_table_and_a_rare_one_below_it() {
     let text = folder.run("a.log copy.log b.log").out;
     let (above, below) = text.split_once("  without a leader\n").unwrap();
     assert_contains(above, "(44 lines, the most frequent first)\n  3 lines of S1, S2: ");
-    assert_contains(above, "07:05:00.000 to 2026-08-11 07:05:01.000\n");
+    assert_contains(above, "07:05:00.000 to 2026-08-11 07:05:01.000, for example\n");
     assert_contains(above, "b.log:4: raft: previous log term");
     assert_contains(below, "clearing log suffix: from=889 to=900");
     let first = &folder.check("a.log b.log")["warnings"]["quotes"][0];

@@ -18,6 +18,7 @@ mod log_evidence;
 mod log_identity;
 mod log_packing;
 mod log_quotes;
+mod log_writers;
 mod output;
 mod output_files;
 mod programs;

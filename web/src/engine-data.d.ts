@@ -622,9 +622,9 @@ export type Outage = {
   readonly at_most_us: number | null;
   /** The elections in it that had no winner. */
   readonly failed_elections: number;
-  /** Why the old leadership ended. */
+  /** The old leader's own reason, or else how the election began. */
   readonly cause: ChangeCause;
-  /** Whether no line states that cause. */
+  /** Whether no line states that cause. It is then unknown, or follows from the lines by a rule. */
   readonly cause_inferred: boolean;
   /** The lines that state or explain the cause, the most direct first. */
   readonly reasons: readonly ChangeReason[];
@@ -662,7 +662,7 @@ export type ChangeReason = {
   readonly kind: ReasonKind;
   /** The other server that it concerns. */
   readonly other: number | null;
-  /** The number of such lines, of which this is the first. */
+  /** The least number of such lines around the outage, of which this is the first. */
   readonly count: number;
   /** The text of the line. It is empty for a line without a statement, unless all texts were kept. */
   readonly text: string;
@@ -782,7 +782,7 @@ export type QuotedLine = {
 // prettier-ignore
 /** A bound of a duration, with the lines that give it. */
 export type Bound = {
-  /** The time between the lines, less the time by which the second may be late. */
+  /** The time between the lines. */
   readonly us: number;
   /** The earlier line. */
   readonly from: Place;

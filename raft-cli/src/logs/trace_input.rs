@@ -30,7 +30,8 @@ pub(crate) struct TraceInput {
     /// Declare that all servers share one clock. A commit before its saves is then a violation.
     #[arg(long)]
     pub(crate) one_clock: bool,
-    /// Which of several runs or Raft groups to use, from 1. The default is the first with a violation, or else the last.
+    /// Which of several runs or Raft groups to use, from 1. The default is the first with a violation, or else a trace's
+    /// last and a log's largest.
     #[arg(long, value_name = "N")]
     pub(crate) run: Option<u32>,
 }

@@ -1,5 +1,6 @@
 //! Who led when, why the leader changed, and how long there was none.
 
+use raft_core::ServerId;
 use raft_sim::trace::{ChangeCause, Leaderships, Outage, ReasonKind, RoundedDuration, Trace};
 
 use crate::trace_formats::{fixture, load};
@@ -109,8 +110,8 @@ fn a_real_cluster_has_six_leaders_with_their_causes() {
         "3fb15cfdd7be3cb3 2 Start 1082",
         "be5c7f7f74a46b52 3 Timeout* 7",
         "52f45c086991389f 4 Timeout* 8",
-        "be5c7f7f74a46b52 5 Transfer 10",
-        "52f45c086991389f 6 Transfer 4",
+        "be5c7f7f74a46b52 5 Transfer 4",
+        "52f45c086991389f 6 Transfer 3",
         "3be90738d2fa189 7 Timeout* 6974",
     ];
     assert_eq!(table(&load(&[fixture("etcd-six-leaders.log")])), expected);
@@ -134,8 +135,9 @@ fn a_restart_before_the_election_is_the_cause() {
 }
 
 #[test]
-fn a_stop_or_a_panic_starts_the_outage() {
-    assert_eq!(changes(&format!("99 a1 stops; 99.2 a1 closed; {B2_WINS}")), ["b2 3 Restart 1010"]);
+fn a_panic_starts_the_outage_but_a_leader_can_work_during_its_shutdown() {
+    assert_eq!(changes(&format!("99 a1 stops; 99.2 a1 closed; {B2_WINS}")), ["b2 3 Restart 10"]);
+    assert_eq!(last_outage(&led_by_a1(&format!("99 a1 stops; {B2_WINS}"))).at_most_us, Some(1_010_000));
     let trace = led_by_a1(&format!("99 a1 [x] [FATAL] [no space]; {B2_WINS}"));
     assert_eq!(table(&trace)[1..], ["b2 3 Restart 1010"]);
     assert_eq!(reasons(&trace)[0], (1, ReasonKind::Panicked, 1));
@@ -145,7 +147,7 @@ fn a_stop_or_a_panic_starts_the_outage() {
 fn an_orderly_stop_that_transfers_is_a_transfer() {
     let trace =
         led_by_a1("99.9 a1 stops; 100 a1 transfers b2; 100 b2 candidate 3; 100.002 a1 follower 3; 100.01 b2 leader 3");
-    assert_eq!(table(&trace)[1..], ["b2 3 Transfer 10"]);
+    assert_eq!(table(&trace)[1..], ["b2 3 Transfer 8"]);
     assert_eq!(reasons(&trace), [(1, ReasonKind::Transfer, 1), (1, ReasonKind::Stopped, 1)]);
 }
 
@@ -163,19 +165,18 @@ fn a_pre_vote_that_fails_is_no_outage() {
 }
 
 #[test]
-fn a_partitioned_follower_that_campaigns_is_no_outage() {
+fn a_partitioned_follower_that_campaigns_is_no_outage_of_the_cluster() {
     let campaigns = each_second(10..100, "c3 pre-candidate 2");
-    assert_eq!(changes(&format!("{campaigns} 50 a1 compacted")), [""; 0]);
-    assert_eq!(changes(&format!("{campaigns} 50 b2 compacted")), [""; 0]);
-    let trace = led_by_a1(&format!("{campaigns} {B2_WINS}"));
-    assert_eq!(table(&trace)[1..], ["b2 3 Timeout* 10"]);
+    assert_eq!(led_by_a1(&campaigns).leadership_table().rows[1].seen_by, Some(ServerId(3)));
+    let trace = led_by_a1(&format!("{campaigns} {B2_WINS}; 100.004 a1 higher b2"));
+    assert_eq!(table(&trace)[1..], ["b2 3 Timeout* 6"]);
     assert_eq!(last_outage(&trace).failed_elections, 0);
 }
 
 #[test]
 fn a_follower_that_returns_with_a_higher_term_deposes_the_leader() {
     let campaigns: String = (3..9).map(|term| format!("{} c3 candidate {term};", 80 + term)).collect();
-    let returns = "88.5 a1 higher c3; 88.5 a1 follower 8; 89 a1 candidate 9; 89.001 c3 follower 9; 89.01 a1 leader 9";
+    let returns = "88.5 a1 higher c3; 88.5 a1 follower 8; 88.5 a1 lost a1 8; 89 a1 candidate 9; 89.001 c3 follower 9; 89.01 a1 leader 9";
     let trace = led_by_a1(&format!("{campaigns} {returns}"));
     assert_eq!(table(&trace)[1..], ["a1 9 HigherTerm 510"]);
     assert_eq!(reasons(&trace), [(1, ReasonKind::HigherTerm, 1)]);
@@ -184,7 +185,7 @@ fn a_follower_that_returns_with_a_higher_term_deposes_the_leader() {
 #[test]
 fn a_stale_leader_that_steps_down_late_changes_nothing() {
     for steps_down in ["101 a1 alone; 101 a1 follower 2; 101 a1 lost a1 2", "105 a1 higher b2; 105 a1 follower 3"] {
-        assert_eq!(changes(&format!("{B2_WINS}; {steps_down}")), ["b2 3 Timeout* 10"]);
+        assert_eq!(changes(&format!("{B2_WINS}; {steps_down}; 106 a1 follows b2 3")), ["b2 3 Timeout* 10"]);
     }
 }
 
@@ -203,7 +204,10 @@ fn a_leader_without_a_quorum_is_elected_again_in_a_new_row() {
         led_by_a1(&format!("{lost}; 99.5 a1 misses b2; 101 a1 candidate 3; 102 a1 candidate 4; 102.1 a1 leader 4"));
     assert_eq!(table(&trace)[1..], ["a1 4 LostQuorum 3100"]);
     assert_eq!(last_outage(&trace).failed_elections, 1);
-    assert_eq!(reasons(&trace), [(1, ReasonKind::LostQuorum, 1), (1, ReasonKind::FailedContact, 2)]);
+    assert_eq!(
+        reasons(&trace),
+        [(1, ReasonKind::LostQuorum, 1), (1, ReasonKind::FailedContact, 1), (1, ReasonKind::FailedContact, 1)]
+    );
 }
 
 #[test]
@@ -219,22 +223,22 @@ fn a_shutdown_of_all_members_is_told_from_a_failure() {
     let all = led_by_a1("50 c3 stops; 51 b2 stops; 51.5 a1 stops").leaderships();
     assert_eq!((all.ends_without_leader.unwrap().cause, all.ends_with_shutdown), (ChangeCause::Restart, true));
     let only_the_leader = led_by_a1("51.5 a1 stops").leaderships();
-    assert!(only_the_leader.ends_without_leader.is_some() && !only_the_leader.ends_with_shutdown);
+    assert!(only_the_leader.before_unnamed_leaders.len() == 1 && !only_the_leader.ends_with_shutdown);
 }
 
 #[test]
 fn a_leadership_that_several_servers_state_is_one_row() {
     let named = "100.008 c3 follows b2 3; 100.02 b2 follows b2 3; 130 a1 follower 3; 130 a1 follows b2 3";
-    assert_eq!(changes(&format!("{B2_WINS}; {named}")), ["b2 3 Timeout* 8"]);
+    assert_eq!(changes(&format!("{B2_WINS}; {named}")), ["b2 3 Timeout* 10"]);
 }
 
 #[test]
 fn one_followers_log_shows_both_leaders() {
     let trace = etcd("7 c3 follower 412; 7 c3 votes b2 412; 7 c3 lost a1 412; 7.004 c3 follows b2 412");
     assert_eq!(table(&trace), ["a1* ? -", "b2* 412 Unknown* 4"]);
-    assert_eq!(trace.leaderships().rows.iter().map(|row| row.began_earlier).collect::<Vec<_>>(), [true, false]);
+    assert_eq!(trace.leaderships().rows.iter().map(|row| row.began_earlier).collect::<Vec<_>>(), [true, true]);
     let trace = etcd("1 c3 follows a1 5; 6 c3 misses a1; 7 c3 lost a1 6; 7.5 c3 follows b2 6");
-    assert_eq!(table(&trace), ["a1* 5 -", "b2* 6 Timeout* 500"]);
+    assert_eq!(table(&trace), ["a1* 5 -", "b2* 6 Unknown* 500"]);
 }
 
 #[test]
@@ -252,14 +256,14 @@ fn an_election_of_hashicorp_without_a_timeout_is_a_transfer() {
         "0 a follower; 0 b follower; 9 a timeout; 9 a candidate 5; 9.01 a leader
         20 b candidate 6; 20.002 a follower; 20.01 b leader",
     );
-    assert_eq!(table(&trace), ["a:1 5 Timeout 10", "b:1 6 Transfer* 10"]);
+    assert_eq!(table(&trace), ["a:1 5 Timeout 10", "b:1 6 Transfer* 8"]);
 }
 
 #[test]
 fn a_quiet_follower_has_a_leader_that_no_line_names() {
     let lost = "1 a candidate 5; 1.01 a leader; 50 a alone; 50 a follower";
     let trace = hashicorp(&format!("{lost}; 70 a timeout; 70 a candidate 7; 70.01 a leader"));
-    assert_eq!(table(&trace)[1..], ["a:1 7 Timeout 10"]);
+    assert_eq!(table(&trace)[1..], ["a:1 7 Unknown* 10"]);
     let found = hashicorp(&format!("{lost}; 3000 a compacting logs")).leaderships();
     assert_eq!(found.ends_without_leader, None);
     assert_eq!(found.before_unnamed_leaders.iter().map(describe).collect::<Vec<_>>(), ["LostQuorum 0"]);
@@ -270,14 +274,13 @@ fn reasons_reach_a_slow_disk_that_is_logged_after_the_election() {
     let late = "a1 leader failed to send out heartbeat on time";
     let trace = led_by_a1(&format!("20 b2 slow fdatasync; 95 {late}; 96 {late}; {B2_WINS}; 101 a1 slow fdatasync"));
     let expected = [(2, ReasonKind::Timeout, 1), (1, ReasonKind::LateHeartbeat, 2), (1, ReasonKind::SlowDisk, 1)];
-    assert_eq!(reasons(&trace)[..3], expected);
-    assert_eq!(reasons(&trace)[3..], [(1, ReasonKind::LastLine, 1)]);
+    assert_eq!(reasons(&trace), expected);
     assert!(last_outage(&trace).reasons[2].text.contains("slow fdatasync"));
 }
 
 #[test]
-fn constant_noise_and_effects_are_no_reasons() {
-    let noise = each_second(5..100, "c3 apply request took too long");
+fn old_lines_and_effects_are_no_reasons() {
+    let noise = each_second(5..60, "c3 apply request took too long");
     let trace = led_by_a1(&format!("{noise} 99 c3 misses a1; {B2_WINS}; 100.006 b2 apply request took too long"));
     let expected = [(2, ReasonKind::Timeout, 1), (1, ReasonKind::LastLine, 1), (3, ReasonKind::FailedContact, 1)];
     assert_eq!(reasons(&trace), expected);
@@ -306,11 +309,11 @@ fn a_crash_in_a_trace_is_exact() {
 #[test]
 fn a_leaders_own_log_from_mid_life_shows_the_higher_term() {
     let trace = etcd("7 a1 higher c3; 7 a1 follower 57; 7.001 a1 lost a1 57");
-    assert_eq!(table(&trace), ["a1 ? -", "none HigherTerm 0"]);
+    assert_eq!(table(&trace), ["a1 ? -", "none HigherTerm 1"]);
 }
 
 #[test]
-fn nats_without_elections_in_its_log_gives_causes_and_no_stale_leader() {
+fn nats_without_elections_in_its_log_gives_no_guessed_cause_and_no_stale_leader() {
     let script = "0 n1 starts; 0 n2 starts; 0 n3 starts; 1 n1 leads; 1.1 n2 n1; 1.1 n3 n1
         10 n2 misses; 15 n2 leads; 15.1 n3 n2
         30 n3 leads; 34 n2 none; 34.1 n2 n3; 40 n1 starts; 41 n1 n2; 41.5 n1 n3
@@ -322,7 +325,7 @@ fn nats_without_elections_in_its_log_gives_causes_and_no_stale_leader() {
         "misses" => format!("[1] {time} [INF] 192.0.2.1:1 - rid:7 - Router connection closed: Client Closed\n"),
         leader => format!("[1] {time} [INF] JetStream cluster new metadata leader: {leader}/c\n"),
     });
-    assert_eq!(table(&trace)[1..], ["n2 ? Timeout* 5000", "n3 ? Timeout* 0", "n2 ? Transfer* 100"]);
+    assert_eq!(table(&trace)[1..], ["n2 ? Timeout* 0", "n3 ? Unknown* 0", "n2 ? Unknown* 100"]);
     assert!(trace.leaderships().rows[2].before.as_ref().unwrap().start_unknown);
 }
 
@@ -347,13 +350,15 @@ fn shown_table(trace: &Trace) -> Vec<String> {
 fn the_totals_leave_out_the_start_and_an_outage_at_the_end() {
     let second = "110 b2 alone; 110 b2 follower 3; 110.26 c3 candidate 4; 110.27 c3 leader 4";
     let end = "120 c3 alone; 120 c3 follower 4; 125 c3 candidate 5";
-    let trace = led_by_a1(&format!("92.847 a1 compacted the store; {B2_WINS}; {second}; {end}"));
+    let trace = led_by_a1(&format!(
+        "1.001 a1 a1 received MsgVoteResp from b2 at term 2; 92.847 a1 follows a1 2; {B2_WINS}; {second}; {end}"
+    ));
     let expected = [
         "Elected, About 1.0 s, -",
-        "Elected, AtLeast 10 ms, AtMost 7.2 s",
+        "Elected, AtLeast 5 ms, AtMost 7.2 s",
         "Elected, About 270 ms, -",
         "End, AtLeast 5.0 s, -",
-        "2 changes, AtLeast 280 ms, longest in row 1",
+        "2 changes, AtLeast 275 ms, longest in row 1",
     ];
     assert_eq!(shown_table(&trace), expected);
 }
@@ -367,9 +372,9 @@ fn an_outage_before_an_unnamed_leader_has_only_a_lower_bound_and_so_have_the_tot
     );
     let expected = [
         "Elected, AtLeast 10 ms, -",
-        "UnnamedLeader, AtLeast 4.2 s, -",
+        "UnnamedLeader, AtLeast 4.3 s, -",
         "Elected, AtLeast 10 ms, -",
-        "3 changes, AtLeast 4.2 s, longest in row 1",
+        "3 changes, AtLeast 4.3 s, longest in row 1",
     ];
     assert_eq!(shown_table(&trace), expected);
 }
@@ -378,4 +383,58 @@ fn an_outage_before_an_unnamed_leader_has_only_a_lower_bound_and_so_have_the_tot
 fn a_row_without_a_length_follows_the_leader_of_the_same_time() {
     let trace = hashicorp("1 a candidate 5; 1.01 a leader; 1.01 a alone; 1.01 a follower; 3000 a compacting logs");
     assert_eq!(shown_table(&trace)[1], "UnnamedLeader, -, -");
+}
+
+#[test]
+fn two_candidates_are_a_majority_only_if_a_line_states_the_size() {
+    let campaigns = each_second(50..53, "b2 pre-candidate 2") + &each_second(50..53, "c3 pre-candidate 2");
+    let is_one_view = |voters: &[&str]| {
+        let votes: Vec<_> =
+            voters.iter().map(|it| format!("1.001 a1 a1 received MsgVoteResp from {it} at term 2;")).collect();
+        led_by_a1(&(votes.concat() + &campaigns)).leadership_table().rows[1].seen_by.is_some()
+    };
+    assert_eq!([is_one_view(&[]), is_one_view(&["b2"]), is_one_view(&["b2", "c3"])], [true, false, true]);
+}
+
+#[test]
+fn a_candidate_that_skips_terms_has_missing_lines() {
+    let trace = etcd("1 a1 candidate 4; 2 a1 candidate 5; 900 a1 candidate 60; 900.01 a1 leader 60");
+    assert_eq!(shown_table(&trace)[..2], ["UnnamedLeader, AtLeast 1.0 s, -", "Elected, AtLeast 10 ms, -"]);
+}
+
+#[test]
+fn a_filtered_log_does_not_show_how_an_election_began() {
+    assert_eq!(changes("100 b2 candidate 3; 100.01 b2 leader 3"), ["b2 3 Unknown* 10"]);
+    let asked = "7 b2 b2 [term 2] received MsgTimeoutNow from a1 and starts an election";
+    let trace = etcd(&format!("{asked}; 7 b2 candidate 3; 7 b2 lost a1 3; 7.01 b2 leader 3"));
+    assert_eq!(table(&trace)[1..], ["b2 3 Transfer 10"]);
+}
+
+#[test]
+fn a_followers_line_may_be_a_restart_where_starts_have_no_line() {
+    let trace = hashicorp(
+        "1 a candidate 5; 1 a leader; 9 a requesting shutdown; 3000 a follower; 3002 a candidate 6; 3002 a leader",
+    );
+    assert_eq!(last_outage(&trace).at_most_us, Some(2_993_000_000));
+}
+
+#[test]
+fn a_leader_that_steps_down_has_none_until_it_names_one() {
+    let trace = etcd("1 a1 alone; 1 a1 follower 7; 6 a1 votes b2 9; 7 a1 follows b2 9");
+    assert_eq!(table(&trace), ["a1 7 -", "b2* 9 LostQuorum 6000"]);
+}
+
+#[test]
+fn a_win_after_that_of_a_later_term_is_no_leadership() {
+    let script =
+        "9 a1 alone; 10 b2 candidate 3; 12 c3 candidate 4; 12.01 c3 leader 4; 50 b2 leader 3; 50 b2 follower 4";
+    let terms: Vec<_> = led_by_a1(script).leaderships().rows.iter().map(|row| row.term.unwrap().0).collect();
+    assert_eq!(terms, [2, 4]);
+}
+
+#[test]
+fn the_start_of_an_only_voter_is_that_of_its_cluster() {
+    let start = "0 a initial configuration: index=1 servers=[]; 0 a follower";
+    let wins = |tally| hashicorp(&format!("{start}; 8 a timeout; 8 a candidate 9; 8.01 a election won: tally={tally}"));
+    assert_eq!([table(&wins(1)), table(&wins(2))], [["a:1 9 Start 8010"], ["a:1 9 Timeout 10"]]);
 }

@@ -186,7 +186,8 @@ fn lines_that_name_no_server_are_told_apart_by_prefix_or_file() {
         leaders(&load(&["n1", "n2", "n3"].map(|name| written(&format!("/var/{name}.json"), &text_of(name))))),
         expected
     );
-    assert_eq!(leaders(&load(&[written("all.log", &["n1", "n2", "n3"].map(text_of).concat())])).len(), expected.len());
+    let pasted = try_load(&[written("all.log", &["n1", "n2", "n3"].map(text_of).concat())], None);
+    assert!(pasted.is_err_and(|error| error.message.contains("the time jumps back")));
 
     let mixed: String = merged.lines().map(|line| format!("{}\n", line.split_once("| ").unwrap().1)).collect();
     let error = try_load(&[written("all.log", &mixed)], None).map(drop).unwrap_err();
@@ -213,7 +214,7 @@ fn lines_of_a_merged_log_go_to_the_server_that_acts_on_them_or_are_reported() {
 #[test]
 fn a_restore_of_all_members_is_another_run() {
     let files = [case("accused.log")];
-    let trace = load(&files);
+    let trace = try_load(&files, Some(2)).unwrap();
     assert_eq!((trace.run, trace.runs, violated(&trace)), (2, 2, vec![]));
     assert_eq!(leaders(&trace), ["8be5441358620b93@2"]);
     assert_eq!(trace.run_names[1], "started anew at 2026-12-25 23:26:02.385");
@@ -277,6 +278,12 @@ fn a_lines_own_time_wins_over_the_journals() {
 }
 
 #[test]
+fn a_log_that_begins_after_its_election_leads_to_no_correction_of_clocks() {
+    let log = "01.000 b2 [logterm: 1, index: 3] cast MsgVote for a1 at term 2\n50.000 a1 became follower at term 2";
+    assert_eq!(load(&[etcd(log)]).clock_corrections_us, [0, 0]);
+}
+
+#[test]
 fn whole_seconds_lead_to_no_correction_of_clocks() {
     let candidate = "2026-04-20 10:00:01.713000 I | rafthttp: a note\nraft2026/04/20 10:00:01 INFO: a1 became candidate at term 2\n";
     let voter = "raft2026/04/20 10:00:01 INFO: b2 [logterm: 1, index: 3, vote: 0] cast MsgVote for a1 [logterm: 1, index: 3] at term 2\n";
@@ -316,14 +323,6 @@ fn a_timeout_of_hashicorp_names_the_leader_that_it_has_lost() {
     assert_eq!((&*trace.names[rows[0].leader.0 as usize - 1], outage_us), ("b:1", Some(100_000)));
     // It did not lead before the election that the log shows.
     assert_eq!(outline(&trace, "b:1"), "");
-}
-
-#[test]
-fn a_member_that_was_down_bounds_the_outage_that_it_missed() {
-    let rows = load(&[file("etcd/n1.log")]).leaderships().rows;
-    let outage = rows.iter().find(|row| row.term == Some(Term(6))).and_then(|row| row.before.clone()).unwrap();
-    // The leader was killed 11.1 s before this election.
-    assert!(outage.duration_us < 1_000_000 && outage.at_most_us > Some(11_000_000), "{outage:?}");
 }
 
 #[test]

@@ -108,9 +108,9 @@ fn check_except(cluster: &str, causes: &[(&str, ChangeCause)], unseen: Option<Te
     let resolution_ms = (trace.clock.resolution_us / 1_000).max(1) as i64;
     let mut found_causes = Vec::new();
     for (row, truth) in table.rows.iter().zip(&truth) {
-        let outage = row.before.as_ref().unwrap();
         assert!(truth.names.iter().any(|known| known == name(&trace, row)), "{truth:?} {all}");
         assert!(truth.term.is_none() || truth.term == row.term.map(|term| term.0), "{truth:?} {all}");
+        let Some(outage) = &row.before else { continue };
         let (end_ms, start_ms) = (of_day_ms(row.start.at_us), of_day_ms(outage.start.at_us));
         assert!((-POLL_MS - resolution_ms..=100).contains(&(end_ms - truth.start_ms)), "{truth:?} {row:?}");
         let notice_ms = start_ms - truth.action.1;
@@ -120,7 +120,9 @@ fn check_except(cluster: &str, causes: &[(&str, ChangeCause)], unseen: Option<Te
         assert!(at_most_ms >= end_ms - truth.action.1, "{truth:?} {row:?}");
         found_causes.push((&*truth.action.0, outage.cause));
     }
-    assert_eq!(found_causes, [&[("start", ChangeCause::Start)], causes].concat());
+    // Only the terms show that a cluster is new.
+    let start = table.rows[0].term.map(|_| ("start", ChangeCause::Start));
+    assert_eq!(found_causes, [start.as_slice(), causes].concat());
 }
 
 const KILL: (&str, ChangeCause) = ("kill", ChangeCause::Timeout);
@@ -130,6 +132,11 @@ const KILL_FOLLOWERS: (&str, ChangeCause) = ("kill followers", ChangeCause::Lost
 const STOP: (&str, ChangeCause) = ("stop", ChangeCause::Restart);
 /// etcd, NATS and Kafka transfer the leadership when they stop.
 const STOP_WITH_TRANSFER: (&str, ChangeCause) = ("stop", ChangeCause::Transfer);
+
+/// NATS logs no reason for most step-downs.
+const fn unknown((action, _): (&'static str, ChangeCause)) -> (&'static str, ChangeCause) {
+    (action, ChangeCause::Unknown)
+}
 
 #[test]
 fn etcd_as_json_agrees_with_the_truth() {
@@ -153,13 +160,15 @@ fn nomad_without_names_agrees_with_the_truth() {
 
 #[test]
 fn nats_without_terms_agrees_with_the_truth() {
-    check("nats", &[KILL, PAUSE, TRANSFER, KILL, KILL_FOLLOWERS, STOP_WITH_TRANSFER]);
+    // The second leader that is killed starts again before the election.
+    let restart = ("kill", ChangeCause::Restart);
+    check("nats", &[KILL, unknown(PAUSE), unknown(TRANSFER), restart, unknown(KILL_FOLLOWERS), STOP]);
 }
 
 #[test]
 fn nats_with_debug_lines_agrees_with_the_truth() {
     // After the second kill, n2 led for 11 ms. The API never showed that, and no line states why it ended.
-    let causes = [KILL, PAUSE, TRANSFER, ("kill", ChangeCause::Unknown), KILL_FOLLOWERS, STOP_WITH_TRANSFER];
+    let causes = [KILL, PAUSE, TRANSFER, unknown(KILL), unknown(KILL_FOLLOWERS), STOP_WITH_TRANSFER];
     check_except("nats-debug", &causes, Some(Term(5)));
 }
 

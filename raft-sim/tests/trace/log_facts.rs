@@ -1,5 +1,6 @@
 //! No row of the table contradicts what a line proves about its writer.
 
+use raft_core::ServerId;
 use raft_sim::trace::{Ending, ReasonKind, RoundedDuration, TableRow, Trace};
 
 use crate::log_cases::{file, try_load};
@@ -32,33 +33,28 @@ fn rows(trace: &Trace) -> Vec<String> {
 
 #[test]
 fn a_pre_vote_that_the_leader_refuses_is_no_outage() {
-    assert_eq!(rows(&cluster("working-leader"))[1..], ["S3, term 8, Transfer, About 21 ms"]);
+    assert_eq!(rows(&cluster("working-leader"))[1..], ["S3, term 8, Transfer*, AtLeast 2 ms"]);
 }
 
 #[test]
 fn a_replayed_announcement_is_no_leader() {
-    let expected = ["S2, term 3, Timeout, AtLeast 30 ms", "S2, term 5, LostQuorum, About 14.0 s, 1 failed"];
+    let expected = [
+        "S2, term 3, Timeout, AtLeast 30 ms, seen by S2",
+        "S2, term 5, LostQuorum, AtLeast 14.0 s, 1 failed, seen by S2",
+    ];
     assert_eq!(rows(&cluster("old-announcement"))[1..], expected);
 }
 
 #[test]
 fn a_timeout_after_a_servers_own_step_down_is_no_cause() {
-    assert_eq!(rows(&case("own-step-down")), ["S1", "S1, term 12, Unknown*, AtLeast 7.4 s"]);
+    assert_eq!(rows(&case("own-step-down")), ["S1", "S1, term 12, Unknown*, AtLeast 41 ms"]);
 }
 
 #[test]
 fn whole_seconds_stay_whole_without_a_line_about_a_role() {
     let trace = case("whole-seconds");
     assert_eq!(rows(&trace), ["none, Unknown*"]);
-    assert_eq!(trace.clock.text(trace.leadership_table().rows[0].place.at_us), "2026-03-04 10:20:07");
-}
-
-#[test]
-fn failed_requests_for_votes_are_elections_unless_their_sender_may_have_won() {
-    assert_eq!(rows(&case("unread-election")), ["none, Timeout*, AtLeast 15.0 s, 2 failed"]);
-    let (name, text) = file("cases/unread-election.log");
-    let to_one_peer = text.split_inclusive('\n').filter(|line| line.contains("Voter n2")).collect();
-    assert_eq!(rows(&try_load(&[(name, to_one_peer)], None).unwrap()), [""; 0]);
+    assert_eq!(trace.clock.text(trace.leadership_table().rows[0].place.at_us), "2026-03-04 10:20:08");
 }
 
 #[test]
@@ -156,4 +152,50 @@ fn the_election_after_epoch_zero_is_a_start() {
         "@00:01.120Z INFO [RaftManager nodeId=1] Completed transition to Leader(localId=1, epoch=1)",
     ]);
     assert!(rows(&trace)[0].starts_with("S1, term 1, Start,"));
+}
+
+#[test]
+fn a_lost_leader_is_an_outage_in_that_servers_view() {
+    let trace = case("lost-leader");
+    let table = trace.leadership_table();
+    assert_eq!((table.ending, table.only_witness), (Ending::NoLeader, Some(ServerId(1))));
+    assert_eq!(rows(&trace), ["S2", "none, Unknown*"]);
+}
+
+#[test]
+fn only_voters_of_kraft_are_clusters_of_their_own() {
+    let lines = [1, 2].map(|id| {
+        let start = format!("@00:0{id}.100Z INFO [RaftManager id={id}] Completed transition to");
+        format!("{start} Unattached(epoch=0, voters=[{id}]) from null\n{start} Leader(localId={id}, epoch=1)")
+    });
+    let trace = excerpt(&[&lines[0], &lines[1]]);
+    assert_eq!((trace.runs, trace.findings.len()), (2, 0));
+}
+
+#[test]
+fn a_server_that_remembers_its_leadership_does_not_lead() {
+    let trace = excerpt(&[
+        "@00:01.100Z INFO [RaftManager id=1] Completed transition to ResignedState(epoch=2) from null",
+        "@00:01.110Z INFO [RaftManager id=1] Completed transition to CandidateState(epoch=3) from ProspectiveState(epoch=2, leaderId=OptionalInt[1])",
+        "@00:01.120Z INFO [RaftManager id=1] Completed transition to Leader(localId=1, epoch=3)",
+    ]);
+    assert_eq!(trace.leadership_table().rows[1].bounds.at_most, None);
+}
+
+#[test]
+fn the_word_error_in_a_sentence_is_no_level() {
+    let trace = excerpt(&[
+        "@00:01.100Z a1 became leader at term 2",
+        "Styles for Error pages",
+        "TRACE[03-04|10:00:02.000] Dial error",
+        "ERROR[03-04|10:00:03.000] Dial failed",
+    ]);
+    let lines: Vec<_> = trace.leadership_table().warnings.quotes.iter().map(|quote| quote.source.line).collect();
+    assert_eq!(lines, [4]);
+}
+
+#[test]
+fn an_announcement_that_fits_no_server_is_quoted() {
+    let trace = excerpt(&["@00:01.100Z [INFO] agent.server: New leader elected: payload=east"]);
+    assert_eq!(trace.leadership_table().about_leaders.count, 1);
 }

@@ -82,8 +82,8 @@ function facts({ rows, summary }: Table): string[] {
     matches(length, DURATIONS),
     matches(length, /seen by S\d+/g),
   ];
-  const totals = /(\d+ outages|One outage) took.*/s.exec(summary)?.[0] ?? '';
-  return [...rows.map((cells) => row(cells).join(' | ')), matches(totals, /^\d+/g), matches(totals, DURATIONS)];
+  const totals = /(outages( below)?|One outage) took.*/s.exec(summary)?.[0] ?? '';
+  return [...rows.map((cells) => row(cells).join(' | ')), matches(totals, DURATIONS)];
 }
 
 test('the headline is what happened to the leader, and a log without times has no lengths', async ({ playground }) => {
@@ -99,7 +99,7 @@ test('the headline is what happened to the leader, and a log without times has n
   await expect(bar).toContainText(/The last known leader is S2.*outages took/s);
   // The next log replaces the totals too.
   await drop(`${lines.join('\n')}\n`);
-  await expect(bar.locator('h2')).toHaveText('The log ends without a leader');
+  await expect(bar.locator('h2')).toHaveText('At the end of its log, S1 has no leader');
   await expect(bar).toContainText('The lines have no times');
   await expect(bar).toContainText('This is only the view of S1.');
   await expect(bar).not.toContainText(/\d\sms/);

@@ -68,14 +68,14 @@ test('errors are quoted as text above the table, and properties wait for a reque
   const viewerTime = '2025-06-10 06:00:08.000\n';
   await drop(playground, { 'a.log': [election('10T02:00', 1, 4), ...errors, viewerTime].join('') });
   const list = host.getByRole('group', { name: 'Warnings and errors: 2' });
-  await expect(list).toContainText(/2×.*<b>vault<\/b> 7 is flooded.*S1 · 02:00:07\.000 – 02:00:08\.000/s, {
+  await expect(list).toContainText(/2×.*<b>vault<\/b> # is flooded.*S1.*02:00:07\.000.*02:00:08\.000.*7 is/s, {
     timeout: 60_000,
   });
   await expect(host.locator('.strip-ends span')).toHaveText(['02:00:05.000', '02:00:08.000']);
   await expect(host.locator('.recording-bar')).not.toContainText('Properties');
   expect(await axeViolations(page)).toEqual([]);
-  await expect(host.locator('.leaderships')).toContainText(/Warnings and errors.*timeout/s);
-  await expect(list.getByText('no pump')).toBeInViewport({ ratio: 0.9 });
+  await expect(host.locator('.leaderships')).toContainText(/Warnings and errors.*Leaderships/s);
+  await expect(list.locator('summary').getByText('no pump')).toBeInViewport({ ratio: 0.9 });
   await list.locator('summary').click();
   await list.getByRole('button', { name: 'line 5' }).click();
   await expect(host.locator('.recording-file li[aria-current]')).toContainText('7 is flooded');

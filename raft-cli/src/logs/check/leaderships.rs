@@ -7,7 +7,7 @@ use std::path::PathBuf;
 use raft_core::ServerId;
 use raft_sim::trace::{
     ChangeCause, Ending, LeadershipTable, Outage, Place, Quote, Reason, ReasonKind, Relation, RoundedDuration, RowKind,
-    Source, TableRow, Totals, Trace, UnusedLines,
+    Source, TableRow, Totals, Trace,
 };
 use serde_json::{Map, Value};
 
@@ -26,45 +26,39 @@ const GAP: &str = " ... ";
 pub(crate) struct Table<'a> {
     trace: &'a Trace,
     files: &'a [PathBuf],
-    rows: Vec<TableRow>,
-    totals: Option<Totals>,
-    ending: Ending,
-    has_times: bool,
-    unordered: Vec<ServerId>,
-    only_witness: Option<ServerId>,
-    warnings: UnusedLines,
-    about_leaders: UnusedLines,
+    table: LeadershipTable,
 }
 
 impl<'a> Table<'a> {
     pub(crate) fn new(trace: &'a Trace, files: &'a [PathBuf]) -> Self {
-        let LeadershipTable {
-            rows, totals, ending, has_times, unordered, only_witness, warnings, about_leaders, ..
-        } = trace.leadership_table();
-        Self { trace, files, rows, totals, ending, has_times, unordered, only_witness, warnings, about_leaders }
+        Self { trace, files, table: trace.leadership_table() }
     }
 
     /// Writes the headline, the warnings, the table and the reasons: those of all changes, or only those of the longest outages.
     pub(crate) fn write(&self, all_reasons: bool, out: &mut impl Write) -> io::Result<()> {
         writeln!(out, "{}", self.headline())?;
-        for &server in &self.unordered {
-            writeln!(out, "The lines of {} have no times, and are left out. Check its log alone.", self.name(server))?;
+        for &server in &self.table.unordered {
+            writeln!(out, "The lines of {} lack times, and are left out. Check its log alone.", self.name(server))?;
         }
-        if !self.rows.is_empty() {
+        if !self.table.rows.is_empty() {
             self.write_totals(out)?;
-            if let Some(server) = self.only_witness {
+            if self.table.totals.is_some() && self.table.rows.iter().any(|row| row.seen_by.is_some()) {
+                writeln!(out, "The total leaves out the outages that are marked \"seen by\".")?;
+            }
+            if let Some(server) = self.table.only_witness {
                 writeln!(
                     out,
                     "This is only the view of {server}. If it was cut off, other servers may have had a leader."
                 )?;
             }
         }
-        let (frequent, rare) = self.warnings.quotes.split_at(self.warnings.quotes.len().min(FREQUENT_MAX));
+        let LeadershipTable { warnings, about_leaders, .. } = &self.table;
+        let (frequent, rare) = warnings.quotes.split_at(warnings.quotes.len().min(FREQUENT_MAX));
         if !frequent.is_empty() {
-            writeln!(out, "\nWarnings and errors ({}, the most frequent first)", counted(self.warnings.count, "line"))?;
+            writeln!(out, "\nWarnings and errors ({}, the most frequent first)", counted(warnings.count, "line"))?;
             frequent.iter().try_for_each(|group| self.write_group(group, all_reasons, out))?;
         }
-        if !self.rows.is_empty() {
+        if !self.table.rows.is_empty() {
             writeln!(out)?;
             self.write_rows(out)?;
             self.write_reasons(all_reasons, out)?;
@@ -72,14 +66,8 @@ impl<'a> Table<'a> {
         // A single line can decide, so the rarest ones are shown too.
         let mut rare = rare.to_vec();
         rare.sort_by_key(|group| (group.count, !group.is_error, Reverse(group.place.map(|place| place.position))));
-        self.write_list(
-            "Rarer warnings and errors",
-            self.warnings.count - lines_of(frequent),
-            &rare,
-            all_reasons,
-            out,
-        )?;
-        self.write_list("Not recognised", self.about_leaders.count, &self.about_leaders.quotes, all_reasons, out)?;
+        self.write_list("Rarer warnings and errors", warnings.count - lines_of(frequent), &rare, all_reasons, out)?;
+        self.write_list("Not recognised", about_leaders.count, &about_leaders.quotes, all_reasons, out)?;
         writeln!(out)
     }
 
@@ -102,9 +90,10 @@ impl<'a> Table<'a> {
         let servers: Vec<_> = group.servers.iter().map(ToString::to_string).collect();
         let mut times: Vec<_> = group.place.into_iter().chain(group.last).map(|place| self.time(place)).collect();
         times.dedup();
+        let like = if group.count > 1 { ", for example" } else { "" };
         match group.place {
-            Some(_) => writeln!(out, "  {count} of {}: {}", servers.join(", "), times.join(" to "))?,
-            None => writeln!(out, "  {count} without a known server or time")?,
+            Some(_) => writeln!(out, "  {count} of {}: {}{like}", servers.join(", "), times.join(" to "))?,
+            None => writeln!(out, "  {count} without a known server or time{like}")?,
         }
         writeln!(out, "      {}", quote(self.files, group.source, &group.text, is_whole))
     }
@@ -120,10 +109,10 @@ impl<'a> Table<'a> {
 
     fn write_rows(&self, out: &mut impl Write) -> io::Result<()> {
         let time = self.trace.clock.zone().map_or_else(|| "time".to_owned(), |zone| format!("time ({zone})"));
-        let time = if self.has_times { time } else { "line".to_owned() };
+        let time = if self.table.has_times { time } else { "line".to_owned() };
         let head = [time, "term".into(), "leader".into(), "cause".into(), "without a leader".into()];
         let lines: Vec<[String; 5]> =
-            std::iter::once(head).chain(self.rows.iter().map(|row| self.cells(row))).collect();
+            std::iter::once(head).chain(self.table.rows.iter().map(|row| self.cells(row))).collect();
         let width = |column: usize| lines.iter().map(|cells| cells[column].chars().count()).max().unwrap_or(0);
         let [times, terms, leaders, causes] = [0, 1, 2, 3].map(width);
         for [time, term, leader, cause, length] in &lines {
@@ -131,9 +120,12 @@ impl<'a> Table<'a> {
             writeln!(out, "{}", line.trim_end())?;
         }
         if lines.iter().any(|[_, _, leader, cause, _]| leader.ends_with(" *") || cause.ends_with(" *")) {
-            writeln!(out, "* inferred: no recognised line states this cause, or only other servers name this leader")?;
+            writeln!(
+                out,
+                "* inferred: no line states this cause, but it follows from the lines; or only other servers name this leader"
+            )?;
         }
-        if self.rows.iter().any(|row| row.seen_by.is_some()) {
+        if self.table.rows.iter().any(|row| row.seen_by.is_some()) {
             writeln!(out, "seen by: if this server was cut off, the others may have had a leader")?;
         }
         Ok(())
@@ -145,7 +137,7 @@ impl<'a> Table<'a> {
         let leader = marked(&row.leader.map_or_else(|| "?".to_owned(), |leader| self.name(leader)), row.inferred);
         let (time, term, leader) = match row.kind {
             RowKind::Elected => (time, term, leader),
-            RowKind::Resumed => (time, term, format!("still {leader}")),
+            RowKind::Resumed => (time, term, format!("again {leader}")),
             RowKind::ElectedEarlier => (format!("before {time}"), term, leader),
             RowKind::UnnamedLeader => (format!("after {time}"), term, leader),
             RowKind::End => (time, "-".to_owned(), "none".to_owned()),
@@ -164,56 +156,55 @@ impl<'a> Table<'a> {
     /// What happened to the leader in the end.
     fn headline(&self) -> String {
         let input = if self.trace.statements.is_empty() { "trace" } else { "log" };
-        match (self.ending, self.rows.last()) {
-            (Ending::Shutdown, _) => {
-                format!("The {input} ends without a leader, after a shutdown of every server in it.")
-            }
-            (Ending::NoLeader, Some(&TableRow { seen_by: Some(server), place, .. })) => {
-                format!("At the end of the {input}, {server} has no leader, since {}.", self.time(place))
-            }
+        match (self.table.ending, self.table.rows.last()) {
+            (Ending::Shutdown, _) => format!("The {input} ends with a shutdown of every server in it."),
             (Ending::NoLeader, Some(row)) => {
-                format!("The {input} ends without a leader, since {}.", self.time(row.place))
+                let since = format!("since {} or earlier", self.time(row.place));
+                match row.seen_by.or(self.table.only_witness) {
+                    Some(server) => format!("At the end of its log, {server} has no leader, {since}."),
+                    None => format!("The {input} ends without a leader, {since}."),
+                }
             }
             (Ending::Leader, Some(&TableRow { leader: Some(leader), .. })) => {
                 format!("The last known leader is {}.", self.name(leader))
             }
-            (Ending::Empty, _) => "No leader was recognised, and no time without one.".to_owned(),
-            _ => format!("The last leader in the {input} was not recognised."),
+            (_, Some(row)) => format!("No leader is known after {}.", self.time(row.place)),
+            (_, None) => "No leader was recognised, and no time without one.".to_owned(),
         }
     }
 
     fn write_totals(&self, out: &mut impl Write) -> io::Result<()> {
-        if !self.has_times {
+        if !self.table.has_times {
             return writeln!(out, "The lines have no times, so no length is known.");
         }
-        let Some(Totals { changes, length, length_max, longest_row, is_longest_certain, .. }) = &self.totals else {
+        let Some(Totals { changes, length, length_max, longest_row, is_longest_certain, .. }) = &self.table.totals
+        else {
             return Ok(());
         };
-        let row = &self.rows[*longest_row];
+        let row = &self.table.rows[*longest_row];
         let (total, longest) = (range(length.as_ref(), length_max.as_ref()), range_of(row));
         let when = format!("{} {}", if row.leader.is_some() { "before" } else { "from" }, self.time(row.place));
-        if *changes == 1 {
+        if *changes == 1 && row.seen_by.is_none() {
             return writeln!(out, "One outage took {longest}, {when}.");
         }
-        match (length, length_max) {
-            (None, None) => write!(out, "There were {changes} outages.")?,
-            _ => write!(out, "{changes} outages took {total} in total.")?,
+        if length.is_some() || length_max.is_some() {
+            write!(out, "The outages below took {total} in total. ")?;
         }
         if *is_longest_certain {
-            writeln!(out, " The longest took {longest}, {when}.")
+            writeln!(out, "The longest took {longest}, {when}.")
         } else {
-            writeln!(out, " Possibly the longest: {longest}, {when}.")
+            writeln!(out, "Possibly the longest: {longest}, {when}.")
         }
     }
 
     fn write_reasons(&self, all: bool, out: &mut impl Write) -> io::Result<()> {
         let has_reasons =
-            |&number: &usize| self.rows[number].outage.as_ref().is_some_and(|outage| !outage.reasons.is_empty());
-        let mut chosen: Vec<usize> = (0..self.rows.len()).filter(has_reasons).collect();
+            |&number: &usize| self.table.rows[number].outage.as_ref().is_some_and(|outage| !outage.reasons.is_empty());
+        let mut chosen: Vec<usize> = (0..self.table.rows.len()).filter(has_reasons).collect();
         let total = chosen.len();
         if !all {
             let weight = |row: &TableRow| (row.kind == RowKind::End, row.weight_us());
-            chosen.sort_by_key(|&number| Reverse((weight(&self.rows[number]), number)));
+            chosen.sort_by_key(|&number| Reverse((weight(&self.table.rows[number]), number)));
             chosen.truncate(EXPLAINED_MAX);
             chosen.sort_unstable();
         }
@@ -222,7 +213,7 @@ impl<'a> Table<'a> {
             shown if shown == total => writeln!(out, "\nWhy")?,
             shown => writeln!(out, "\nWhy (the {shown} longest of {total} changes; --why shows all)")?,
         }
-        for row in chosen.into_iter().map(|number| &self.rows[number]) {
+        for row in chosen.into_iter().map(|number| &self.table.rows[number]) {
             let [time, term, leader, cause, _] = self.cells(row);
             let title =
                 if row.kind == RowKind::End { "no leader".to_owned() } else { format!("term {term}, {leader}") };
@@ -239,7 +230,7 @@ impl<'a> Table<'a> {
         let other = |word: &str| reason.other.map(|other| format!(" {word} {other}")).unwrap_or_default();
         let other_or = |words: &str| reason.other.map_or_else(|| words.to_owned(), |other| other.to_string());
         let what = match reason.kind {
-            ReasonKind::Timeout => "no longer hears from a leader".to_owned(),
+            ReasonKind::Timeout => "has not heard from a leader in time".to_owned(),
             ReasonKind::Transfer => format!("takes part in a leadership transfer{}", other("with")),
             ReasonKind::LostQuorum => "steps down without a majority".to_owned(),
             ReasonKind::HigherTerm => format!("sees a higher term{}", other("from")),
@@ -251,7 +242,7 @@ impl<'a> Table<'a> {
             ReasonKind::Stopped => "stops".to_owned(),
             ReasonKind::Panicked => "panics".to_owned(),
             ReasonKind::Restarted => "starts again".to_owned(),
-            ReasonKind::LastLine => "writes its last line before the change".to_owned(),
+            ReasonKind::LastLine => "writes its last line before a pause".to_owned(),
             ReasonKind::NoLeader => "has no leader".to_owned(),
             ReasonKind::WrongCluster => format!("is in another cluster than {}", other_or("a peer")),
             ReasonKind::VoteRefused => format!("refuses its vote{}", other("to")),
@@ -270,7 +261,7 @@ fn lines_of(groups: &[Quote]) -> u64 {
 }
 
 fn repeats(count: u64) -> String {
-    if count > 1 { format!(" (the first of {count} such lines)") } else { String::new() }
+    if count > 1 { format!(" (the first of at least {count} such lines)") } else { String::new() }
 }
 
 fn length(row: &TableRow, outage: &Outage) -> String {

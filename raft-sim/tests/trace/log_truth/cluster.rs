@@ -19,6 +19,8 @@ pub(super) struct Cluster {
     pub(super) cut_off: BTreeSet<ServerId>,
     views: BTreeMap<ServerId, View>,
     voters: BTreeMap<ServerId, Vec<ServerId>>,
+    /// NATS and KRaft give up the role as a transfer begins. The simulated leader does so a few milliseconds later.
+    resigned_terms: BTreeSet<u64>,
     message: &'static str,
     records_read: u64,
 }
@@ -28,8 +30,9 @@ impl Cluster {
         let mut world =
             World::new(Scenario { seed, servers, options: system.options(), ..Scenario::default() }).unwrap();
         world.observe(true);
-        let (steps, led, cut_off, views, voters) = Default::default();
-        let mut cluster = Self { system, world, steps, led, cut_off, views, voters, message: "", records_read: 0 };
+        let (steps, led, cut_off, views, voters, resigned_terms) = Default::default();
+        let mut cluster =
+            Self { system, world, steps, led, cut_off, views, voters, resigned_terms, message: "", records_read: 0 };
         (1..=servers).for_each(|server| cluster.note(ServerId(server), Act::Starts { is_new: true }));
         cluster
     }
@@ -63,7 +66,8 @@ impl Cluster {
 
     pub(super) fn working_leader(&self) -> Option<ServerId> {
         let has_majority = |id| 2 * self.supporters(id).len() > self.voters(id).len();
-        self.running().into_iter().find(|&id| self.views[&id].role == RoleName::Leader && has_majority(id))
+        let leads = |view: View| view.role == RoleName::Leader && !self.resigned_terms.contains(&view.term);
+        self.running().into_iter().find(|&id| leads(self.views[&id]) && has_majority(id))
     }
 
     /// Whether the world accepts the input.
@@ -162,6 +166,10 @@ impl Cluster {
             Act::Decides(event) => self.view_after(server, event),
             _ => self.views[&server],
         };
+        let resigns_at_once = self.system.is_kraft() || matches!(self.system, System::Nats | System::NatsDebug);
+        if resigns_at_once && matches!(act, Act::Decides(Event::TransferReady { .. })) {
+            self.resigned_terms.insert(after.term);
+        }
         let before = self.views.insert(server, after).unwrap_or(after);
         self.steps.push(Step { at: self.world.now().0, server, act, before, after, message: self.message, voters });
     }

@@ -3,7 +3,8 @@
 use raft_sim::trace::Source;
 
 use super::dice::Dice;
-use super::system::System;
+use super::form::{Form, Pasting};
+use super::system::{SECOND, System};
 use super::wording::{Line, Precision};
 use crate::log_cases::File;
 
@@ -33,13 +34,15 @@ pub(super) struct Excerpt<'a> {
     pub(super) system: System,
     pub(super) cut: Cut,
     pub(super) times: Times,
-    pub(super) logs: Vec<&'a [Line]>,
+    pub(super) form: Form,
     pub(super) files: Vec<File>,
+    /// The lines of each file. A heading is `None`.
+    lines: Vec<Vec<Option<&'a Line>>>,
 }
 
 impl<'a> Excerpt<'a> {
     pub(super) fn whole(system: System, logs: &'a [Vec<Line>]) -> Self {
-        Self::new(system, logs, Cut::Whole, Times::Usual, &mut Dice::new(0))
+        Self::new(system, logs, Cut::Whole, Times::Usual, Form::default(), &mut Dice::new(0))
     }
 
     pub(super) fn random(system: System, logs: &'a [Vec<Line>], seed: u64) -> Self {
@@ -52,34 +55,86 @@ impl<'a> Excerpt<'a> {
             5 => Times::NotInSomeLines,
             _ => Times::Usual,
         };
-        Self::new(system, logs, cut, times, &mut dice)
+        Self::new(system, logs, cut, times, Form::random(seed), &mut dice)
     }
 
-    fn new(system: System, logs: &'a [Vec<Line>], cut: Cut, times: Times, dice: &mut Dice) -> Self {
+    fn new(system: System, logs: &'a [Vec<Line>], cut: Cut, times: Times, mut form: Form, dice: &mut Dice) -> Self {
         let logs = select(logs, cut, dice);
-        let mut files = Vec::new();
-        for log in &logs {
+        form.only_warnings &= logs.iter().copied().flatten().any(Line::is_warning);
+        let at_level = |log: &'a [Line]| log.iter().filter(|line| !form.only_warnings || line.is_warning()).collect();
+        let logs: Vec<Vec<&Line>> = logs.into_iter().map(at_level).filter(|log: &Vec<_>| !log.is_empty()).collect();
+        let mut excerpt = Self { system, cut, times, form, files: Vec::new(), lines: Vec::new() };
+        for (position, log) in logs.iter().enumerate() {
             let text = log.iter().map(|line| {
                 let precision = match times {
                     Times::Seconds => Precision::Seconds,
                     Times::None => Precision::NoTime,
-                    Times::NotInFirstFile if files.is_empty() => Precision::NoTime,
+                    Times::NotInFirstFile if position == 0 => Precision::NoTime,
                     Times::NotInSomeLines if dice.below(5) == 0 => Precision::NoTime,
                     _ => Precision::Fractions,
                 };
                 line.text(system, precision) + "\n"
             });
-            files.push((format!("server-{}.log", log[0].server.0), text.collect()));
+            let text = form.with_addresses(text.collect(), log[0].server);
+            let is_pasted = position > 0 && excerpt.pastes(&logs[position - 1], log);
+            excerpt.add((form.file_name(log[0].server, position), text), log, is_pasted);
         }
-        Self { system, cut, times, logs, files }
+        excerpt
+    }
+
+    /// Logs are pasted only where the text shows the seam. Otherwise one server could have written the same text.
+    fn pastes(&self, before: &[&Line], log: &[&Line]) -> bool {
+        let end = before[before.len() - 1].at / SECOND;
+        let rises_and_falls = before[0].at / SECOND < end && log[0].at / SECOND + 1 < end;
+        match self.form.pasting {
+            Pasting::None => false,
+            Pasting::WithTail => true,
+            _ => matches!(self.times, Times::Usual | Times::Seconds) && (rises_and_falls || self.system.is_kraft()),
+        }
+    }
+
+    fn add(&mut self, (name, text): File, log: &[&'a Line], is_pasted: bool) {
+        let heading = self.form.heading(&name);
+        if !is_pasted {
+            self.files.push((name, String::new()));
+            self.lines.push(Vec::new());
+        }
+        let last = self.files.len() - 1;
+        if is_pasted {
+            self.files[last].0 = format!("pasted({last}).txt");
+        }
+        self.lines[last].extend(heading.iter().map(|_| None).chain(log.iter().copied().map(Some)));
+        self.files[last].1.extend(heading.into_iter().chain([text]));
+    }
+
+    /// Whether a file has several servers, and neither a heading of `tail` nor each change of role names them.
+    pub(super) fn may_be_refused(&self) -> bool {
+        let names_writers = match self.system {
+            System::Etcd | System::EtcdText => {
+                let has_role = |server| {
+                    self.lines()
+                        .any(|it| it.server == server && it.text(self.system, Precision::NoTime).contains(" at term "))
+                };
+                self.lines().all(|line| has_role(line.server))
+            }
+            system => system.is_kraft(),
+        };
+        let is_pasted = self.files.iter().any(|(name, _)| name.starts_with("pasted"));
+        is_pasted && self.form.pasting != Pasting::WithTail && !names_writers
     }
 
     pub(super) fn line(&self, source: Source) -> &Line {
-        &self.logs[source.file as usize][source.line as usize - 1]
+        self.lines[source.file as usize][source.line as usize - 1].unwrap()
     }
 
     pub(super) fn lines(&self) -> impl Iterator<Item = &Line> {
-        self.logs.iter().copied().flatten()
+        self.sources().map(|(_, line)| line)
+    }
+
+    pub(super) fn sources(&self) -> impl Iterator<Item = (Source, &Line)> {
+        (0..).zip(&self.lines).flat_map(|(file, lines)| {
+            (1..).zip(lines).filter_map(move |(line, &written)| Some((Source { file, line }, written?)))
+        })
     }
 }
 

@@ -14,9 +14,6 @@ use super::system::{MS, SECOND, System};
 use super::truth::Truth;
 use super::wording::{Line, MIDNIGHT, names};
 
-/// One exchange of messages with its saves. Servers learn of one change that far apart.
-const EXCHANGE: u64 = 30 * MS;
-
 #[derive(Default, Debug)]
 pub(super) struct Verdict {
     /// The kinds of false statement, each with the first row that makes it.
@@ -28,8 +25,6 @@ pub(super) struct Verdict {
     pub(super) shared_bounds: u64,
     pub(super) upper_bounds: u64,
     pub(super) right_causes: u64,
-    /// Causes that are marked as inferred, and wrong.
-    pub(super) wrong_inferences: u64,
 }
 
 struct Judge<'a> {
@@ -106,16 +101,16 @@ impl Judge<'_> {
     fn gaps(&self, from: u64, to: u64) -> Vec<Range<u64>> {
         let starts = [0].into_iter().chain(self.led.iter().map(|led| led.end));
         let ends = self.led.iter().map(|led| led.start).chain([u64::MAX]);
-        let touches = |gap: &Range<u64>| gap.start <= to + EXCHANGE && from.saturating_sub(EXCHANGE) <= gap.end;
+        let touches = |gap: &Range<u64>| gap.start <= to && from <= gap.end;
         starts.zip(ends).map(|(start, end)| start..end).filter(touches).collect()
     }
 
     /// The lines of all files but those that the report says that it leaves out.
     fn lines(&self) -> impl Iterator<Item = &Line> {
         let is_unordered = |server| self.table.unordered.iter().any(|&shown| self.server(shown) == Some(server));
-        let is_skipped = |file| self.trace.skipped.iter().any(|skipped| skipped.source.file == file);
-        let logs = (0..).zip(&self.excerpt.logs);
-        logs.filter(move |&(file, log)| !is_skipped(file) && !is_unordered(log[0].server)).flat_map(|(_, log)| *log)
+        let read: BTreeSet<ServerId> = self.trace.events().map(|it| self.excerpt.line(it.source).server).collect();
+        let is_skipped = move |server| !read.contains(&server) && !self.trace.skipped.is_empty();
+        self.excerpt.lines().filter(move |line| !is_skipped(line.server) && !is_unordered(line.server))
     }
 
     fn last_line_at(&self) -> u64 {
@@ -140,26 +135,13 @@ impl Judge<'_> {
     fn table_row(&mut self, row: &TableRow) {
         if self.trace.has_time(row.place.source) {
             let error = row.place.at_us.0.abs_diff(MIDNIGHT + self.at(row.place));
-            self.require(error <= self.tick + EXCHANGE, "time: it is not the line's");
+            self.require(error <= self.tick, "time: it is not the line's");
         }
         let previous = self.verdict.named.last().copied();
         let reign = row.leader.and_then(|leader| self.leadership(row, leader));
         let Some(outage) = row.outage.as_ref().filter(|_| reign.is_some() == row.leader.is_some()) else { return };
-        let from = self.at(outage.start);
-        let to = match (row.kind, self.table.rows.get(self.row + 1)) {
-            _ if reign.is_some() => self.at(row.place),
-            (RowKind::UnnamedLeader, Some(next)) => self.at(next.place),
-            _ => self.last_line_at(),
-        };
         let elected = reign.filter(|_| row.kind != RowKind::Resumed);
-        let gaps = self.gaps(elected.map_or(from, |reign| from.min(self.truth.reigns[reign].elected)), to.max(from));
-        self.require(!gaps.is_empty(), "outage: the leader worked throughout");
-        if gaps.is_empty() {
-            return;
-        }
-        let is_in_gap = |at: &u64| gaps.iter().any(|gap| gap.start <= at + EXCHANGE && *at <= gap.end);
-        let lost = self.truth.lost_campaigns().filter(|&at| at <= to + self.tick).filter(is_in_gap).count();
-        self.require(outage.failed_elections as usize <= lost, "failed elections: too many");
+        self.outage(row, outage);
         self.lower_bound(row);
         self.upper_bound(row, elected);
         self.cause(row, outage, previous, elected);
@@ -167,6 +149,17 @@ impl Judge<'_> {
             let writer = self.excerpt.line(reason.place.source).server;
             self.require(self.server(reason.server) == Some(writer), "reason: another server wrote it");
         }
+    }
+
+    /// An outage is one time without a leader, and its first line lies in it.
+    fn outage(&mut self, row: &TableRow, outage: &Outage) {
+        let start = self.at(outage.start);
+        let gaps = self.gaps(start.saturating_sub(self.tick), start + self.tick);
+        // Such a row states that a shutdown has begun, which is judged as its cause.
+        let is_shutdown = row.length.is_none() && outage.cause == ChangeCause::Restart;
+        self.require(!gaps.is_empty() || is_shutdown, "outage: a leader works at its start");
+        let lost = self.truth.lost_campaigns().filter(|at| gaps.iter().any(|gap| gap.contains(at))).count();
+        self.require(outage.failed_elections as usize <= lost, "failed elections: too many");
     }
 
     /// The number of the reign that a row shows.
@@ -185,33 +178,30 @@ impl Judge<'_> {
         };
         let reign = &reigns[number];
         if row.kind == RowKind::Resumed {
-            self.require(
-                previous == Some(number) && at <= reign.ended.saturating_add(EXCHANGE),
-                "leader: it does not still lead",
-            );
+            let is_same =
+                previous.is_some_and(|it| it == number || (row.term.is_none() && reigns[it].server == reign.server));
+            self.require(is_same, "leader: it is not the previous one");
         } else if previous >= Some(number) {
             self.require(false, "leader: repeated or out of order");
             return None;
         }
         if row.kind == RowKind::Elected {
-            // Another server's line shows the leader at some time of its reign.
-            let latest = if row.inferred { reign.replaced } else { reign.elected + self.tick };
-            self.require(at <= latest.saturating_add(EXCHANGE), "time: not that of the election");
+            self.require(at == reign.elected, "time: not that of the election");
         }
         self.verdict.named.insert(number);
         Some(number)
     }
 
-    /// The least time that a length claims. A measured one is as exact as the clock.
+    /// The least time that a length claims. A measured one is as exact as the clock, and a bound allows for whole seconds.
     fn least_us(&self, length: &RoundedDuration) -> u64 {
-        shown_us(length).saturating_sub(if length.relation == Relation::AtLeast { 0 } else { self.tick })
+        shown_us(length).saturating_sub(if length.relation == Relation::AtLeast { MS } else { self.tick })
     }
 
     fn lower_bound(&mut self, row: &TableRow) {
         let Some((length, bound)) = row.length.as_ref().zip(row.bounds.at_least) else { return };
         let (from, to) = (self.at(bound.from), self.at(bound.to));
         let longest = self.gaps(from.min(to), to.max(from)).iter().map(|gap| gap.end - gap.start).max().unwrap_or(0);
-        self.require(self.least_us(length).saturating_sub(EXCHANGE) <= longest, "length: the lower bound is too high");
+        self.require(self.least_us(length) <= longest, "length: the lower bound is too high");
         let is_timed = self.trace.has_time(bound.from.source) && self.trace.has_time(bound.to.source);
         self.require(is_timed, "length: from a line without a time");
         self.verdict.lower_bounds += 1;
@@ -223,10 +213,7 @@ impl Judge<'_> {
         let most = row.length_max.as_ref().map(shown_us).or(measured.map(|length| length.us + self.tick));
         let Some((most, number)) = most.zip(elected) else { return };
         let since = number.checked_sub(1).map_or(0, |old| self.truth.reigns[old].ended);
-        self.require(
-            self.truth.reigns[number].elected - since <= most + EXCHANGE,
-            "length: the upper bound is too low",
-        );
+        self.require(self.truth.reigns[number].elected - since <= most + MS, "length: the upper bound is too low");
         self.verdict.upper_bounds += 1;
     }
 
@@ -236,22 +223,15 @@ impl Judge<'_> {
         }
         let Some(line) = row.cause_line else { return self.require(false, "cause: no line") };
         let line = self.excerpt.line(line.source);
-        // If leaders between two rows have no lines, the cause may be that of the first change or of the last.
-        let last = elected.map_or(self.truth.reign_at(line.at), |number| number.checked_sub(1));
-        let first = previous.or(self.truth.reign_at(self.at(outage.start)).min(last));
-        let is_true_of = |old: Option<usize>| match (old.map(|old| &self.truth.reigns[old]), outage.cause) {
-            (None, cause) => cause == ChangeCause::Start || cause == ChangeCause::Timeout,
-            // A leader's own timeout follows the end of its leadership.
-            (Some(old), ChangeCause::Timeout) if old.server == line.server && !outage.cause_inferred => false,
-            // No leadership ends in this row, or only in the view of a server that is cut off.
-            (Some(old), ChangeCause::Timeout) if elected.is_none() && line.at + EXCHANGE < old.ended => true,
-            (Some(old), cause) => old.causes.contains(&cause),
-        };
-        match (is_true_of(first) || is_true_of(last), outage.cause_inferred) {
-            (true, _) => self.verdict.right_causes += 1,
-            (false, true) => self.verdict.wrong_inferences += 1,
-            (false, false) => self.require(false, wrong_cause(outage.cause)),
-        }
+        let reigns = &self.truth.reigns;
+        let own = reigns.iter().rposition(|reign| reign.server == line.server && reign.elected <= line.at);
+        let is_own_end = own >= previous && own.is_some_and(|own| reigns[own].causes.contains(&outage.cause));
+        let has_begun = |server, at| self.truth.campaign_cause(server, at) == Some(outage.cause);
+        let winner = elected.filter(|_| row.kind == RowKind::Elected).map(|number| &reigns[number]);
+        let is_election = has_begun(line.server, line.at) && winner.is_none_or(|it| has_begun(it.server, it.elected));
+        let is_true = is_own_end || is_election || (outage.cause == ChangeCause::Start && elected == Some(0));
+        self.require(is_true, wrong_cause(outage.cause));
+        self.verdict.right_causes += u64::from(is_true && elected.is_some());
     }
 
     fn totals(&mut self) {
@@ -259,7 +239,7 @@ impl Judge<'_> {
         let (from, to) = (self.excerpt.lines().map(|line| line.at).min().unwrap(), self.last_line_at());
         let all: u64 = self.gaps(from, to).iter().map(|gap| gap.end.min(to).saturating_sub(gap.start)).sum();
         let least = totals.length.as_ref().map_or(0, |length| self.least_us(length));
-        self.require(least <= all + EXCHANGE * totals.changes as u64, "length: the total is too high");
+        self.require(least <= all + MS * totals.changes as u64, "length: the total is too high");
     }
 
     fn ending(&mut self) {
@@ -271,7 +251,14 @@ impl Judge<'_> {
                 self.require(self.verdict.named.last().copied() >= known, "ending: a later leader is known");
             }
             Ending::NoLeader => {
-                let is_open = |gap: &Range<u64>| last_win.is_none_or(|at| gap.end > at + EXCHANGE);
+                let witness =
+                    self.table.rows.last().and_then(|row| self.server(row.seen_by.or(self.table.only_witness)?));
+                let is_open = |gap: &Range<u64>| {
+                    witness.is_some() || last_win.is_none_or(|at| gap.start > at || gap.end == u64::MAX)
+                };
+
+                let own_lines = self.lines().filter(|line| Some(line.server) == witness);
+                let end = own_lines.map(|line| line.at).max().unwrap_or(end);
                 let has_none = self.gaps(end.saturating_sub(self.tick), end).iter().any(is_open);
                 self.require(has_none, "ending: there is a leader");
             }

@@ -20,13 +20,14 @@ fn outage(table: &mut LeadershipTable) -> &mut Outage {
     start(table).outage.as_mut().unwrap()
 }
 
-const LIES: [(&str, Lie); 14] = [
+const LIES: [(&str, Lie); 15] = [
     ("leader: invented", |table| start(table).leader = start(table).leader.map(|id| ServerId(id.0 % 3 + 1))),
     ("leader: wrong term", |table| start(table).term = Some(Term(1))),
     ("leader: repeated or out of order", |table| table.rows.swap(0, 1)),
-    ("leader: it does not still lead", |table| table.rows[1].kind = RowKind::Resumed),
+    ("leader: it is not the previous one", |table| table.rows[1].kind = RowKind::Resumed),
     ("time: it is not the line's", |table| start(table).place.at_us.0 += SECOND / 10),
     ("time: not that of the election", |table| start(table).place = table.rows[1].place),
+    ("outage: a leader works at its start", |table| outage(table).start = table.rows[1].cause_line.unwrap()),
     ("failed elections: too many", |table| outage(table).failed_elections += 3),
     ("cause: no transfer", |table| outage(table).cause = ChangeCause::Transfer),
     ("length: the lower bound is too high", |table| start(table).length.as_mut().unwrap().text = "2.5 s".into()),

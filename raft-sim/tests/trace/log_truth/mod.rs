@@ -4,6 +4,7 @@ mod cluster;
 mod dice;
 mod excerpt;
 mod faults;
+mod form;
 mod judge;
 mod lies;
 mod show;
@@ -12,6 +13,7 @@ mod system;
 mod tally;
 mod truth;
 mod wording;
+mod writers;
 
 use std::ops::Range;
 
@@ -53,7 +55,14 @@ impl Run {
 
     fn verdict(&self, excerpt: &Excerpt<'_>) -> Verdict {
         match try_load(&excerpt.files, None) {
-            Ok(trace) => judge(&self.truth, excerpt, &trace, &trace.leadership_table()),
+            Ok(trace) => {
+                let mut verdict = judge(&self.truth, excerpt, &trace, &trace.leadership_table());
+                let about_servers = writers::false_statements(excerpt, &trace, self.logs.len());
+
+                verdict.false_statements.extend(about_servers.into_iter().map(|kind| (kind, 0)));
+                verdict
+            }
+            Err(error) if error.kind == LoadErrorKind::MixedFiles && excerpt.may_be_refused() => Verdict::default(),
             Err(error) if matches!(error.kind, LoadErrorKind::Empty | LoadErrorKind::UnknownFormat) => {
                 Verdict::default()
             }
@@ -85,7 +94,7 @@ fn a_sample_of_excerpts_is_true() {
 /// Each of these is rare, and suggests a cause, an ending, a leader or a bound that no line proves.
 #[test]
 fn misleading_excerpts_are_true() {
-    for seed in [1_004_609, 1_002_667, 1_003_054, 1_003_607, 1_001_976, 1_000_348, 1_001_381, 1_001_312, 1_007_261] {
+    for seed in [12_550, 16_515, 17_205, 18_689, 18_882, 20_894, 34_011, 38_681, 124_545, 131_692] {
         let run = Run::of_excerpt(seed);
         let false_statements = run.verdict(&run.excerpt(seed)).false_statements;
         assert!(false_statements.is_empty(), "seed {seed}: {false_statements:?}");

@@ -9,8 +9,10 @@ use crate::log_cases::try_load;
 
 /// All times are true ones, in milliseconds.
 pub(super) fn show(truth: &Truth, excerpt: &Excerpt<'_>) {
-    let texts = excerpt.files.iter().flat_map(|(_, text)| text.lines());
-    let mut lines: Vec<_> = excerpt.lines().zip(texts).collect();
+    let texts: Vec<Vec<&str>> = excerpt.files.iter().map(|(_, text)| text.lines().collect()).collect();
+    println!("{:?}, {:?}", excerpt.form, excerpt.files.iter().map(|(name, _)| name).collect::<Vec<_>>());
+    let mut lines: Vec<_> =
+        excerpt.sources().map(|(at, line)| (line, texts[at.file as usize][at.line as usize - 1])).collect();
     lines.sort_by_key(|(line, _)| line.at);
     for (line, text) in &lines {
         println!("{:7} n{} {text}", line.at / MS, line.server.0);
@@ -22,7 +24,7 @@ pub(super) fn show(truth: &Truth, excerpt: &Excerpt<'_>) {
         let (server, office) = (reign.server.0, reign.elected / MS..reign.ended.min(to) / MS);
         println!("truth: n{server} term {} in {office:?}, works in {led:?}, ends by {:?}", reign.term, reign.causes);
     }
-    let Ok(trace) = try_load(&excerpt.files, None) else { return };
+    let Ok(trace) = try_load(&excerpt.files, None).inspect_err(|error| println!("refused: {error}")) else { return };
     let table = trace.leadership_table();
     let at = |place: Place| excerpt.line(place.source).at / MS;
     let span = |bound: Option<Bound>| bound.map(|bound| at(bound.from)..at(bound.to));

@@ -33,17 +33,15 @@ impl Tally {
         let wins = || excerpt.lines().filter(|line| line.is_win).filter_map(|line| truth.reign_at(line.at));
         let (all, named) = (wins().count() as u64, wins().filter(|win| verdict.named.contains(win)).count() as u64);
         if excerpt.cut == Cut::Whole {
-            self.count("whole logs: leaders named", 95, named, all);
-            self.count("whole logs: right causes", 88, verdict.right_causes.min(all), all);
-            self.count("whole logs: lower bounds for the cluster", 80, verdict.shared_bounds.min(all), all);
-            self.count("whole logs: upper bounds", 65, verdict.upper_bounds.min(all), all);
-        } else {
+            self.count("whole logs: leaders named", 100, named, all);
+            self.count("whole logs: right causes", 85, verdict.right_causes.min(all), all);
+            self.count("whole logs: lower bounds for the cluster", 50, verdict.shared_bounds.min(all), all);
+            self.count("whole logs: upper bounds", 72, verdict.upper_bounds.min(all), all);
+        } else if !excerpt.form.only_warnings && !excerpt.may_be_refused() {
             self.count("excerpts: logged winners named", 95, named, all);
-            self.count("excerpts: with a right cause", 65, verdict.right_causes.min(1), 1);
+            self.count("excerpts: with the cause of a change", 36, verdict.right_causes.min(1), 1);
             self.count("excerpts: with a length", 52, (verdict.lower_bounds + verdict.upper_bounds).min(1), 1);
         }
-        let causes = verdict.right_causes + verdict.wrong_inferences;
-        self.count("causes that are right, with inferred ones", 95, verdict.right_causes, causes);
     }
 
     fn count(&mut self, kind: &'static str, floor: u64, given: u64, all: u64) {

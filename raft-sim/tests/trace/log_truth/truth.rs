@@ -17,7 +17,7 @@ pub(super) struct Reign {
     pub(super) ended: u64,
     /// The next election that is won.
     pub(super) replaced: u64,
-    /// Several can be true: a leader that is cut off loses its quorum, and its followers time out.
+    /// What happens to it in its role. A shutdown can include a transfer, in which it sees a higher term.
     pub(super) causes: Vec<ChangeCause>,
 }
 
@@ -53,7 +53,7 @@ impl Truth {
 
         let mut causes = Vec::new();
         causes.extend(in_office().filter_map(|step| match step.act {
-            Act::Stops | Act::Exits { .. } if step.at < replaced => Some(ChangeCause::Restart),
+            Act::Stops | Act::Exits { .. } => Some(ChangeCause::Restart),
             Act::Decides(Event::TermAdopted { .. }) => Some(ChangeCause::HigherTerm),
             Act::Decides(Event::TransferReady { .. }) => Some(ChangeCause::Transfer),
             Act::Decides(Event::BecameFollower { reason: StepDown::NoQuorum { .. }, .. }) => {
@@ -62,12 +62,6 @@ impl Truth {
             Act::Removes(removed) if removed == server => Some(ChangeCause::Removed),
             _ => None,
         }));
-        // Without a transfer, only a timeout starts the election of the next leader.
-        causes.extend((!causes.contains(&ChangeCause::Transfer)).then_some(ChangeCause::Timeout));
-        let is_all_down = |at| win.voters.iter().all(|&voter| self.has_exited(voter, at));
-        let mut exits = self.steps.iter().filter(|step| matches!(step.act, Act::Exits { .. }));
-        let starts_again = exits.any(|step| (elected..replaced).contains(&step.at) && is_all_down(step.at));
-        causes.extend(starts_again.then_some(ChangeCause::Start));
         Reign { server, term, elected, ended, replaced, causes }
     }
 
@@ -75,14 +69,17 @@ impl Truth {
         self.steps.iter().filter(move |step| step.server == server)
     }
 
+    /// What has started the latest election of a server.
+    pub(super) fn campaign_cause(&self, server: ServerId, at: u64) -> Option<ChangeCause> {
+        let campaign = self.of(server).rfind(|step| step.at <= at && is_campaign(step))?;
+        let is_asked = matches!(campaign.act, Act::Decides(Event::ToldToTimeOut { .. }));
+        Some(if is_asked { ChangeCause::Transfer } else { ChangeCause::Timeout })
+    }
+
     /// The latest thing that happened to a server's process.
     pub(super) fn process(&self, server: ServerId, at: u64) -> Option<&Act> {
         let mut acts = self.of(server).filter(|step| step.at <= at).map(|step| &step.act);
         acts.rfind(|act| matches!(act, Act::Starts { .. } | Act::Stops | Act::Exits { .. } | Act::Freezes | Act::Thaws))
-    }
-
-    fn has_exited(&self, server: ServerId, at: u64) -> bool {
-        matches!(self.process(server, at), Some(Act::Exits { .. }))
     }
 
     /// Whether a server runs throughout a span.

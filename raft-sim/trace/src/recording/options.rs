@@ -29,7 +29,8 @@ pub struct Options {
     pub viewed_max: u32,
     /// The event to keep in view in a longer trace. By default the first violation, or else the end.
     pub around: Option<u32>,
-    /// The run to show, from 1, if a file has several. By default the first with a violation, or else the last.
+    /// The run to show, from 1, if a file has several. By default the first with a violation, or else a trace's
+    /// last and a log's largest.
     pub run: Option<u32>,
 }
 

@@ -54,7 +54,7 @@ impl Clock {
     }
 
     /// In a log with whole seconds, each time between two lines can be wrong by a second.
-    const fn error_us(self, spans: u64) -> u64 {
+    pub(super) const fn error_us(self, spans: u64) -> u64 {
         if self.resolution_us >= SECOND_US { self.resolution_us.saturating_mul(spans) } else { 0 }
     }
 

@@ -72,7 +72,7 @@ export class LeadershipsView {
     if (this.rows.length === 0) return html`<div class="leaderships"><p>${this.summary()}</p>${above}${below}</div>`;
     this.follow();
     const toggle = (): void => this.change(() => (this.isOpen = !this.isOpen));
-    const count = this.rows.filter(({ kind }) => kind !== 'end' && kind !== 'resumed').length;
+    const count = this.rows.filter(({ kind }) => kind === 'elected' || kind === 'elected_earlier').length;
     return html`<div class="leaderships" role="group" aria-label=${words.head}>
       ${above}
       <div class="leaderships-head">
@@ -87,9 +87,10 @@ export class LeadershipsView {
 
   private endingText(): string {
     const words = LOG_TABLE.leaderships;
-    const { ending } = this.leaderships;
+    const { ending, only_witness } = this.leaderships;
     const last = this.rows.at(-1);
-    if (ending === 'no_leader' && last?.seen_by) return words.endsWithout(last.seen_by);
+    const witness = last?.seen_by ?? only_witness;
+    if (ending === 'no_leader' && witness) return words.endsWithout(witness);
     return words.endings[ending](last?.leader ?? 0);
   }
 
@@ -113,7 +114,8 @@ export class LeadershipsView {
       this.goTo(longest.place);
     };
     return html`${notes} ${(totals.length ?? totals.length_max) ? html`<span>${words.changes(totals.changes, lengthText(totals))}</span>` : nothing}
-      ${totals.changes > 1 ? html`<button type="button" class="link" @click=${show}>${name(lengthText(longest))}</button>` : nothing}`;
+      ${totals.changes > 1 || longest.seen_by ? html`<button type="button" class="link" @click=${show}>${name(lengthText(longest))}</button>` : nothing}
+      ${this.rows.some((row) => row.seen_by) ? html`<span class="quiet">${words.withoutViews}</span>` : nothing}`;
   }
 
   private table(): TemplateResult {
@@ -165,7 +167,7 @@ export class LeadershipsView {
     return html`<tr class="leadership" aria-current=${isCurrent ? 'true' : nothing} @click=${() => this.goTo(place)}>
         <td><button type="button" class="link time" title=${words.goTo}>${kind === 'elected_earlier' ? words.before(time) : kind === 'unnamed_leader' ? words.after(time) : time}</button></td>
         <td>${kind === 'end' ? nothing : this.term(row.term)}</td>
-        <td>${kind === 'resumed' ? `${words.still} ` : nothing}${leader !== null ? this.leader(leader, row.inferred) : kind === 'end' ? html`<b class="bad">${words.nobody}</b>` : words.unnamed}</td>
+        <td>${kind === 'resumed' ? `${words.again} ` : nothing}${leader !== null ? this.leader(leader, row.inferred) : kind === 'end' ? html`<b class="bad">${words.nobody}</b>` : words.unnamed}</td>
         <td>${cause}</td>
         <td data-label=${outage ? words.without : nothing}>${outage ? lengthText(row) : nothing}${row.seen_by ? html` <span class="inferred" title=${words.oneView(row.seen_by)}>${words.seenBy(row.seen_by)}</span>` : nothing}</td>
         <td>${outage ? html`<button type="button" class="link" aria-label=${words.whyAt(time)} aria-expanded=${isAsked ? 'true' : 'false'} @click=${ask}>${words.why}</button>` : nothing}</td>
@@ -193,10 +195,11 @@ export class LeadershipsView {
     return from && to && length ? LOG_TABLE.leaderships.bound(durationText(length), from, to) : null;
   }
 
-  private reasons(row: Row, { reasons, cause_inferred, failed_elections }: Outage): TemplateResult {
+  private reasons(row: Row, { reasons, cause, cause_inferred, failed_elections }: Outage): TemplateResult {
     const words = LOG_TABLE.leaderships;
     const notes = [
-      reasons.length === 0 ? words.noReasons : cause_inferred && words.inferredCause,
+      reasons.length === 0 && cause === 'unknown' && words.noReasons,
+      cause_inferred && cause !== 'unknown' && words.inferredCause,
       row.seen_by && words.oneView(row.seen_by),
       failed_elections > 0 && words.failedElections(failed_elections),
       this.bound(row.bounds.at_least, row.length),

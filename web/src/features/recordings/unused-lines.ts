@@ -17,7 +17,10 @@ type List = (typeof LISTS)[number];
 /** A table this short leaves room for a list, and probably needs it. */
 const FEW_ROWS = 2;
 /** The end of a message, which often names the cause. It stays in sight when the rest is shortened. */
-const END = /(.{1,24})$/su;
+const END = /(\s.{1,20})$/su;
+/** A word with a digit can differ among the lines of a group. */
+const VARYING = /(?<![\w.:/-])(?=[\w.:/-]*\d)[\w.:/-]+/g;
+const LOGGER = /^[\w.]*raft: /;
 
 interface Places {
   /** The time of a line, or its number if it has none. */
@@ -82,16 +85,18 @@ export class UnusedLinesView {
 
   private quote({ source, place, last, servers, count, text }: QuotedLine): TemplateResult {
     const ends = place && last ? (count > 1 ? [place, last] : [place]) : [];
-    const times = new Set(ends.map((end) => this.places.when(end)));
-    const [start, end] = messageIn(text).split(END);
-    const link = (to: Place): TemplateResult =>
-      html`<button type="button" class="link" @click=${() => this.places.showInFile(to)}>${this.run.sourceLabel(to.source)}</button>`;
+    const example = messageIn(text);
+    const [start, end] = (count > 1 ? example.replace(VARYING, '#') : example).replace(LOGGER, '').split(END);
+    const link = (to: Place, at: number): TemplateResult =>
+      html`${at > 0 ? ' – ' : nothing}<span class="quiet">${this.places.when(to)}</span>
+        <button type="button" class="link" @click=${() => this.places.showInFile(to)}>${this.run.sourceLabel(to.source)}</button>`;
     return html`<li><details>
       <summary>
         <b>${count}×</b> <code><span>${start}</span><span>${end}</span></code>
-        <span class="quiet">${servers.map((server) => `S${server} `)}${place ? '· ' : nothing}${[...times].join(' – ')}</span>
+        <span class="quiet">${servers.map((server) => `S${server} `)}</span>
       </summary>
       ${place ? ends.map(link) : this.run.sourceLabel(source)}
+      ${count > 1 ? html`<code>${example}</code>` : nothing}
     </details></li>`;
   }
 }

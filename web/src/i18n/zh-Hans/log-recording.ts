@@ -44,7 +44,7 @@ export const logRecording: Catalogue['logRecording'] = {
     started_empty: (server) => `S${server} 启动时没有已落盘的任期。`,
     panicked: (server) => `S${server} 因致命错误退出。`,
     restarted: (server) => `S${server} 重启。`,
-    last_line: (server) => `这是 S${server} 在变更前的最后一行。`,
+    last_line: (server) => `这是 S${server} 在停顿前的最后一行。`,
     follower: (server) => `S${server} 是跟随者。`,
     vote_from: (server, other) => `S${server} 得到 S${other} 的选票。`,
     leader_is: (server, other) => (other === server ? `S${server} 确认自己是领导者。` : `S${server} 跟随 S${other}。`),

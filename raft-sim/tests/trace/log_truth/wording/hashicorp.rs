@@ -20,7 +20,15 @@ pub(super) struct Memory {
     next_complaint: BTreeMap<ServerId, u64>,
 }
 
-pub(super) fn address(server: ServerId) -> String {
+pub(crate) fn bound_address(server: ServerId) -> String {
+    format!("198.51.100.{}:8300", server.0)
+}
+
+pub(crate) fn host(server: ServerId) -> String {
+    format!("n{}.example:8300", server.0)
+}
+
+pub(crate) fn address(server: ServerId) -> String {
     format!("192.0.2.{}:8300", server.0)
 }
 

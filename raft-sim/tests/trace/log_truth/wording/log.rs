@@ -28,6 +28,11 @@ pub(crate) struct Line {
 }
 
 impl Line {
+    /// Whether its level is WARN or higher.
+    pub(crate) fn is_warning(&self) -> bool {
+        ["WARN", "[ERR", "\"warn\"", " W | "].iter().any(|level| self.text.contains(level))
+    }
+
     pub(crate) fn text(&self, system: System, precision: Precision) -> String {
         let (second, us) = (self.at / SECOND, self.at % SECOND);
         let clock = format!("{:02}:{:02}:{:02}", second / 3_600, second / 60 % 60, second % 60);

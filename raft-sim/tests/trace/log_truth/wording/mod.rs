@@ -10,6 +10,7 @@ use raft_core::ServerId;
 
 use super::system::System;
 use super::truth::Truth;
+pub(super) use hashicorp::{address, bound_address, host};
 use log::Log;
 pub(super) use log::{Line, MIDNIGHT, Precision};
 
@@ -26,13 +27,15 @@ pub(super) fn write(system: System, truth: &Truth, server: ServerId) -> Vec<Line
 }
 
 /// Everything that the logs call a server.
-pub(super) fn names(server: ServerId) -> [String; 7] {
+pub(super) fn names(server: ServerId) -> [String; 9] {
     [
         server.0.to_string(),
         format!("n{}", server.0),
         format!("server-{}", server.0),
         etcd::id(server),
-        hashicorp::address(server),
+        address(server),
+        bound_address(server),
+        host(server),
         hashicorp::id(server),
         nats::id(server).to_owned(),
     ]

@@ -90,8 +90,12 @@ fn level(line: &str) -> Option<&str> {
             return Some(before);
         } else if word.starts_with("{\"") {
             break;
-        } else if time::is_level(word) && (at < HEAD_WORDS || !word.contains(char::is_lowercase)) {
-            return Some(word);
+        }
+        // go-ethereum writes `ERROR[time]`. In a sentence, "error" is no level.
+        let level = word.split_once('[').filter(|_| at == 0 && !word.starts_with('[')).map_or(word, |(level, _)| level);
+        let is_in_sentence = || at > 0 && !before.contains(char::is_numeric) && !word.contains(['[', '=']);
+        if time::is_level(level) && (!level.contains(char::is_lowercase) || (at < HEAD_WORDS && !is_in_sentence())) {
+            return Some(level);
         }
         before = word;
     }

@@ -1,13 +1,10 @@
-//! The bounds of an outage. Only this module subtracts the times of lines to get a length.
-//!
-//! A moment is an interval between two lines that have times, and either end can be unknown.
+//! The bounds of an outage, and what the times of lines prove. A line without a time lies between its neighbours.
 
 use std::collections::BTreeMap;
 
 use serde::Serialize;
 
 use super::Place;
-use super::episode::since_us;
 use crate::trace::statement::Untimed;
 use crate::trace::{Source, Trace};
 
@@ -15,7 +12,7 @@ use crate::trace::{Source, Trace};
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
 pub struct Bound {
-    /// The time between the lines, less the time by which the second may be late.
+    /// The time between the lines.
     pub us: u64,
     /// The earlier line.
     pub from: Place,
@@ -33,17 +30,8 @@ pub struct Bounds {
     pub at_most: Option<Bound>,
 }
 
-/// Something has happened at or after one line, and at or before another.
-#[derive(Clone, Copy, Debug)]
-pub(super) struct Moment {
-    pub(super) earliest: Option<Place>,
-    pub(super) latest: Option<Place>,
-}
-
-impl Moment {
-    pub(super) const fn at(line: Place) -> Self {
-        Self { earliest: Some(line), latest: Some(line) }
-    }
+pub(super) const fn since_us(later: Place, earlier: Place) -> u64 {
+    later.at_us.0.saturating_sub(earlier.at_us.0)
 }
 
 impl Bounds {
@@ -65,6 +53,14 @@ impl Trace {
     #[must_use]
     pub fn has_time(&self, line: Source) -> bool {
         self.untimed(line).is_none()
+    }
+
+    /// The event of a line that another thread's line has overtaken is later than the line.
+    pub(super) fn with_own_time(&self, mut line: Place) -> Place {
+        let delays_us = &self.notable.delays_us;
+        let delay_us = delays_us.binary_search_by_key(&line.source, |delay| delay.0).map_or(0, |at| delays_us[at].1);
+        line.at_us.0 = line.at_us.0.saturating_sub(delay_us);
+        line
     }
 
     fn untimed(&self, line: Source) -> Option<&Untimed> {
@@ -92,24 +88,33 @@ impl<'a> Times<'a> {
         Self { trace, neighbours }
     }
 
-    /// The same moment between lines that have times.
-    pub(super) fn dated(&self, moment: Moment) -> Moment {
-        let date = |line: Place, side: fn(&Untimed) -> Option<Source>| match self.trace.untimed(line.source) {
-            None => Some(line),
-            Some(untimed) => *self.neighbours.get(&side(untimed)?)?,
-        };
-        Moment {
-            earliest: moment.earliest.and_then(|line| date(line, |untimed| untimed.previous)),
-            latest: moment.latest.and_then(|line| date(line, |untimed| untimed.next)),
-        }
+    /// This line, or the next one that has a time.
+    pub(super) fn at_or_after(&self, line: Place) -> Option<Place> {
+        self.trace.untimed(line.source).map_or(Some(line), |untimed| *self.neighbours.get(&untimed.next?)?)
     }
 
-    pub(super) fn between(&self, start: Moment, end: Moment) -> Bounds {
-        let (start, end) = (self.dated(start), self.dated(end));
-        let bound = |(from, to): (Place, Place)| Bound { us: since_us(to.at_us, from.at_us), from, to };
-        Bounds {
-            at_least: start.latest.zip(end.earliest).filter(|(from, to)| from.position < to.position).map(bound),
-            at_most: start.earliest.zip(end.latest).map(bound),
-        }
+    pub(super) fn at_or_before(&self, line: Place) -> Option<Place> {
+        self.trace.untimed(line.source).map_or(Some(line), |untimed| *self.neighbours.get(&untimed.previous?)?)
+    }
+
+    pub(super) fn at_least(&self, from: Place, to: Place) -> Option<Bound> {
+        let (from, to) = (self.at_or_after(from)?, self.at_or_before(to)?);
+        (from.position < to.position).then_some(Bound { us: since_us(to, from), from, to })
+    }
+
+    pub(super) fn at_most(&self, from: Place, to: Place) -> Option<Bound> {
+        let (from, to) = (self.at_or_before(from)?, self.at_or_after(to)?);
+        (from != to).then_some(Bound { us: since_us(to, from), from, to })
+    }
+
+    /// Whether `first` cannot be later than `second`. Lines of different servers must be a step of the clock apart.
+    pub(super) fn are_in_order(&self, first: Place, second: Place) -> bool {
+        let writer = |line: Place| self.trace.event(line.position).map(|event| event.server);
+        (writer(first) == writer(second) && first.position <= second.position)
+            || self.at_least(first, second).is_some_and(|bound| bound.us >= self.trace.clock.resolution_us)
+    }
+
+    pub(super) fn are_equal(&self, one: Place, other: Place) -> bool {
+        one.at_us == other.at_us && self.trace.has_time(one.source) && self.trace.has_time(other.source)
     }
 }

@@ -1,30 +1,70 @@
-//! How many members a cluster has at least. A member whose log is missing may have been its leader.
+//! How large a cluster is. Unless a line states that, any number of logs can be missing.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
-use crate::trace::Trace;
+use raft_core::ServerId;
 
-/// No usual cluster is smaller.
-const USUAL_MIN: usize = 3;
+use super::Place;
+use crate::trace::{ServerRole, Statement, Trace};
 
-pub(super) fn count(trace: &Trace) -> usize {
-    let texts = trace.statements.iter().filter_map(|stated| trace.text(stated.position));
-    // hashicorp/raft names the voters that it cannot reach.
-    let missed = texts.clone().filter_map(|text| text.split_once("{Voter ")?.1.split_once('}')?.0.rsplit(' ').next());
-    let addresses = trace.names.iter().map(String::as_str).filter(|name| name.contains(':'));
-    let named = missed.chain(addresses).collect::<BTreeSet<_>>().len();
-    texts.filter_map(stated).chain([named]).fold((trace.header.servers as usize).max(USUAL_MIN), usize::max)
+/// The sizes of a majority that the lines state, with their positions.
+pub(super) struct Majorities {
+    stated: Vec<(usize, usize)>,
+    servers: usize,
 }
 
-/// The voters that a line lists, or the fewest whose majority it states.
-fn stated(text: &str) -> Option<usize> {
-    if let Some((_, rest)) = text.split_once("voters=[") {
-        return Some(rest.split_once(']')?.0.split(',').count());
+#[derive(Clone, Copy)]
+pub(super) struct Size {
+    /// There are at most so many servers.
+    pub(super) servers: usize,
+    /// Without so many of them, no majority remains.
+    pub(super) blocking: usize,
+}
+
+impl Majorities {
+    pub(super) fn of(trace: &Trace, is_log: bool) -> Self {
+        let servers = trace.header.servers as usize;
+        let mut stated = if is_log { Vec::new() } else { vec![(0, servers / 2 + 1)] };
+        let mut votes = BTreeMap::<ServerId, BTreeSet<ServerId>>::new();
+        for line in &trace.statements {
+            let mut majority = None;
+            match line.statement {
+                Statement::Became(ServerRole::Candidate, _) => _ = votes.insert(line.writer, [line.writer].into()),
+                Statement::VoteFrom(voter, _) => _ = votes.get_mut(&line.writer).map(|votes| votes.insert(voter)),
+                // A candidate wins as soon as it has a majority.
+                Statement::Became(ServerRole::Leader, _) => {
+                    majority = votes.remove(&line.writer).map(|votes| votes.len()).filter(|&count| count > 1);
+                }
+                Statement::Clue(..) | Statement::Proves(..) => continue,
+                _ => {}
+            }
+            let majority = trace.text(line.position).and_then(majority_in).or(majority);
+            stated.extend(majority.map(|majority| (line.position, majority)));
+        }
+        // Only the first and the last of equal statements matter.
+        let ends = stated.chunk_by(|one, other| one.1 == other.1).flat_map(|same| [same[0], same[same.len() - 1]]);
+        Self { stated: ends.collect(), servers }
     }
-    if let Some((_, rest)) = text.split_once("election won") {
-        let (_, rest) = rest.split_once("tally")?;
-        let majority: u8 = rest.split(|it: char| !it.is_ascii_digit()).find(|word| !word.is_empty())?.parse().ok()?;
-        return Some(2 * usize::from(majority.saturating_sub(1)));
+
+    /// The members can change, so this allows for all statements around a time.
+    pub(super) fn between(&self, from: Place, to: Place) -> Option<Size> {
+        let first = self.stated.partition_point(|&(position, _)| position <= from.position).saturating_sub(1);
+        let last = self.stated.partition_point(|&(position, _)| position < to.position);
+        let around = || self.stated.iter().take(last + 1).skip(first).map(|&(_, majority)| majority);
+        let servers = self.servers.max(2 * around().max()? - 1);
+        Some(Size { servers, blocking: servers + 1 - around().min()? })
     }
-    Some(text.matches("Suffrage:Voter").count())
+}
+
+fn majority_in(text: &str) -> Option<usize> {
+    if let Some((_, rest)) = text.split_once("lection won") {
+        let (_, rest) = rest.split_once("ally")?;
+        let tally: u8 = rest.split(|it: char| !it.is_ascii_digit()).find(|word| !word.is_empty())?.parse().ok()?;
+        return (tally > 0).then_some(tally.into());
+    }
+    let voters = match text.split_once("voters=[") {
+        Some((_, rest)) => rest.split_once(']')?.0.split_terminator(',').count(),
+        None => text.matches("Suffrage:Voter").count(),
+    };
+    (voters > 0).then_some(voters / 2 + 1)
 }

@@ -2,16 +2,16 @@
 
 mod bounds;
 mod causes;
-mod check;
-mod episode;
-mod extent;
 mod facts;
+mod gap;
+mod history;
+mod leaders;
 mod members;
 mod reasons;
+mod rows;
 mod signs;
 mod table;
 mod unused;
-mod walk;
 
 use raft_core::{ServerId, Term, Time};
 use serde::Serialize;
@@ -75,9 +75,9 @@ pub struct Outage {
     pub at_most_us: Option<u64>,
     /// The elections in it that had no winner.
     pub failed_elections: u32,
-    /// Why the old leadership ended.
+    /// The old leader's own reason, or else how the election began.
     pub cause: ChangeCause,
-    /// Whether no line states that cause.
+    /// Whether no line states that cause. It is then unknown, or follows from the lines by a rule.
     pub cause_inferred: bool,
     /// The lines that state or explain the cause, the most direct first.
     pub reasons: Vec<Reason>,
@@ -117,7 +117,7 @@ pub struct Reason {
     pub kind: ReasonKind,
     /// The other server that it concerns.
     pub other: Option<ServerId>,
-    /// The number of such lines, of which this is the first.
+    /// The least number of such lines around the outage, of which this is the first.
     pub count: u32,
     /// The text of the line. It is empty for a line without a statement, unless all texts were kept.
     pub text: String,
@@ -152,7 +152,7 @@ pub enum ReasonKind {
     Panicked,
     /// The process starts again.
     Restarted,
-    /// The old leader's last line before the change.
+    /// The old leader's last line before a pause in its log.
     LastLine,
     /// The server states that it has no leader.
     NoLeader,
@@ -164,7 +164,7 @@ pub enum ReasonKind {
     DiskError,
     /// The server starts no election, because it is no voter.
     NotVoter,
-    /// An error without a known meaning, which was not logged while the leader worked.
+    /// Not given: [`LeadershipTable::warnings`] has the errors without a known meaning.
     Error,
 }
 

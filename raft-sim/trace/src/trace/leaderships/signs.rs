@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use raft_core::{ServerId, Term};
 
 use super::Place;
-use crate::trace::convert::details::{self, Route};
+use crate::trace::convert::details;
 use crate::trace::{Clue, Content, Event, Format, Proof, ServerRole, Stated, Statement, Trace, TraceEvent};
 
 /// What a server's line shows.
@@ -13,66 +13,88 @@ use crate::trace::{Clue, Content, Event, Format, Proof, ServerRole, Stated, Stat
 pub(super) enum Sign {
     /// Its process runs. This follows the other signs of each line.
     Alive,
-    /// It starts. `fresh` is true if its term shows a new cluster.
-    Started {
-        fresh: bool,
-    },
+    Started(Option<Term>),
     /// Nothing is known about it until it starts again.
     Vanished,
     Stopping,
     Stopped,
     Panicked,
-    /// It wins an election.
-    Elected(Option<Term>),
-    /// It names a leader, which may be itself.
+    /// It wins an election. Some systems say so in a second line too.
+    Elected {
+        term: Option<Term>,
+        may_repeat: bool,
+    },
+    /// It follows a leader, which may be itself.
     Names(ServerId, Option<Term>),
-    /// The event is assumed from a line of another server, which names it as the leader.
-    IsNamed(Option<Term>),
-    /// It has heard by gossip that this server was elected.
-    HeardOf(ServerId),
+    /// This server was elected. The line proves nothing about its writer.
+    HeardOf(ServerId, Option<Term>),
     Proves(Proof, Option<Term>),
-    Follows(Option<Term>),
-    /// It follows again after a Pre-Vote, with this election timeout in microseconds.
-    Returns(Option<Term>, u64),
-    /// It starts a Pre-Vote.
-    PreCandidate(Option<Term>),
-    Candidate(Option<Term>),
-    Voted(ServerId, Term),
-    Lost(Option<ServerId>),
+    /// It becomes a follower, with this timeout in microseconds.
+    Follows(Option<Term>, Option<u64>),
+    Campaigns(Step, Option<Term>),
+    /// It has no leader in this term, and may name the one that it had.
+    Lost(Option<ServerId>, Option<Term>),
     /// It leaves a term that this server has led.
     Led(ServerId, Term),
     Clue(Clue, Option<ServerId>),
-    /// It opens a route of NATS, or loses one to a server that the line may name.
-    Opened(Route),
-    Closed(Route, Option<ServerId>),
-    /// It logs an error without a known meaning. The number identifies the message.
-    Error(u64),
 }
 
-/// The servers whose lines nothing orders among those of the others, because they have no times.
+/// The lines of one election, in their order. A system writes some of them.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(super) enum Step {
+    Timeout,
+    Campaign,
+    PreCandidate,
+    Candidate,
+}
+
+impl Sign {
+    /// Whether a log with this line has all changes of role. One with only warnings has none.
+    pub(super) const fn is_about_role(self) -> bool {
+        match self {
+            Self::Campaigns(step, _) => matches!(step, Step::PreCandidate | Step::Candidate),
+            Self::Lost(_, term) => term.is_some(),
+            _ => matches!(self, Self::Started(_) | Self::Elected { .. } | Self::Names(..) | Self::Follows(..)),
+        }
+    }
+
+    /// The term that the writer has reached at least.
+    pub(super) fn own_term(self, format: Format) -> Option<Term> {
+        match self {
+            // With Pre-Vote, hashicorp/raft logs the term that it asks for.
+            Self::Campaigns(_, term) if format == Format::Hashicorp => Some(Term(term?.0.saturating_sub(1))),
+            Self::Started(term) | Self::Elected { term, .. } | Self::Follows(term, _) => term,
+            Self::Campaigns(_, term) | Self::Names(_, term) | Self::Lost(_, term) => term,
+            _ => None,
+        }
+    }
+}
+
+/// The servers whose lines nothing orders among those of the others, because they have no times, or a win has neither time nor term.
 pub(super) fn unordered(trace: &Trace) -> Vec<ServerId> {
     if trace.untimed.is_empty() {
         return Vec::new();
     }
-    // For each server: whether a line has a time, and the number of its lines.
-    let (mut servers, mut files) = (BTreeMap::<ServerId, (bool, usize)>::new(), BTreeSet::new());
-    for (server, event) in
-        trace.events().filter(|event| !event.assumed).filter_map(|event| Some((event.server?, event)))
-    {
-        let (has_time, lines) = servers.entry(server).or_default();
-        (*has_time, *lines) = (*has_time || trace.has_time(event.source), *lines + 1);
-        files.insert(event.source.file);
+    let lines = || trace.events().filter(|event| !event.assumed).filter_map(|event| Some((event.server?, event)));
+    let mut counts = BTreeMap::<ServerId, usize>::new();
+    lines().for_each(|(server, _)| *counts.entry(server).or_default() += 1);
+    let mut ordered: BTreeSet<ServerId> =
+        lines().filter(|(_, event)| trace.has_time(event.source)).map(|it| it.0).collect();
+    // Terms order the lines, and so does a file in which the servers take turns.
+    let turns = lines().zip(lines().skip(1)).filter(|(one, next)| one.0 != next.0).count();
+    let is_merged = turns >= counts.len() && lines().is_sorted_by_key(|(_, event)| event.source);
+    if ordered.is_empty() && (is_merged || matches!(trace.format, Format::EtcdLog | Format::Kraft)) {
+        return Vec::new();
     }
-    let Some((&longest, &(any_time, _))) = servers.iter().max_by_key(|&(_, &rank)| rank) else { return Vec::new() };
-    let has_all_terms = matches!(trace.format, Format::EtcdLog | Format::Kraft);
-    let is_ordered = |server: ServerId, has_time: bool| {
-        has_time || (!any_time && (files.len() == 1 || has_all_terms || server == longest))
-    };
-    servers
-        .into_iter()
-        .filter(|&(server, (has_time, _))| !is_ordered(server, has_time))
-        .map(|(server, _)| server)
-        .collect()
+    for (server, event) in lines().filter(|(_, event)| !trace.has_time(event.source)) {
+        if matches!(event.fact, Some(TraceEvent::Leader(_, Term::ZERO))) {
+            ordered.remove(&server);
+        }
+    }
+    if ordered.is_empty() {
+        ordered.extend(counts.keys().max_by_key(|&server| counts[server]));
+    }
+    counts.into_keys().filter(|server| !ordered.contains(server)).collect()
 }
 
 /// Passes the signs of all servers but those `left_out` to `take`, in order.
@@ -88,15 +110,7 @@ pub(super) fn for_each(trace: &Trace, left_out: &[ServerId], mut take: impl FnMu
         let place = Place { position, at_us: event.at, source: event.source };
         let Some(server) = event.server else { continue };
         if position == 0 && !is_log && starts_empty(trace) {
-            take(place, server, Sign::Started { fresh: true });
-        }
-        let is_stated = statements.peek().is_some_and(|stated| stated.position <= position);
-        if is_log && !is_stated && event.fact.is_none() {
-            trace
-                .text(position)
-                .and_then(details::error)
-                .into_iter()
-                .for_each(|key| take(place, server, Sign::Error(key)));
+            take(place, server, Sign::Started(None));
         }
         let mut has_started = false;
         while let Some(stated) = statements.next_if(|stated| stated.position <= position) {
@@ -131,33 +145,37 @@ fn known(term: Term) -> Option<Term> {
 fn of_statement(trace: &Trace, stated: &Stated, event: &Event) -> Option<Sign> {
     let text = trace.text(stated.position).unwrap_or_default();
     Some(match stated.statement {
-        Statement::Started(term) => Sign::Started { fresh: term.is_some_and(|term| term.0 <= 1) },
+        Statement::Started(term) => Sign::Started(term),
         Statement::Stopping => Sign::Stopping,
         Statement::Panicked => Sign::Panicked,
-        Statement::Became(ServerRole::Leader, term) => match event.fact {
+        Statement::Became(ServerRole::Leader, term) => {
             // The converter may know the term from an earlier line.
-            Some(TraceEvent::Leader(_, of_event)) => Sign::Elected(term.or(known(of_event))),
-            _ => Sign::Elected(term),
-        },
-        Statement::Became(ServerRole::Candidate, term) => Sign::Candidate(term),
-        // A pre-candidate counts as a follower elsewhere.
-        Statement::Became(ServerRole::Follower, term) if details::starts_pre_vote(text) => Sign::PreCandidate(term),
-        Statement::Became(ServerRole::Follower, term) => {
-            details::timeout_us(text).map_or(Sign::Follows(term), |timeout_us| Sign::Returns(term, timeout_us))
+            let of_event = if let Some(TraceEvent::Leader(_, term)) = event.fact { known(term) } else { None };
+            Sign::Elected { term: term.or(of_event), may_repeat: details::may_repeat_win(text) }
         }
+        Statement::Became(ServerRole::Candidate, term) => Sign::Campaigns(Step::Candidate, term),
+        // A pre-candidate counts as a follower elsewhere.
+        Statement::Became(ServerRole::Follower, term) if details::starts_pre_vote(text) => {
+            Sign::Campaigns(Step::PreCandidate, term)
+        }
+        // Before 3.5, only this epoch shows a start of KRaft.
+        Statement::Became(ServerRole::Follower, term @ Some(Term::ZERO)) => Sign::Started(term),
+        Statement::Became(ServerRole::Follower, term) => Sign::Follows(term, details::timeout_us(text)),
         Statement::Became(ServerRole::Down, _) => Sign::Stopped,
-        Statement::Voted(candidate, term) => Sign::Voted(candidate, term),
+        Statement::Voted(_, term) => Sign::Lost(None, Some(term)),
         Statement::VoteFrom(..) => return None,
         Statement::Proves(proof, term) => Sign::Proves(proof, term),
-        Statement::LeaderIs(leader, _) if details::is_gossip(text) => Sign::HeardOf(leader),
+        Statement::LeaderIs(leader, _) if details::is_gossip(text) => Sign::HeardOf(leader, None),
+        Statement::Clue(Clue::NewLeader, _) if details::is_gossip(text) => return None,
         Statement::LeaderIs(leader, term) => Sign::Names(leader, term.and_then(known)),
-        Statement::LeaderLost(leader, _) => Sign::Lost(leader),
+        Statement::LeaderLost(leader, term) => Sign::Lost(leader, term),
+        // A former leader remembers that it has led its term, also after a restart.
+        Statement::Led(leader, term) if leader == stated.writer && !text.contains("from Leader") => {
+            Sign::HeardOf(leader, Some(term))
+        }
         Statement::Led(leader, term) => Sign::Led(leader, term),
         Statement::Clue(Clue::Campaign, _) if details::wins_pre_vote(text) => return None,
-        Statement::Clue(Clue::Connected, _) => Sign::Opened(details::route(text)?),
-        Statement::Clue(Clue::FailedContact, other) => {
-            details::route(text).map_or(Sign::Clue(Clue::FailedContact, other), |route| Sign::Closed(route, other))
-        }
+        Statement::Clue(Clue::Campaign, _) => Sign::Campaigns(Step::Campaign, None),
         Statement::Clue(clue, other) => Sign::Clue(clue, other),
     })
 }
@@ -165,14 +183,14 @@ fn of_statement(trace: &Trace, stated: &Stated, event: &Event) -> Option<Sign> {
 fn of_event(event: &Event) -> Option<Sign> {
     Some(match *event.fact.as_ref()? {
         TraceEvent::Begin(server, ref begin) if begin.leads => Sign::Names(server, known(begin.term)),
-        TraceEvent::Leader(_, term) if event.assumed => Sign::IsNamed(known(term)),
-        TraceEvent::Leader(_, term) => Sign::Elected(known(term)),
+        TraceEvent::Leader(server, term) if event.assumed => Sign::HeardOf(server, known(term)),
+        TraceEvent::Leader(_, term) => Sign::Elected { term: known(term), may_repeat: false },
         TraceEvent::Crash(..) | TraceEvent::StepDown(_) if event.assumed => Sign::Vanished,
         TraceEvent::Crash(..) => Sign::Stopped,
-        TraceEvent::Restart(..) => Sign::Started { fresh: false },
-        TraceEvent::Term(_, term) if !event.assumed => Sign::Follows(known(term)),
-        TraceEvent::StepDown(_) => Sign::Follows(None),
-        TraceEvent::Candidate(_) => Sign::Candidate(None),
+        TraceEvent::Restart(..) => Sign::Started(None),
+        TraceEvent::Term(_, term) if !event.assumed => Sign::Follows(known(term), None),
+        TraceEvent::StepDown(_) => Sign::Follows(None, None),
+        TraceEvent::Candidate(_) => Sign::Campaigns(Step::Candidate, None),
         TraceEvent::Send { to, kind: Some(ref kind), .. } if is_timeout_now(kind) => {
             Sign::Clue(Clue::Transfer, Some(to))
         }

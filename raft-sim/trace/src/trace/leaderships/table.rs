@@ -3,15 +3,14 @@
 use raft_core::{ServerId, Term};
 use serde::Serialize;
 
-use super::bounds::{Bound, Bounds, Moment, Times};
-use super::episode::{Next, SECOND_US};
-use super::extent::Extent;
+use super::bounds::{Bound, Bounds};
 use super::facts::Facts;
-use super::reasons::{Hints, Window};
+use super::history::Mention;
 use super::unused::{self, UnusedLines};
-use super::walk::Walk;
-use super::{ChangeCause, Leadership, Leaderships, Outage, Place, causes, check, signs};
+use super::{ChangeCause, Leadership, Leaderships, Outage, Place, rows, signs};
 use crate::trace::{Clock, RoundedDuration, Source, Trace};
+
+const SECOND_US: u64 = 1_000_000;
 
 /// The leaderships and the times without a leader, as they are shown.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
@@ -97,7 +96,7 @@ pub enum RowKind {
     Elected,
     /// A line shows a leader that was elected before.
     ElectedEarlier,
-    /// A majority follows the same leader again, in the same term.
+    /// The same server is followed again. Without a term, it may have been elected anew.
     Resumed,
     /// An outage began. No line names the leader after it.
     UnnamedLeader,
@@ -109,13 +108,13 @@ pub enum RowKind {
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
 pub struct Totals {
-    /// The number of outages.
+    /// The number of rows. Two can be one outage if no leader is known between them.
     pub changes: usize,
     /// The sum of their lengths if all are measured, or else of their lower bounds.
     pub length: Option<RoundedDuration>,
     /// The sum of their upper bounds, if all have one and not all are measured.
     pub length_max: Option<RoundedDuration>,
-    /// The index of the row with the greatest [`weight_us`](TableRow::weight_us).
+    /// The index of the row with the greatest [`weight_us`](TableRow::weight_us). It may be one server's view.
     pub longest_row: usize,
     /// Whether the bounds show that no other outage is longer.
     pub is_longest_certain: bool,
@@ -126,28 +125,8 @@ impl Trace {
     #[must_use]
     pub fn leadership_table(&self) -> LeadershipTable {
         let unordered = signs::unordered(self);
-        let (mut walk, mut hints) = (Walk::new(self, Facts::of(self, &unordered)), Hints::default());
-        signs::for_each(self, &unordered, |place, server, sign| {
-            walk.take(place, server, sign);
-            hints.take(place, server, sign);
-        });
-        walk.finish();
-        let mut rows: Vec<TableRow> = walk.rows.iter().map(TableRow::led).collect();
-        let times = Times::new(self);
-        for (number, change) in walk.changes.iter().enumerate() {
-            let at = if let Next::Row(row) = change.next { row } else { rows.len() };
-            match change.next {
-                Next::Row(_) => {}
-                Next::Same(row) => {
-                    rows.push(TableRow { kind: RowKind::Resumed, place: change.end, ..rows[row].clone() })
-                }
-                Next::Unnamed => rows.push(TableRow::leaderless(RowKind::UnnamedLeader, change.end)),
-                Next::End => rows.push(TableRow::leaderless(RowKind::End, change.end)),
-            }
-            rows[at].set_outage(self, &times, &walk, &hints, number);
-        }
-        // Several lines can have one time, so their positions decide.
-        rows.sort_by_key(|row| (row.kind == RowKind::End, row.place.position));
+        let facts = Facts::of(self, &unordered);
+        let rows = rows::find(&facts);
         let unused::Lists { warnings, about_leaders, not_recognised, other_errors } = unused::find(self, &rows);
         let mut table = LeadershipTable {
             warnings,
@@ -155,12 +134,12 @@ impl Trace {
             not_recognised,
             other_errors,
             totals: Totals::of(&rows, self.clock),
-            ending: Ending::of(&rows, &walk),
-            ends_with_shutdown: walk.is_shut_down(),
-            has_times: walk.has_times,
+            ending: Ending::of(&rows, &facts),
+            ends_with_shutdown: facts.is_shut_down(),
+            has_times: self.has_times(),
             untimed: Vec::new(),
             unordered,
-            only_witness: walk.only_writer().filter(|_| rows.iter().any(|row| row.outage.is_some())),
+            only_witness: facts.only_writer().filter(|_| rows.iter().any(|row| row.outage.is_some())),
             rows,
         };
         let mut untimed = Vec::new();
@@ -209,10 +188,10 @@ impl LeadershipTable {
 }
 
 impl Ending {
-    fn of(rows: &[TableRow], walk: &Walk) -> Self {
+    fn of(rows: &[TableRow], facts: &Facts<'_>) -> Self {
         let Some(last) = rows.last() else { return Self::Empty };
         match last.kind {
-            RowKind::End if walk.is_shut_down() => Self::Shutdown,
+            RowKind::End if facts.is_shut_down() => Self::Shutdown,
             RowKind::End => Self::NoLeader,
             RowKind::UnnamedLeader => Self::Unknown,
             _ => Self::Leader,
@@ -221,13 +200,13 @@ impl Ending {
 }
 
 impl TableRow {
-    fn leaderless(kind: RowKind, place: Place) -> Self {
+    pub(super) fn leaderless(kind: RowKind, place: Place) -> Self {
         Self {
             kind,
             place,
             leader: None,
             term: None,
-            inferred: kind == RowKind::UnnamedLeader,
+            inferred: false,
             outage: None,
             cause_line: None,
             bounds: Bounds::default(),
@@ -238,51 +217,13 @@ impl TableRow {
         }
     }
 
-    fn led(&Leadership { start, began_earlier, leader, term, inferred, .. }: &Leadership) -> Self {
-        let kind = if began_earlier { RowKind::ElectedEarlier } else { RowKind::Elected };
-        Self { leader: Some(leader), term, inferred, ..Self::leaderless(kind, start) }
+    pub(super) fn led(kind: RowKind, line: Mention, inferred: bool) -> Self {
+        Self { leader: Some(line.leader), term: line.term, inferred, ..Self::leaderless(kind, line.place) }
     }
 
-    /// Fills in the outage of the change with this number.
-    fn set_outage(&mut self, trace: &Trace, times: &Times<'_>, walk: &Walk, hints: &Hints, number: usize) {
-        let change = &walk.changes[number];
-        if change.is_only_announced() {
-            return;
-        }
-        let won = self.term.filter(|_| self.kind != RowKind::Resumed);
-        let failed_elections = change.episode.failed_elections(won);
-        let window = Window::new(hints, walk, number, failed_elections > 0);
-        let found = causes::find(walk, change, &window).and_then(|found| check::cause(&walk.facts, change, found));
-        let cause = found.map_or(ChangeCause::Unknown, |found| found.kind);
-        let extent = Extent { trace, times, walk, change, cause };
-        let (start, mut bounds) = (extent.first_line(), extent.bounds(&window));
-        let checked = check::outage(&extent, bounds.at_least, failed_elections);
-        (bounds.at_least, self.seen_by) = (checked.at_least, checked.seen_by);
-        if self.kind == RowKind::End
-            && self.seen_by.or(walk.only_writer()).is_some_and(|witness| check::may_end_with_leader(&extent, witness))
-        {
-            (self.kind, self.inferred) = (RowKind::UnnamedLeader, true);
-        }
-        let shown = times.between(Moment::at(start), Moment::at(change.end));
-        let start_unknown = extent.is_start_unknown() || (shown.at_least.is_none() && !trace.has_time(start.source));
-        let duration_us = shown.at_least.filter(|_| !start_unknown).map_or(0, |bound| bound.us);
-        self.outage = Some(Outage {
-            start,
-            start_unknown,
-            duration_us,
-            at_most_us: bounds.at_most.map(|bound| bound.us).filter(|&us| us > duration_us),
-            failed_elections: checked.failed_elections,
-            cause,
-            // The timeout of a server that may be cut off need not be what has replaced the leader.
-            cause_inferred: found.is_none_or(|found| found.inferred)
-                || (cause == ChangeCause::Timeout
-                    && (self.seen_by.is_some() || (self.inferred && failed_elections > 0))
-                    && self.leader.is_some()),
-            reasons: window.reasons(trace, cause, extent.last_line()),
-        });
-        self.place = if self.leader.is_some() { self.place } else { start };
-        (self.cause_line, self.bounds, self.unwatched) = (found.map(|found| found.line), bounds, change.unwatched);
-        (self.length, self.length_max) = rounded(&[bounds], trace.clock);
+    pub(super) fn set_bounds(&mut self, bounds: Bounds, clock: Clock) {
+        self.bounds = bounds;
+        (self.length, self.length_max) = rounded(&[bounds], clock);
     }
 
     /// The length by which outages are ranked: the lower bound, or the upper one if nobody watched.
@@ -298,10 +239,8 @@ impl TableRow {
         }
     }
 
-    fn counts_in_totals(&self) -> bool {
-        self.kind != RowKind::End
-            && self.seen_by.is_none()
-            && self.outage.as_ref().is_some_and(|outage| outage.cause != ChangeCause::Start)
+    fn is_ranked(&self) -> bool {
+        self.kind != RowKind::End && self.outage.as_ref().is_some_and(|outage| outage.cause != ChangeCause::Start)
     }
 }
 
@@ -313,21 +252,28 @@ fn rounded(all: &[Bounds], clock: Clock) -> (Option<RoundedDuration>, Option<Rou
         return (Some(clock.measured(lower_us)), None);
     }
     let upper_us = all.iter().try_fold(0, |sum, bounds| Some(bounds.at_most?.us.saturating_add(sum)));
-    (clock.at_least(lower_us, lower().count() as u64), upper_us.map(|us| clock.at_most(us, all.len() as u64)))
+    // A bound that is shorter than the clock's error must not take from the others.
+    let proved = || lower().filter(|bound| bound.us > clock.error_us(1));
+    (
+        clock.at_least(proved().fold(0, |sum, bound| bound.us.saturating_add(sum)), proved().count() as u64),
+        upper_us.map(|us| clock.at_most(us, all.len() as u64)),
+    )
 }
 
 impl Totals {
     fn of(rows: &[TableRow], clock: Clock) -> Option<Self> {
-        let counted = || rows.iter().enumerate().filter(|(_, row)| row.counts_in_totals());
+        let ranked = || rows.iter().enumerate().filter(|(_, row)| row.is_ranked());
+        let counted = || ranked().filter(|(_, row)| row.seen_by.is_none());
         let has_length = |(_, row): &(usize, &TableRow)| row.length.is_some() || row.length_max.is_some();
-        let (longest_row, longest) = counted().filter(has_length).max_by_key(|(_, row)| row.weight_us())?;
+        counted().find(has_length)?;
+        let (longest_row, longest) = ranked().filter(has_length).max_by_key(|(_, row)| row.weight_us())?;
         let all: Vec<Bounds> = counted().map(|(_, row)| row.bounds).collect();
         // A change of leader whose outage no line shows can have any length.
         let is_complete = rows.iter().skip(1).all(|row| row.outage.is_some() && row.seen_by.is_none());
         let (length, length_max) = rounded(&all, clock);
         let is_shorter =
             |row: &TableRow| row.bounds.at_most.zip(longest.bounds.at_least).is_some_and(|(a, b)| a.us <= b.us);
-        let is_longest_certain = is_complete && counted().all(|(number, row)| number == longest_row || is_shorter(row));
+        let is_longest_certain = is_complete && ranked().all(|(number, row)| number == longest_row || is_shorter(row));
         Some(Self { changes: all.len(), length, length_max, longest_row, is_longest_certain })
     }
 }

@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-use raft_core::{ServerId, Time};
+use raft_core::ServerId;
 use serde::Serialize;
 
 use super::{Place, TableRow};
@@ -91,13 +91,11 @@ fn groups<'a>(trace: &'a Trace, rows: &[TableRow]) -> Vec<(WordingId, Group<'a>)
     let reasons = rows.iter().flat_map(|row| &row.outage).flat_map(|outage| &outage.reasons);
     let reasons: BTreeSet<Source> = reasons.map(|reason| reason.place.source).collect();
     let [mut placed, mut unplaced]: [BTreeMap<WordingId, Group<'_>>; 2] = Default::default();
-    let delays_us = &trace.notable.delays_us;
     for (position, (&id, event)) in trace.order.iter().zip(trace.events()).enumerate() {
         let Some(&Some(wording)) = trace.notable.of_events.get(id as usize) else { continue };
         let group = placed.entry(wording).or_default();
         group.add(trace, event.source);
-        let delay_us = delays_us.binary_search_by_key(&event.source, |delay| delay.0).map_or(0, |at| delays_us[at].1);
-        let place = Place { position, at_us: Time(event.at.0.saturating_sub(delay_us)), source: event.source };
+        let place = trace.with_own_time(Place { position, at_us: event.at, source: event.source });
         group.first = group.first.filter(|first| first.at_us <= place.at_us).or(Some(place));
         group.last = group.last.filter(|last| last.at_us > place.at_us).or(Some(place));
         group.servers.extend(event.server);

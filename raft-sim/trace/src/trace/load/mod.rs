@@ -21,6 +21,7 @@ use super::version_2::FullHeader;
 use super::{Format, Limits, OnError, Source, TraceCheck, syntax};
 
 const FILES_MAX: u32 = 1_000;
+const KNOWN_SYSTEMS: &str = "Known logs are those of etcd, raft-rs, TiKV, hashicorp/raft, Consul, Nomad, Vault, NATS JetStream and Kafka with KRaft";
 
 /// Options for reading and checking.
 #[derive(Clone, Debug)]
@@ -135,6 +136,7 @@ impl Loader {
     }
 
     /// Chooses among the runs in one file, from 1. The default is the first run with a violation, or else the last.
+    /// Of ordinary logs, it is the largest in place of the last.
     pub const fn select_run(&mut self, run: u32) {
         self.selected_run = Some(run);
     }
@@ -229,6 +231,8 @@ impl Loader {
         let Some((format, converter)) = self.converter.take().filter(|_| self.lines_used.iter().any(|&used| used > 0))
         else {
             let empty = || LoadError::new(LoadErrorKind::Empty, "a trace", "no line");
+            // Beside text of an unknown system, its binary files are not the problem.
+            self.unread.retain(|unread| self.unknown.is_none() || !unread.why.starts_with(super::unpack::NOT_TEXT));
             let unread = self.unread.into_iter().next().map(|Skipped { source, why }| LoadError {
                 source: Some(source),
                 kind: LoadErrorKind::Encoding,
@@ -409,7 +413,7 @@ impl Loader {
     fn detect(&mut self, line: &[u8]) {
         if self.unknown.is_none() {
             let found = match std::str::from_utf8(line) {
-                Ok(text) => format!("none; the text starts with {}", quoted(text)),
+                Ok(text) => format!("none; the text starts with {}. {KNOWN_SYSTEMS}", quoted(text)),
                 Err(_) => "bytes that are not valid Unicode (save the file as UTF-8)".to_owned(),
             };
             let expected = format!("a line in {} format", self.options.format.map_or("a known", Format::name));

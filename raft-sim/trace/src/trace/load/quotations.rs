@@ -9,12 +9,15 @@ pub(super) const JSON_REPORT: &str = "this is a report of `raft-sim check --json
 
 /// The starts of the headlines and headings of a report, also those of earlier versions. The command writes them, and
 /// depends on this crate. So its test `each_headline_and_heading_marks_a_saved_report` compares the two.
-const REPORT_STARTS: [&str; 13] = [
+const REPORT_STARTS: [&str; 16] = [
     "The last known leader is S",
     "The log ends without a leader, ",
     "The log does not show the last leader.",
     "The last leader in the log was not",
     "At the end of the log, S",
+    "At the end of its log, S",
+    "The log ends with a shutdown of ",
+    "No leader is known after ",
     "No leader was recognised",
     "No line shows a leader or",
     "* inferred: no ",

@@ -48,17 +48,20 @@ impl Causes {
     pub(super) fn new<'a>(header: &Header, events: &Events, lanes: impl Iterator<Item = &'a [EventId]>) -> Self {
         let mut causes = Self { sorted: Vec::new(), simulated: header.is_simulated() };
         for lane in lanes {
-            causes.add_lane(events, lane, header.observed.contains(&Observed::Save));
+            causes.add_lane(events, lane, header);
         }
         causes.sorted.sort_unstable();
         causes
     }
 
-    fn add_lane(&mut self, events: &Events, lane: &[EventId], saves: bool) {
+    fn add_lane(&mut self, events: &Events, lane: &[EventId], header: &Header) {
+        let saves = header.observed.contains(&Observed::Save);
+        // An excerpt of a log can begin long after its server has entered the first term that it states.
+        let mut may_be_late = header.observed.len() <= 1;
         let mut leads = None;
         // The last entry of each term in each append that is not saved yet.
         let mut ends: Vec<EntryId> = Vec::new();
-        for &id in lane {
+        for (at, &id) in lane.iter().enumerate() {
             let (Some(ServerId(server)), Some(fact)) = (events[id].server, &events[id].fact) else { continue };
             let mut add = |key| self.sorted.push((key, id));
             let stored = |entry: EntryId| (Kind::Stored, server, entry.term.0, entry.index.0);
@@ -76,8 +79,10 @@ impl Causes {
                 TraceEvent::Join(_) => add((Kind::Joined, server, 0, 0)),
                 TraceEvent::Term(_, term) => {
                     leads = leads.filter(|&led| led == term);
+                    let next = lane.get(at + 1).and_then(|&next| events[next].fact.as_ref());
+                    let campaigns = matches!(next, Some(TraceEvent::Candidate(_)));
                     // An assumed term has the time of another server's line, which may follow the votes.
-                    if !events[id].assumed {
+                    if !events[id].assumed && (!std::mem::take(&mut may_be_late) || campaigns) {
                         add((Kind::EnteredTerm, server, term.0, 0));
                     }
                 }

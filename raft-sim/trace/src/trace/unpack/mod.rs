@@ -21,6 +21,7 @@ use padding::GzipMembers;
 
 use super::{LoadError, LoadErrorKind};
 
+pub(super) const NOT_TEXT: &str = "the file is not text";
 const CHUNK_BYTES: usize = 1 << 16;
 /// A zip archive of rotated logs needs two, and an archive of those three.
 const DEPTH_MAX: u32 = 4;
@@ -231,7 +232,7 @@ impl Unpacker {
         let (head, error) = input.read_head();
         match contents::kind_of(&head) {
             Kind::Unsupported(why) => return Err(why.to_owned()),
-            Kind::Binary if is_found => return Err("the file is not text".to_owned()),
+            Kind::Binary if is_found => return Err(NOT_TEXT.to_owned()),
             Kind::Gzip | Kind::Zip if depth >= DEPTH_MAX => {
                 return Err(format!("the file is packed more than {DEPTH_MAX} times"));
             }
@@ -244,7 +245,7 @@ impl Unpacker {
                 let mut text = BufReader::new(self.whole(input, head, depth));
                 let has_text = padding::skip_zeros(&mut text.by_ref().take(self.bytes_max));
                 if !has_text.map_err(|error| why_ended(&error, depth > 0))? {
-                    return Err("the file is not text: only zero bytes were found".to_owned());
+                    return Err(format!("{NOT_TEXT}: only zero bytes were found"));
                 }
                 let open = Box::new(move || Ok(Input::Stream(Box::new(text))));
                 self.waiting.push(Waiting { name, open, depth, is_found, stated_bytes: 0 });

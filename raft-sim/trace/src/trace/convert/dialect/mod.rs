@@ -10,6 +10,7 @@ mod phrases;
 #[cfg(test)]
 mod table;
 
+pub(super) use hashicorp::kept_leader;
 pub(super) use introductions::introduction;
 
 use crate::trace::{Format, Statement};

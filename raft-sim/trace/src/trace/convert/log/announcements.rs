@@ -8,9 +8,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::line::{Line, NameId, Timed};
 use super::names::Names;
 use super::order::by_server;
+use super::peers::{kept_leader, own_names};
 use super::times::DISORDER_US;
 use crate::trace::convert::time::SECOND_US;
-use crate::trace::{Clue, Format, Proof, ServerRole, Source, Statement};
+use crate::trace::{Clue, Proof, ServerRole, Source, Statement};
 
 /// A leader hears its own announcement within this time of its election.
 const OWN_US: u64 = 5 * SECOND_US;
@@ -23,7 +24,7 @@ struct Nodes {
     servers: BTreeMap<NameId, BTreeSet<NameId>>,
     /// The pairs of a node's name and a server that heard it as a follower.
     differ: BTreeSet<(NameId, NameId)>,
-    /// The servers that Raft's lines name.
+    /// The writers, and the servers that Raft's lines name.
     known: BTreeSet<NameId>,
 }
 
@@ -42,15 +43,17 @@ fn role_after(line: &Line) -> Option<ServerRole> {
 }
 
 /// Turns announcements into statements about servers. The lines are in order by server.
-pub(super) fn resolve(lines: &mut [Line], names: &mut Names) {
+///
+/// Returns the nodes that are further servers.
+pub(super) fn resolve(lines: &mut [Line], names: &mut Names) -> BTreeSet<NameId> {
     if lines.iter().all(|line| announced(line).is_none()) {
-        return;
+        return BTreeSet::new();
     }
     let mut nodes = Nodes::default();
     by_server(lines).for_each(drop_replays);
     by_server(lines).for_each(|own| nodes.learn(own, names));
     let copies = copies(lines);
-    let identified: BTreeSet<NameId> = nodes.servers.values().flatten().copied().collect();
+    let identified = nodes.servers.values().flatten().copied().chain(own_names(lines).into_keys()).collect();
     let mut resolved = BTreeMap::new();
     for own in by_server(lines) {
         let mut role = None;
@@ -68,17 +71,17 @@ pub(super) fn resolve(lines: &mut [Line], names: &mut Names) {
             });
         }
     }
+    resolved.into_values().flatten().filter(|server| !nodes.known.contains(server)).collect()
 }
 
 /// Announcements that one server hears at once are a replay, in which only the last can be current.
+/// One without a time may be part of a replay.
 fn drop_replays(own: &mut [Line]) {
-    if own.iter().all(|line| line.timed == Timed::Not) {
-        return;
-    }
     drop_overtaken(own);
     let mut next_us = None;
     for line in own.iter_mut().rev().filter(|line| announced(line).is_some()) {
-        if next_us.replace(line.time_us).is_some_and(|next_us| next_us <= line.time_us + DISORDER_US) {
+        let is_replayed = next_us.replace(line.time_us).is_some_and(|next_us| next_us <= line.time_us + DISORDER_US);
+        if is_replayed || line.timed == Timed::Not {
             line.set_statement(NO_NEWS);
         }
     }
@@ -127,17 +130,14 @@ fn copies(lines: &[Line]) -> BTreeSet<Source> {
 impl Nodes {
     fn learn(&mut self, own: &[Line], names: &mut Names) {
         let Some(writer) = own[0].writer else { return };
+        self.known.insert(writer);
         // Its role with the time of that line, and the first node that was announced since.
         let (mut role, mut heard) = (None, None);
         for line in own {
             if let Some(new) = role_after(line) {
                 (role, heard) = (Some((new, line.time_us)), None);
-                self.known.insert(writer);
             }
-            if let Some(Statement::Proves(Proof::HasLeader(Some(leader)), _)) = line.proof(Format::Hashicorp) {
-                let leader = names.id(leader);
-                self.known.insert(names.server(leader));
-            }
+            self.known.extend(kept_leader(line, names).map(|leader| names.server(leader)));
             match line.statement() {
                 Some(Statement::Clue(Clue::NewLeader, Some(node))) => {
                     let node = names.server(node);
@@ -155,7 +155,7 @@ impl Nodes {
                 NO_NEWS if line.timed == Timed::Not => heard = None,
                 Some(Statement::Clue(Clue::Timeout, Some(leader))) => {
                     let leader = names.server(leader);
-                    self.known.extend([leader, writer]);
+                    self.known.insert(leader);
                     if let Some(node) = heard.take() {
                         self.servers.entry(node).or_default().insert(leader);
                         self.differ.insert((node, writer));
@@ -163,9 +163,6 @@ impl Nodes {
                 }
                 Some(Statement::LeaderIs(other, _) | Statement::VoteFrom(other, _)) => {
                     self.known.insert(names.server(other));
-                }
-                Some(Statement::Clue(Clue::LostQuorum | Clue::HigherTerm | Clue::FailedContact, _)) => {
-                    self.known.insert(writer);
                 }
                 _ => {}
             }

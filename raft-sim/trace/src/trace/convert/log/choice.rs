@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use raft_core::Time;
 
-use super::clusters::{self, Cluster};
+use super::clusters::Cluster;
 use super::events;
 use super::group::Group;
 use super::line::{Line, NameId};
@@ -26,6 +26,8 @@ pub(super) struct Run {
     pub(super) number: usize,
     pub(super) name: String,
     is_violated: bool,
+    /// The number of its lines about roles, votes and starts.
+    size: usize,
 }
 
 /// Whether the events in `out` violate a property. Those of elections do not depend on the order among servers.
@@ -83,17 +85,18 @@ pub(super) fn list_runs(
         for number in 0..count {
             let group_name = group.map(|id| dialect::group_name(places.format, names.text(id)));
             let mut parts: Vec<String> = cluster_name.clone().into_iter().chain(group_name).collect();
-            let mut is_violated = false;
+            let (mut is_violated, mut size) = (false, 0);
             if let Some(arranged) = arranged.as_ref().filter(|_| has_several || count > 1 || cluster_name.is_some()) {
                 let lines = arranged.statements_of(number);
+                size = lines.iter().filter(|line| !is_clue(line)).count();
                 let start = lines.iter().map(|line| Time(line.time_us)).min().filter(|_| count > 1);
                 let verb = if number == 0 { "from" } else { "started anew at" };
                 parts.extend(start.map(|start| format!("{verb} {}", out.clock.text(start))));
                 let mut trial = out.empty_copy();
-                is_violated = events::convert(lines, &arranged.nameless, places.format, names, &mut trial)
+                is_violated = events::convert(lines, &arranged.peers, places.format, names, &mut trial)
                     .is_ok_and(|header| self::is_violated(&mut trial, header));
             }
-            runs.push(Run { cluster, group, number, name: parts.join(", "), is_violated });
+            runs.push(Run { cluster, group, number, name: parts.join(", "), is_violated, size });
         }
     }
     runs
@@ -113,15 +116,20 @@ pub(super) fn keep_group(lines: &mut Vec<Line>, group: NameId, places: &Places<'
     lines.retain(|line| line.group().map_or(is_member[line.place as usize], |other| other == group));
 }
 
-/// The selected run; or the first with a violation; or else the last run of the main cluster's first group.
-pub(super) fn choose(runs: &[Run], clusters: &[Cluster], selected: Option<u32>) -> Result<usize, LoadError> {
-    let main = clusters::main(clusters);
-    let first = runs.iter().position(|run| run.cluster == main).unwrap_or_default();
-    let last = runs.iter().rposition(|run| (run.cluster, run.group) == (main, runs[first].group)).unwrap_or(first);
+/// The selected run; or the first with a violation; or else the largest, in NATS among those of the main group.
+pub(super) fn choose(
+    runs: &[Run],
+    clusters: &[Cluster],
+    names: &Names,
+    selected: Option<u32>,
+) -> Result<usize, LoadError> {
+    let is_main = |run: &Run| run.group.is_some_and(|group| names.text(group) == MAIN_GROUP);
+    let rank = |run: &Run| (!run.is_violated, is_main(run), run.size, run.group == runs[0].group);
+    let largest = (0..runs.len()).max_by_key(|&at| rank(&runs[at])).unwrap_or_default();
     // Members that state no cluster may belong to different ones, so they accuse nobody by default.
     let is_violated = |run: &Run| run.is_violated && (clusters.len() == 1 || clusters[run.cluster].id.is_some());
     match selected {
-        None => Ok(runs.iter().position(is_violated).unwrap_or(last)),
+        None => Ok(runs.iter().position(is_violated).unwrap_or(largest)),
         Some(run) if (1..=runs.len()).contains(&(run as usize)) => Ok(run as usize - 1),
         Some(run) => {
             Err(LoadError::new(LoadErrorKind::Empty, &format!("run {run}"), &format!("runs 1 to {}", runs.len())))

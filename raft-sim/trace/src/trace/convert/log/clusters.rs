@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::line::{Line, NameId};
 use super::origins::Places;
 use crate::trace::Format;
+use crate::trace::convert::details;
 use crate::trace::convert::time::SECOND_US;
 
 /// Kafka states its cluster at most this long after the start of its Raft.
@@ -27,12 +28,19 @@ impl History {
 }
 
 /// One value, or `None` after a second one.
-fn agree<K: Ord>(known: &mut BTreeMap<K, Option<NameId>>, key: K, id: NameId) {
+pub(super) fn agree<K: Ord>(known: &mut BTreeMap<K, Option<NameId>>, key: K, id: NameId) {
     known.entry(key).or_insert(Some(id)).take_if(|&mut other| other != id);
 }
 
 fn folder(origin: &str) -> &str {
     origin.rsplit_once(['/', '\\']).map_or("", |(folder, _)| folder)
+}
+
+/// What the files of one process share. Only Kafka's `controller.log` states the cluster.
+fn process<'a>(places: &Places<'a>, place: u32) -> &'a str {
+    let origin = places.origin(place);
+    let shared = ["server", "controller", "kafkaServer"].into_iter().find_map(|file| origin.strip_suffix(file));
+    shared.filter(|_| places.format == Format::Kraft).unwrap_or(origin)
 }
 
 /// What the lines state, from the most precise key to the least.
@@ -48,15 +56,18 @@ struct Claims<'a> {
 impl<'a> Claims<'a> {
     fn new(lines: &[Line], places: &Places<'a>) -> Self {
         let (mut claims, mut starts) = (Self::default(), BTreeMap::new());
-        for line in lines.iter().filter(|line| line.is_start() || line.cluster().is_some()) {
-            let (origin, key) = (places.origin(line.place), (line.place, line.writer));
+        let mut in_order: Vec<&Line> =
+            lines.iter().filter(|line| line.is_start() || line.cluster().is_some()).collect();
+        in_order.sort_by_key(|line| (line.time_us, !line.is_start()));
+        for line in in_order {
+            let key @ (origin, _) = (process(places, line.place), line.writer);
             let Some(id) = line.cluster() else {
                 starts.insert(key, line.time_us);
                 continue;
             };
             let is_own = |&start_us: &u64| places.format == Format::Kraft && line.time_us <= start_us + STATED_LATER_US;
             let from_us = starts.remove(&key).filter(is_own).unwrap_or(line.time_us);
-            claims.of_servers.entry((origin, line.writer)).or_default().0.insert(from_us, id);
+            claims.of_servers.entry(key).or_default().0.insert(from_us, id);
             agree(&mut claims.of_origins, origin, id);
             if let Some(writer) = line.writer {
                 agree(&mut claims.of_folders, (folder(origin), writer), id);
@@ -110,15 +121,24 @@ fn add_by_neighbours(lines: &[Line], ids: &mut [Option<NameId>]) {
     }
 }
 
+/// A server of KRaft that starts as the only voter is a cluster of its own.
+fn name_after_only_voter(line: &mut Line) {
+    let content = line.content.get_or_insert_default();
+    content.cluster = line.writer.filter(|_| content.text.as_deref().is_some_and(details::is_only_voter));
+}
+
 /// The clusters in the order of their first lines. Lines of an unknown cluster come last.
 ///
 /// With fewer than two ids, all lines are one cluster without an id.
-pub(super) fn split(lines: Vec<Line>, places: &Places<'_>) -> Vec<Cluster> {
+pub(super) fn split(mut lines: Vec<Line>, places: &Places<'_>) -> Vec<Cluster> {
+    if lines.iter().all(|line| line.cluster().is_none()) {
+        lines.iter_mut().filter(|line| line.is_start()).for_each(name_after_only_voter);
+    }
     if lines.iter().filter_map(Line::cluster).collect::<BTreeSet<_>>().len() < 2 {
         return vec![Cluster { id: None, lines }];
     }
     let claims = Claims::new(&lines, places);
-    let origins: Vec<&str> = (0..places.segments.len() as u32).map(|place| places.origin(place)).collect();
+    let origins: Vec<&str> = (0..places.segments.len() as u32).map(|place| process(places, place)).collect();
     let stated = |line: &Line| claims.cluster_of(origins[line.place as usize], line.writer, line.time_us);
     let mut ids: Vec<_> = lines.iter().map(|line| line.cluster().or_else(|| stated(line))).collect();
     add_by_peers(&lines, &mut ids);
@@ -140,13 +160,4 @@ impl Cluster {
     pub(super) fn has_roles(&self) -> bool {
         super::origins::has_roles(&self.lines)
     }
-}
-
-/// The cluster to show by default: among those that no later one has replaced, the one with the most statements.
-pub(super) fn main(clusters: &[Cluster]) -> usize {
-    let known = || clusters.iter().enumerate().filter(|(_, cluster)| cluster.id.is_some());
-    let last_start_us = known().map(|(_, cluster)| cluster.span_us().0).max().unwrap_or_default();
-    let statements = |cluster: &Cluster| cluster.lines.iter().filter_map(Line::statement).count();
-    let best = known().max_by_key(|(_, cluster)| (cluster.span_us().1 >= last_start_us, statements(cluster)));
-    best.map_or(0, |(at, _)| at)
 }

@@ -28,6 +28,8 @@ struct Context {
     file: u32,
     /// The file that the latest heading of `tail` names.
     origin: String,
+    /// The number of each heading. `tail -f` repeats them.
+    headings: BTreeMap<String, u16>,
     /// The writer that the latest heading of slog's compact format names.
     writer: Option<NameId>,
     /// The start of a line that a container runtime has split.
@@ -81,6 +83,8 @@ impl Log {
         }
         let line = text::plain(line);
         if let Some(origin) = envelope::heading(&line) {
+            let number = u16::try_from(self.context.headings.len() + 1).unwrap_or(u16::MAX);
+            self.context.headings.entry(origin.to_owned()).or_insert(number);
             origin.clone_into(&mut self.context.origin);
             return true;
         }
@@ -138,8 +142,7 @@ impl Log {
             self.context.examples.clear();
         }
         let wording = out.notable.read(out.source, text, &parsed);
-        let is_notable = self.is_example(wording, place, group)
-            || wording.is_some_and(|id| out.notable.wording(id).0.is_unrecognised);
+        let is_notable = self.is_example(wording, place, group);
         let content = Content {
             statement,
             group,
@@ -149,6 +152,7 @@ impl Log {
         };
         self.lines.push(Line {
             source: out.source,
+            heading: self.context.headings.get(&self.context.origin).copied().unwrap_or_default(),
             time_us: stamp.us,
             timed: match (own, stamp.kind) {
                 (Some(_), _) => Timed::Own,

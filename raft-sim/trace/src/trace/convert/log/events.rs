@@ -8,8 +8,10 @@ use raft_sim_world::internal::{SERVERS_MAX, index_of};
 use super::hearsay::Hearsay;
 use super::line::{Line, NameId, Timed};
 use super::names::Names;
-use super::{announcements, implied, members, order, untimed};
+use super::peers::{self, Peers};
+use super::{announcements, implied, order, untimed};
 use crate::trace::convert::Builder;
+use crate::trace::convert::dialect::Parsed;
 use crate::trace::convert::time::SECOND_US;
 use crate::trace::events::EventId;
 use crate::trace::version_2::{Annotation, FullHeader};
@@ -60,41 +62,35 @@ struct Events<'a> {
 pub(super) type Numbers = BTreeMap<NameId, ServerId>;
 
 /// Numbers the writers and the servers that they name, in the order of their names.
+///
+/// A name that may be a writer's adds no server. Consul's `nodes` are known to be none of the writers.
 fn number_servers(
     lines: &mut [Line],
-    nameless: &BTreeSet<NameId>,
+    peers: &Peers,
+    nodes: &BTreeSet<NameId>,
     format: Format,
     names: &mut Names,
     out: &mut Builder,
 ) -> Result<Numbers, LoadError> {
-    let mut servers: BTreeSet<NameId> = order::by_server(lines).filter_map(|own| own[0].writer).collect();
-    // An unknown name may be that of a writer which does not name itself.
-    let adds_named = servers.len() == 1 || servers.is_disjoint(nameless);
-    let own_names = members::own_names(lines);
+    let writers: BTreeSet<NameId> = order::by_server(lines).filter_map(|own| own[0].writer).collect();
+    let (own_names, mut named) = (peers::own_names(lines), BTreeSet::new());
     for line in lines {
         let Some(statement) = line.statement() else { continue };
-        if let Some(Statement::Proves(Proof::HasLeader(Some(leader)), _)) = line.proof(format)
-            && nameless.is_empty()
-            && !line.may_be_cut_off
-            && servers.len() < SERVERS_MAX as usize
-        {
-            let leader = names.id(leader);
-            servers.insert(names.server(leader));
-        }
-        // A voter can be the writer itself, and its id can be that of any address.
-        let is_voter = format == Format::Hashicorp && matches!(statement, Statement::VoteFrom(..));
-        // A timeout names the leader. Other clues can name clients, or servers that have long been removed.
-        let adds = adds_named && !matches!(statement, Statement::Clue(clue, _) if clue != Clue::Timeout);
-        line.set_statement(statement.rename(|name| {
-            let name = names.server(name);
-            let may_be_known = is_voter && !(nameless.is_empty() && names.is_address(name));
-            if adds && !may_be_known && servers.len() < SERVERS_MAX as usize {
-                servers.insert(name);
+        line.set_statement(statement.rename(|name| Some(names.server(name))));
+        named.extend(match statement {
+            // A timeout names the leader. Other clues can name clients, or servers that have long been removed.
+            Statement::Clue(clue, _) if clue != Clue::Timeout => {
+                peers::kept_leader(line, names).map(|leader| names.server(leader))
             }
-            Some(name)
-        }));
+            // A voter's id can be that of any address.
+            Statement::VoteFrom(..) => line.peer().filter(|&id| format != Format::Hashicorp || names.is_address(id)),
+            _ => line.peer(),
+        });
     }
-    let mut servers = Vec::from_iter(servers);
+    named.retain(|&name| Some(name) != names.wildcard && !writers.contains(&name));
+    named.retain(|&name| nodes.contains(&name) || !writers.iter().any(|&writer| peers.may_be(writer, name)));
+    let room = (SERVERS_MAX as usize).saturating_sub(writers.len());
+    let mut servers: Vec<NameId> = writers.into_iter().chain(named.into_iter().take(room)).collect();
     servers.sort_by_key(|&name| (names.text(name).len(), names.text(name)));
     let own_name =
         |server| own_names.get(server).filter(|&name| name != server).map(|&name| names.text(name).to_owned());
@@ -105,21 +101,22 @@ fn number_servers(
 /// Takes the lines of one run, in order by server.
 pub(super) fn convert(
     mut lines: Vec<Line>,
-    nameless: &BTreeSet<NameId>,
+    peers: &Peers,
     format: Format,
     names: &mut Names,
     out: &mut Builder,
 ) -> Result<FullHeader, LoadError> {
-    out.untimed = untimed::place(&mut lines, names);
+    out.untimed = untimed::place(&mut lines);
+    let mut nodes = BTreeSet::new();
     if format == Format::Hashicorp {
-        implied::add_roles(&mut lines);
-        announcements::resolve(&mut lines, names);
+        order::by_server(&mut lines).for_each(implied::state_leaderships);
+        nodes = announcements::resolve(&mut lines, names);
     }
     let led_terms = led_terms(&lines);
     if format == Format::Kraft {
         implied::add_old_leaders(&mut lines, &led_terms, names);
     }
-    let numbers = number_servers(&mut lines, nameless, format, names, out)?;
+    let numbers = number_servers(&mut lines, peers, &nodes, format, names, out)?;
     let writer_of = |line: &Line| line.writer.and_then(|name| numbers.get(&name).copied()).unwrap_or(ServerId(1));
     order::across_servers(&mut lines, |line| writer_of(line).0);
     let needs_time = |line: &&Line| matches!(line.statement(), Some(Statement::Started(_) | Statement::VoteFrom(..)));
@@ -139,9 +136,16 @@ pub(super) fn convert(
     lines.reverse();
     let mut nexts = nexts_of(&lines, numbers.len(), writer_of);
     while let (Some(mut line), Some(next)) = (lines.pop(), nexts.pop()) {
-        let statement = line.statement().and_then(|statement| numbered(statement, &numbers));
+        let mut statement = line.statement().and_then(|statement| numbered(statement, &numbers));
         let number_of = |name| names.find(name).and_then(|name| numbers.get(&names.server(name)).copied());
-        let proof = line.proof(format).and_then(|proof| proof.rename(number_of));
+        let mut proof = line.proof(format).and_then(|proof| proof.rename(number_of));
+        // The writer follows, even if its leader may be any of the others.
+        if let (Some(writer), Some(Statement::LeaderIs(leader, term))) = (line.writer, line.statement())
+            && !numbers.contains_key(&leader)
+            && !peers.may_be(writer, leader)
+        {
+            proof = statement.replace(Statement::Became(ServerRole::Follower, term));
+        }
         let taken =
             events.take(writer_of(&line), &mut line, statement, proof, next).and_then(|()| events.out.check_limit());
         if let Err(error) = taken {
@@ -205,6 +209,11 @@ impl Events<'_> {
         }
         if self.out.events.len() == first {
             self.out.note(server);
+        }
+        // No row has a leader whose name fits no server, so the line is quoted.
+        if statement == Some(Statement::Clue(Clue::NewLeader, None)) {
+            let text = line.content.as_ref().and_then(|content| content.text.as_deref());
+            line.wording = text.and_then(|text| self.out.notable.read(line.source, text, &Parsed::default()));
         }
         if line.wording.is_some() {
             self.out.notable.of_events.resize(self.out.events.len() as usize - 1, None);

@@ -1,13 +1,14 @@
 //! The lines of one Raft group, with their servers, their order and their runs.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::ops::Range;
 
-use super::line::{Line, NameId};
+use super::line::Line;
 use super::names::Names;
 use super::origins::Places;
+use super::peers::Peers;
 use super::runs::Boundaries;
-use super::{members, order, starts, writers};
+use super::{order, starts, writers};
 use crate::trace::convert::Builder;
 use crate::trace::{Clock, Format, LoadError, Source};
 
@@ -18,8 +19,7 @@ pub(super) struct Group {
     servers: Vec<Range<usize>>,
     /// The lines whose server is not known.
     left_out: Vec<Line>,
-    /// The servers that are named after a file or a prefix.
-    pub(super) nameless: BTreeSet<NameId>,
+    pub(super) peers: Peers,
     boundaries: Boundaries,
     pub(super) delays_us: Vec<(Source, u64)>,
 }
@@ -33,21 +33,19 @@ impl Group {
     ) -> Result<Self, LoadError> {
         let nameless = writers::assign(&mut lines, places, names)?;
         let left_out = lines.extract_if(.., |line| line.writer.is_none()).collect();
-        if places.format == Format::Hashicorp {
-            members::unite(&lines, names);
-        }
+        let peers = Peers::tie(&mut lines, &nameless, places, names);
         let delays_us = order::within_servers(&mut lines, places);
         if places.format == Format::Hashicorp {
-            writers::check_not_merged(&lines, &nameless)?;
+            writers::check_not_merged(&lines, &nameless.into_iter().map(|name| names.server(name)).collect())?;
         }
-        order::by_server(&mut lines).for_each(|own| starts::mark(own, clock.resolution_us));
+        order::by_server(&mut lines).for_each(|own| starts::mark(own, places.format, clock.resolution_us));
         let mut end = 0;
         let range_of = |own: &mut [Line]| {
             end += own.len();
             end - own.len()..end
         };
         let servers = order::by_server(&mut lines).map(range_of).collect();
-        Ok(Self { boundaries: Boundaries::find(&lines), servers, lines, left_out, nameless, delays_us })
+        Ok(Self { boundaries: Boundaries::find(&lines, places.format), servers, lines, left_out, peers, delays_us })
     }
 
     pub(super) const fn runs(&self) -> usize {
@@ -90,7 +88,7 @@ pub(super) fn report_unknown(lines: &[Line], what: &str, out: &mut Builder) {
     }
     for (source, count) in counts.into_values() {
         let why = format!(
-            "its {what} is not known (such lines about Raft in this file: {count}); give each server its own file or prefix, with a line about its role"
+            "its {what} is not known (such lines about Raft in this file: {count}); give each server its own file or prefix, with a line of its Raft"
         );
         out.skipped.push((source, why));
     }

@@ -4,7 +4,7 @@ use raft_core::Term;
 
 use crate::trace::convert::dialect;
 use crate::trace::convert::notable::WordingId;
-use crate::trace::{ClockKind, Format, Source, Statement};
+use crate::trace::{ClockKind, Clue, Format, Source, Statement};
 
 /// The number of a name in [`Names`](super::names::Names).
 pub(super) type NameId = u32;
@@ -22,6 +22,8 @@ pub(super) enum Timed {
 #[derive(Clone, Debug)]
 pub(super) struct Line {
     pub(super) source: Source,
+    /// The number of its heading of `tail`, from 1.
+    pub(super) heading: u16,
     pub(super) time_us: u64,
     pub(super) timed: Timed,
     pub(super) clock: ClockKind,
@@ -55,6 +57,11 @@ pub(super) struct Content {
 }
 
 impl Line {
+    /// The file that it was written to. Only there does the order of lines show the order of events.
+    pub(super) const fn file(&self) -> (u32, u16) {
+        (self.source.file, self.heading)
+    }
+
     pub(super) fn statement(&self) -> Option<Statement<NameId>> {
         self.content.as_ref()?.statement
     }
@@ -86,6 +93,15 @@ impl Line {
         let mut peer = None;
         self.statement()?.rename(|name| Some(*peer.insert(name)));
         peer
+    }
+
+    /// That server, if it cannot be the writer. With a term, a leader also names itself.
+    pub(super) fn other_server(&self) -> Option<NameId> {
+        match self.statement()? {
+            Statement::Clue(Clue::Timeout | Clue::FailedContact | Clue::VoteRefused | Clue::HigherTerm, other) => other,
+            Statement::LeaderIs(leader, None) => Some(leader),
+            _ => None,
+        }
     }
 
     pub(super) fn is_start(&self) -> bool {

@@ -2,7 +2,7 @@
 //!
 //! Files can come in any order, and a line's writer may show only later. So all lines are collected first (`collect`,
 //! `envelope`, `record`). Then they get one time scale (`times`), their cluster (`clusters`), their servers (`writers`,
-//! `renames`, `origins`, `members`) and their order (`order`). They are split by Raft group and by run (`starts`,
+//! `renames`, `origins`, `peers`) and their order (`order`). They are split by Raft group and by run (`starts`,
 //! `runs`), and those of one run (`choice`) become events (`events`, `hearsay`).
 
 mod announcements;
@@ -16,10 +16,10 @@ mod group;
 mod hearsay;
 mod implied;
 mod line;
-mod members;
 mod names;
 mod order;
 mod origins;
+mod peers;
 mod record;
 mod renames;
 mod runs;
@@ -91,7 +91,7 @@ impl Converter for Log {
         }
         let runs: Vec<_> =
             (0..clusters.len()).flat_map(|at| choice::list_runs(&clusters, at, &places, &mut names, out)).collect();
-        let chosen = choice::choose(&runs, &clusters, out.selected_run)?;
+        let chosen = choice::choose(&runs, &clusters, &names, out.selected_run)?;
         let mut lines = clusters.swap_remove(runs[chosen].cluster).lines;
         drop(clusters);
         if let Some(group) = runs[chosen].group {
@@ -101,7 +101,7 @@ impl Converter for Log {
         group.report_left_out(out);
         group.keep_run(runs[chosen].number.min(group.runs() - 1));
         out.notable.delays_us = group.delays_us;
-        let mut header = events::convert(group.lines, &group.nameless, format, &mut names, out)?;
+        let mut header = events::convert(group.lines, &group.peers, format, &mut names, out)?;
         header.base.about.clone_from(&runs[chosen].name);
         out.runs = Some((chosen as u32 + 1, runs.into_iter().map(|run| run.name).collect()));
         Ok(header)

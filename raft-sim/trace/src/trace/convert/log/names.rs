@@ -12,6 +12,8 @@ pub(super) struct Names {
     parents: Vec<NameId>,
     /// Pairs of a name to show, such as an address, and another name, such as an id.
     aliases: BTreeSet<(NameId, NameId)>,
+    /// An address such as `[::]:8300`. Each server may call itself so, unless they have different ports.
+    pub(super) wildcard: Option<NameId>,
 }
 
 impl Names {
@@ -39,10 +41,9 @@ impl Names {
         self.text(id).contains(':')
     }
 
-    /// Makes `id` the name to show for its server.
-    pub(super) fn show(&mut self, id: NameId) {
-        let shown = self.server(id);
-        (self.parents[shown as usize], self.parents[id as usize]) = (id, id);
+    /// The names that lines pair with another, as in a configuration.
+    pub(super) fn aliased(&self) -> impl Iterator<Item = NameId> {
+        self.aliases.iter().flat_map(|&(shown, other)| [shown, other])
     }
 
     /// Whether `name` is known and is not the start of another known name.
@@ -79,9 +80,13 @@ impl Names {
 
     /// Unites the aliases. An address that has passed from one server to another identifies neither.
     pub(super) fn apply_aliases(&mut self) {
-        let mut pairs: Vec<_> = std::mem::take(&mut self.aliases).into_iter().collect();
+        let is_wildcard = |name: &str| ["[::]:", "0.0.0.0:", ":"].iter().any(|host| name.starts_with(host));
+        let mut wildcards = self.ids.iter().filter(|(name, _)| is_wildcard(name)).map(|(_, &id)| id);
+        self.wildcard = wildcards.next().filter(|_| wildcards.next().is_none());
+        self.aliases.retain(|&(address, _)| Some(address) != self.wildcard);
+        let mut pairs: Vec<_> = self.aliases.iter().copied().collect();
         let mut partners = vec![0_u32; self.texts.len()];
-        for name in pairs.iter().flat_map(|&(shown, other)| [shown, other]) {
+        for name in self.aliased() {
             partners[name as usize] += 1;
         }
         pairs.retain(|&(shown, other)| partners[shown as usize] == 1 || partners[other as usize] == 1);

@@ -36,9 +36,12 @@ pub(super) fn within_servers(lines: &mut Vec<Line>, places: &Places<'_>) -> Vec<
         if is_copy && may_recur && later.place == kept.place {
             std::mem::swap(later, kept);
         }
-        // A warning can recur within one step of the clock, and each one is counted.
-        let is_counted = later.wording.is_some() && matches!(later.statement(), None | Some(Statement::Clue(..)));
-        is_copy && !(is_counted && later.place == kept.place)
+        // A warning can recur within one step of the clock. It is counted, but states nothing new.
+        if is_copy && later.wording.is_some() && later.place == kept.place {
+            later.content = None;
+            return false;
+        }
+        is_copy
     });
     drop_collected_copies(lines);
     lines.sort_unstable_by_key(|line| (line.writer, position(line)));

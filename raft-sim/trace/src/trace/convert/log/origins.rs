@@ -1,4 +1,6 @@
-//! Finds the server of lines that name none from where they come: a prefix, or a file with its rotated copies.
+//! A prefix, or a file with its rotated copies, is one server. That gives a writer to the lines that name none.
+//!
+//! Where a file's time jumps back, another server's log may begin. Such a section must name its writer.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
@@ -9,7 +11,7 @@ use super::file_names::stem;
 use super::line::{Line, NameId, Stream, Timed};
 use super::names::Names;
 use super::times::Segment;
-use crate::trace::{Clue, Format, LoadError, Statement};
+use crate::trace::{Clue, Format, LoadError, LoadErrorKind, Source, Statement};
 
 /// What the lines of all Raft groups share.
 pub(super) struct Places<'a> {
@@ -20,13 +22,20 @@ pub(super) struct Places<'a> {
 }
 
 impl<'a> Places<'a> {
+    fn stream(&self, place: u32) -> &'a Stream {
+        &self.streams[self.segments[place as usize].stream as usize]
+    }
+
     fn full_origin(&self, place: u32) -> &'a str {
-        let stream = &self.streams[self.segments[place as usize].stream as usize];
-        if stream.origin.is_empty() { self.files[stream.file as usize] } else { &stream.origin }
+        if self.has_prefix(place) { &self.stream(place).origin } else { self.files[self.stream(place).file as usize] }
     }
 
     pub(super) fn has_prefix(&self, place: u32) -> bool {
-        !self.streams[self.segments[place as usize].stream as usize].origin.is_empty()
+        !self.stream(place).origin.is_empty()
+    }
+
+    fn section(&self, place: u32) -> Section<'a> {
+        (self.origin(place), self.segments[place as usize].section)
     }
 
     /// The origin of a segment. Neither a restart nor a rotation changes it.
@@ -35,125 +44,109 @@ impl<'a> Places<'a> {
     }
 }
 
-/// The segments of one server by their start.
-type Segments = BTreeMap<u64, Segment>;
+/// An origin, and the [`Segment::section`] in it.
+type Section<'a> = (&'a str, u32);
 
-fn runs_beside(segments: &Segments, segment: &Segment) -> bool {
+/// The servers that have written to each origin.
+struct Origins<'a> {
+    places: &'a Places<'a>,
+    /// The writers of each section, with their segments by their starts.
+    owners: BTreeMap<Section<'a>, BTreeMap<NameId, BTreeMap<u64, Segment>>>,
+    /// A writer of each file and prefix.
+    taken: BTreeMap<(u32, &'a str), NameId>,
+    nameless: BTreeSet<NameId>,
+}
+
+/// Gives a writer to the segments without any. Takes lines in order by segment, and returns the new servers.
+pub(super) fn name_segments(
+    lines: &mut [Line],
+    places: &Places<'_>,
+    names: &mut Names,
+) -> Result<BTreeSet<NameId>, LoadError> {
+    let mut origins = Origins { places, owners: BTreeMap::new(), taken: BTreeMap::new(), nameless: BTreeSet::new() };
+    let mut unnamed = BTreeSet::new();
+    for segment in segments_of(lines) {
+        let (place, writers) = (segment[0].place, writers_of(segment));
+        writers.iter().for_each(|&writer| origins.add(place, writer));
+        if writers.is_empty() {
+            // The segments that introduce a server come first.
+            let (section, start_us) = (places.section(place).1, places.segments[place as usize].start_us);
+            unnamed.insert((!is_of_server(segment), !has_statements(segment), section, start_us, place));
+        }
+    }
+    let overlaps = overlaps(lines, places);
+    for (.., place) in unnamed {
+        let range = range_of(lines, place);
+        let mut copies = overlaps.range((place, 0)..(place + 1, 0));
+        let writer = match copies.find_map(|&(_, other)| lines[range_of(lines, other).start].writer) {
+            Some(writer) => Some(writer),
+            None => origins.server_of(&lines[range.clone()], names)?,
+        };
+        writer.into_iter().for_each(|writer| origins.add(place, writer));
+        lines[range].iter_mut().for_each(|line| line.writer = writer);
+    }
+    Ok(origins.nameless)
+}
+
+impl Origins<'_> {
+    fn add(&mut self, place: u32, writer: NameId) {
+        let segment = self.places.segments[place as usize];
+        let owners = self.owners.entry(self.places.section(place)).or_default();
+        owners.entry(writer).or_default().insert(segment.start_us, segment);
+        self.taken.insert((self.places.stream(place).file, self.places.full_origin(place)), writer);
+    }
+
+    /// The only server of a segment's section that was not running elsewhere at the time, or else a new one.
+    fn server_of(&mut self, own: &[Line], names: &mut Names) -> Result<Option<NameId>, LoadError> {
+        let (places, place) = (self.places, own[0].place);
+        let (segment, path) = (&places.segments[place as usize], places.full_origin(place));
+        let (has_roles, is_of_server) = (has_roles(own), is_of_server(own));
+        // Beside a log that names its writer, warnings alone can be a second output of the same process.
+        let competes_with = |owner| has_roles || (is_of_server && self.nameless.contains(owner));
+        let owners = self.owners.get(&places.section(place)).into_iter().flatten();
+        let mut fitting = owners.clone().filter(|(owner, all)| !competes_with(*owner) || !runs_beside(all, segment));
+        if let (Some((&only, _)), None) = (fitting.next(), fitting.next()) {
+            return Ok(Some(only));
+        }
+        match self.taken.get(&(places.stream(place).file, path)) {
+            Some(owner) if competes_with(owner) => {
+                let found = "a second log in this file: the time jumps back, or another process writes";
+                return Err(several_servers(found, own[0].source));
+            }
+            // Without any server's log, a client's view is all there is.
+            None if is_of_server || (self.owners.is_empty() && has_statements(own)) => {}
+            _ => return Ok(None),
+        }
+        if self.nameless.len() == SERVERS_MAX as usize {
+            return Err(LoadError::limit(SERVERS_MAX.into(), "servers"));
+        }
+        let (origin, others) = (names.id(places.origin(place)), owners.count());
+        let is_free = others == 0 && own.iter().all(|line| line.other_server() != Some(origin));
+        let name = if is_free { origin } else { names.id(&format!("{path} ({})", others + 1)) };
+        self.nameless.insert(names.server(name));
+        Ok(Some(names.server(name)))
+    }
+}
+
+/// The refusal of a text that one server cannot have written.
+pub(super) fn several_servers(found: &str, source: Source) -> LoadError {
+    let found = format!(
+        "{found}. Give each server its own file, or put a line such as `==> n1 <==`, with its host's name, above its lines"
+    );
+    LoadError::new(LoadErrorKind::MixedFiles, "one server in each file or prefix", &found).at(source)
+}
+
+fn runs_beside(segments: &BTreeMap<u64, Segment>, segment: &Segment) -> bool {
     let (before, after) = (segments.range(..segment.start_us).next_back(), segments.range(segment.start_us..).next());
     before.into_iter().chain(after).any(|(_, other)| other.is_beside(segment))
 }
 
-/// The servers that have written to each origin.
-pub(super) struct Origins<'a> {
-    places: &'a Places<'a>,
-    owners: BTreeMap<&'a str, BTreeMap<NameId, Segments>>,
-    nameless: BTreeSet<NameId>,
-    /// The names that lines use for servers.
-    named: BTreeSet<NameId>,
-    /// For each word in the origins, the only origin that has it.
-    words: BTreeMap<&'a str, Option<&'a str>>,
+pub(super) fn segments_of(lines: &mut [Line]) -> impl Iterator<Item = &mut [Line]> {
+    lines.chunk_by_mut(|one, other| one.place == other.place)
 }
 
-impl<'a> Origins<'a> {
-    pub(super) const fn new(places: &'a Places<'a>) -> Self {
-        Self {
-            places,
-            owners: BTreeMap::new(),
-            nameless: BTreeSet::new(),
-            named: BTreeSet::new(),
-            words: BTreeMap::new(),
-        }
-    }
-
-    pub(super) fn add(&mut self, place: u32, writer: NameId) {
-        let segment = self.places.segments[place as usize];
-        let owners = self.owners.entry(self.places.origin(place)).or_default();
-        owners.entry(writer).or_default().insert(segment.start_us, segment);
-    }
-
-    /// Gives a writer to the `unnamed` segments of lines that are in order by segment. Returns the new servers.
-    pub(super) fn name_segments(
-        mut self,
-        lines: &mut [Line],
-        mut unnamed: Vec<u32>,
-        names: &mut Names,
-    ) -> Result<BTreeSet<NameId>, LoadError> {
-        // Segments with roles introduce the servers, so they come first.
-        let start_us = |place: u32| self.places.segments[place as usize].start_us;
-        unnamed.sort_by_cached_key(|&place| (!has_roles(&lines[range_of(lines, place)]), start_us(place)));
-        let overlaps = overlaps(lines, self.places);
-        let servers: BTreeSet<NameId> = lines.iter().filter_map(Line::peer).map(|peer| names.server(peer)).collect();
-        for segment in lines.chunk_by(|one, other| one.place == other.place).filter(|segment| has_roles(segment)) {
-            let origin = self.places.origin(segment[0].place);
-            for word in words_of(origin) {
-                self.words.entry(word).or_insert(Some(origin)).take_if(|other| *other != origin);
-                self.named.extend(names.find(word).filter(|&name| servers.contains(&names.server(name))));
-            }
-        }
-        for place in unnamed {
-            let range = range_of(lines, place);
-            let mut copies = overlaps.range((place, 0)..(place + 1, 0));
-            let writer = match copies.find_map(|&(_, other)| lines[range_of(lines, other).start].writer) {
-                Some(writer) => Some(writer),
-                None => {
-                    // Without any other server, the lines about a slow disk or a lost peer are enough.
-                    let is_alone =
-                        self.owners.is_empty() && lines[range.clone()].iter().any(|line| line.statement().is_some());
-                    let own = &lines[range.clone()];
-                    // A client can have a prefix too, but only a server is asked for its vote.
-                    let is_new_voter = self.places.has_prefix(place)
-                        && !self.owners.contains_key(self.places.origin(place))
-                        && own.iter().any(refuses_vote);
-                    self.server_of(place, is_alone || is_new_voter || has_roles(own), names)?
-                }
-            };
-            writer.into_iter().for_each(|writer| self.add(place, writer));
-            lines[range].iter_mut().for_each(|line| line.writer = writer);
-        }
-        Ok(self.nameless)
-    }
-
-    /// The only server of a segment's origin that was not running elsewhere at the time, or else a new one.
-    fn server_of(&mut self, place: u32, has_roles: bool, names: &mut Names) -> Result<Option<NameId>, LoadError> {
-        let (origin, segment) = (self.places.origin(place), &self.places.segments[place as usize]);
-        let owners = self.owners.get(origin).into_iter().flatten();
-        let mut fitting = owners.clone().filter(|(_, segments)| !has_roles || !runs_beside(segments, segment));
-        match (fitting.next(), fitting.next()) {
-            (Some((&only, _)), None) => return Ok(Some(only)),
-            _ if !has_roles => return Ok(None),
-            _ if self.nameless.len() == SERVERS_MAX as usize => {
-                return Err(LoadError::limit(SERVERS_MAX.into(), "servers"));
-            }
-            _ => {}
-        }
-        let name = match owners.count() {
-            0 => self.name_of(origin, names),
-            others => names.id(&format!("{} ({})", self.places.full_origin(place), others + 1)),
-        };
-        let name = names.server(name);
-        self.nameless.insert(name);
-        Ok(Some(name))
-    }
-
-    /// The name in an origin by which lines know a server, as `nats-0` in `nats-0 nats`; or else the whole origin.
-    fn name_of(&self, origin: &str, names: &mut Names) -> NameId {
-        let is_own = |word: &&str| self.words.get(word) == Some(&Some(origin));
-        let mut known: Vec<NameId> = words_of(origin).filter(is_own).filter_map(|word| names.find(word)).collect();
-        known.retain(|name| self.named.contains(name));
-        known.dedup();
-        let [name] = known[..] else { return names.id(origin) };
-        let server = names.server(name);
-        if !self.owners.values().any(|owners| owners.contains_key(&server)) {
-            names.show(name);
-        }
-        name
-    }
-}
-
-/// The parts of a prefix or a path, such as a pod and its container. A host also counts without its domain.
-fn words_of(origin: &str) -> impl Iterator<Item = &str> {
-    let parts = origin.split([' ', '/', '\\']);
-    parts.flat_map(|part| [Some(part), part.split_once('.').map(|(host, _)| host)]).flatten()
+pub(super) fn writers_of(segment: &[Line]) -> BTreeSet<NameId> {
+    segment.chunk_by(|one, other| one.writer == other.writer).filter_map(|same| same[0].writer).collect()
 }
 
 fn range_of(lines: &[Line], place: u32) -> Range<usize> {
@@ -165,8 +158,15 @@ pub(super) fn has_roles(segment: &[Line]) -> bool {
     statements.any(|statement| !matches!(statement, Statement::Clue(..) | Statement::Stopping | Statement::Panicked))
 }
 
-fn refuses_vote(line: &Line) -> bool {
-    matches!(line.statement(), Some(Statement::Clue(Clue::VoteRefused, _)))
+fn has_statements(segment: &[Line]) -> bool {
+    segment.iter().any(|line| line.statement().is_some())
+}
+
+/// Any program can stop or panic, and Consul's clients also miss a leader or hear of one.
+fn is_of_server(segment: &[Line]) -> bool {
+    use Statement::{Panicked, Stopping};
+    let mut statements = segment.iter().filter_map(Line::statement);
+    statements.any(|one| !matches!(one, Stopping | Panicked | Statement::Clue(Clue::NoLeader | Clue::NewLeader, _)))
 }
 
 /// The pairs of segments that are overlapping exports of one log: the first line of one is a line of the other.
@@ -177,7 +177,7 @@ fn overlaps(lines: &[Line], places: &Places<'_>) -> BTreeSet<(u32, u32)> {
     let pair = |line: &Line| {
         let other = *firsts.get(&(line.time_us, line.hash)).filter(|&&other| other != line.place)?;
         // Two servers can write the same text in the same millisecond, but hardly in the same microsecond.
-        let is_copy = !line.time_us.is_multiple_of(1_000) || places.origin(other) == places.origin(line.place);
+        let is_copy = !line.time_us.is_multiple_of(1_000) || places.section(other) == places.section(line.place);
         is_copy.then_some([(line.place, other), (other, line.place)])
     };
     lines.iter().filter_map(pair).flatten().collect()

@@ -8,7 +8,7 @@ use raft_core::Term;
 
 use super::line::{Line, NameId, Timed};
 use super::starts::term_before;
-use crate::trace::{ServerRole, Statement};
+use crate::trace::{Format, ServerRole, Statement};
 
 /// New and restored clusters start in this term at most.
 const FIRST_TERM: Term = Term(1);
@@ -19,8 +19,8 @@ struct Life {
     start_us: u64,
     /// The position of its first line among the server's lines.
     first_line: usize,
-    /// The term that it started in, as stated or as its first term implies. `None` in a log that begins later.
-    start_term: Option<Term>,
+    /// Whether it started before the first election. `None` if no line shows its start and a term.
+    is_new: Option<bool>,
     /// Its first term after [`FIRST_TERM`], and whether it took part in that term's election.
     next_term: Option<(Term, bool)>,
     /// The time of its last line with a term.
@@ -28,17 +28,14 @@ struct Life {
 }
 
 impl Life {
-    fn is_new(&self) -> bool {
-        self.start_term.is_some_and(|term| term <= FIRST_TERM)
-    }
-
     /// Whether it catches up with a cluster that had reached the term `old`.
     fn rejoins(&self, old: Term) -> bool {
         self.next_term.is_some_and(|(term, elects)| term > old || (term == old && !elects))
     }
 }
 
-fn lives_of(own: &[Line]) -> Vec<Life> {
+fn lives_of(own: &[Line], format: Format) -> Vec<Life> {
+    let first_term = if matches!(format, Format::Nats | Format::Kraft) { Term::ZERO } else { FIRST_TERM };
     let mut lives = vec![Life { start_us: own[0].time_us, ..Life::default() }];
     let mut has_started = false;
     for (at, line) in own.iter().enumerate() {
@@ -48,7 +45,7 @@ fn lives_of(own: &[Line]) -> Vec<Life> {
         }
         let (Some(life), Some(term)) = (lives.last_mut(), line.term()) else { continue };
         if has_started {
-            life.start_term.get_or_insert(term_before(line));
+            life.is_new.get_or_insert(term_before(line) <= first_term);
         }
         let elects =
             matches!(line.statement(), Some(Statement::Voted(..) | Statement::Became(ServerRole::Candidate, _)));
@@ -71,17 +68,19 @@ pub(super) struct Boundaries {
 
 impl Boundaries {
     /// Takes lines that are in order by server.
-    pub(super) fn find(lines: &[Line]) -> Self {
+    pub(super) fn find(lines: &[Line], format: Format) -> Self {
         let servers: Vec<&[Line]> = lines.chunk_by(|one, other| one.writer == other.writer).collect();
-        let lives: Vec<Vec<Life>> = servers.iter().map(|own| lives_of(own)).collect();
-        let mut candidates: Vec<&Life> = lives.iter().flatten().filter(|life| life.is_new()).collect();
+        let lives: Vec<Vec<Life>> = servers.iter().map(|own| lives_of(own, format)).collect();
+        let mut candidates: Vec<&Life> = lives.iter().flatten().filter(|life| life.is_new == Some(true)).collect();
         candidates.sort_by_key(|life| life.start_us);
         // Beside logs with times, nothing shows which lines of a log without any precede a start.
         let has_times = |lines: &[Line]| lines.iter().any(|line| line.timed != Timed::Not);
         let any_times = has_times(lines);
         let ordered: Vec<&[Line]> =
             servers.iter().map(|&own| if has_times(own) == any_times { own } else { &[] }).collect();
-        let has_order = any_times || lines.iter().all(|line| line.source.file == lines[0].source.file);
+        if !any_times && lines.iter().any(|line| line.file() != lines[0].file()) {
+            return Self::default();
+        }
         let mut found = Self::default();
         // For each server: its first line in the current run, and its first line that `old` does not cover yet.
         let (mut begun, mut read) = (vec![0; servers.len()], vec![0; servers.len()]);
@@ -92,7 +91,7 @@ impl Boundaries {
                 (*read, old) = earlier
                     .fold((*read, old), |(read, old), line| (read + 1, old.max(line.term().unwrap_or_default())));
             }
-            if old <= FIRST_TERM || first.rejoins(old) || !all_begin_anew(&lives, &begun, first, has_order) {
+            if old <= FIRST_TERM || first.rejoins(old) || !all_begin_anew(&lives, &begun, first) {
                 continue;
             }
             for (server, own) in servers.iter().enumerate() {
@@ -122,17 +121,16 @@ fn next_life(lives: &[Life], begun: usize, from_us: u64) -> Option<&Life> {
 }
 
 /// Whether no server goes on in the old cluster after `first` starts, and a new cluster shows.
-fn all_begin_anew(servers: &[Vec<Life>], begun: &[usize], first: &Life, has_order: bool) -> bool {
+fn all_begin_anew(servers: &[Vec<Life>], begun: &[usize], first: &Life) -> bool {
     let mut new = 0;
     for (lives, &begun) in servers.iter().zip(begun) {
-        // The last process of a server that never starts again.
-        let goes_on = || lives.last().is_some_and(|life| life.last_term_us > Some(first.start_us));
-        match next_life(lives, begun, first.start_us) {
-            Some(next) if next.is_new() => new += 1,
-            Some(next) if next.start_term.is_some() => return false,
+        let goes_on = || lives.iter().rev().find_map(|life| life.last_term_us) > Some(first.start_us);
+        match next_life(lives, begun, first.start_us).and_then(|next| next.is_new) {
+            Some(true) => new += 1,
+            Some(false) => return false,
             None if goes_on() => return false,
-            _ => {}
+            None => {}
         }
     }
-    new > 1 || (has_order && first.next_term.is_some())
+    new > 1 || first.next_term.is_some()
 }

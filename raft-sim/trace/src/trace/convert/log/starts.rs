@@ -4,15 +4,15 @@ use raft_core::Term;
 
 use super::line::Line;
 use crate::trace::convert::time::SECOND_US;
-use crate::trace::{Clue, ServerRole, Statement};
+use crate::trace::{Clue, Format, ServerRole, Statement};
 
 /// The longest time from a process's first line to the start of its Raft that is allowed for.
 const STARTUP_US: u64 = 30 * SECOND_US;
 
 /// Takes the lines of one server, in order. `resolution_us` is the step of their times.
-pub(super) fn mark(own: &mut [Line], resolution_us: u64) {
+pub(super) fn mark(own: &mut [Line], format: Format, resolution_us: u64) {
     for at in 0..own.len() {
-        if let Some(Statement::Started(term)) = own[at].statement() {
+        if let (Format::EtcdLog, Some(Statement::Started(term))) = (format, own[at].statement()) {
             silence_first_role(&mut own[..at], term);
         }
     }

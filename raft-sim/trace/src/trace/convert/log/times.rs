@@ -16,6 +16,8 @@ pub(super) const UNTIMED_STEP_US: u64 = 1_000;
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Segment {
     pub(super) stream: u32,
+    /// How often the time of its file has jumped back before it. A prefix names the server, so it has only section 0.
+    pub(super) section: u32,
     pub(super) start_us: u64,
     pub(super) end_us: u64,
     /// Whether it goes back to an earlier time and term, as the second of one process's files does after `cat`.
@@ -70,10 +72,12 @@ fn is_newest_first(file: &[Line]) -> bool {
     let (mut times, mut terms) = (BTreeMap::new(), BTreeMap::new());
     let (mut rises, mut term_rises) = (0_i64, 0_i64);
     for line in file {
-        let before = (line.timed != Timed::Not).then(|| times.insert((line.place, line.has_fraction), line.time_us));
-        if let Some(Some(before)) = before {
+        let before = (line.timed != Timed::Not).then(|| times.insert(line.place, line));
+        let may_be_own = |before: &&Line| before.writer.zip(line.writer).is_none_or(|(one, other)| one == other);
+        if let Some(&Line { time_us: before, has_fraction, .. }) = before.flatten().filter(may_be_own) {
             let passes_midnight = line.clock == ClockKind::TimeOfDay && line.time_us.abs_diff(before) > DAY_US / 2;
-            rises += line.time_us.cmp(&before) as i64 * if passes_midnight { -1 } else { 1 };
+            let step_us = if has_fraction && line.has_fraction { 1 } else { SECOND_US };
+            rises += (line.time_us / step_us).cmp(&(before / step_us)) as i64 * if passes_midnight { -1 } else { 1 };
         }
         if let Some(term) = line.term()
             && let Some(before) = terms.insert((line.place, line.writer, line.group()), term)
@@ -95,16 +99,18 @@ fn pass_midnights(file: &mut [Line]) {
 
 /// A line without a time, such as that of a panic, stays behind the line before it. `untimed` finds its interval.
 fn fill_times(file: &mut [Line]) {
-    let Some(mut latest_us) = file.iter().find(|line| line.timed != Timed::Not).map(|line| line.time_us) else {
-        return (1..).zip(file).for_each(|(number, line)| line.time_us = number * UNTIMED_STEP_US);
-    };
-    let mut of_streams = BTreeMap::new();
-    for line in file {
+    // The latest time under each heading, or else its first.
+    let (mut of_headings, mut of_streams) = (BTreeMap::new(), BTreeMap::new());
+    for line in file.iter().filter(|line| line.timed != Timed::Not) {
+        of_headings.entry(line.heading).or_insert(line.time_us);
+    }
+    for (number, line) in (1..).zip(file) {
         if line.timed == Timed::Not {
-            line.time_us = of_streams.get(&line.place).copied().unwrap_or(latest_us);
+            let latest_us = of_streams.get(&line.place).or(of_headings.get(&line.heading));
+            line.time_us = latest_us.copied().unwrap_or(number * UNTIMED_STEP_US);
         } else {
-            latest_us = line.time_us;
-            of_streams.insert(line.place, latest_us);
+            of_headings.insert(line.heading, line.time_us);
+            of_streams.insert(line.place, line.time_us);
         }
     }
 }
@@ -131,16 +137,28 @@ fn cut_segments(log: &mut Log) -> Vec<Segment> {
     let mut segments: Vec<Segment> = Vec::new();
     let mut latest: Vec<Option<usize>> = vec![None; log.streams.len()];
     let mut terms = BTreeMap::new();
+    let mut sections = BTreeMap::<u32, (u32, u64)>::new();
     for line in &mut log.lines {
         let (stream, time_us) = (line.place, line.time_us);
+        let mut section = 0;
+        if log.streams[stream as usize].origin.is_empty() {
+            let (current, end_us) = sections.entry(line.source.file).or_default();
+            match line.timed {
+                Timed::Not => {}
+                _ if time_us + DISORDER_US < *end_us => (*current, *end_us) = (*current + 1, time_us),
+                _ => *end_us = time_us.max(*end_us),
+            }
+            section = *current;
+        }
         let term = line.term().filter(|_| line.has_fraction && line.timed == Timed::Own && line.writer.is_some());
         let goes_back = term.is_some_and(|term| {
             let before = terms.insert((stream, line.writer, line.group()), (term, time_us));
             before.is_some_and(|(before, before_us)| term < before && time_us < before_us)
         });
-        let continues = |&at: &usize| time_us + DISORDER_US >= segments[at].end_us && !goes_back;
+        let continues =
+            |&at: &usize| time_us + DISORDER_US >= segments[at].end_us && segments[at].section == section && !goes_back;
         let at = latest[stream as usize].filter(continues).unwrap_or_else(|| {
-            segments.push(Segment { stream, start_us: time_us, end_us: time_us, goes_back });
+            segments.push(Segment { stream, section, start_us: time_us, end_us: time_us, goes_back });
             segments.len() - 1
         });
         segments[at].end_us = segments[at].end_us.max(time_us);

@@ -4,10 +4,10 @@ use std::collections::BTreeSet;
 
 use super::line::{Line, NameId, Timed};
 use super::names::Names;
-use super::origins::{Origins, Places};
+use super::origins::{self, Places, segments_of, writers_of};
 use super::renames;
 use crate::trace::convert::time::SECOND_US;
-use crate::trace::{Clue, Format, LoadError, LoadErrorKind, ServerRole, Statement};
+use crate::trace::{Clue, Format, LoadError, ServerRole, Statement};
 
 /// A line without a name directly precedes the change of role that it explains by at most this long.
 const SAME_STEP_US: u64 = 50_000;
@@ -24,22 +24,15 @@ pub(super) fn assign(
         renames::unite(lines, places, names);
         lines.iter_mut().for_each(|line| line.writer = line.writer.map(|name| names.server(name)));
     }
-    let mut origins = Origins::new(places);
-    let mut unnamed = Vec::new();
     for segment in segments_of(lines) {
-        let writers: BTreeSet<NameId> = segment.iter().filter_map(|line| line.writer).collect();
-        writers.iter().for_each(|&writer| origins.add(segment[0].place, writer));
+        let writers = writers_of(segment);
         match writers.first() {
-            None => unnamed.push(segment[0].place),
+            None => {}
             Some(&only) if writers.len() == 1 => segment.iter_mut().for_each(|line| line.writer = Some(only)),
             Some(_) => share_out(segment, writers.len()),
         }
     }
-    origins.name_segments(lines, unnamed, names)
-}
-
-fn segments_of(lines: &mut [Line]) -> impl Iterator<Item = &mut [Line]> {
-    lines.chunk_by_mut(|one, other| one.place == other.place)
+    origins::name_segments(lines, places, names)
 }
 
 /// A word in a line without a statement may only look like an id, so it cannot introduce a server beside others.
@@ -47,7 +40,8 @@ fn drop_unknown_names(lines: &mut [Line], format: Format, names: &mut Names) {
     lines.iter_mut().for_each(|line| line.writer = line.writer.map(|name| names.server(name)));
     // NATS names its server once, at the start.
     if format != Format::Nats {
-        let known: BTreeSet<NameId> = lines.iter().filter_map(|line| line.statement().and(line.writer)).collect();
+        let mut known: BTreeSet<NameId> = lines.iter().filter_map(|line| line.statement().and(line.writer)).collect();
+        known.retain(|&name| Some(name) != names.wildcard);
         lines.iter_mut().for_each(|line| line.writer = line.writer.filter(|name| known.contains(name)));
     }
 }
@@ -107,7 +101,11 @@ pub(super) fn check_not_merged(lines: &[Line], nameless: &BTreeSet<NameId>) -> R
     use ServerRole::{Candidate, Follower, Leader};
     let mut before = None;
     for line in lines.iter().filter(|line| line.writer.is_some_and(|writer| nameless.contains(&writer))) {
-        let Some(Statement::Became(role, _)) = line.statement() else { continue };
+        let role = match line.statement() {
+            Some(Statement::Became(role, _)) => role,
+            Some(Statement::LeaderIs(..)) => Follower,
+            _ => continue,
+        };
         let at_us = if line.timed == Timed::Not { 0 } else { line.time_us };
         let is_impossible = match (before.replace((line.writer, role, at_us)), role) {
             (Some((writer, ..)), _) if writer != line.writer => false,
@@ -116,10 +114,7 @@ pub(super) fn check_not_merged(lines: &[Line], nameless: &BTreeSet<NameId>) -> R
             _ => false,
         };
         if is_impossible {
-            let found =
-                "lines of several servers that name none; give each server its own file, or a prefix such as `n1 | `";
-            let error = LoadError::new(LoadErrorKind::MixedFiles, "lines that show their server", found);
-            return Err(error.at(line.source));
+            return Err(origins::several_servers("the roles of several servers", line.source));
         }
     }
     Ok(())

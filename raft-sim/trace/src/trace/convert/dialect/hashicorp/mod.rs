@@ -200,6 +200,16 @@ fn aliases<'a>(line: &'a str, statement: Statement<&str>) -> Vec<(&'a str, &'a s
     pairs
 }
 
+/// The leader for which a line refuses a vote. Such lines can fill a log, and this is faster than all [`PROOFS`].
+pub(in crate::trace::convert) fn kept_leader(line: &str) -> Option<&str> {
+    let (before, after) = line.split_once("since we have a leader")?;
+    if let Statement::Proves(Proof::HasLeader(leader), _) = has_leader(Found { before, after })? {
+        leader
+    } else {
+        None
+    }
+}
+
 pub(super) fn parse(line: &str) -> Parsed<'_> {
     let statement = PHRASES.statement(line);
     let is_role = matches!(statement, Some(Statement::Became(..) | Statement::LeaderIs(..)));

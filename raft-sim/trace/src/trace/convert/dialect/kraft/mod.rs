@@ -68,7 +68,8 @@ impl<'a> State<'a> {
     }
 
     fn leader(self) -> Option<&'a str> {
-        self.number(&[" leader=", " leaderId="])
+        // 3.8 writes `leader=host:port (id: 2 rack: null)`.
+        self.number(&[" (id: ", " leader=", " leaderId="])
     }
 
     fn vote(self) -> Option<&'a str> {
@@ -92,7 +93,9 @@ fn completed(found: Found<'_>) -> Reading<'_> {
         ("Candidate", _) => became(ServerRole::Candidate),
         // After a failed Pre-Vote, a server returns to its last leader without having heard from it.
         ("Follower", "Prospective") if old.epoch() == Some(epoch) => became(ServerRole::Follower),
-        ("Follower", _) => Some(Statement::LeaderIs(new.leader()?, Some(epoch))),
+        ("Follower", _) => {
+            new.leader().map(|leader| Statement::LeaderIs(leader, Some(epoch))).or(clue(Clue::NewLeader, None))
+        }
         ("Voted" | "Unattached", _) if new.vote().is_some() => Some(Statement::Voted(new.vote()?, epoch)),
         ("Unattached", "Leader" | "") | ("Prospective" | "Resigned", _) => became(ServerRole::Follower),
         ("Unattached", _) => Some(Statement::LeaderLost(old.leader(), Some(epoch))),
@@ -135,7 +138,7 @@ fn is_of_raft(found: Found<'_>) -> bool {
     found.before.contains("[RaftManager ")
 }
 
-fn writer(line: &str) -> Option<&str> {
+pub(super) fn writer(line: &str) -> Option<&str> {
     let (found, ()) = WRITERS.in_line(line).next()?;
     leading_digits(found.after).filter(|id| found.after[id.len()..].starts_with(']'))
 }

@@ -26,6 +26,8 @@ INFO [RaftManager id=2] Completed transition to UnattachedState(epoch=5, leaderI
     =>! 2 Voted 1 5
 INFO [RaftManager id=2] Completed transition to FollowerState(fetchTimeoutMs=2000, epoch=5, leaderId=1, voters=[1, 2, 3]) from Voted(epoch=5, votedId=1)
     =>! 2 LeaderIs 1 5
+INFO [RaftManager id=2] Completed transition to FollowerState(fetchTimeoutMs=2000, epoch=5, leader=192.0.2.7:9093 (id: 1 rack: null) voters=[1, 2]) from Voted(epoch=5, votedId=1)
+    =>! 2 LeaderIs 1 5
 INFO [RaftManager id=2] Completed transition to ProspectiveState(epoch=5, leaderId=OptionalInt[1]) from FollowerState(fetchTimeoutMs=2000, epoch=5, leader=1)
     =>! 2 Became Follower 5
 INFO [RaftManager id=2] Completed transition to FollowerState(fetchTimeoutMs=2000, epoch=5, leader=1) from ProspectiveState(epoch=5, leaderId=OptionalInt[1])

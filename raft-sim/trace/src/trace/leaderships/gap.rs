@@ -1,0 +1,241 @@
+//! The times without a leader that the lines prove between two listed leaders.
+
+use std::cmp::{max_by_key, min_by_key};
+
+use raft_core::{ServerId, Term};
+
+use super::Place;
+use super::bounds::{Bound, since_us};
+use super::facts::Facts;
+use super::history::{History, Office, Spell};
+use super::leaders::Leader;
+use super::members::Size;
+use crate::trace::Format;
+
+/// The lines from one leader's first line to the next one's. At the ends of the trace, a leader is missing.
+pub(super) struct Gap<'a> {
+    pub(super) facts: &'a Facts<'a>,
+    pub(super) old: Option<Leader<'a>>,
+    pub(super) new: Option<Leader<'a>>,
+    pub(super) from: Place,
+    pub(super) to: Place,
+}
+
+/// A time in which the cluster has no working leader, or one server has none.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Span {
+    /// It `holds` if it lasts until the end of the log.
+    pub(super) spell: Spell,
+    pub(super) seen_by: Option<ServerId>,
+}
+
+pub(super) fn earlier(one: Place, other: Place) -> Place {
+    min_by_key(one, other, |line| line.position)
+}
+
+pub(super) fn later(one: Place, other: Place) -> Place {
+    max_by_key(one, other, |line| line.position)
+}
+
+impl Span {
+    pub(super) const fn of_cluster(first: Place, last: Place) -> Self {
+        Self { spell: Spell { first, last, holds: false, lost: None, found: None }, seen_by: None }
+    }
+
+    pub(super) const fn us(&self) -> u64 {
+        since_us(self.spell.last, self.spell.first)
+    }
+}
+
+impl Gap<'_> {
+    pub(super) fn office(&self) -> Option<&Office> {
+        self.old?.office
+    }
+
+    pub(super) fn win(&self) -> Option<Place> {
+        self.new?.win()
+    }
+
+    /// The old leader's own line by which it no longer leads, unless it was replaced before.
+    pub(super) fn own_end(&self) -> Option<Place> {
+        self.office()?.end.map(|(_, line)| line).filter(|line| line.position <= self.to.position)
+    }
+
+    fn size(&self) -> Option<Size> {
+        self.facts.majorities.between(self.from, self.to)
+    }
+
+    fn is_alone(&self) -> bool {
+        self.size().is_some_and(|size| size.servers == 1)
+    }
+
+    fn all_servers(&self, test: impl Fn(&History) -> bool) -> bool {
+        self.size().is_some_and(|size| self.facts.servers.values().filter(|it| test(it)).count() >= size.servers)
+    }
+
+    /// The first start of a server, if the whole cluster starts with the new leader.
+    pub(super) fn cluster_start(&self) -> Option<Place> {
+        let new = self.new.filter(|_| self.old.is_none())?;
+        // etcd and hashicorp/raft use term 1 for their first configuration.
+        let first = Term(1 + u64::from(matches!(self.facts.habits.format, Format::EtcdLog | Format::Hashicorp)));
+        let is_new = |history: &History| history.terms.first().is_some_and(|&(_, term)| term < first);
+        let start = |history: &History| history.starts.first().copied().filter(|it| it.position <= self.to.position);
+        let is_first = new.line.term.is_some_and(|term| term <= first)
+            || !self.facts.habits.is_log
+            || self.is_alone()
+            || self.all_servers(|history| is_new(history) && self.facts.covers(history, self.to, self.to));
+        self.facts.servers.values().filter_map(start).reduce(earlier).filter(|_| is_first && new.win().is_some())
+    }
+
+    /// Whether no leader is missing between the two: their terms leave no place, or every log covers the time.
+    pub(super) fn hides_no_leader(&self) -> bool {
+        let terms = self.old.and_then(|old| old.line.term).zip(self.new.and_then(|new| new.line.term));
+        let until =
+            self.win().and_then(|win| self.facts.servers[&self.new?.line.leader].rounds_in(self.from, win).last());
+        let covers = |history: &History| self.facts.covers(history, self.from, until.map_or(self.to, |it| it.line));
+        !self.facts.habits.is_log
+            || terms.is_some_and(|(old, new)| old.0.checked_add(1) == Some(new.0))
+            || (self.old.is_some_and(|old| old.win().is_some()) && self.all_servers(covers))
+    }
+
+    /// The line by which the old leader has lost its role, or too many servers have left its term.
+    fn old_leader_gone(&self) -> Option<Place> {
+        let old = self.old?.line;
+        let left = |history: &History| {
+            let term = old.term?;
+            let &(line, _) = history.terms.get(history.terms.partition_point(|&(_, own)| own <= term))?;
+            self.facts.times.at_or_after(line)
+        };
+        let mut all: Vec<Place> = self.facts.servers.values().filter_map(left).collect();
+        all.sort_by_key(|line| line.position);
+        let by_majority = self.size().and_then(|size| all.get(size.blocking - 1).copied());
+        let by_itself = self
+            .own_end()
+            .and_then(|end| self.facts.times.at_or_after(end))
+            .or_else(|| left(self.facts.servers.get(&old.leader)?));
+        by_itself.into_iter().chain(by_majority).reduce(earlier).filter(|line| line.position <= self.to.position)
+    }
+
+    /// The times in which single servers have no leader.
+    pub(super) fn views(&self) -> Vec<Span> {
+        let mut views = Vec::new();
+        for (&server, history) in &self.facts.servers {
+            let is_over =
+                |spell: &Spell| spell.first.position < self.from.position && spell.last.position <= self.from.position;
+            let spells = history.spells[history.spells.partition_point(is_over)..].iter();
+            let spells = spells.take_while(|spell| spell.first.position < self.to.position || self.new.is_none());
+            views.extend(
+                spells.filter_map(|&spell| Some(Span { spell: self.cut(history, spell)?, seen_by: Some(server) })),
+            );
+        }
+        views
+    }
+
+    /// The part of a spell that lies in this gap.
+    fn cut(&self, history: &History, mut spell: Spell) -> Option<Spell> {
+        let times = &self.facts.times;
+        let is_last_line = |line: Place| line == spell.last || times.are_equal(line, spell.last);
+        let is_open = (spell.holds && history.first_role.is_some())
+            || (history.last_line.is_some_and(is_last_line) && (spell.holds || spell.first == spell.last));
+        spell.holds = is_open && spell.found.is_none() && self.new.is_none();
+        if spell.first.position < self.from.position {
+            // Every server learns of an election a little late.
+            let goes_on = history.rounds_in(self.from, spell.last).last()?;
+            times.are_in_order(self.from, goes_on.line).then_some(())?;
+            (spell.first, spell.lost) = (later(self.from, times.at_or_after(spell.first)?), None);
+        }
+        if spell.last.position > self.to.position {
+            (spell.last, spell.found) = (earlier(self.to, times.at_or_before(spell.last)?), None);
+        }
+        // Its leader has stepped down, and no server has tried to succeed it since.
+        if let Some(end) =
+            self.own_end().filter(|_| spell.lost.is_some() && spell.lost == self.old.map(|it| it.line.leader))
+        {
+            let is_quiet = |other: &History| other.rounds_in(end, spell.first).iter().all(|it| it.line == spell.first);
+            let has_all_logs = self.facts.servers.len() >= (self.facts.trace.header.servers as usize).max(3);
+            if has_all_logs && times.are_in_order(end, spell.first) && self.facts.servers.values().all(is_quiet) {
+                spell.first = end;
+            }
+        }
+        (spell.first.position <= spell.last.position).then_some(spell)
+    }
+
+    /// The times in which no leader can have worked, in order.
+    pub(super) fn outages(&self, views: &[Span]) -> Vec<Span> {
+        let mut spans = self.without_majority(views);
+        // Only the winner's own line shows until when it was not elected.
+        let has_end = self.win().is_some() || !self.facts.habits.is_log;
+        let gone = self.old_leader_gone().filter(|_| has_end && self.hides_no_leader());
+        if let Some(mut first) = self.cluster_start().or(gone) {
+            while let Some(span) = spans.pop_if(|span| span.spell.last.position >= first.position) {
+                first = earlier(first, span.spell.first);
+            }
+            let mut span = Span::of_cluster(first, self.to);
+            span.spell.holds = self.new.is_none();
+            spans.push(span);
+        }
+        spans
+    }
+
+    /// The times in which so many servers have no leader that no majority remains.
+    fn without_majority(&self, views: &[Span]) -> Vec<Span> {
+        let Some(Size { blocking, .. }) = self.size() else { return Vec::new() };
+        let mut edges = Vec::new();
+        for Span { spell, .. } in views {
+            if let Some(Bound { from, to, .. }) = self.facts.times.at_least(spell.first, spell.last) {
+                edges.extend([(from, None), (to, Some(spell))]);
+            }
+        }
+        edges.sort_by_key(|(line, _)| line.position);
+        let is_open = views.iter().filter(|view| view.spell.holds).count() >= blocking;
+        let (mut spans, mut count, mut first) = (Vec::new(), 0, self.from);
+        for (line, ended) in edges {
+            match ended {
+                None if count + 1 == blocking => first = line,
+                Some(spell) if count == blocking && since_us(line, first) > self.facts.trace.clock.resolution_us => {
+                    let spell = Spell { first, last: line, holds: is_open && spell.holds, ..*spell };
+                    spans.push(Span { spell, seen_by: None });
+                }
+                _ => {}
+            }
+            count = if ended.is_some() { count - 1 } else { count + 1 };
+        }
+        spans
+    }
+
+    /// The most elections that one server has started in a span, without its last one.
+    pub(super) fn failed_elections(&self, Span { spell, seen_by }: Span) -> u32 {
+        let times = &self.facts.times;
+        // Within one step of the clock, any server may have been the last to lose the leader.
+        let error_us = if seen_by.is_some() { 0 } else { self.facts.trace.clock.error_us(1) };
+        let of_server = |(_, history): (_, &History)| {
+            let rounds = history.rounds_in(spell.first, spell.last).iter();
+            let inside = rounds.filter(|round| {
+                times.are_in_order(spell.first, round.line) && since_us(round.line, spell.first) >= error_us
+            });
+            inside.rev().skip(1).filter(|round| times.are_in_order(round.line, spell.last)).count() as u32
+        };
+        let witnesses = self.facts.servers.iter().filter(|&(&server, _)| seen_by.is_none_or(|it| it == server));
+        witnesses.map(of_server).max().unwrap_or(0)
+    }
+
+    /// From the last line up to `first` that shows the old leader in its role, to the first line of the new one.
+    pub(super) fn at_most(&self, first: Place) -> Option<Bound> {
+        let times = &self.facts.times;
+        if let Some(start) = self.cluster_start() {
+            let has_all_starts =
+                !self.facts.habits.is_log || self.all_servers(|it| it.starts.first() == it.first_role.as_ref());
+            return times.at_most(start, self.to).filter(|_| has_all_starts && !self.is_alone());
+        }
+        // A leader that has been replaced keeps its role until it hears of that.
+        let win = self.win().filter(|_| self.hides_no_leader());
+        let has_yielded = self.office()?.offer.is_some() && win.is_some();
+        let is_current = |&line: &Place| match win {
+            _ if has_yielded && since_us(line, first) < self.facts.trace.clock.error_us(1) => true,
+            Some(win) => line.position <= first.position && times.are_in_order(line, win),
+            None => false,
+        };
+        let last = self.office()?.proofs.iter().copied().rfind(is_current).or(self.old?.win())?;
+        times.at_most(last, self.to)
+    }
+}

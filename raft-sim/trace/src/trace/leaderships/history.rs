@@ -1,0 +1,464 @@
+//! What one server's own lines prove: when it led, when it had no leader, and whom it named.
+//!
+//! A state holds until the next line about the state, but only if the system would log its end.
+
+use raft_core::{ServerId, Term};
+
+use super::bounds::since_us;
+use super::causes::Cause;
+use super::facts::Habits;
+use super::signs::{Sign, Step};
+use super::{ChangeCause, Place};
+use crate::trace::{Clue, Format, Proof};
+
+/// A time in which the server holds the leader's role.
+#[derive(Debug)]
+pub(super) struct Office {
+    pub(super) term: Option<Term>,
+    /// The lines that only a leader writes. The first is its election if `is_won`.
+    pub(super) proofs: Vec<Place>,
+    pub(super) is_won: bool,
+    /// The leader that it has followed until then.
+    pub(super) predecessor: Option<ServerId>,
+    /// The last line of its process in this role.
+    pub(super) last_line: Place,
+    /// The line that announces its end, and the line by which it has ended.
+    pub(super) notice: Option<(ChangeCause, Place)>,
+    pub(super) end: Option<(ChangeCause, Place)>,
+    /// Whether that line is its step-down, and no start or campaign after a missing one.
+    pub(super) has_stepped_down: bool,
+    /// The last line of its shutdown.
+    pub(super) exit: Option<Place>,
+    /// Its latest attempt at a transfer, which can fail without a line, and the chosen server.
+    pub(super) offer: Option<(Place, Option<ServerId>)>,
+}
+
+/// A time in which the server has no leader.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Spell {
+    pub(super) first: Place,
+    pub(super) last: Place,
+    /// Whether it lasts until the next line about the server's state.
+    pub(super) holds: bool,
+    /// The leader whose loss begins it, and the first one that the server follows afterwards.
+    pub(super) lost: Option<ServerId>,
+    pub(super) found: Option<Mention>,
+}
+
+/// An election or a Pre-Vote that the server starts.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Round {
+    pub(super) line: Place,
+    /// A timeout, a transfer, or unknown.
+    pub(super) cause: Cause,
+    /// Whether the server had no leader to lose.
+    pub(super) is_repeat: bool,
+}
+
+/// A line by which a server has been elected.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Mention {
+    pub(super) place: Place,
+    pub(super) witness: ServerId,
+    pub(super) leader: ServerId,
+    pub(super) term: Option<Term>,
+    /// Whether the line is about a leader that the witness has had until now.
+    pub(super) is_past: bool,
+}
+
+/// All lists are in the order of the lines.
+#[derive(Default)]
+pub(super) struct History {
+    pub(super) offices: Vec<Office>,
+    pub(super) spells: Vec<Spell>,
+    pub(super) rounds: Vec<Round>,
+    /// Those of other servers.
+    pub(super) mentions: Vec<Mention>,
+    /// The lines by which it has reached a higher term.
+    pub(super) terms: Vec<(Place, Term)>,
+    pub(super) starts: Vec<Place>,
+    /// Its first line about its role. From there to its last line, it would log a win.
+    pub(super) first_role: Option<Place>,
+    pub(super) last_line: Option<Place>,
+    /// Whether its process has begun an orderly shutdown.
+    pub(super) is_stopping: bool,
+    has_vanished: bool,
+    /// Its latest line of an election, while it campaigns, and the term that it asks for.
+    step: Option<Step>,
+    asked: Option<Term>,
+    /// Its latest line about a state, a higher term or a transfer, and the one before.
+    latest: [Option<(Place, Sign)>; 2],
+}
+
+/// A line with its writer.
+#[derive(Clone, Copy)]
+pub(super) struct Line<'a> {
+    pub(super) place: Place,
+    pub(super) writer: ServerId,
+    pub(super) habits: &'a Habits,
+}
+
+impl History {
+    /// The highest term that the lines before this one show.
+    pub(super) fn term_before(&self, line: Place) -> Option<Term> {
+        let earlier = self.terms.partition_point(|(place, _)| place.position < line.position);
+        self.terms[..earlier].last().map(|&(_, term)| term)
+    }
+
+    /// The rounds from one line to another, with both.
+    pub(super) fn rounds_in(&self, from: Place, to: Place) -> &[Round] {
+        let rounds = &self.rounds[..self.rounds.partition_point(|round| round.line.position <= to.position)];
+        &rounds[rounds.partition_point(|round| round.line.position < from.position)..]
+    }
+
+    fn office(&mut self) -> Option<&mut Office> {
+        self.offices.last_mut().filter(|office| office.end.is_none())
+    }
+
+    fn spell(&mut self) -> Option<&mut Spell> {
+        self.spells.last_mut().filter(|spell| spell.holds)
+    }
+
+    pub(super) fn take(&mut self, line: Line<'_>, sign: Sign) {
+        let (place, habits) = (line.place, line.habits);
+        let is_hashicorp = habits.format == Format::Hashicorp;
+        match sign {
+            Sign::Alive => self.writes(place),
+            Sign::Vanished => self.has_vanished = true,
+            Sign::Started(_) => self.starts(place),
+            Sign::Stopping => {
+                self.is_stopping = true;
+                self.loses_track();
+                self.announces(ChangeCause::Restart, place);
+            }
+            // No line shows when the process exits, and it may lead until then.
+            Sign::Stopped if habits.is_log => {
+                self.offices.last_mut().into_iter().for_each(|it| it.exit = it.exit.or(Some(place)))
+            }
+            Sign::Proves(Proof::HasSteppedDown, _) if self.is_stopping => {
+                self.steps_down(ChangeCause::Restart, place, true)
+            }
+            Sign::Stopped | Sign::Panicked => {
+                self.steps_down(ChangeCause::Restart, place, !habits.is_log);
+                self.loses_track();
+            }
+            Sign::Elected { term, may_repeat } => self.wins(place, term, may_repeat),
+            Sign::Follows(term, _) => self.follows(line, term),
+            Sign::Campaigns(step, term) => self.campaigns(line, step, term),
+            Sign::Names(leader, term) | Sign::Proves(Proof::HasLeader(Some(leader)), term) if leader == line.writer => {
+                self.leads(place, term)
+            }
+            Sign::Led(leader, term) if leader == line.writer => self.leads(place, Some(term)),
+            Sign::Names(leader, term) => self.names(line, leader, term),
+            Sign::HeardOf(leader, term) => self.mentions(line, leader, term, leader == line.writer),
+            Sign::Led(leader, term) => self.mentions(line, leader, Some(term), true),
+            Sign::Lost(leader, term) => self.loses(line, leader, term),
+            Sign::Clue(Clue::Timeout, leader) => self.times_out(line, leader),
+            Sign::Clue(clue, other) => self.notes(line, clue, other),
+            Sign::Proves(Proof::Leads, term) => self.leads(place, term),
+            Sign::Proves(Proof::HadNoLeader, _) => {
+                self.rounds.last_mut().into_iter().for_each(|it| it.is_repeat = true)
+            }
+            // A candidate of etcd also refuses votes, with the lease of its last leader.
+            Sign::Proves(Proof::HasLeader(leader), _) if is_hashicorp => {
+                self.loses_track();
+                leader.into_iter().for_each(|leader| self.mentions(line, leader, None, false));
+            }
+            Sign::Proves(..) => {}
+        }
+        if let Some(term) = sign.own_term(habits.format).filter(|&term| Some(term) > self.term()) {
+            self.terms.push((place, term));
+        }
+        if sign.is_about_role() {
+            self.first_role.get_or_insert(place);
+        }
+        if sign.is_about_role() || matches!(sign, Sign::Clue(Clue::Transfer | Clue::HigherTerm | Clue::NewLeader, _)) {
+            self.latest = [Some((place, sign)), self.latest[0]];
+        }
+    }
+
+    fn term(&self) -> Option<Term> {
+        self.terms.last().map(|&(_, term)| term)
+    }
+
+    fn writes(&mut self, place: Place) {
+        self.last_line = Some(place);
+        if !self.has_vanished {
+            self.office().into_iter().for_each(|office| office.last_line = place);
+        }
+    }
+
+    fn starts(&mut self, place: Place) {
+        self.office().into_iter().for_each(|office| office.end = Some((ChangeCause::Restart, place)));
+        self.loses_track();
+        self.starts.push(place);
+        (self.is_stopping, self.has_vanished) = (false, false);
+    }
+
+    /// It may have found a leader at any time since its last line without one.
+    fn loses_track(&mut self) {
+        self.spell().into_iter().for_each(|spell| spell.holds = false);
+        (self.step, self.asked) = (None, None);
+    }
+
+    /// It may have a leader from this line on.
+    fn ends_spell(&mut self, place: Place) {
+        self.spell().into_iter().for_each(|spell| spell.last = place);
+        self.loses_track();
+    }
+
+    fn has_no_leader(&mut self, place: Place, holds: bool) {
+        match self.spell() {
+            Some(spell) => spell.last = place,
+            None => self.spells.push(Spell { first: place, last: place, holds, lost: None, found: None }),
+        }
+    }
+
+    fn wins(&mut self, place: Place, term: Option<Term>, may_repeat: bool) {
+        if may_repeat && matches!(self.latest[0], Some((_, Sign::Elected { may_repeat: false, .. }))) {
+            return;
+        }
+        self.ends_spell(place);
+        self.takes_office(place, term, true);
+    }
+
+    fn takes_office(&mut self, place: Place, term: Option<Term>, is_won: bool) {
+        let (notice, end, has_stepped_down, exit, offer) = Default::default();
+        let predecessor = if let Some((_, Sign::Names(leader, _))) = self.latest[0] { Some(leader) } else { None };
+        self.offices.push(Office {
+            term,
+            proofs: vec![place],
+            is_won,
+            predecessor,
+            last_line: place,
+            notice,
+            end,
+            has_stepped_down,
+            exit,
+            offer,
+        });
+    }
+
+    fn leads(&mut self, place: Place, term: Option<Term>) {
+        let is_known = |office: &&mut Office| term.is_none() || office.term.is_none() || office.term == term;
+        if let Some(office) = self.office().filter(is_known) {
+            office.proofs.push(place);
+            office.term = office.term.or(term);
+        } else if let Some(office) = self.offices.last_mut().filter(|_| term.is_some() && self.first_role.is_none()) {
+            // KRaft states the term in the line after the step-down.
+            office.term = term;
+        } else if term.is_none() || term > self.offices.last().and_then(|office| office.term) {
+            self.loses_track();
+            self.takes_office(place, term, false);
+            if let (Some((line, Sign::Clue(Clue::Transfer, chosen))), Some(office)) = (self.latest[0], self.office()) {
+                office.offer = (line == place).then_some((line, chosen));
+            }
+        }
+    }
+
+    fn announces(&mut self, cause: ChangeCause, place: Place) {
+        // A shutdown can include a transfer or a removal, which says more.
+        let says_less = |office: &&mut Office| office.notice.is_none_or(|(known, _)| known == ChangeCause::Restart);
+        if let Some(office) = self.office().filter(says_less) {
+            office.proofs.push(place);
+            office.notice = office.notice.filter(|&(known, _)| known == cause).or(Some((cause, place)));
+        }
+    }
+
+    fn steps_down(&mut self, cause: ChangeCause, place: Place, shows_leader: bool) {
+        if let Some(office) = self.office() {
+            office.proofs.extend(shows_leader.then_some(place));
+            (office.end, office.has_stepped_down) = (Some((cause, place)), true);
+        }
+    }
+
+    fn leaves_role(&mut self, line: Line<'_>, term: Option<Term>) {
+        let is_deposed = self.office().is_some_and(|office| office.term.is_some() && term > office.term);
+        // Where starts have no line, a new process may have written this one.
+        let cause = if is_deposed { ChangeCause::HigherTerm } else { ChangeCause::Unknown };
+        self.steps_down(cause, line.place, line.habits.logs_starts);
+    }
+
+    fn follows(&mut self, line @ Line { place, habits, .. }: Line<'_>, term: Option<Term>) {
+        // A leader that loses its quorum stays in its term, which only this line states.
+        if let Some(office @ Office { end: Some((ChangeCause::LostQuorum, _)), .. }) =
+            self.offices.last_mut().filter(|_| self.first_role.is_none())
+        {
+            office.term = office.term.or(term);
+        }
+        let has_led = self.office().is_some();
+        self.leaves_role(line, term);
+        // After a Pre-Vote, KRaft returns to its last leader, and does not log whether that one answers.
+        let returns = habits.format == Format::Kraft && self.step == Some(Step::PreCandidate);
+        if habits.names_leaders && !returns && (has_led || self.spell().is_some()) {
+            self.has_no_leader(place, true);
+            (self.step, self.asked) = (None, None);
+        } else {
+            self.ends_spell(place);
+        }
+    }
+
+    fn names(&mut self, line: Line<'_>, leader: ServerId, term: Option<Term>) {
+        if term.is_none() || term >= self.term() {
+            self.leaves_role(line, term);
+            self.ends_spell(line.place);
+        }
+        self.mentions(line, leader, term, false);
+    }
+
+    fn mentions(&mut self, line: Line<'_>, leader: ServerId, term: Option<Term>, is_past: bool) {
+        // The leader that it has lost can be named after the first lines of the election.
+        let place = self.spell().filter(|_| is_past).map_or(line.place, |spell| spell.first);
+        let mention = Mention { place, witness: line.writer, leader, term, is_past };
+        self.mentions.push(mention);
+        if let Some(spell) = self.spells.last_mut().filter(|spell| !is_past && !spell.holds) {
+            spell.found.get_or_insert(mention);
+        }
+    }
+
+    fn loses(&mut self, line: Line<'_>, leader: Option<ServerId>, term: Option<Term>) {
+        let place = line.place;
+        // Kafka's controller reports a term without a leader from another thread.
+        let has_leader = matches!(self.latest[0], Some((_, Sign::Names(..) | Sign::Elected { .. })));
+        if term.is_some() && (term < self.term() || (term == self.term() && has_leader && leader != Some(line.writer)))
+        {
+            return;
+        }
+        if leader == Some(line.writer) && self.offices.is_empty() {
+            let (cause, end) = match self.latest {
+                [_, Some((end, Sign::Clue(Clue::HigherTerm, _)))] => (ChangeCause::HigherTerm, end),
+                _ => (ChangeCause::Unknown, place),
+            };
+            self.leads(end, None);
+            self.steps_down(cause, end, true);
+            self.has_no_leader(end, line.habits.names_leaders);
+        }
+        self.leaves_role(line, term);
+        // It cannot lose a leader twice, so lines are missing.
+        if leader.is_some() && self.spell().is_some_and(|spell| spell.lost.is_some()) {
+            self.loses_track();
+        }
+        self.has_no_leader(place, line.habits.names_leaders);
+        self.has_lost(line, leader);
+    }
+
+    fn has_lost(&mut self, line: Line<'_>, leader: Option<ServerId>) {
+        self.spell().into_iter().for_each(|spell| spell.lost = spell.lost.or(leader));
+        if let Some(leader) = leader.filter(|&leader| leader != line.writer) {
+            self.mentions(line, leader, None, true);
+        }
+    }
+
+    /// Only a follower has such a timeout.
+    fn times_out(&mut self, line: Line<'_>, leader: Option<ServerId>) {
+        self.loses_track();
+        // An answer of the leader would have restarted the timer.
+        if let (Some((since, Sign::Follows(_, Some(timeout_us)))), Some(spell)) =
+            (self.latest[0], self.spells.last_mut())
+        {
+            let is_unanswered = since_us(line.place, since).saturating_add(line.habits.error_us) <= timeout_us;
+            spell.holds = spell.last == since && is_unanswered;
+        }
+        self.campaigns(line, Step::Timeout, None);
+        self.has_lost(line, leader);
+    }
+
+    fn campaigns(&mut self, line: Line<'_>, step: Step, term: Option<Term>) {
+        let place = line.place;
+        // Lines of equal times can be swapped. No leader becomes a candidate in its own term.
+        if step == Step::Candidate && term.is_some() && self.office().is_some_and(|office| office.term == term) {
+            return;
+        }
+        // The line of its step-down is missing, so this one does not show that it has led until now.
+        self.office().into_iter().for_each(|office| office.end = Some((ChangeCause::Unknown, place)));
+        if self.step.is_none_or(|before| step <= before.max(Step::Campaign)) {
+            let round = self.round(line, step);
+            self.rounds.push(round);
+        }
+        if self.asked.zip(term).is_some_and(|(before, term)| term.0.saturating_sub(before.0) > 1) {
+            self.splits_spell();
+        }
+        self.has_no_leader(place, true);
+        (self.step, self.asked) = (Some(step), term.or(self.asked));
+        let is_pre_vote = step == Step::PreCandidate;
+        // A transfer skips the Pre-Vote.
+        if let Some(round) = self.rounds.last_mut().filter(|_| is_pre_vote && line.habits.logs_requests) {
+            round.cause.kind = ChangeCause::Timeout;
+        }
+        self.extends_spell_to_step_down(term.map(|term| Term(term.0.saturating_add(is_pre_vote.into()))));
+    }
+
+    /// A candidate has skipped a term, so lines are missing before its latest round.
+    fn splits_spell(&mut self) {
+        if let ([.., before, latest], Some(spell)) = (&self.rounds[..], self.spells.last_mut()) {
+            let line = latest.line;
+            (spell.last, spell.holds) = (before.line, false);
+            self.has_no_leader(line, true);
+        }
+    }
+
+    /// A former leader that asks for the next term has stayed in its own one, which has no other leader.
+    fn extends_spell_to_step_down(&mut self, asked: Option<Term>) {
+        let Some(&Office { term: Some(led), end: Some((cause, end)), .. }) = self.offices.last() else { return };
+        let has_run = cause != ChangeCause::Restart && self.starts.last().is_none_or(|it| it.position < end.position);
+        if has_run
+            && asked == Some(Term(led.0.saturating_add(1)))
+            && let Some(spell) = self.spells.pop()
+        {
+            self.spells.truncate(self.spells.partition_point(|earlier| earlier.first.position < end.position));
+            self.spells.push(Spell { first: end, ..spell });
+        }
+    }
+
+    /// An election starts by a timeout or on request. Each system logs one of the two, directly before it.
+    fn round(&mut self, Line { place, habits, .. }: Line<'_>, step: Step) -> Round {
+        let is_repeat = self.spell().is_some();
+        let (line, kind, is_stated) = match (step, self.latest[0]) {
+            (Step::Timeout, _) => (place, ChangeCause::Timeout, true),
+            (_, Some((request, Sign::Clue(Clue::Transfer, _)))) => (request, ChangeCause::Transfer, true),
+            _ if self.last_line.is_none() => (place, ChangeCause::Unknown, false),
+            (Step::Candidate, _) if habits.logs_timeouts && !is_repeat => (place, ChangeCause::Transfer, false),
+            // A filter that keeps this first line of an election would also keep the request.
+            _ if is_repeat || (habits.logs_requests && (step == Step::Campaign || !habits.is_log)) => {
+                (place, ChangeCause::Timeout, false)
+            }
+            _ => (place, ChangeCause::Unknown, false),
+        };
+        let has_just_started = habits.names_leaders && matches!(self.latest[0], Some((_, Sign::Started(_))));
+        Round { line: place, cause: Cause { kind, line, is_stated }, is_repeat: is_repeat || has_just_started }
+    }
+
+    fn notes(&mut self, line: Line<'_>, clue: Clue, other: Option<ServerId>) {
+        let (place, is_hashicorp) = (line.place, line.habits.format == Format::Hashicorp);
+        // Only a leader writes these lines, but some come from other threads, after its step-down.
+        let may_be_late = matches!(clue, Clue::Resigns | Clue::LateHeartbeat)
+            || (is_hashicorp && matches!(clue, Clue::HigherTerm | Clue::Removed));
+        if clue == Clue::LostQuorum || (may_be_late && self.offices.is_empty() && self.first_role.is_none()) {
+            self.leads(place, None);
+        }
+        match clue {
+            Clue::LostQuorum => {
+                self.steps_down(ChangeCause::LostQuorum, place, true);
+                self.has_no_leader(place, line.habits.names_leaders);
+            }
+            Clue::HigherTerm if self.office().is_some() => {
+                let is_other = |&mut (_, chosen): &mut (Place, Option<ServerId>)| other.is_some() && chosen != other;
+                self.office().into_iter().for_each(|office| _ = office.offer.take_if(is_other));
+                self.steps_down(ChangeCause::HigherTerm, place, true);
+                self.has_no_leader(place, line.habits.names_leaders);
+            }
+            Clue::Transfer => self.office().into_iter().for_each(|office| office.offer = Some((place, other))),
+            Clue::Resigns => self.announces(ChangeCause::Transfer, place),
+            Clue::Removed if other.is_none_or(|it| it == line.writer) => self.announces(ChangeCause::Removed, place),
+            // Without the lines about roles, nothing shows that a state has held in between.
+            Clue::NoLeader if is_hashicorp && self.first_role.is_none() && self.spell().is_some() => {}
+            Clue::NoLeader if self.office().is_none() => self.has_no_leader(place, line.habits.format == Format::Kraft),
+            // It follows a leader whose name fits no known server.
+            Clue::NewLeader => {
+                self.leaves_role(line, None);
+                self.ends_spell(place);
+            }
+            _ => {}
+        }
+    }
+}

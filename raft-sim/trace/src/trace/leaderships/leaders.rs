@@ -1,0 +1,163 @@
+//! Lists the leaderships that the lines state. None is listed twice or out of order.
+//!
+//! A term or the winner's own line identifies a leadership. Another line adds one only if it cannot mean a listed one.
+
+use std::collections::BTreeMap;
+
+use raft_core::{ServerId, Term};
+
+use super::Place;
+use super::facts::Facts;
+use super::history::{Mention, Office};
+
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Leader<'a> {
+    /// Its election, or else the first line that shows it.
+    pub(super) line: Mention,
+    /// What its own lines show.
+    pub(super) office: Option<&'a Office>,
+}
+
+impl Leader<'_> {
+    pub(super) fn win(&self) -> Option<Place> {
+        self.office.filter(|office| office.is_won).map(|office| office.proofs[0])
+    }
+}
+
+pub(super) fn list<'a>(facts: &'a Facts<'_>) -> Vec<Leader<'a>> {
+    let (identified, vague): (Vec<_>, Vec<_>) =
+        claims(facts).into_iter().partition(|claim| claim.line.term.is_some() || claim.win().is_some());
+    let mut upcoming = in_order(facts, identified).into_iter().peekable();
+    let mut list = List { facts, leaders: Vec::new(), numbers: BTreeMap::new(), reached: BTreeMap::new() };
+    let has_place = |claim: &Leader<'_>| {
+        claim.office.is_some() || facts.trace.has_time(claim.line.place.source) || facts.only_writer().is_some()
+    };
+    for claim in vague.into_iter().filter(has_place) {
+        while let Some(next) = upcoming.next_if(|next| next.line.place.position <= claim.line.place.position) {
+            list.push(next);
+        }
+        if !list.may_have(claim)
+            && list.ends_before(claim)
+            && upcoming.peek().is_none_or(|&it| precedes(facts, claim, it))
+        {
+            list.push(claim);
+        }
+    }
+    list.leaders.extend(upcoming);
+    list.leaders
+}
+
+/// All lines that show a leader, in their order.
+fn claims<'a>(facts: &'a Facts<'_>) -> Vec<Leader<'a>> {
+    let mut claims = Vec::new();
+    for (&witness, history) in &facts.servers {
+        claims.extend(history.mentions.iter().map(|&line| Leader { line, office: None }));
+        claims.extend(history.offices.iter().map(|office| {
+            let (place, term, is_past) = (office.proofs[0], office.term, !office.is_won);
+            Leader { line: Mention { place, witness, leader: witness, term, is_past }, office: Some(office) }
+        }));
+    }
+    claims.sort_by_key(|claim| claim.line.place.position);
+    claims
+}
+
+/// One entry for each leadership.
+fn in_order<'a>(facts: &Facts<'_>, mut claims: Vec<Leader<'a>>) -> Vec<Leader<'a>> {
+    // Of two leaders within one step of the clock, the first steps down in that step too.
+    let end =
+        |claim: &Leader<'_>| claim.office.and_then(|office| office.end).map_or(u64::MAX, |(_, line)| line.at_us.0);
+    claims.sort_by_key(|claim| (claim.line.place.at_us, end(claim)));
+    let (mut leaders, mut numbers) = (Vec::<Leader<'a>>::new(), BTreeMap::new());
+    for claim in claims {
+        let number = claim.line.term.map(|term| *numbers.entry((term, claim.line.leader)).or_insert(leaders.len()));
+        match number.and_then(|number| leaders.get_mut(number)) {
+            Some(known) if claim.win().is_some() && known.win().is_none() => *known = claim,
+            Some(known) => known.office = known.office.or(claim.office),
+            None => leaders.push(claim),
+        }
+    }
+    // After a violation, such as a lost disk, the terms can have fallen.
+    if facts.trace.findings.is_empty() {
+        let with_terms = leaders.split_mut(|leader| leader.line.term.is_none());
+        with_terms.for_each(|part| part.sort_by_key(|leader| leader.line.term));
+    }
+    // A candidate that was frozen can count its votes after a later term was won. Nobody follows it.
+    leaders.dedup_by(|next, leader| {
+        let is_late = leader.win().is_some_and(|win| facts.times.are_in_order(next.line.place, win))
+            && leader.line.term < next.line.term;
+        *leader = if is_late { *next } else { *leader };
+        is_late
+    });
+    // A server that was away can name a leader after the election of its successor.
+    for number in (1..leaders.len()).rev() {
+        let (later, leader) = (leaders[number].line.place, &mut leaders[number - 1]);
+        if leader.win().is_none() && later.position < leader.line.place.position {
+            leader.line.place = later;
+        }
+    }
+    leaders
+}
+
+/// Whether a line without a term must mean an earlier leadership than `next`.
+fn precedes(facts: &Facts<'_>, Leader { line, office }: Leader<'_>, next: Leader<'_>) -> bool {
+    let terms = &facts.servers[&line.witness].terms;
+    let later_term = terms.get(terms.partition_point(|(place, _)| place.position < line.place.position));
+    let is_lower = later_term.is_some_and(|&(_, term)| Some(term) <= next.line.term);
+    let has_ended = office.is_some_and(|office| office.end.is_some()) && next.office.is_some();
+    let is_other = line.leader != next.line.leader || has_ended;
+    next.win().is_some_and(|win| facts.times.are_in_order(line.place, win))
+        || (is_other && (is_lower || line.witness == next.line.witness))
+}
+
+struct List<'a> {
+    facts: &'a Facts<'a>,
+    leaders: Vec<Leader<'a>>,
+    /// The numbers of each server's leaderships.
+    numbers: BTreeMap<ServerId, Vec<usize>>,
+    /// The number of the leadership that each server has reached at least. A server never returns to an earlier one.
+    reached: BTreeMap<ServerId, usize>,
+}
+
+impl<'a> List<'a> {
+    fn push(&mut self, leader: Leader<'a>) {
+        self.numbers.entry(leader.line.leader).or_default().push(self.leaders.len());
+        self.reached.insert(leader.line.witness, self.leaders.len());
+        self.leaders.push(leader);
+    }
+
+    /// The term that the witness had reached before it followed the leader that it names.
+    fn least_term(&self, line: Mention) -> Option<Term> {
+        let history = &self.facts.servers[&line.witness];
+        let earlier = &history.spells[..history.spells.partition_point(|it| it.first.position < line.place.position)];
+        history.term_before(if line.is_past { earlier.last()?.last } else { line.place })
+    }
+
+    /// Whether a line can mean a listed leadership. Its witness has then reached the first such one.
+    fn may_have(&mut self, Leader { line, office }: Leader<'a>) -> bool {
+        if office.is_some() {
+            let same = self.leaders.last_mut().filter(|it| it.line.leader == line.leader && it.office.is_none());
+            return same.map(|same| same.office = office).is_some();
+        }
+        let (reached, least_term) = (self.reached.get(&line.witness).copied(), self.least_term(line));
+        let is_over = |&number: &usize| {
+            Some(number) < reached || self.leaders[number].line.term.is_some_and(|term| Some(term) < least_term)
+        };
+        let numbers = self.numbers.get(&line.leader).map_or(&[][..], Vec::as_slice);
+        let possible = numbers.get(numbers.partition_point(is_over));
+        self.reached.extend(possible.map(|&number| (line.witness, number)));
+        // A server whose log covers the time would have logged its election.
+        let since = self.leaders.last().map(|last| last.line.place).or((!line.is_past).then_some(line.place));
+        let own = self.facts.servers.get(&line.leader).zip(since);
+        possible.is_some() || own.is_some_and(|(history, since)| self.facts.covers(history, since, line.place))
+    }
+
+    /// Whether a line must mean a later leadership than the last one. A server that was away can mean an earlier one.
+    fn ends_before(&self, Leader { line, office }: Leader<'_>) -> bool {
+        let Some(last) = self.leaders.last().map(|last| last.line) else { return true };
+        let rounds = self.facts.servers[&line.witness].rounds_in(last.place, line.place);
+        let has_campaigned = rounds.last().is_some_and(|round| self.facts.times.are_in_order(last.place, round.line));
+        self.reached.get(&line.witness) == Some(&(self.leaders.len() - 1))
+            || (last.term.is_some() && last.term <= self.least_term(line))
+            || (office.is_some() && has_campaigned)
+    }
+}

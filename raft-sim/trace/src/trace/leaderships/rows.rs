@@ -1,0 +1,228 @@
+//! Chooses which of the proved times without a leader become rows. Any choice is true.
+
+use super::bounds::{Bounds, since_us};
+use super::facts::Facts;
+use super::gap::{Gap, Span, earlier, later};
+use super::history::{History, Mention, Round};
+use super::reasons::{self, NEAR_US};
+use super::{ChangeCause, Outage, Place, RowKind, TableRow, leaders};
+
+/// Spans that overlap, with the one that is shown.
+#[derive(Clone, Copy)]
+struct Group {
+    first: Place,
+    last: Place,
+    shown: Span,
+}
+
+impl Group {
+    const fn of(shown: Span) -> Self {
+        Self { first: shown.spell.first, last: shown.spell.last, shown }
+    }
+}
+
+pub(super) fn find(facts: &Facts<'_>) -> Vec<TableRow> {
+    let (Some(event), Some(end)) = (facts.trace.event(0), facts.last_line()) else { return Vec::new() };
+    let (mut rows, mut old, mut from) =
+        (Vec::new(), None, Place { position: 0, at_us: event.at, source: event.source });
+    for new in leaders::list(facts).into_iter().map(Some).chain([None]) {
+        let to = new.map_or(end, |new| new.line.place);
+        Gap { facts, old, new, from, to }.add_rows(&mut rows);
+        (old, from) = (new, to);
+    }
+    rows
+}
+
+impl Gap<'_> {
+    fn add_rows(&self, rows: &mut Vec<TableRow>) {
+        let mut groups = self.groups();
+        let last = self.take_last(&mut groups);
+        let hides_no_leader = self.hides_no_leader();
+        // The old leader's own words need a row.
+        let mut end = self.shown_end().filter(|_| !hides_no_leader).or(self.own_end().filter(|_| last.is_none()));
+        groups.retain(|group| {
+            let has_end = end.take_if(|end| end.position <= group.last.position).is_some();
+            has_end || group.shown.seen_by.is_none() || (!hides_no_leader && self.is_news(group.shown))
+        });
+        let mut since = None;
+        for group in groups {
+            rows.push(self.with_outage(self.row_after(group), group, since));
+            since = Some(group.last);
+        }
+        match (self.new, last) {
+            (Some(new), _) => {
+                let kind = if new.win().is_some() { RowKind::Elected } else { RowKind::ElectedEarlier };
+                let row = TableRow::led(kind, new.line, new.office.is_none());
+                rows.push(if let Some(group) = last { self.with_outage(row, group, since) } else { row });
+            }
+            (None, Some(group)) => {
+                let is_end = group.shown.spell.holds || (self.office().is_some() && self.facts.is_shut_down());
+                let row = if is_end {
+                    TableRow::leaderless(RowKind::End, group.shown.spell.first)
+                } else {
+                    self.row_after(group)
+                };
+                rows.push(self.with_outage(row, group, since));
+            }
+            (None, None) => {}
+        }
+    }
+
+    fn groups(&self) -> Vec<Group> {
+        let views = self.views();
+        let mut spans = self.outages(&views);
+        spans.extend(views.into_iter().filter(|&view| !self.is_only_cut_off(view)));
+        if let (Some(end), Some(old)) = (self.shown_end(), self.old) {
+            spans.push(Span { seen_by: Some(old.line.leader), ..Span::of_cluster(end, end) });
+        }
+        spans.sort_by_key(|span| span.spell.first.position);
+        let mut groups = Vec::<Group>::new();
+        for span in spans {
+            match groups.last_mut().filter(|group| span.spell.first.position <= group.last.position) {
+                Some(group) => {
+                    (group.last, group.shown) = (later(group.last, span.spell.last), self.better(group.shown, span));
+                }
+                None => groups.push(Group::of(span)),
+            }
+        }
+        groups
+    }
+
+    /// The line that ends the old leadership or begins its last shutdown, unless a later outage is its sequel.
+    fn shown_end(&self) -> Option<Place> {
+        let history = self.facts.servers.get(&self.old?.line.leader)?;
+        let stop = self.office()?.notice.filter(|_| self.new.is_none() && history.is_stopping);
+        let end = self.own_end().or(stop.map(|(_, line)| line))?;
+        let has_successor = self.facts.habits.names_leaders && self.win().is_some();
+        let stays_without = history.rounds_in(end, self.to).first().is_some_and(|round| round.is_repeat);
+        let misses_it = |other: &History| {
+            let next = other.spells.get(other.spells.partition_point(|spell| spell.first.position <= end.position));
+            next.is_some_and(|spell| {
+                spell.lost == self.old.map(|old| old.line.leader) && spell.first.position < self.to.position
+            })
+        };
+        (!has_successor && !self.facts.servers.values().any(misses_it) && !stays_without).then_some(end)
+    }
+
+    /// Whether the old leader's own log goes on without this server. The end of a server's log is always shown.
+    fn is_only_cut_off(&self, view: Span) -> bool {
+        let Some(office) = self.office().filter(|_| !view.spell.holds) else { return false };
+        let (first, last) = (view.spell.first, view.spell.last);
+        match self.own_end().filter(|_| office.has_stepped_down) {
+            Some(end) => {
+                last.position < end.position || (first.position < end.position && self.failed_elections(view) > 0)
+            }
+            None => {
+                last != self.to
+                    && (first == last || self.resumption(view).is_some() || last.position < office.last_line.position)
+            }
+        }
+    }
+
+    /// Prefers an outage of the cluster, unless one server has campaigned for much longer.
+    fn better(&self, one: Span, other: Span) -> Span {
+        let rank = |span: &Span| match span.seen_by {
+            None => (span.spell.holds, true, span.us().saturating_mul(2)),
+            Some(_) => (span.spell.holds, self.rounds(*span).len() > 1, span.us()),
+        };
+        std::cmp::max_by_key(one, other, rank)
+    }
+
+    /// The elections of the server whose view this is.
+    fn rounds(&self, Span { spell, seen_by }: Span) -> &[Round] {
+        seen_by.map_or(&[], |server| self.facts.servers[&server].rounds_in(spell.first, spell.last))
+    }
+
+    /// Whether a server loses a leader or an election. Otherwise it only repeats that it has none.
+    fn is_news(&self, shown: Span) -> bool {
+        shown.spell.lost.is_some() || !matches!(self.rounds(shown), [] | [Round { is_repeat: true, .. }])
+    }
+
+    /// The group that the new leader ends, or the one at the end of the trace.
+    fn take_last(&self, groups: &mut Vec<Group>) -> Option<Group> {
+        if self.new.is_none() {
+            let open = groups.iter().rposition(|group| group.shown.spell.holds);
+            return open.map(|number| groups.remove(number)).or_else(|| groups.pop());
+        }
+        let is_last =
+            |group: &mut Group| group.last == self.to || group.shown.spell.found.is_some_and(|it| it.place == self.to);
+        groups.pop_if(is_last).or(self.old.and(self.win()).map(|win| Group::of(Span::of_cluster(win, win))))
+    }
+
+    /// The line in which a server follows the old leader again.
+    fn resumption(&self, span: Span) -> Option<Mention> {
+        let (old, found) = (self.old?.line, span.spell.found?);
+        let is_same = found.leader == old.leader && found.term.is_none_or(|term| Some(term) == old.term);
+        let is_in_time = found.place.position < self.to.position || self.new.is_none();
+        (is_same && is_in_time && self.own_end().is_none_or(|end| found.place.position < end.position)).then_some(found)
+    }
+
+    fn row_after(&self, group: Group) -> TableRow {
+        match self.resumption(group.shown) {
+            Some(line) => TableRow::led(RowKind::Resumed, line, self.office().is_none()),
+            None => TableRow::leaderless(RowKind::UnnamedLeader, group.shown.spell.first),
+        }
+    }
+
+    /// Whether a span shows no more than the moment without a leader that every election has.
+    fn says_nothing(&self, span: Span) -> bool {
+        let bound = self.facts.times.at_least(span.spell.first, span.spell.last);
+        let length = bound.and_then(|bound| self.facts.trace.clock.at_least(bound.us, 1));
+        match span.seen_by {
+            Some(_) => length.is_none() && self.facts.only_writer().is_none() && self.rounds(span).len() <= 1,
+            None => bound.is_none() && !self.facts.times.are_in_order(span.spell.first, self.to),
+        }
+    }
+
+    /// `since` is the last line of the previous outage in this gap.
+    fn with_outage(&self, mut row: TableRow, Group { first, last, shown }: Group, since: Option<Place>) -> TableRow {
+        let shown = if row.kind == RowKind::Elected && self.says_nothing(shown) {
+            Span::of_cluster(self.to, self.to)
+        } else {
+            shown
+        };
+        let (facts, spell) = (self.facts, shown.spell);
+        let is_change = matches!(row.kind, RowKind::Elected | RowKind::ElectedEarlier);
+        let ends_office = self.own_end().or(self.shown_end()).map_or(is_change || row.kind == RowKind::End, |end| {
+            since.is_none_or(|since| since.position < end.position) && end.position <= last.position
+        });
+        let cause = self.cause(first, last, shown.seen_by, ends_office);
+        let start = spell.first;
+        row.unwatched = !facts.servers.values().any(|history| self.has_run(history, start));
+        // A running follower notices a failure within its timeout, so a bound from a much older line is of no use.
+        let is_stop = cause.is_some_and(|cause| cause.kind == ChangeCause::Restart);
+        let at_most = is_change.then(|| self.at_most(start)).flatten();
+        let at_most = at_most.filter(|bound| row.unwatched || is_stop || since_us(start, bound.from) <= NEAR_US);
+        row.set_bounds(Bounds { at_least: facts.times.at_least(start, spell.last), at_most }, facts.trace.clock);
+
+        let end = match row.kind {
+            RowKind::End => self.to,
+            RowKind::UnnamedLeader => spell.last,
+            _ => row.place,
+        };
+        let duration_us = facts.times.at_least(start, end).map(|bound| bound.us);
+        let mut outage = Outage {
+            start,
+            start_unknown: duration_us.is_none() && (is_change || !facts.trace.has_time(start.source)),
+            duration_us: duration_us.unwrap_or(0),
+            at_most_us: at_most.map(|bound| bound.us).filter(|&us| Some(us) > duration_us),
+            failed_elections: self.failed_elections(shown),
+            cause: cause.map_or(ChangeCause::Unknown, |cause| cause.kind),
+            cause_inferred: cause.is_none_or(|cause| !cause.is_stated),
+            reasons: Vec::new(),
+        };
+        row.cause_line = cause.map(|cause| cause.line);
+        row.seen_by = shown.seen_by.filter(|_| facts.only_writer().is_none());
+        let first = self.own_end().filter(|_| ends_office).into_iter().chain(row.cause_line).fold(first, earlier);
+        outage.reasons = reasons::find(self, &row, &outage, [since.unwrap_or(self.from), first, end]);
+        TableRow { outage: Some(outage), ..row }
+    }
+
+    /// Whether one process of a server has run from the old leader's last line until this one.
+    fn has_run(&self, history: &History, until: Place) -> bool {
+        let since = self.office().map_or(self.from, |office| office.last_line);
+        let start = history.starts.get(history.starts.partition_point(|start| start.position < since.position));
+        start.is_none_or(|start| start.position > self.to.position)
+            && history.last_line.is_some_and(|last| last.position >= until.position)
+    }
+}
