@@ -416,6 +416,7 @@ fn a_followers_line_may_be_a_restart_where_starts_have_no_line() {
         "1 a candidate 5; 1 a leader; 9 a requesting shutdown; 3000 a follower; 3002 a candidate 6; 3002 a leader",
     );
     assert_eq!(last_outage(&trace).at_most_us, Some(2_993_000_000));
+    assert!(!trace.leaderships().ends_with_shutdown);
 }
 
 #[test]
@@ -437,4 +438,15 @@ fn the_start_of_an_only_voter_is_that_of_its_cluster() {
     let start = "0 a initial configuration: index=1 servers=[]; 0 a follower";
     let wins = |tally| hashicorp(&format!("{start}; 8 a timeout; 8 a candidate 9; 8.01 a election won: tally={tally}"));
     assert_eq!([table(&wins(1)), table(&wins(2))], [["a:1 9 Start 8010"], ["a:1 9 Timeout 10"]]);
+}
+
+#[test]
+fn a_server_that_has_lost_its_disk_can_follow_a_lower_term() {
+    let trace = etcd("1 c3 candidate 9; 5 c3 starts 3; 6 c3 pre-candidate 3; 7 c3 follows a1 3");
+    assert_eq!(table(&trace).last().unwrap(), "a1* 3 Unknown* 1000");
+}
+
+#[test]
+fn a_log_that_is_filtered_for_leaders_shows_a_loss_in_the_same_term() {
+    assert_eq!(table(&etcd("1 c3 follows a1 5; 9 c3 lost a1 5")), ["a1* 5 -", "none Unknown* 0"]);
 }

@@ -199,3 +199,12 @@ fn an_announcement_that_fits_no_server_is_quoted() {
     let trace = excerpt(&["@00:01.100Z [INFO] agent.server: New leader elected: payload=east"]);
     assert_eq!(trace.leadership_table().about_leaders.count, 1);
 }
+
+#[test]
+fn a_follower_that_names_the_winner_before_its_own_line_adds_no_row() {
+    let trace = excerpt(&[
+        "east-1  | @00:01.100Z [INF] JetStream cluster new metadata leader: west-1/c",
+        "west-1  | @00:01.102Z [INF] Self is new JetStream cluster metadata leader",
+    ]);
+    assert_eq!(rows(&trace), ["S2"]);
+}

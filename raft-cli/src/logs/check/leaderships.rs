@@ -90,7 +90,11 @@ impl<'a> Table<'a> {
         let servers: Vec<_> = group.servers.iter().map(ToString::to_string).collect();
         let mut times: Vec<_> = group.place.into_iter().chain(group.last).map(|place| self.time(place)).collect();
         times.dedup();
-        let like = if group.count > 1 { ", for example" } else { "" };
+        let like = match group.place {
+            Some(first) if first.source != group.source => ", worded like",
+            _ if group.count > 1 => ", for example",
+            _ => "",
+        };
         match group.place {
             Some(_) => writeln!(out, "  {count} of {}: {}{like}", servers.join(", "), times.join(" to "))?,
             None => writeln!(out, "  {count} without a known server or time{like}")?,

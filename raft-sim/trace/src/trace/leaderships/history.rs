@@ -82,7 +82,10 @@ pub(super) struct History {
     pub(super) last_line: Option<Place>,
     /// Whether its process has begun an orderly shutdown.
     pub(super) is_stopping: bool,
+    has_exited: bool,
     has_vanished: bool,
+    /// That of its current process. It falls if the disk is lost.
+    term: Option<Term>,
     /// Its latest line of an election, while it campaigns, and the term that it asks for.
     step: Option<Step>,
     asked: Option<Term>,
@@ -133,7 +136,8 @@ impl History {
             }
             // No line shows when the process exits, and it may lead until then.
             Sign::Stopped if habits.is_log => {
-                self.offices.last_mut().into_iter().for_each(|it| it.exit = it.exit.or(Some(place)))
+                self.has_exited = true;
+                self.offices.last_mut().into_iter().for_each(|it| it.exit = it.exit.or(Some(place)));
             }
             Sign::Proves(Proof::HasSteppedDown, _) if self.is_stopping => {
                 self.steps_down(ChangeCause::Restart, place, true)
@@ -166,19 +170,18 @@ impl History {
             }
             Sign::Proves(..) => {}
         }
-        if let Some(term) = sign.own_term(habits.format).filter(|&term| Some(term) > self.term()) {
+        self.term = self.term.max(sign.own_term(habits.format));
+        if let Some(term) = self.term.filter(|&term| self.terms.last().is_none_or(|&(_, highest)| term > highest)) {
             self.terms.push((place, term));
         }
         if sign.is_about_role() {
             self.first_role.get_or_insert(place);
+            // It runs again, even if its start has no line.
+            self.is_stopping &= !std::mem::take(&mut self.has_exited);
         }
         if sign.is_about_role() || matches!(sign, Sign::Clue(Clue::Transfer | Clue::HigherTerm | Clue::NewLeader, _)) {
             self.latest = [Some((place, sign)), self.latest[0]];
         }
-    }
-
-    fn term(&self) -> Option<Term> {
-        self.terms.last().map(|&(_, term)| term)
     }
 
     fn writes(&mut self, place: Place) {
@@ -192,7 +195,7 @@ impl History {
         self.office().into_iter().for_each(|office| office.end = Some((ChangeCause::Restart, place)));
         self.loses_track();
         self.starts.push(place);
-        (self.is_stopping, self.has_vanished) = (false, false);
+        (self.is_stopping, self.has_vanished, self.term) = (false, false, None);
     }
 
     /// It may have found a leader at any time since its last line without one.
@@ -244,7 +247,9 @@ impl History {
         if let Some(office) = self.office().filter(is_known) {
             office.proofs.push(place);
             office.term = office.term.or(term);
-        } else if let Some(office) = self.offices.last_mut().filter(|_| term.is_some() && self.first_role.is_none()) {
+        } else if let Some(office) =
+            self.offices.last_mut().filter(|it| it.term.is_none() && term.is_some() && self.first_role.is_none())
+        {
             // KRaft states the term in the line after the step-down.
             office.term = term;
         } else if term.is_none() || term > self.offices.last().and_then(|office| office.term) {
@@ -299,7 +304,7 @@ impl History {
     }
 
     fn names(&mut self, line: Line<'_>, leader: ServerId, term: Option<Term>) {
-        if term.is_none() || term >= self.term() {
+        if term.is_none() || term >= self.term {
             self.leaves_role(line, term);
             self.ends_spell(line.place);
         }
@@ -319,9 +324,9 @@ impl History {
     fn loses(&mut self, line: Line<'_>, leader: Option<ServerId>, term: Option<Term>) {
         let place = line.place;
         // Kafka's controller reports a term without a leader from another thread.
-        let has_leader = matches!(self.latest[0], Some((_, Sign::Names(..) | Sign::Elected { .. })));
-        if term.is_some() && (term < self.term() || (term == self.term() && has_leader && leader != Some(line.writer)))
-        {
+        let has_leader = line.habits.format == Format::Kraft
+            && matches!(self.latest[0], Some((_, Sign::Names(..) | Sign::Elected { .. })));
+        if term.is_some() && (term < self.term || (term == self.term && has_leader)) {
             return;
         }
         if leader == Some(line.writer) && self.offices.is_empty() {

@@ -105,7 +105,8 @@ fn precedes(facts: &Facts<'_>, Leader { line, office }: Leader<'_>, next: Leader
     let is_lower = later_term.is_some_and(|&(_, term)| Some(term) <= next.line.term);
     let has_ended = office.is_some_and(|office| office.end.is_some()) && next.office.is_some();
     let is_other = line.leader != next.line.leader || has_ended;
-    next.win().is_some_and(|win| facts.times.are_in_order(line.place, win))
+    // A follower can log the new leader before the winner does.
+    next.win().is_some_and(|win| (is_other || line.is_past) && facts.times.are_in_order(line.place, win))
         || (is_other && (is_lower || line.witness == next.line.witness))
 }
 

@@ -114,7 +114,8 @@ fn of_silence(gap: &Gap<'_>, first: Place) -> Option<Hint> {
     let (office, server) = (gap.office()?, gap.old?.line.leader);
     let has_words = office.notice.is_some() || (gap.own_end().is_some() && office.has_stepped_down);
     let hint = Hint { place: office.last_line, server, kind: ReasonKind::LastLine, other: None };
-    (!has_words && hint.place.position < first.position).then_some(hint)
+    // A skipped line may be the leader's.
+    (!has_words && gap.facts.trace.skipped.is_empty() && hint.place.position < first.position).then_some(hint)
 }
 
 const fn is_delay(kind: ReasonKind) -> bool {
