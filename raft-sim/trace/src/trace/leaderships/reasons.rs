@@ -114,8 +114,9 @@ fn of_silence(gap: &Gap<'_>, first: Place) -> Option<Hint> {
     let (office, server) = (gap.office()?, gap.old?.line.leader);
     let has_words = office.notice.is_some() || (gap.own_end().is_some() && office.has_stepped_down);
     let hint = Hint { place: office.last_line, server, kind: ReasonKind::LastLine, other: None };
-    // A skipped line may be the leader's.
-    (!has_words && gap.facts.trace.skipped.is_empty() && hint.place.position < first.position).then_some(hint)
+    // A skipped line of the same file may be the leader's.
+    let is_whole = gap.facts.trace.skipped.iter().all(|line| line.source.file != hint.place.source.file);
+    (!has_words && is_whole && hint.place.position < first.position).then_some(hint)
 }
 
 const fn is_delay(kind: ReasonKind) -> bool {
