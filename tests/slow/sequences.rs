@@ -9,7 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use proptest::prelude::*;
 use proptest::test_runner::{Config, FileFailurePersistence, RngSeed};
 use raft_core::{Body, Change, Configuration, Durable, Entry, EntryId, Index, Input, Message, Options, ServerId, Term};
-use raft_tests::Cluster;
+use raft_tests_core::Cluster;
 
 /// One thing that happens. Numbers choose among what is there, so that every sequence can be played.
 #[derive(Clone, Copy, Debug)]
@@ -199,7 +199,7 @@ impl World {
                 let asked = |other: ServerId| bits >> (other.0 - 1) & 1 == 1;
                 let of_election = |message: &Message| {
                     message.term == term
-                        && raft_tests::is_vote(message)
+                        && raft_tests_core::is_vote(message)
                         && (message.from.0 == id && asked(message.to) || message.to.0 == id && asked(message.from))
                 };
                 while let Some(at) = self.cluster.network.iter().position(of_election) {
@@ -290,7 +290,7 @@ impl World {
         }
         for &id in &self.up {
             let server = self.cluster.server(id);
-            raft_tests::assert_sound(server);
+            raft_tests_core::assert_sound(server);
             let (term, commit_index) = (server.current_term(), server.commit_index());
             let before = self.reached.insert(id, (term, commit_index)).unwrap_or_default();
             assert!(term >= before.0 && commit_index >= before.1, "S{id} went back from {before:?}");

@@ -4,8 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Debug;
 
 use raft_core::{Body, Command, Configuration, Durable, Effect, EntryId, Index, Options, Round, Snapshot, Term};
-use raft_tests::journey::Journey;
-use raft_tests::{ids, to, worlds};
+use raft_tests_core::journey::Journey;
+use raft_tests_core::{ids, to, worlds};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 

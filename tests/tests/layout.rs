@@ -49,7 +49,8 @@ fn root() -> &'static Path {
 #[test]
 fn every_test_file_is_part_of_a_test_program() {
     let of_simulator = SIM_LAYERS.map(|(name, _)| format!("raft-sim/tests/{name}"));
-    let others = ["raft-node/tests", "raft-cli/tests", "tests/tests", "tests/slow"].map(str::to_owned);
+    let others =
+        ["raft-node/tests", "raft-cli/tests", "tests/core/tests", "tests/tests", "tests/slow"].map(str::to_owned);
     for folder in of_simulator.iter().chain(&others).map(|folder| root().join(folder)) {
         let main = read_to_string(folder.join("main.rs")).unwrap();
         let paths = folder.read_dir().unwrap().map(|entry| entry.unwrap().path());

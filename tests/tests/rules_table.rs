@@ -21,9 +21,10 @@ pub(crate) fn read(path: impl AsRef<Path>) -> String {
     std::fs::read_to_string(root().join(path)).unwrap()
 }
 
-/// The variants of `Rule` that the body of a top-level test in this folder names.
+/// The variants of `Rule` that the body of a top-level test in this folder or in tests/core names.
 fn tested_variants() -> BTreeSet<String> {
-    let paths = root().join("tests/tests").read_dir().unwrap().map(|file| file.unwrap().path());
+    let folders = ["tests/core/tests", "tests/tests"].map(|folder| root().join(folder).read_dir().unwrap());
+    let paths = folders.into_iter().flatten().map(|file| file.unwrap().path());
     let sources: String = paths.filter(|path| path.is_file()).map(read).collect();
     let bodies = sources.split("\n#[test]\n").skip(1).filter_map(|rest| rest.split("\n}\n").next());
     let mentions = bodies.flat_map(|body| body.split("Rule::").skip(1));
@@ -63,7 +64,7 @@ pub(crate) fn assert_rows(path: &str, header: &str, rows: &[String]) {
 fn every_rule_has_a_test() {
     let tested = tested_variants();
     for rule in Rule::ALL {
-        assert!(tested.contains(&format!("{rule:?}")), "no test in tests/tests names {rule:?}");
+        assert!(tested.contains(&format!("{rule:?}")), "no test in tests/core names {rule:?}");
     }
 }
 

@@ -6,7 +6,7 @@ mod output;
 use std::path::Path;
 
 use raft_core::{Input, Options, Rule};
-use raft_tests::{Cluster, as_in_the_figures, without};
+use raft_tests_core::{Cluster, as_in_the_figures, without};
 
 const INDENT: &str = "    ";
 
@@ -50,7 +50,7 @@ impl Runner {
                 None => _ = self.cluster.propose(self.leader(), args),
             },
             "heartbeat" => _ = self.cluster.step(self.leader(), Input::Heartbeat),
-            "voters" => _ = self.cluster.change(self.leader(), raft_tests::to(&numbers(args), &[])),
+            "voters" => _ = self.cluster.change(self.leader(), raft_tests_core::to(&numbers(args), &[])),
             "compact" => _ = self.cluster.compact(numbers(args)[0], numbers(args)[1]),
             "partition" => self.groups = args.split('|').map(numbers).collect(),
             "heal" => self.groups.clear(),
@@ -86,7 +86,7 @@ fn regenerate(transcript: &str) -> Vec<String> {
 
 #[test]
 fn servers_behave_as_the_transcripts_say() {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("transcripts");
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../transcripts");
     let paths = folder.read_dir().unwrap().map(|entry| entry.unwrap().path());
     let paths: Vec<_> = paths.filter(|path| path.extension().is_some_and(|extension| extension == "txt")).collect();
     assert!(!paths.is_empty());

@@ -1,7 +1,7 @@
 //! The output lines of a transcript.
 
 use raft_core::{CommitReason, EntryId, Event, Role, VoteRefusal};
-use raft_tests::Cluster;
+use raft_tests_core::Cluster;
 
 /// A line for each server.
 pub(crate) fn state(cluster: &Cluster) -> Vec<String> {

@@ -214,7 +214,7 @@ fn servers_that_break_a_rule_are_found_out() {
             Rule::CommitOnlyWhatWasVerified => {}
             // These guard progress, not safety: nothing wrong is ever decided without them.
             Rule::CandidateYieldsToLeader | Rule::TimerResetOnlyByLeaderOrVote | Rule::PreVoteIsNoContact => {}
-            // Storms reach these too rarely; they have stories of their own in tests/tests/rules.rs.
+            // Storms reach these too rarely; they have stories of their own in tests/core/tests/rules.rs.
             Rule::AppendReplyTermChecked
             | Rule::OverwrittenWriteMarksNothing
             | Rule::TermAndVoteInOneWrite

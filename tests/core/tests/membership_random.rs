@@ -5,7 +5,7 @@
 
 use raft_core::random::{draw, draw_between};
 use raft_core::{Change, Event, Input, Message, Options, Rejected, Role, Rule, ServerId, Time};
-use raft_tests::{Cluster, without, worlds};
+use raft_tests_core::{Cluster, without, worlds};
 
 /// One world: its cluster, and where its draws come from.
 struct World {

@@ -4,7 +4,7 @@ use raft_core::{
     Body, Change, CommitReason, Effect, EntryId, Event, Index, Input, Message, Options, Rejected, Role, Rule, ServerId,
     StepDown, Term, Time, VoteRefusal,
 };
-use raft_tests::{Cluster, as_in_the_figures, ids, led, to, without};
+use raft_tests_core::{Cluster, as_in_the_figures, ids, led, to, without};
 
 /// A change to these voters, of whom the new ones catch up first.
 fn promoting(voters: &[u32]) -> Change {

@@ -2,7 +2,7 @@
 //! and handing the leadership over (3.10).
 
 use raft_core::{Body, Event, Index, Input, Options, Rejected, Role, ServerId, StepDown, Term, VoteRefusal};
-use raft_tests::{Cluster, as_in_the_figures};
+use raft_tests_core::{Cluster, as_in_the_figures};
 
 const ALL: [u32; 5] = [1, 2, 3, 4, 5];
 

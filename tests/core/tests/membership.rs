@@ -4,7 +4,7 @@ use raft_core::{
     Body, Change, CommitReason, Configuration, Durable, Entries, EntryId, Event, Index, Input, InvalidConfiguration,
     Members, Message, NewConfiguration, Options, Payload, Rejected, Round, Rule, ServerId, Tally, Term,
 };
-use raft_tests::{Cluster, as_in_the_figures, ids, led, to, without};
+use raft_tests_core::{Cluster, as_in_the_figures, ids, led, to, without};
 
 fn staying_joint(voters: &[u32]) -> Change {
     Change { stays_joint: true, ..to(voters, &[]) }
@@ -122,7 +122,7 @@ fn a_joint_configuration_and_learners_catching_up_are_changes_under_way() {
 fn members_change_only_after_an_entry_of_the_leaders_own_term_is_committed() {
     let mut cluster = led(3, 1, &Options::default());
     cluster.time_out(2);
-    cluster.deliver(raft_tests::is_vote);
+    cluster.deliver(raft_tests_core::is_vote);
     assert!(cluster.server(2).is_leader());
     let refused = Err(Rejected::NothingCommittedInTerm { term: Term(2) });
     assert_eq!(cluster.change_voters(2, &[1, 2, 3, 4]), refused, "its first entry is on its way");

@@ -4,7 +4,7 @@ use raft_core::{
     Body, Durable, Entry, Event, Input, Message, Options, Rejected, Role, Rule, SaveNumber, ServerId, StepDown, Term,
     VoteRefusal,
 };
-use raft_tests::{Cluster, as_in_the_figures, entries, is_vote, without};
+use raft_tests_core::{Cluster, as_in_the_figures, entries, is_vote, without};
 
 fn five(term: u64) -> Cluster {
     Cluster::with_logs(term, &[&[], &[], &[], &[], &[]], &as_in_the_figures()).unwrap()

@@ -1,7 +1,7 @@
 //! A leader sends data again only if it is missing. Reads repeat nothing, and are confirmed by followers that lag.
 
 use raft_core::{Body, Flow, Input, Limits, Message, Options, Role, Time};
-use raft_tests::{Cluster, led};
+use raft_tests_core::{Cluster, led};
 
 const COMMAND: &str = "a command of thirty-two bytes...";
 

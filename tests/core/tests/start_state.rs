@@ -4,7 +4,7 @@ use raft_core::{
     Body, Configuration, Durable, Effect, Effects, Entry, EntryId, Index, Input, Message, Options, Server, ServerId,
     Snapshot, StartRole, StartState, Term, Time,
 };
-use raft_tests::{as_in_the_figures, entries, ids};
+use raft_tests_core::{as_in_the_figures, entries, ids};
 
 const NOW: Time = Time(7_000);
 

@@ -26,7 +26,7 @@ use raft_core::{
     AppendOutcome, Body, Configuration, Durable, EntryId, Event, Index, Input, Message, Options, Role, Round, Server,
     ServerId, SnapshotOutcome, Term,
 };
-use raft_tests::{Cluster, as_in_the_figures, entries, entries_of};
+use raft_tests_core::{Cluster, as_in_the_figures, entries, entries_of};
 
 const S1: ServerId = ServerId(1);
 const S2: ServerId = ServerId(2);

@@ -20,7 +20,7 @@ use raft_core::{
     AppendOutcome, Body, Durable, Event, Index, Input, Message, Options, Rejected, Role, RoleName, Round, ServerId,
     Term,
 };
-use raft_tests::{Cluster, as_in_the_figures, entries, is_vote};
+use raft_tests_core::{Cluster, as_in_the_figures, entries, is_vote};
 
 const ALL: [u32; 5] = [1, 2, 3, 4, 5];
 

@@ -10,8 +10,8 @@ use raft_core::{
     Input, InvalidStart, Log, Message, Options, Rejected, Role, Round, Rule, Server, ServerId, Snapshot,
     SnapshotOutcome, Term, Time,
 };
-use raft_tests::journey::{Happened, Journey, refused_messages};
-use raft_tests::{Cluster, as_in_the_figures, entries, entries_of, without, worlds};
+use raft_tests_core::journey::{Happened, Journey, refused_messages};
+use raft_tests_core::{Cluster, as_in_the_figures, entries, entries_of, without, worlds};
 
 /// Entries travel in one append, and a snapshot in parts of ten bytes.
 fn in_parts() -> Options {

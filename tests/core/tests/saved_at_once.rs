@@ -4,8 +4,8 @@
 use raft_core::{
     Body, Configuration, Durable, Effect, Effects, Index, Input, Message, Options, Server, ServerId, Term, Time,
 };
-use raft_tests::journey::Journey;
-use raft_tests::{Cluster, worlds};
+use raft_tests_core::journey::Journey;
+use raft_tests_core::{Cluster, worlds};
 
 /// Worlds of one server to five, in which members change, snapshots travel and reads are asked for.
 fn journeys() -> Vec<Journey> {

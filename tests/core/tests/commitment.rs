@@ -1,7 +1,7 @@
 //! Section 5.4.2 of the paper: committing entries from previous terms. Figure 8, from its exact states.
 
 use raft_core::{Event, Index, Options, Rule, Term};
-use raft_tests::{Cluster, as_in_the_figures, without};
+use raft_tests_core::{Cluster, as_in_the_figures, without};
 
 /// Figure 8 up to (c): entry 2 of term 2 is on S1, S2 and S3, and S1 leads term 4.
 fn up_to_c(options: &Options) -> Cluster {
@@ -22,7 +22,7 @@ fn up_to_c(options: &Options) -> Cluster {
     cluster.restart(1).unwrap();
     assert!(!cluster.elect(1, &[1, 2, 3, 4]));
     cluster.time_out(1);
-    cluster.deliver(raft_tests::is_vote);
+    cluster.deliver(raft_tests_core::is_vote);
     assert!(cluster.server(1).is_leader());
     assert_eq!(cluster.server(1).current_term(), Term(4));
     // Its first appends carry nothing new. They find where S2 and S3 agree, and bring entry 2 to S3.

@@ -4,7 +4,7 @@ use raft_core::random::draw_between;
 use raft_core::{
     Change, CommitReason, EntryId, Event, Index, Input, Options, Rejected, Role, Rule, ServerId, StepDown, Term,
 };
-use raft_tests::{Cluster, ids, led, to, without, worlds};
+use raft_tests_core::{Cluster, ids, led, to, without, worlds};
 
 fn staying_joint(voters: &[u32]) -> Change {
     Change { stays_joint: true, ..to(voters, &[]) }
@@ -90,7 +90,7 @@ fn a_joint_configuration_that_stays_is_left_when_that_is_asked_for() {
     assert_eq!(cluster.step(2, Input::LeaveJoint), Err(Rejected::NotLeader { leader: Some(ServerId(1)) }));
     // The next leader finds it committed, and it stays.
     cluster.time_out(2);
-    cluster.deliver(raft_tests::is_vote);
+    cluster.deliver(raft_tests_core::is_vote);
     assert_eq!(cluster.step(2, Input::LeaveJoint), Err(Rejected::NothingCommittedInTerm { term: Term(2) }));
     cluster.deliver(|_| true);
     assert_eq!((cluster.configuration(2).as_str(), cluster.server(2).commit_index()), ("1 2 3 > 1 4 5", Index(3)));

@@ -3,7 +3,7 @@
 //! The stories of Figures 10 and 11 and of the bug of 2015 are in `membership.rs`.
 
 use raft_core::{CommitReason, EntryId, Event, Index, Options, Rule};
-use raft_tests::{Cluster, as_in_the_figures, led, without};
+use raft_tests_core::{Cluster, as_in_the_figures, led, without};
 
 /// The properties that the story breaks with the rule and without it.
 fn told(rule: Rule, options: &Options, story: impl Fn(&Options) -> Vec<String>) -> [Vec<String>; 2] {

@@ -9,7 +9,7 @@ use raft_core::{
     InvalidConfiguration, Message, Options, Payload, ReadId, Rejected, Role, Round, SaveNumber, Server, ServerId,
     Snapshot, SnapshotOutcome, Term, Time,
 };
-use raft_tests::{Cluster, as_in_the_figures, assert_sound, entries};
+use raft_tests_core::{Cluster, as_in_the_figures, assert_sound, entries};
 
 const fn message(from: u32, to: u32, term: u64, body: Body) -> Message {
     Message { from: ServerId(from), to: ServerId(to), term: Term(term), body }
@@ -315,7 +315,7 @@ fn every_absurd_message_is_refused_by_name_and_changes_nothing() {
 fn a_late_message_of_a_correct_server_is_valid() {
     let mut once_more = append((0, 0), &[], 3);
     if let Body::AppendEntries { entries, .. } = &mut once_more {
-        *entries = raft_tests::entries_of(1, 1..=1);
+        *entries = raft_tests_core::entries_of(1, 1..=1);
     }
     // (to, message): each answered or ignored, none refused.
     let table = [

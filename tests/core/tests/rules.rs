@@ -5,7 +5,7 @@
 //! that none was forgotten.
 
 use raft_core::{AppendOutcome, Body, Index, Input, Message, Options, Role, Round, Rule, SaveNumber, ServerId, Term};
-use raft_tests::{Cluster, as_in_the_figures, entries_of, is_vote, without};
+use raft_tests_core::{Cluster, as_in_the_figures, entries_of, is_vote, without};
 
 /// The properties that the story breaks with the rule and without it.
 fn told(rule: Rule, story: impl Fn(&Options) -> Vec<String>) -> [Vec<String>; 2] {

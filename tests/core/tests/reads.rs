@@ -6,8 +6,8 @@ use raft_core::{
     AppendOutcome, Body, Change, Configuration, Durable, Effect, Event, Index, Input, InvalidStart, Message, Options,
     ReadFailure, ReadId, Rejected, Role, Round, Rule, Server, ServerId, Term, Time, VoteRefusal,
 };
-use raft_tests::journey::{Happened, Journey, refused_messages};
-use raft_tests::{Cluster, as_in_the_figures, without, worlds};
+use raft_tests_core::journey::{Happened, Journey, refused_messages};
+use raft_tests_core::{Cluster, as_in_the_figures, without, worlds};
 
 const ALL: [u32; 3] = [1, 2, 3];
 
@@ -121,7 +121,7 @@ fn a_lease_begins_with_the_first_round_that_a_quorum_answers_and_counts_from_its
     let mut cluster = Cluster::with_logs(0, &[&[], &[], &[]], &leases()).unwrap();
     to_all(&mut cluster, 150_000);
     cluster.time_out(1);
-    cluster.deliver(raft_tests::is_vote);
+    cluster.deliver(raft_tests_core::is_vote);
     assert!(cluster.server(1).is_leader());
     cluster.propose(1, "a").unwrap();
     // Votes are no answers to a round. S2's comes 100 ms after that began.

@@ -1,7 +1,7 @@
 //! When the requests to a leader that is cut off end, as the crate's documentation states it.
 
 use raft_core::{Effect, Options};
-use raft_tests::{Cluster, led};
+use raft_tests_core::{Cluster, led};
 
 /// A leader gets a proposal and a read, and then hears nothing for this number of the longest election timeouts.
 fn cut_off(check_quorum: bool, timeouts: u64) -> Cluster {

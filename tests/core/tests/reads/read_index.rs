@@ -98,7 +98,7 @@ fn fresh_leader(noop_on_election: bool) -> Cluster {
     let options = Options { noop_on_election, ..as_in_the_figures() };
     let mut cluster = Cluster::with_logs(1, &[&[1], &[1], &[1]], &options).unwrap();
     cluster.time_out(1);
-    cluster.deliver(raft_tests::is_vote);
+    cluster.deliver(raft_tests_core::is_vote);
     assert!(cluster.server(1).is_leader());
     cluster
 }

@@ -1,7 +1,7 @@
 //! Follower reads while the leader is being removed: it leads until the change is committed (D§4.2.2).
 
 use raft_core::{Body, Effect, Input, Message, Options, ReadFailure, ReadId, Rejected, ServerId, Time};
-use raft_tests::Cluster;
+use raft_tests_core::Cluster;
 
 /// S2 and S3 have appended the removal of the leader S1, and S2 forwards a read. The acknowledgements are in flight.
 fn read_during_removal(lease_reads: bool) -> Cluster {

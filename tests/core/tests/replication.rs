@@ -4,7 +4,7 @@ use raft_core::{
     AppendOutcome, Body, Durable, Entries, Event, Index, Input, Majority, Message, Options, Rejected, Round, Rule,
     ServerId, Tally, Term,
 };
-use raft_tests::{Cluster, as_in_the_figures, entries, entries_of, is_vote, without};
+use raft_tests_core::{Cluster, as_in_the_figures, entries, entries_of, is_vote, without};
 
 /// An append from S1 to S2, with entries of one term.
 fn append(term: u64, prev: (u64, u64), new: &[u64], leader_commit: u64) -> Message {

@@ -2,8 +2,8 @@
 
 use raft_core::random::draw_between;
 use raft_core::{Body, Event, Input, Limits, Message, Options, Rejected};
-use raft_tests::journey::{Happened, Journey, refused_messages};
-use raft_tests::{Cluster, as_in_the_figures, led, worlds};
+use raft_tests_core::journey::{Happened, Journey, refused_messages};
+use raft_tests_core::{Cluster, as_in_the_figures, led, worlds};
 
 fn limited(options: &Options, change: impl FnOnce(&mut Limits)) -> Cluster {
     let (mut cluster, mut limits) = (led(3, 0, options), Limits::PAPER);
