@@ -97,11 +97,10 @@ test.describe('on a touch screen', () => {
     }
   });
 
-  test('in notes a swipe scrolls with Play and Step in sight; a wall takes "Cut the network" or two fingers', async ({ page }) => {
+  test('in notes a swipe scrolls with Play and Step in sight; a vertical wall takes "Cut the network" or two fingers', async ({ page }) => {
     const playground = await openTallElement(page);
     const walls = async (): Promise<number> => (await playground.state()).walls.length;
     const { x, y } = await playground.centre(playground.stage);
-    await playground.dragByTouch({ x: x - 40, y }, { x: x + 40, y });
     await playground.dragByTouch({ x, y }, { x, y: y - 150 });
     await expect.poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(40);
     expect(await walls()).toBe(0);

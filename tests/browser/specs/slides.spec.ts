@@ -9,6 +9,7 @@ import { frames } from '../scheduler';
 const DIST = resolve(import.meta.dirname, '..', process.env['RAFT_TEST_DIST'] ?? '../../dist');
 const RECIPES = resolve(import.meta.dirname, '../../../examples/recipes/reveal');
 const REVEAL = dirname(dirname(createRequire(import.meta.url).resolve('reveal.js')));
+const FOLDERS = { '/': RECIPES, '/dist/': DIST, '/reveal.js/': REVEAL };
 
 interface Deck extends Window {
   Reveal: { slide(horizontal: number): void; getIndices(): { h: number }; isReady(): boolean };
@@ -16,7 +17,7 @@ interface Deck extends Window {
 declare const window: Deck;
 
 async function open(page: Page): Promise<void> {
-  await serveFolders(page, 'https://slides.example', { '/': RECIPES, '/dist/': DIST, '/reveal.js/': REVEAL });
+  await serveFolders(page, 'https://slides.example', FOLDERS);
   await page.goto('https://slides.example/slides.html');
   await page.waitForFunction(() => window.Reveal?.isReady());
 }
@@ -97,4 +98,14 @@ test('an element runs while its slide is shown, and its keys do not turn the pag
   await page.keyboard.press('Space');
   await go(page, 4);
   expect(await times(page).then(([, playing]) => playing)).toBe(false);
+});
+
+test('an element plays when the address of its slide is opened directly', async ({ page }) => {
+  await serveFolders(page, 'https://slides.example', FOLDERS);
+  await page.route('**/raft-playground.js', async (route) => {
+    await page.waitForFunction(() => window.Reveal?.isReady());
+    await route.fallback();
+  });
+  await page.goto('https://slides.example/slides.html#/3');
+  await expect.poll(() => passes(page)).toBe(true);
 });

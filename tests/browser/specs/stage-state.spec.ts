@@ -183,9 +183,9 @@ test.describe('on a phone', () => {
 
   test('one finger that draws nothing gets a message', async ({ page }) => {
     const playground = await openTallElement(page);
-    const [left, right] = [await playground.placeOnStage(500, 5_800), await playground.placeOnStage(9_500, 5_800)];
-    await playground.dragByTouch(left, right);
-    await expect(playground.notice).toHaveText('One finger scrolls. Draw a wall with two fingers.');
+    const { x, y } = await playground.centre(playground.stage);
+    await playground.dragByTouch({ x, y }, { x, y: y - 80 });
+    await expect(playground.notice).toHaveText('Up or down scrolls. To draw, start sideways.');
   });
 
   test('"Cut the network" ends with the next drag, also one that moves the end of a wall', async ({ page }) => {

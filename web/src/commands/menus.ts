@@ -3,6 +3,7 @@ import { toStage } from '../stage/geometry';
 import { Panicked } from '../engine/simulation';
 import { readSettings } from '../engine/read-faults';
 import { adopt } from '../ui/adopt-styles';
+import { type ClientPoint, clientPoint, localPoint } from '../ui/local-point';
 import styles from '../styles/menu.css';
 import { serverNames } from '../i18n/format';
 import { MENU } from '../i18n/en/faults';
@@ -69,12 +70,12 @@ export class Menus {
     const marked = stage.scene.message(message);
     const [server] = ui.targets;
     const wall = stage.scene.wall(ui.wallChosen);
-    const box = this.stageBox;
-    const at = marked ?? server ?? (wall ? { x: (wall.ax + wall.bx) / 2, y: (wall.ay + wall.by) / 2 } : { x: box.width / 2, y: box.height / 2 });
+    const { width, height } = stage.layout;
+    const at = marked ?? server ?? (wall ? { x: (wall.ax + wall.bx) / 2, y: (wall.ay + wall.by) / 2 } : { x: width / 2, y: height / 2 });
     const spot: Spot = marked ? { kind: 'message', id: marked.id } : server ? { kind: 'server', id: server.id } : wall ? { kind: 'wall', id: wall.id } : { kind: 'stage' };
     const button = marked && ui.renderRoot.querySelector('[data-command="more"]')?.getBoundingClientRect();
-    if (button) this.open(spot, button.left, button.bottom);
-    else this.open(spot, box.left + at.x, box.top + at.y);
+    if (button) this.open(spot, { clientX: button.left, clientY: button.bottom });
+    else this.open(spot, clientPoint(stage.root, at));
   }
 
   /** All that could be done by menus and presets now. */
@@ -83,7 +84,7 @@ export class Menus {
     const { live, stage } = ui;
     if (!live || !stage || ui.recording?.refusal('menu')) return [];
     const { state, settings } = live.guarded(() => readSettings(live));
-    return searchableCommands({ ui, scene: stage.scene, state, settings, place: toStage(stage.layout, this.stageBox.width / 2, this.stageBox.height / 2) });
+    return searchableCommands({ ui, scene: stage.scene, state, settings, place: toStage(stage.layout, stage.layout.width / 2, stage.layout.height / 2) });
   }
 
   /** Another language is spoken: what is open is of the one before. */
@@ -113,10 +114,6 @@ export class Menus {
     this.handle.style.transform = `translate(${x}px, ${y}px) translate(-50%, -50%)`;
   }
 
-  private get stageBox(): DOMRect {
-    return (this.handle.parentElement as HTMLElement).getBoundingClientRect();
-  }
-
   // ---- what asks for it ----
 
   private asked(event: PointerEvent, target: HTMLElement): void {
@@ -128,8 +125,8 @@ export class Menus {
     const byKey = event.button !== 2 && !event.ctrlKey && !byFinger;
     if (byKey && (server || wall)) {
       const { left, top, width, height } = target.getBoundingClientRect();
-      this.open(server ? { kind: 'server', id: Number(server) } : { kind: 'wall', id: Number(wall) }, left + width / 2, top + height / 2);
-    } else this.openAt(event.clientX, event.clientY, byFinger);
+      this.open(server ? { kind: 'server', id: Number(server) } : { kind: 'wall', id: Number(wall) }, { clientX: left + width / 2, clientY: top + height / 2 });
+    } else this.openAt(event, byFinger);
   }
 
   private pressed(event: PointerEvent): void {
@@ -140,23 +137,22 @@ export class Menus {
     if (!press) return;
     later(
       () => {
-        if (stage.hands.resting === press) this.openAt(event.clientX, event.clientY, true);
+        if (stage.hands.resting === press) this.openAt(event, true);
       },
       Math.max(0, LONG_PRESS_MS - (performance.now() - event.timeStamp)),
     );
   }
 
-  private openAt(x: number, y: number, byFinger: boolean): void {
+  private openAt(point: ClientPoint, byFinger: boolean): void {
     const { stage } = this.ui;
     if (!stage) return;
-    const { left, top } = this.stageBox;
-    const [px, py] = [x - left, y - top];
-    this.open(spotAt(stage, px, py, byFinger), x, y);
+    const { x, y } = localPoint(stage.root, point);
+    this.open(spotAt(stage, x, y, byFinger), point);
   }
 
   // ---- open and closed ----
 
-  private open(spot: Spot, x: number, y: number): void {
+  private open(spot: Spot, point: ClientPoint): void {
     const { ui } = this;
     const { live, stage } = ui;
     if (!live || !stage) return;
@@ -170,12 +166,12 @@ export class Menus {
     if (spot.kind === 'server' && !ui.chosen.has(spot.id)) ui.choose(spot.id, false, true);
     else if (spot.kind === 'wall') ui.chooseWall(spot.id);
     else if (spot.kind === 'stage') ui.chooseNothing();
-    const { left, top } = this.stageBox;
+    const { x, y } = localPoint(stage.root, point);
     try {
       const { state, settings } = live.guarded(() => readSettings(live));
       live.look();
-      const moment: Moment = { ui, scene: stage.scene, state, settings, place: toStage(stage.layout, x - left, y - top) };
-      this.opened = { path: [{ page: pageOf(spot, moment), at: 0 }], moment, x, y, from, played, openedMs: performance.now() };
+      const moment: Moment = { ui, scene: stage.scene, state, settings, place: toStage(stage.layout, x, y) };
+      this.opened = { path: [{ page: pageOf(spot, moment), at: 0 }], moment, x: point.clientX, y: point.clientY, from, played, openedMs: performance.now() };
     } catch (error) {
       if (!(error instanceof Panicked)) throw error;
       return;

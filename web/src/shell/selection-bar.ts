@@ -43,7 +43,7 @@ function healButton(ui: UiController): TemplateResult {
   return actionButton(ui, restarts ? 'heal-all' : 'heal', 'primary heal');
 }
 
-/** On a touch screen a swipe scrolls. After this button, the next one draws a wall. */
+/** On a touch screen a vertical swipe scrolls. After this button, the next one draws a wall. */
 function cutButton(ui: UiController): TemplateResult {
   const pointer = ui.stage?.hands;
   const toggle = (): void => {

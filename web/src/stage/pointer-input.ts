@@ -1,5 +1,6 @@
 import { STAGE_EXTENT } from '../engine/frame-layout';
 import type { MessageRef } from '../engine/types';
+import { localPoint } from '../ui/local-point';
 import { freePlace } from './free-place';
 import { clamp, distanceToLine, type Layout, type Line, type Point, toStage } from './geometry';
 import { messageUnder } from './message-under';
@@ -64,7 +65,7 @@ export function shifted(line: Line, dx: number, dy: number): Line {
 
 interface Drag {
   readonly pointer: number;
-  readonly target: Target;
+  target: Target;
   /** The message that was under the pointer. It may have moved on when the press ends. */
   readonly message: MessageRef | undefined;
   readonly reach: Reach;
@@ -78,8 +79,8 @@ interface Drag {
   readonly add: boolean;
   readonly home: Point;
   readonly path: Point[];
-  /** A swipe that is left to the browser. */
-  scrolls: boolean;
+  /** Whether the browser scrolls if the finger starts up or down. It then cancels the pointer. */
+  readonly mayScroll: boolean;
   /** The position of a second finger. */
   second?: Point;
   x: number;
@@ -107,7 +108,7 @@ export class PointerInput {
     root.addEventListener('pointermove', (event) => [...((this.drag && event.getCoalescedEvents?.().slice(0, -1)) || []), event].forEach((point) => this.move(event, point)));
     root.addEventListener('pointerup', this.up);
     root.addEventListener('pointercancel', () => {
-      if (this.drag?.scrolls) stage.host.swiped();
+      if (this.drag?.mayScroll) stage.host.swiped();
       this.cancel();
     });
     root.addEventListener('lostpointercapture', this.cancel);
@@ -126,7 +127,7 @@ export class PointerInput {
   }
 
   get dragging(): boolean {
-    return this.drag?.moved === true && !this.drag.scrolls;
+    return this.drag?.moved === true;
   }
 
   /** The gesture so far, or null. */
@@ -154,7 +155,7 @@ export class PointerInput {
   /** Sends what the hand has moved since the last frame. */
   flush(): void {
     const drag = this.drag;
-    if (!drag?.dirty || drag.scrolls) return;
+    if (!drag?.dirty) return;
     drag.dirty = false;
     const { scene, layout } = this.stage;
     const target = drag.target;
@@ -181,16 +182,11 @@ export class PointerInput {
     if (line.ax !== line.bx || line.ay !== line.by) this.stage.host.tryDispatch({ kind: 'wall', wall: wall.id, ...line });
   }
 
-  private place(event: PointerEvent): { x: number; y: number } {
-    const box = this.root.getBoundingClientRect();
-    return { x: event.clientX - box.left, y: event.clientY - box.top };
-  }
-
   private readonly down = (event: PointerEvent): void => {
     if (event.button !== 0 || isControl(event)) return;
-    const { x, y } = this.place(event);
+    const { x, y } = localPoint(this.root, event);
     if (this.drag) {
-      if (this.drag.target.kind === 'empty' && !event.isPrimary) this.drag = { ...this.drag, second: { x, y }, scrolls: false, moved: true };
+      if (this.drag.target.kind === 'empty' && !event.isPrimary) this.drag = { ...this.drag, second: { x, y }, mayScroll: false, moved: true };
       return this.stage.host.invalidate(true);
     }
     const reach = event.pointerType === 'mouse' ? REACH.mouse : REACH.touch;
@@ -200,14 +196,14 @@ export class PointerInput {
     const held = target.kind === 'server' ? scene.server(target.id) : target.kind === 'end' && wall ? { x: wall[`${target.end}x`], y: wall[`${target.end}y`] } : undefined;
     const from = wall ? { ...wall.stage } : null;
     const add = event.shiftKey || event.ctrlKey || event.metaKey;
-    const scrolls = reach === REACH.touch && !this.root.matches('.cutting, .wants-wall') && ![this.root, event.target as Element].some((it) => getComputedStyle(it).touchAction === 'none');
-    this.drag = { pointer: event.pointerId, target, message: messageUnder(this.stage, target, x, y, reach === REACH.touch), reach, startX: x, startY: y, holdX: (held?.x ?? x) - x, holdY: (held?.y ?? y) - y, from, add, home: { x: held?.x ?? x, y: held?.y ?? y }, path: [{ x, y }], scrolls, x, y, moved: false, dirty: false };
+    const mayScroll = reach === REACH.touch && !this.root.matches('.cutting, .wants-wall') && ![this.root, event.target as Element].some((it) => getComputedStyle(it).touchAction === 'none');
+    this.drag = { pointer: event.pointerId, target, message: messageUnder(this.stage, target, x, y, reach === REACH.touch), reach, startX: x, startY: y, holdX: (held?.x ?? x) - x, holdY: (held?.y ?? y) - y, from, add, home: { x: held?.x ?? x, y: held?.y ?? y }, path: [{ x, y }], mayScroll, x, y, moved: false, dirty: false };
     this.root.setPointerCapture(event.pointerId);
   };
 
   /** `point` gives only the position: in iOS 18.2, a coalesced event has no `pointerId`. */
   private readonly move = (event: PointerEvent, point: PointerEvent): void => {
-    const { x, y } = this.place(point);
+    const { x, y } = localPoint(this.root, point);
     const drag = this.drag;
     if (!drag) {
       if (event.pointerType !== 'mouse') return;
@@ -222,6 +218,8 @@ export class PointerInput {
       return this.stage.host.invalidate(true);
     }
     if (!drag.moved && Math.hypot(x - drag.startX, y - drag.startY) < drag.reach.slip) return;
+    // A stroke can be discarded when scrolling starts, but a moved server or wall would already be in the run.
+    if (drag.mayScroll) drag.target = { kind: 'empty' };
     drag.moved = true;
     drag.dirty = true;
     const { width, height, floor } = this.stage.layout;
@@ -246,8 +244,6 @@ export class PointerInput {
       else this.stage.host.chooseWall(target.wall);
     } else if (gesture) {
       this.stage.host.emit('gesture', gesture);
-    } else if (drag.scrolls) {
-      this.stage.host.swiped();
     }
     this.stage.host.invalidate(true);
   };

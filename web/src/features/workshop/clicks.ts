@@ -2,6 +2,7 @@
 
 import { spotAt } from '../../commands/hit-test';
 import type { UiController } from '../../controller/ui-controller';
+import { localPoint } from '../../ui/local-point';
 import { entryAt } from '../../views/pointing/paint';
 import type { Subject } from './code-marks';
 
@@ -16,7 +17,7 @@ export function watchClicks(ui: UiController, signal: AbortSignal, clicked: (sub
   // Messages move on while the button is down, so the press decides.
   const pressed = (event: PointerEvent): void => {
     const isPlain = event.button === 0 && !(event.target as Element).closest('[data-control]');
-    press = isPlain && stage ? { event, subject: subjectAt(ui, event, stage.getBoundingClientRect()) } : undefined;
+    press = isPlain ? { event, subject: subjectAt(ui, event) } : undefined;
   };
   const released = ({ clientX, clientY }: PointerEvent): void => {
     if (press && Math.hypot(clientX - press.event.clientX, clientY - press.event.clientY) <= DRAG_PX)
@@ -27,9 +28,9 @@ export function watchClicks(ui: UiController, signal: AbortSignal, clicked: (sub
   stage?.addEventListener('pointerup', released, { signal });
 }
 
-function subjectAt({ stage, everyServer }: UiController, event: PointerEvent, box: DOMRect): Subject | undefined {
+function subjectAt({ stage, everyServer }: UiController, event: PointerEvent): Subject | undefined {
   if (!stage) return undefined;
-  const [x, y] = [event.clientX - box.left, event.clientY - box.top];
+  const { x, y } = localPoint(stage.root, event);
   const spot = spotAt(stage, x, y, event.pointerType !== 'mouse');
   const message = spot.kind === 'message' ? stage.scene.message(spot.id) : undefined;
   if (message) return { server: message.from, message: { id: message.id, to: message.to, reply: message.reply } };

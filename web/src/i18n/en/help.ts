@@ -18,7 +18,7 @@ export const HELP = spoken('help', {
   },
   gestures: [
     ['drag a server', 'moves it, also into or out of a group; across a wall it changes sides; at the edge of the stage it is cut off'],
-    ['circle servers', 'cuts them off; a line through the cluster draws a wall, and a short line across one link cuts that link; where one finger scrolls, use two fingers, or press “Cut the network” first'],
+    ['circle servers', 'cuts them off; a line through the cluster draws a wall, and a short line across one link cuts that link; where one finger scrolls, start sideways, use two fingers, or press “Cut the network” first'],
     ['drag a wall’s end', 'moves that end'],
     ['click an entry', 'highlights it in all logs, and lists the servers that know it is committed'],
     ['click a server', 'selects it; with Shift or Ctrl adds it'],

@@ -1,6 +1,7 @@
 /** What a hand, a finger or a key does to the diagram; what it means is for the diagram to say. */
 
 import { cancel, soon, type Timer } from '../../engine/scheduler';
+import { localPoint } from '../../ui/local-point';
 
 export interface DiagramPointerTarget {
   /** Moves what is in sight by so many pixels. */
@@ -53,16 +54,9 @@ export class DiagramPointerInput {
     return this.dragging !== 'no';
   }
 
-  private place(event: MouseEvent): { x: number; y: number } {
-    const box = this.canvas.getBoundingClientRect();
-    // A zoomed panel has other pixels than the window.
-    const scale = box.width > 0 ? this.canvas.clientWidth / box.width : 1;
-    return { x: (event.clientX - box.left) * scale, y: (event.clientY - box.top) * scale };
-  }
-
   private readonly down = (event: PointerEvent): void => {
     if (event.button !== 0) return;
-    const at = this.place(event);
+    const at = localPoint(this.canvas, event);
     this.pointers.set(event.pointerId, at);
     this.canvas.setPointerCapture(event.pointerId);
     if (this.pointers.size === 2) {
@@ -76,7 +70,7 @@ export class DiagramPointerInput {
   };
 
   private readonly move = (event: PointerEvent): void => {
-    const at = this.place(event);
+    const at = localPoint(this.canvas, event);
     const before = this.pointers.get(event.pointerId);
     if (!before) {
       this.grip.point(at.x, at.y);
@@ -134,7 +128,7 @@ export class DiagramPointerInput {
     if (event.ctrlKey || event.metaKey) {
       event.preventDefault();
       const lines = event.deltaMode === WheelEvent.DOM_DELTA_LINE ? 16 : 1;
-      this.grip.zoom(Math.exp(event.deltaY * lines * WHEEL_STEP), this.place(event).x);
+      this.grip.zoom(Math.exp(event.deltaY * lines * WHEEL_STEP), localPoint(this.canvas, event).x);
       return;
     }
     const sideways = event.shiftKey && event.deltaX === 0 ? event.deltaY : event.deltaX;

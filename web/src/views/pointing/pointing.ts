@@ -7,6 +7,7 @@ import { POINTING } from '../../i18n/en/pointing';
 import { paint } from '../../stage/paint';
 import styles from '../../styles/pointing.css';
 import { adopt } from '../../ui/adopt-styles';
+import { localPoint } from '../../ui/local-point';
 import { logRules } from './log-rules';
 import { entryAt, pointingPainter } from './paint';
 import { indexOf, isSamePick, type Pick, pickName, pickOf, serverOf, toggled } from './points';
@@ -141,9 +142,9 @@ export class Pointing {
     const target = (ui.renderRoot as ShadowRoot).elementFromPoint(clientX, clientY);
     const header = target?.closest<HTMLElement>('.logs-index');
     if (header && picking.kind === 'index') this.take(0, Number(header.dataset['index']));
-    const box = target?.closest('.stage')?.getBoundingClientRect();
-    if (!box || ui.stage.withoutLogs || target?.closest('[data-control]')) return;
-    const [x, y] = [clientX - box.left, clientY - box.top];
+    const stage = target?.closest<HTMLElement>('.stage');
+    if (!stage || ui.stage.withoutLogs || target?.closest('[data-control]')) return;
+    const { x, y } = localPoint(stage, { clientX, clientY });
     const entry = entryAt(ui.everyServer, ui.stage.layout, x, y, REACH_PX);
     if (entry && !ui.stage.withoutLogs && ui.stage.at(x, y).kind !== 'server') this.take(entry.server, entry.index);
   }
