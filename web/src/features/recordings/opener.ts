@@ -14,6 +14,7 @@ import style from '../../styles/recording.css';
 import { adopt } from '../../ui/adopt-styles';
 import { isExpected, isFailedDownload, messageOf } from '../../ui/errors';
 import { notLoaded } from '../../ui/not-loaded';
+import { submitWith } from '../../ui/submit';
 import { showRecording } from '../../views/recording/show';
 import { FileView } from './file-view';
 import { LeadershipsView } from './leaderships';
@@ -201,18 +202,17 @@ class Opener {
       ...FORMATS.map((format) => [format, TRACE_FILES.formats[format]]),
       ['pattern', words.pattern],
     ];
-    const submit = (event: SubmitEvent): void => {
-      event.preventDefault();
-      const data = new FormData(event.target as HTMLFormElement);
+    const submit = (form: HTMLFormElement): void => {
+      const data = new FormData(form);
       const format = String(data.get('format'));
       void this.open(files, format === 'pattern' ? { pattern: String(data.get('pattern')) } : format ? { format } : {});
     };
     this.show(html`${why ? failure(titleOf(namesOf(files)), why) : nothing}
       <pre>${sample.join('\n')}</pre>
-      <form class="recording-row" @submit=${submit}>
+      <form class="recording-row">
         <select name="format" aria-label=${words.format}>${choices.map(([value, text]) => html`<option value=${value ?? ''} ?selected=${value === chosen}>${text}</option>`)}</select>
         <input class="for-pattern" name="pattern" type="text" spellcheck="false" autocomplete="off" aria-label=${words.pattern} value=${options.pattern ?? latestPattern()} @input=${keepPattern} />
-        <button type="submit">${words.open}</button>${this.cancelButton()}
+        <button type="submit" @click=${submitWith(submit)}>${words.open}</button>${this.cancelButton()}
         <p class="for-pattern quiet">${words.patternHelp}</p>
       </form>`);
     this.root.querySelector('select')?.focus();

@@ -5,6 +5,7 @@ import { keyed } from 'lit/directives/keyed.js';
 import { commitLook, type EntryName, isSame } from '../logs/cells';
 import { UNKNOWN } from '../../engine/recording/types';
 import { adopt } from '../../ui/adopt-styles';
+import { submitWith } from '../../ui/submit';
 import recordsStyle from '../../styles/event-records.css';
 import style from '../../styles/server.css';
 import { entryText, WORDS } from '../../i18n/format';
@@ -77,9 +78,7 @@ function questions({ server }: StateView): TemplateResult[] {
 function editor(view: StateView, ui: UiController): TemplateResult {
   const { server } = view;
   const last = lastOnDisk(view);
-  const submit = (event: Event): void => {
-    event.preventDefault();
-    const form = event.target as HTMLFormElement;
+  const submit = (form: HTMLFormElement): void => {
     const typed = Object.fromEntries([...new FormData(form)].map(([name, value]) => [name, String(value)])) as unknown as Typed;
     const edits = ui.ended ? EDIT.ended : editsOf(view, typed);
     if (typeof edits === 'string') ui.tell(edits);
@@ -93,7 +92,7 @@ function editor(view: StateView, ui: UiController): TemplateResult {
   const vote = server.votedFor > 0 ? `S${server.votedFor}` : STATE.nobody;
   return html`<details class="edit">
     <summary>${EDIT.open}</summary>
-    <form @submit=${submit}>
+    <form>
       <p class="quiet">${EDIT.tells}${server.up && last < server.lastIndex ? ` ${EDIT.unsaved}` : ''}</p>
       ${field('term', STATE.names.currentTerm, EDIT.stays(String(server.term)), true)}
       <label>${STATE.names.votedFor}
@@ -103,7 +102,7 @@ function editor(view: StateView, ui: UiController): TemplateResult {
           ${ui.everyServer.map((_, at) => html`<option value=${at + 1}>S${at + 1}</option>`)}
         </select></label>
       ${field('keep', EDIT.upTo, EDIT.stays(String(last)), true)} ${field('behind', EDIT.behind, EDIT.behindExample, false)}
-      <button type="submit">${EDIT.write}</button>
+      <button type="submit" @click=${submitWith(submit)}>${EDIT.write}</button>
     </form>
   </details>`;
 }

@@ -9,6 +9,7 @@ import { Refusal } from '../../../engine/refusal';
 import { Simulation } from '../../../engine/simulation';
 import type { Instance } from '../../../engine/types';
 import { adopt } from '../../../ui/adopt-styles';
+import { submitWith } from '../../../ui/submit';
 import { coloursFor, worn } from '../../../ui/theme';
 import { lessonInstance, lessonModule } from '../engine/instance';
 import type { Range } from '../engine/types';
@@ -227,16 +228,15 @@ export class Laboratory {
       fields[name] = (event.target as HTMLInputElement).value;
       this.update();
     };
-    const submit = (event: Event): void => {
-      event.preventDefault();
+    const submit = (): void => {
       this.request({ min_ms: Number(fields.min), max_ms: Number(fields.max) });
     };
     const field = (name: 'min' | 'max'): TemplateResult =>
       html`<label>${LABORATORY[name]}<input type="number" name=${name} min="5" max="2000" .value=${live(fields[name])} @input=${edit(name)} /></label>`;
-    return html`<form novalidate @submit=${submit}>
+    return html`<form novalidate>
       ${field('min')} ${field('max')}
       ${this.options.runs ? nothing : html`<label>${LABORATORY.runs}<select @change=${edit('runs')}>${RUN_COUNTS.map((runs) => html`<option ?selected=${runs === DEFAULT_RUNS}>${runs}</option>`)}</select></label>`}
-      <button type="submit" class="primary">${LABORATORY.measure}</button>
+      <button type="submit" @click=${submitWith(submit)} class="primary">${LABORATORY.measure}</button>
       <button type="button" aria-disabled=${!this.running} @click=${() => this.cancel()}>${LABORATORY.cancel}</button>
       ${invalid ? html`<p role="alert">${LABORATORY.invalid(rangeText(invalid))}</p>` : nothing}
     </form>`;
