@@ -3,7 +3,7 @@
  *
  * Virtual time goes on only when a test says so (`advance`), so that what a test sees is the same on every machine.
  */
-import { type Browser, type BrowserContextOptions, type CDPSession, expect, type FileChooser, type Locator, type Page, test as base } from '@playwright/test';
+import { type Browser, type BrowserContextOptions, type CDPSession, expect, type FileChooser, type Frame, type Locator, type Page, test as base } from '@playwright/test';
 import type { ClusterState, RaftPlayground, Scenario, ServerState } from '../../web/src/raft-playground';
 import { complaintsOf, logPolicyViolations } from './complaints';
 import { between, parting, type Point, type Segment } from './geometry';
@@ -129,8 +129,10 @@ export class Playground {
   constructor(
     readonly page: Page,
     private readonly selector = 'raft-playground',
+    /** The document that holds the element. */
+    private readonly frame: Page | Frame = page,
   ) {
-    this.host = page.locator(selector);
+    this.host = frame.locator(selector);
     this.stage = this.host.locator('.stage');
     this.notice = this.host.locator('.notice');
     this.help = this.host.locator('dialog.help');
@@ -157,7 +159,7 @@ export class Playground {
       `const found = document.querySelectorAll(${JSON.stringify(this.selector)});
       return found.length === 1 && Promise.all([(${run})(found[0], argument)]);`,
     ) as (argument: unknown) => Promise<[T] | false>;
-    const result = await this.page.evaluate(direct, argument);
+    const result = await this.frame.evaluate(direct, argument);
     return result ? result[0] : this.host.evaluate(run as never, argument as never);
   }
 
@@ -187,7 +189,7 @@ export class Playground {
     withinMs: number,
     options: { stepMs?: number; argument?: A } = {},
   ): Promise<ClusterState> {
-    const test = (await this.page.evaluateHandle(`(${wanted})`)) as unknown as typeof wanted;
+    const test = (await this.frame.evaluateHandle(`(${wanted})`)) as unknown as typeof wanted;
     const [found, state] = await this.call(
       (element, { test, withinMs, stepMs, argument }) => {
         const end = element.time + withinMs;
@@ -230,7 +232,7 @@ export class Playground {
 
   /** Waits until what was last asked for is on the screen. While a test holds a script or a worker back, use `frames`. */
   settled(): Promise<void> {
-    return settled(this.page);
+    return settled(this.frame);
   }
 
   // ---- what is on the page ----
