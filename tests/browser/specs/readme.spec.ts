@@ -96,8 +96,9 @@ test('the story by mouse in the embed, whose height never changes', FRESH, async
   const playground = await openNotes(page, snippet('html'));
   const heights = await recordHeights(playground);
   await playPartitionStory(playground, mouse(playground));
+  expect(await heights(), 'the heights during the first step').toEqual([480]);
   await crashLeaderAndReadMessage(playground);
-  expect(await heights()).toEqual([480]);
+  expect(await heights(), 'the heights during both steps').toEqual([480]);
 });
 
 test('the embed fills a centring flex column', FRESH, async ({ page }) => {
