@@ -177,15 +177,17 @@ fn released_rust_adapters_pass_all_stages() {
 
 #[test]
 fn search_results_that_name_a_released_version_are_resumed_and_merged() {
-    let folder = Folder::new("released-experiments");
-    for name in ["soak.jsonl", "explore.jsonl"] {
-        folder.add_released(name, &format!("3b037032/searches/{name}"));
-    }
-    folder.run(0, "soak --scenario-version 3 --duration 5s --jobs 1 --seeds 0..3 --out soak.jsonl");
-    assert_eq!(folder.read("soak.jsonl").lines().count(), 3);
-    folder.run(0, "merge soak.jsonl");
-    folder.run(0, "explore --merge explore.jsonl");
+    for (release, version) in [("3b037032", "0.1.4"), ("70d2bd22", "0.1.5")] {
+        let folder = Folder::new(&format!("released-experiments-{release}"));
+        for name in ["soak.jsonl", "explore.jsonl"] {
+            folder.add_released(name, &format!("{release}/searches/{name}"));
+        }
+        folder.run(0, "soak --scenario-version 3 --duration 5s --jobs 1 --seeds 0..3 --out soak.jsonl");
+        assert_eq!(folder.read("soak.jsonl").lines().count(), 3);
+        folder.run(0, "merge soak.jsonl");
+        folder.run(0, "explore --merge explore.jsonl");
 
-    folder.write("unknown.jsonl", folder.read("explore.jsonl").replace("\"0.1.4\"", "\"9.9.9\""));
-    folder.run(2, "explore --merge unknown.jsonl");
+        folder.write("unknown.jsonl", folder.read("explore.jsonl").replace(version, "9.9.9"));
+        folder.run(2, "explore --merge unknown.jsonl");
+    }
 }

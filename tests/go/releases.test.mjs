@@ -5,29 +5,36 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { replaced } from './fixture.mjs';
 import { compileNatively } from './native-compiler.mjs';
-import { glue, migrate, openRun, page, without } from './own-raft.mjs';
+import { glue, hostOf, migrate, openRun, page, without } from './own-raft.mjs';
 import { RAFT_SIM, ROOT, folderWith, run } from './support.mjs';
 
 const RELEASES = join(ROOT, 'tests/releases');
 const releases = readdirSync(RELEASES).filter((name) => existsSync(join(RELEASES, name, 'go')));
 assert.notEqual(releases.length, 0, 'no release has Go fixtures');
 
+/** Like the page, this extends a run to a failure that another build has moved by some microseconds. */
+const withoutDrift = (compiled, saved) =>
+  page.withoutDrift(saved, async (schedule) => hostOf(compiled).judge(compiled.settings, schedule).failure?.schedule.time_us);
+
 for (const release of releases) {
   const folder = join(RELEASES, release, 'go');
   const read = (path) => readFileSync(join(folder, path), 'utf8');
-  const { lab = 'lab', ...labRun } = JSON.parse(read('lab.json'));
+  const { lab = 'lab', ...labRun } = existsSync(join(folder, 'lab.json')) ? JSON.parse(read('lab.json')) : {};
   const raftWith = (edits) => replaced(read(`${lab}/raft/raft.go`), edits);
+  const labWith = (edits) => ({ 'raft.go': raftWith(edits), 'apply_msg.go': read(`${lab}/raft/apply_msg.go`) });
+  const filesOf = (course, sources) => Object.fromEntries(sources.map((path) => [path, read(`${course}/${path}`)]));
 
-  for (const { file, fragment, edits, violation, applied, terms, violation_us, reads_by_method } of JSON.parse(read('runs.json'))) {
+  for (const { file, fragment, edits, course, sources, violation, applied, terms, violation_us, reads_by_method } of JSON.parse(read('runs.json'))) {
     test(`${file} from ${release} keeps its inputs and shows ${violation ?? 'no violation'}`, async () => {
       const written = JSON.parse(read(file));
       const saved = page.checkSavedRun(glue, JSON.parse(read(file)));
       assert.deepEqual(await page.readRunLink(fragment), saved, 'the link and the file are the same run');
 
-      const compiled = await compileNatively({ 'raft.go': raftWith(edits), 'apply_msg.go': read(`${lab}/raft/apply_msg.go`) });
+      const compiled = await compileNatively(course ? filesOf(course, sources) : labWith(edits));
       if (reads_by_method) assert.deepEqual([compiled.trial.layout, compiled.trial.doubt], ['method', undefined]);
       const schedule = saved.raft_go_run === 1 ? migrate(compiled, saved, 25) : saved;
-      const shown = await openRun(without(compiled, saved.leaves_out ?? []), schedule);
+      const tested = without(compiled, saved.leaves_out ?? []);
+      const shown = await openRun(tested, course ? await withoutDrift(tested, schedule) : schedule);
       shown.dispose();
       assert.deepEqual(shown.schedule.inputs, written.inputs);
       assert.equal(shown.problem, undefined);
@@ -39,6 +46,7 @@ for (const release of releases) {
     });
   }
 
+  if (!labRun.command) continue;
   test(`the raft-sim lab command of ${release} still finds its bug`, async (t) => {
     const { edits, command, exit_code, trace, property } = labRun;
     const tracer = existsSync(join(folder, 'raft_trace.go')) && { 'raft/raft_trace.go': read('raft_trace.go') };

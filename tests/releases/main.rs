@@ -34,3 +34,9 @@ mod release_b0c44a38 {
 mod release_3b037032 {
     mod sim;
 }
+
+#[path = "70d2bd22/rust"]
+mod release_70d2bd22 {
+    mod names;
+    mod sim;
+}

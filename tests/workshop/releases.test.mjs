@@ -4,7 +4,7 @@ import { cpSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { makePackage } from '../../web/bundling/package.mjs';
-import { DIST, RAFT_SIM, ROOT, folderWith, run } from '../go/support.mjs';
+import { DIST, PKG, RAFT_SIM, ROOT, folderWith, run } from '../go/support.mjs';
 import { assertPassesAllStages, releasesWith } from './released.mjs';
 import { jobs } from './whatif.mjs';
 
@@ -38,6 +38,16 @@ for (const { release, path } of releasesWith('npm')) {
     cpSync(path, project, { recursive: true });
     await makePackage(DIST, join(project, 'node_modules/raft-playground'));
     symlinkSync(join(ROOT, 'web/node_modules/markdown-it'), join(project, 'node_modules/markdown-it'), 'junction');
+    const { code, text } = await run(project, [process.execPath, 'use.mjs']);
+    assert.equal(code, 0, text);
+  });
+}
+
+for (const { release, path } of releasesWith('bindings')) {
+  test(`a program on raft-wasm's bindings of ${release} still runs`, async (context) => {
+    const project = folderWith(context, { 'pkg/package.json': '{"type":"module"}' });
+    cpSync(path, project, { recursive: true });
+    for (const name of ['raft_wasm.js', 'raft_wasm_bg.wasm']) cpSync(join(PKG, name), join(project, 'pkg', name));
     const { code, text } = await run(project, [process.execPath, 'use.mjs']);
     assert.equal(code, 0, text);
   });

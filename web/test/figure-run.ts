@@ -1,12 +1,12 @@
 /** The run of a figure's tag as lines of text. They hold what happens, and nothing of how it is drawn. */
 
-import type { Attributes, FigureGlue, InputControl, Picture, Server } from '../src/figure/data';
+import type { Attributes, Content, FigureGlue, InputControl, Mark, Picture, Server, Turn } from '../src/figure/data';
 import { Playback } from '../src/figure/playback';
 
 export interface UsedTag {
   readonly attributes: Attributes;
-  /** The reader's inputs, each with its server or its place of the wall. */
-  readonly inputs?: readonly (readonly [InputControl, number])[];
+  /** The reader's inputs, each with its server, its place of the wall or the ends of its link. */
+  readonly inputs?: readonly (readonly [InputControl, number, number?])[];
 }
 
 /** The virtual time after each input, and before the first. */
@@ -46,11 +46,43 @@ export function runOf(glue: FigureGlue, { attributes, inputs = [] }: UsedTag): s
   }
   playback.goTo(is_live ? first_us + PAUSE_US : last_us);
   note('end');
-  for (const [control, number] of inputs) {
-    playback.act(control, number);
+  for (const [control, number, other] of inputs) {
+    playback.act(control, number, other);
     playback.goTo(playback.moment.at_us + PAUSE_US);
     note(control);
   }
   playback.free();
   return lines;
+}
+
+function contentText(content: Content): string {
+  switch (content.kind) {
+    case 'append': {
+      const { term, prev_index, prev_term, values, commit } = content;
+      return `append term ${term} after ${prev_index}:${prev_term ?? '?'} [${values.map((value) => value || '-').join(', ')}] commit ${commit}`;
+    }
+    case 'request_vote':
+      return `vote term ${content.term} last ${content.last_index}:${content.last_term ?? '?'}`;
+    default:
+      return content.kind;
+  }
+}
+
+const arrowTexts = ({ from, to, lost, content }: Turn): string[] =>
+  content ? to.map((id) => `${from} ${lost.includes(id) ? '-x' : '->'} ${id} ${contentText(content)}`) : [];
+
+const markText = ({ from_us, servers, entries, text }: Mark): string =>
+  `mark at ${from_us}, servers [${servers.join(' ')}], entries [${entries?.join('-') ?? ''}]: ${text}`;
+
+/** The arrows and the state of each step of a figure by hand, and then the marks of any figure. */
+export function arrowsAndMarksOf(glue: FigureGlue, { attributes }: UsedTag): string[] {
+  const playback = new Playback(glue, attributes);
+  const { is_by_hand, steps, marks } = playback.outline;
+  const lines = (is_by_hand ? steps : []).flatMap((_, step) => {
+    playback.goToStep(step);
+    const [picture] = playback.moment.pictures;
+    return [...picture.turns.flatMap(arrowTexts), `step ${step + 1}: ${pictureText(picture)}`];
+  });
+  playback.free();
+  return [...lines, ...marks.map(markText)];
 }

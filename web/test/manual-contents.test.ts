@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { readdirSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { posix } from 'node:path';
 import { test } from 'node:test';
 import markdownIt from 'markdown-it';
@@ -51,7 +51,10 @@ test('each released page and section exists or redirects', async () => {
   const [places, moves] = [await allPlaces(), await allMoves()];
   const moveOf = (page: string, anchor?: string) => moves.find((it) => it.from === page && it.anchor === anchor);
   const lost: string[] = [];
-  for (const line of read('tests/releases/3b037032/manual.txt').trim().split('\n')) {
+  const paths = readdirSync('../tests/releases').map((release) => `tests/releases/${release}/manual.txt`);
+  const lines = paths.filter((path) => existsSync(`../${path}`)).flatMap((path) => read(path).trim().split('\n'));
+  assert.notEqual(lines.length, 0, 'no release has manual.txt');
+  for (const line of lines) {
     const [page = '', ...anchors] = line.split(' ');
     // The redirect of a page also serves those of its sections that have none.
     if (moveOf(page)) continue;

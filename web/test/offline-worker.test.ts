@@ -196,15 +196,20 @@ test('an update that cannot be cached leaves the earlier cache whole, and none o
   assert.equal(await readOffline(worker), 'build 1');
 });
 
-test('the lessons and chapters that the worker of 3b037032 has cached stay offline, and its tabs go on', async () => {
-  origin.host = 'build 3b037032';
-  const script = readFileSync('../tests/releases/3b037032/service-worker.js', 'utf8');
-  const released = await origin.install('/a/', script);
-  const messages = ['lessons', addresses(CHAPTER)];
-  for (const message of messages) await released.post(message);
-  const worker = await install('/a/', 1);
-  for (const name of ['', ...lessonFiles(1), CHAPTER]) assert.equal(await readOffline(worker, name), 'build 1', name);
-  for (const message of messages) await worker.post(message);
-  const [lessons = ''] = /shipped-en-\w+\.js/.exec(script) ?? [];
-  assert.deepEqual([await worker.read(lessons), await worker.read(CHAPTER)], ['build 3b037032', 'build 1']);
-});
+for (const [release, lessonOpened] of [
+  ['3b037032', 'lessons'],
+  ['70d2bd22', addresses('open-DNOHPWTG.js')],
+] as const) {
+  test(`the lessons and chapters that the worker of ${release} has cached stay offline, and its tabs go on`, async () => {
+    origin.host = `build ${release}`;
+    const script = readFileSync(`../tests/releases/${release}/service-worker.js`, 'utf8');
+    const released = await origin.install('/a/', script);
+    const messages = [lessonOpened, addresses(CHAPTER)];
+    for (const message of messages) await released.post(message);
+    const worker = await install('/a/', 1);
+    for (const name of ['', ...lessonFiles(1), CHAPTER]) assert.equal(await readOffline(worker, name), 'build 1', name);
+    for (const message of messages) await worker.post(message);
+    const [lessons = ''] = /shipped-en-\w+\.js/.exec(script) ?? [];
+    assert.deepEqual([await worker.read(lessons), await worker.read(CHAPTER)], [`build ${release}`, 'build 1']);
+  });
+}

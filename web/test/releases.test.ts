@@ -4,9 +4,11 @@ import assert from 'node:assert/strict';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import { isLineName } from '../src/catalogue/lines';
 import type { AnyGlue } from '../src/engine/instance';
 import type { Solver } from '../src/features/solver/worker';
 import { questionNamed } from '../src/features/changes/questions';
+import { isCaseName } from '../src/features/practise/cases';
 import { Rounds, stepToContinue } from '../src/storage/progress/rounds';
 import { readGameLink } from '../src/features/solver/drill/address';
 import { readLink } from '../src/features/solver/link';
@@ -16,7 +18,7 @@ import { renderBlock } from '../src/figure/render';
 import type { RenderOptions } from '../src/raft-figure.render';
 import type { Kind } from '../src/storage/progress/marks';
 import { instantiate } from './engine-package';
-import { runOf, type UsedTag } from './figure-run';
+import { arrowsAndMarksOf, runOf, type UsedTag } from './figure-run';
 import { Device } from './progress-device';
 
 /** A block with its figure, or with its mistake. */
@@ -30,6 +32,15 @@ interface StoredProgress {
   /** The most recently used first. */
   marks: { kind: Kind; name: string; state: string }[];
   round: { seed: number; questions: unknown[]; answered: number };
+}
+
+/** The names of "Test me", and the question for each seed. */
+interface TestQuestions {
+  lines: string[];
+  cases: string[];
+  messages: { topic: Parameters<Solver['round_on']>[0]; seed: number }[];
+  commits: { seed: number }[];
+  reads: { seed: number }[];
 }
 
 const RELEASES = '../tests/releases';
@@ -70,13 +81,21 @@ for (const [release, questions] of fixtures<{ seed: number }[]>('solve/quiz.json
   });
 }
 
+function readQuestionOf({ ask, text, choices }: ReturnType<Solver['read_question']>): object {
+  const possible = choices.filter(({ answer }) => answer.linearizable).map(({ value }) => value);
+  return { ask, text, choices: choices.map(({ value }) => value), possible };
+}
+
+function requestOf({ before, step }: ReturnType<Solver['commit_round']>): object {
+  const { role, term, voted, log, commit } = before;
+  return { before: { role, term, voted, log, commit }, request: step.action };
+}
+
 for (const [release, questions] of fixtures<{ seed: number }[]>('solve/reads.json')) {
   test(`the seeds of ${release} keep their questions in the read quiz`, () => {
     for (const recorded of questions) {
       const { seed } = recorded;
-      const { ask, text, choices } = solver.read_question(seed);
-      const possible = choices.filter(({ answer }) => answer.linearizable).map(({ value }) => value);
-      assert.deepEqual({ seed, ask, text, choices: choices.map(({ value }) => value), possible }, recorded);
+      assert.deepEqual({ seed, ...readQuestionOf(solver.read_question(seed)) }, recorded);
     }
   });
 }
@@ -84,12 +103,26 @@ for (const [release, questions] of fixtures<{ seed: number }[]>('solve/reads.jso
 for (const [release, games] of fixtures<{ seed: number }[]>('solve/games.json')) {
   test(`the seeds of ${release} keep their rounds in "Be the server"`, () => {
     for (const recorded of games) {
-      const rounds = solver.game(recorded.seed).rounds.map(({ played, right }) => {
-        const { role, term, voted, log, commit } = played.before;
-        return { before: { role, term, voted, log, commit }, request: played.step.action, right };
-      });
+      const rounds = solver.game(recorded.seed).rounds.map(({ played, right }) => ({ ...requestOf(played), right }));
       assert.deepEqual({ seed: recorded.seed, rounds }, recorded);
     }
+  });
+}
+
+for (const [release, { lines, cases, messages, commits, reads }] of fixtures<TestQuestions>('solve/test.json')) {
+  test(`the names and seeds of ${release} keep their questions in "Test me"`, () => {
+    for (const name of lines) assert.ok(isLineName(name), name);
+    for (const name of cases) assert.ok(isCaseName(name), name);
+    for (const { topic, seed, ...question } of messages) {
+      const { played, right } = solver.round_on(topic, seed);
+      assert.deepEqual({ topic, seed, ...requestOf(played), right }, { topic, seed, ...question });
+    }
+    for (const { seed, ...question } of commits) {
+      const played = solver.commit_round(seed);
+      assert.deepEqual({ seed, ...requestOf(played), commit: played.after.commit }, { seed, ...question });
+    }
+    for (const { seed, ...question } of reads)
+      assert.deepEqual({ seed, ...readQuestionOf(solver.shuffled_read_question(seed)) }, { seed, ...question });
   });
 }
 
@@ -109,7 +142,9 @@ function meaningOf({ text, options }: UsedBlock): object {
   if ('mistake' in result) return { mistake: { line: result.line, ...(result.src && { src: result.src }) } };
   const attributes = { ...result.attributes };
   if (options?.source) delete attributes['scenario'];
-  return { caption: result.caption, attributes, run: runOf(glue, result) };
+  const arrows_and_marks = arrowsAndMarksOf(glue, result);
+  const run = runOf(glue, result);
+  return { caption: result.caption, attributes, run, ...(arrows_and_marks.length > 0 && { arrows_and_marks }) };
 }
 
 for (const [release, blocks] of fixtures<UsedBlock[]>('blocks.json')) {
@@ -129,12 +164,12 @@ for (const [release, { marks, round }] of fixtures<StoredProgress>('progress/sto
     assert.deepEqual(marksOf(releasedDevice()), marks);
   });
 
-  test(`a round of ten questions from ${release} continues after its last reply`, () => {
+  test(`a round of questions from ${release} continues after its last reply`, () => {
     const found = new Rounds(releasedDevice().storing).get(round.seed) ?? assert.fail('the round is unknown');
     assert.deepEqual({ seed: found.seed, questions: found.questions, answered: stepToContinue(found) }, round);
   });
 
-  test(`the progress file of ${release} gives an empty browser its marks, lessons, code and drafts`, async () => {
+  test(`the progress file of ${release} gives an empty browser its marks and all other records`, async () => {
     const file = readFileSync(join(RELEASES, release, 'progress/raft-progress.json'), 'utf8');
     const device = new Device();
     await device.load(file);

@@ -10,7 +10,6 @@ import { follow } from '../places';
 import { shareTab } from '../share';
 import { Workshop } from '../workshop';
 import { DIST } from '../dist';
-import { SHIPPED } from '../tiers';
 
 interface SavedRun {
   name: string;
@@ -88,6 +87,11 @@ const SCREENS = {
   reads: '.read-choices',
   quiz: '.solver-quiz [data-cell]',
   solver: '[data-page="logs"]',
+  turn: '.turn-question',
+  case: '.round-case',
+  presenter: '.page.presenting',
+  more: '[data-item="scene:figure-7"]',
+  progress: '.progress-file',
 };
 
 /** Neighbours in the list show different screens, so that the previous place passes no check. */
@@ -95,12 +99,22 @@ interface Address {
   address: string;
   section: string;
   shows: keyof typeof SCREENS;
+  /** The page reads this address only when it loads. */
+  needs_load?: boolean;
 }
 
 /** web/test/releases.test.ts checks the marks and the round among these `items`. */
 interface StoredProgress {
   items: Record<string, string>;
-  theme: string;
+  theme?: string;
+  texts?: TypedTexts;
+}
+
+interface TypedTexts {
+  solver: string;
+  goal: string;
+  pattern: string;
+  figure: { name: string; text: string };
 }
 
 interface CheckResult {
@@ -164,18 +178,9 @@ async function failedChecks(page: Page, baseURL: string | undefined, release: st
   return results.filter(({ why }) => why);
 }
 
-/** One check of this release fetches Go's compiler, which the quick build lacks. */
-const RELEASE_WITH_GO = '5f77931';
-
-plainTest(`a page written against ${RELEASE_WITH_GO} misses at most Go's compiler`, async ({ page, baseURL }) => {
-  const failed = await failedChecks(page, baseURL, RELEASE_WITH_GO);
-  expect(failed.filter(({ why }) => why !== 'Error: the status of go/manifest.json is 404; expected 200')).toEqual([]);
-});
-
 for (const { name: release } of readdirSync(RELEASES, { withFileTypes: true }).filter((entry) => entry.isDirectory())) {
-  const tier = release === RELEASE_WITH_GO ? SHIPPED : {};
   // The page provokes errors on purpose, so it runs without the fixture that fails on console messages.
-  plainTest(`a page written against ${release} passes all its checks`, tier, async ({ page, baseURL }) => {
+  plainTest(`a page written against ${release} passes all its checks`, async ({ page, baseURL }) => {
     expect(await failedChecks(page, baseURL, release)).toEqual([]);
   });
 
@@ -383,13 +388,37 @@ function testAddresses(release: string, addresses: Address[], stored: StoredProg
 
     test('keeps its theme, and each address opens its place', async ({ page }) => {
       await page.goto('./?code');
-      if (stored) await expect(page.locator('html')).toHaveCSS('color-scheme', stored.theme);
+      if (stored?.theme) await expect(page.locator('html')).toHaveCSS('color-scheme', stored.theme);
       await new Playground(page).ready();
-      for (const { address, section, shows } of addresses) {
-        await follow(page, address);
+      for (const { address, section, shows, needs_load } of addresses) {
+        await (needs_load ? page.goto(`./${address}`) : follow(page, address));
         await expect(page.locator(SCREENS[shows]).first(), address).toBeVisible();
         await expect(page.locator('[data-section][aria-current]'), address).toHaveAttribute('data-section', section);
       }
     });
+
+    if (stored?.texts) testTypedTexts(stored.texts);
+  });
+}
+
+function testTypedTexts({ solver, goal, pattern, figure }: TypedTexts): void {
+  test('restores each typed text in its field', async ({ page }) => {
+    const playground = new Playground(page);
+    await page.goto('./');
+    await playground.ready();
+    await playground.press('B');
+    await page.locator('[name="sought"]').selectOption('own');
+    await expect(page.locator('#hunt-goal')).toHaveValue(goal);
+    await playground.call((element) => {
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(new File(['a line in no known format\n'], 'unknown.log'));
+      element.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
+    });
+    await expect(page.locator('input.for-pattern')).toHaveValue(pattern);
+
+    await page.goto('figures.html');
+    await expect(page.locator(`#${figure.name} textarea`)).toHaveValue(figure.text);
+    await page.goto('./#logs=');
+    await expect(page.locator('#solver-text')).toHaveValue(solver);
   });
 }

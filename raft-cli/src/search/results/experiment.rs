@@ -7,7 +7,7 @@ use raft_core::Rule;
 use serde::{Deserialize, Serialize};
 
 /// The versions that draw the same runs from a seed as this one, so that their results can be resumed and merged.
-const VERSIONS_WITH_SAME_RUNS: [&str; 2] = ["0.1.4", env!("CARGO_PKG_VERSION")];
+const VERSIONS_WITH_SAME_RUNS: [&str; 3] = ["0.1.4", "0.1.5", env!("CARGO_PKG_VERSION")];
 
 /// Values by the names of their flags. Settings with the same effect have the same text.
 #[derive(Clone, Default, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]

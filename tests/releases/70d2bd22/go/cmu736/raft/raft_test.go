@@ -1,0 +1,7 @@
+package raft
+
+import "time"
+
+const (
+    TICK = 25 * time.Millisecond
+)

@@ -1,0 +1,5 @@
+package remote
+
+import "net"
+
+var dial = net.Dial
