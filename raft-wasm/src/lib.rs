@@ -41,6 +41,8 @@ mod tests;
 #[cfg(test)]
 mod tests_explore;
 #[cfg(test)]
+mod tests_readme;
+#[cfg(test)]
 mod tests_settings;
 #[cfg(test)]
 mod tests_small_results;
