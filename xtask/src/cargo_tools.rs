@@ -99,7 +99,7 @@ fn compile(workspace: &Workspace, programs: &[Program]) -> Result<(), Error> {
 
 /// Cargo's options that select the programs.
 fn selection(programs: &[Program]) -> Vec<String> {
-    // `play` and `build` wait for the generator. Alone, it needs fewer features and downloads.
+    // `play` and `build` wait for the generator. Alone, it needs fewer downloads.
     let packages = if programs == [Program::Generator] { &[Program::Generator.name()] } else { PACKAGES.as_slice() };
     let packages = packages.iter().map(|package| format!("--package={package}"));
     packages.chain(programs.iter().map(|program| format!("--bin={}", program.name()))).collect()
@@ -131,6 +131,19 @@ mod tests {
             let locked = crate::workspace::version_in_lock(&lock, package);
             assert_eq!(locked.as_ref(), Some(&version), "{FOLDER} must depend on {package} {version}");
         }
+    }
+
+    #[test]
+    fn the_other_tools_reuse_the_libraries_of_the_generator() {
+        let libraries = |packages: &[&str]| {
+            let mut options = vec!["--locked", "--manifest-path", MANIFEST];
+            options.extend(packages.iter().flat_map(|package| ["--package", package]));
+            crate::cargo_tree::libraries(&options)
+        };
+        let (alone, together) = (libraries(&[Program::Generator.name()]), libraries(&PACKAGES));
+        assert!(alone.iter().any(|(library, _)| library.starts_with("walrus ")));
+        let changed: Vec<_> = alone.difference(&together).collect();
+        assert!(changed.is_empty(), "add the features that differ to {FOLDER}/bindgen/Cargo.toml: {changed:?}");
     }
 
     #[test]
