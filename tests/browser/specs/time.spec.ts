@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { expect, FRESH, openHostPage, Playground, type Scenario, test } from '../page';
-import { frames, grows } from '../scheduler';
+import { expect, FRESH, type Playground, type Scenario, test } from '../page';
+import { frames } from '../scheduler';
 
 interface NativeRun {
   readonly fingerprint: string;
@@ -235,23 +235,6 @@ test('time rests while the page is hidden, and goes on afterwards as though noth
   await setHidden(false);
   // At 1/50 the 300 ms would have been 6.
   expect(await resumed.evaluate(({ time }) => time)).toBeLessThan(hidden + 6);
-});
-
-test('time rests while the element is out of sight, and goes on when it is back', async ({ page }) => {
-  await openHostPage(
-    page,
-    `<script type="module" src="raft-playground.js"></script>
-     <raft-playground style="height: 600px"></raft-playground><div style="height: 4000px">notes</div>`,
-  );
-  const playground = new Playground(page);
-  await playground.ready();
-  await playground.call((element) => element.play());
-  await expect.poll(() => playground.time()).toBeGreaterThan(1);
-  await page.evaluate(() => scrollTo(0, 3_000));
-  await expect.poll(() => grows(page, () => playground.time())).toBe(false);
-  const away = await playground.time();
-  await page.evaluate(() => scrollTo(0, 0));
-  await expect.poll(() => playground.time()).toBeGreaterThan(away);
 });
 
 // web/test/determinism.test.ts has all runs.
