@@ -11,6 +11,10 @@ permissions:
 
 jobs:
   test:
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: [1, 2, 3]
     runs-on: ubuntu-latest
     timeout-minutes: 90
     # xtask installs Debian's browsers with apt. Ubuntu ships its browsers as snaps.
@@ -25,12 +29,12 @@ jobs:
       - uses: ./.github/actions/set-up
       - run: rustup component add clippy rustfmt
       # Firefox refuses to run as root in another user's home directory, which the runner's is.
-      - run: HOME=/root bash .ci/run
+      - run: HOME=/root bash .ci/run --shard ${{ matrix.shard }}/3
       - name: Keep the output of the checks
         if: failure()
         uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
-          name: test-output
+          name: test-output-${{ matrix.shard }}
           path: |
             target/xtask/logs/
             tests/browser/test-results/

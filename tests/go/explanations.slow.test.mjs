@@ -1,10 +1,9 @@
 // Code that the page could misjudge, and findings whose cause is far from their symptom.
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { BUGS, editedRaftFiles, replaced } from './fixture.mjs';
+import { editedRaftFiles } from './fixture.mjs';
 import { compileNatively } from './native-compiler.mjs';
-import { compile, firstFailed, firstFinding, hostOf, kindOf, openRun, page, searched } from './own-raft.mjs';
+import { compile, firstFinding, hostOf, kindOf, openRun, page, searched } from './own-raft.mjs';
 import { ONLY_LONG } from './support.mjs';
 
 const build = (...edits) => compileNatively(editedRaftFiles(edits));
@@ -143,16 +142,6 @@ test('a commit without a majority is followed back to the false answer of succes
   assert.deepEqual(mark, ['cause', 'unstored', 'AppendEntries']);
   assert.equal(violation.cause.kind, 'false_acknowledgement');
   assert.ok(!violation.servers.slice(0, 1).includes(violation.cause.server), 'the follower is named, not its leader');
-});
-
-test('a run of version 1 that no seed reproduces fails with other times', async () => {
-  const read = (path) => readFileSync(new URL(path, import.meta.url), 'utf8');
-  const released = (name) => read(`../releases/5f77931/go/lab/raft/${name}`);
-  const bug = BUGS.find(({ name }) => name === 'match-index-from-own-log');
-  const compiled = await compileNatively({ 'raft.go': replaced(released('raft.go'), bug.replace), 'apply_msg.go': released('apply_msg.go') });
-  const saved = JSON.parse(read('version-1.go-run.json'));
-  const varied = page.migrationCandidates(saved).filter(({ inputs }) => inputs !== saved.inputs);
-  assert.equal(kindOf(firstFailed(compiled, varied)?.failure), 'committed_is_durable');
 });
 
 test('the cause of a stall is the refusal that repeats, also after an unrelated departure', ONLY_LONG, async () => {

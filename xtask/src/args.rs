@@ -1,6 +1,6 @@
 //! The command line: what was asked for, or what is wrong with it.
 
-use crate::checks::{self, CRATES, FEATURES, Scope, Selection, Tier};
+use crate::checks::{self, CRATES, FEATURES, Phase, Scope, Selection, Shard, Tier};
 use crate::error::Error;
 use std::path::PathBuf;
 
@@ -14,12 +14,12 @@ pub(crate) enum Request {
     Dist { since: Option<String> },
     Wheel { scripts: Option<PathBuf> },
     Serve { port: Option<u16>, dir: Option<PathBuf> },
-    Test { chosen: Vec<&'static str>, selection: Selection },
+    Test(Vec<Phase>),
 }
 
 const COMMANDS: &str = "Commands:
   play    Install missing tools, build the page, serve it on this machine and open it
-  test    Install missing tools, then run the first tier of the tests, or with --slow the second
+  test    Install missing tools, then test raft-core, the engine and the page, or with --all everything
   build   Install missing tools and build the static site in dist/, with a table of sizes
   dist    Build all release artifacts into release/: site, npm package, wheel, crates, programs, checksums
   wheel   Build only the Python package raft-figure, into release/python/
@@ -130,8 +130,11 @@ fn setup(options: &mut Options<'_>) -> Result<Request, Error> {
 
 fn test(options: &mut Options<'_>) -> Result<Request, Error> {
     let (mut only, mut skip, mut scopes, mut tiers) = (Vec::new(), Vec::new(), Vec::new(), Vec::new());
+    let mut all = false;
     while let Some(option) = options.next()? {
         match option.name {
+            "--all" => all = options.flag(&option, true)?,
+            "--shard" => scopes.push(Scope::Shard(options.shard(&option)?)),
             "--static" => tiers.push(options.flag(&option, Tier::Static)?),
             "--slow" => tiers.push(options.flag(&option, Tier::Slow)?),
             "--crate" => scopes.push(Scope::Crate(options.crate_name(&option)?)),
@@ -143,29 +146,48 @@ fn test(options: &mut Options<'_>) -> Result<Request, Error> {
         }
     }
     if scopes.len() > 1 {
-        return Err(Error::usage("--crate and --feature were given more than once.", "Expected one of them, once."));
+        return Err(Error::usage(
+            "--shard, --crate and --feature were given more than once.",
+            "Expected one of them, once.",
+        ));
     }
     if tiers.contains(&Tier::Static) && (tiers.contains(&Tier::Slow) || !scopes.is_empty()) {
-        return Err(Error::usage("--static was given with --slow, --crate or --feature.", "Run them one at a time."));
+        return Err(Error::usage(
+            "--static was given with --slow, --shard, --crate or --feature.",
+            "Run them one at a time.",
+        ));
     }
-    let tier = tiers.pop().unwrap_or(Tier::First);
-    let mut chosen: Vec<_> = checks::list(tier).map(|(name, _)| name).collect();
-    if !only.is_empty() {
-        // A check of another tier can be named too.
-        chosen.extend(checks::names().into_iter().filter(|name| !checks::list(tier).any(|(own, _)| own == *name)));
-        chosen.retain(|name| only.contains(name));
+    let scope = scopes.pop().unwrap_or(Scope::All);
+    if all && !(tiers.is_empty() && only.is_empty() && scope.is_project()) {
+        return Err(Error::usage(
+            "--all was given with an option that selects a part.",
+            "It takes only --shard and --skip.",
+        ));
     }
-    chosen.retain(|name| !skip.contains(name));
-    if chosen.is_empty() {
+
+    let phase = |tier, scope| Phase::new(Selection { tier, scope }, &only, &skip);
+    let mut phases = match scope {
+        _ if all => vec![phase(Tier::Static, Scope::All), phase(Tier::First, Scope::All), phase(Tier::Slow, scope)],
+        Scope::Shard(_) => vec![phase(Tier::Slow, scope)],
+        _ => vec![phase(tiers.pop().unwrap_or(Tier::First), scope)],
+    };
+    phases.retain(|phase| !phase.chosen.is_empty());
+    if phases.is_empty() {
         return Err(Error::usage("--only and --skip leave no check to run.", known_checks()));
     }
-    Ok(Request::Test { chosen, selection: Selection { tier, scope: scopes.pop().unwrap_or(Scope::All) } })
+    Ok(Request::Test(phases))
 }
 
 /// One option as typed: `--port 80` and `--port=80` are the same.
 struct Given<'a> {
     name: &'a str,
     attached: Option<&'a str>,
+}
+
+impl Given<'_> {
+    fn invalid(&self, value: &str, expected: &str) -> Error {
+        Error::usage(format!("`{}` got `{value}`.", self.name), format!("Expected {expected}."))
+    }
 }
 
 struct Options<'a> {
@@ -200,9 +222,13 @@ impl<'a> Options<'a> {
     fn port(&mut self, option: &Given<'a>) -> Result<u16, Error> {
         let expected = "a port number from 0 to 65535 (0: any free port)";
         let value = self.value(option, expected)?;
-        value
-            .parse()
-            .map_err(|_| Error::usage(format!("`{}` got `{value}`.", option.name), format!("Expected {expected}.")))
+        value.parse().map_err(|_| option.invalid(value, expected))
+    }
+
+    fn shard(&mut self, option: &Given<'a>) -> Result<Shard, Error> {
+        let expected = "1/3, 2/3 or 3/3";
+        let value = self.value(option, expected)?;
+        Shard::parse(value).ok_or_else(|| option.invalid(value, expected))
     }
 
     fn flag<T>(&self, option: &Given<'a>, meaning: T) -> Result<T, Error> {
@@ -331,16 +357,18 @@ Usage: cargo xtask setup [--test]
 fn test_help() -> String {
     let (crates, features) = (CRATES.join(", "), FEATURES.map(|(name, _)| name).join(", "));
     let mut help = format!(
-        "Install missing tools, then run one tier of the tests. Prints a table and a line `N passed, N failed`.
+        "Install missing tools, then run the first tier of the tests. Prints a table and a line `N passed, N failed`.
 
-Usage: cargo xtask test [--static | --slow] [--crate NAME | --feature NAME] [--only NAME,...] [--skip NAME,...]
+Usage: cargo xtask test [--all | --static | --slow] [--shard N/3 | --crate NAME | --feature NAME] [--only NAMES] [--skip NAMES]
 
+  --all            Run everything: the static checks, the first tier and the slow tier
   --static         Run the static checks instead: format, lint and types
-  --slow           Run the slow tier instead of the first. No test is in both
+  --slow           Run the slow tier instead: all tests that the first leaves out
+  --shard N/3      Run the fixed part of the slow tier, and one of three shards of the rest
   --crate NAME     Run only the tests of one crate: {crates}
   --feature NAME   Run only the tests of one feature of the page: {features},
                    or the start of the name of a test file, such as `walls`
-  --only NAMES     Run only these checks, also those that only another tier has
+  --only NAMES     Run only these checks, separated by commas, also those that only another tier has
   --skip NAMES     Skip these checks
   --changed        Has no effect"
     );
@@ -412,14 +440,42 @@ mod tests {
         assert!(refusal("test --only wsam").contains("`wsam`, which is not a check"));
     }
 
+    fn phases(line: &str) -> Vec<Phase> {
+        let Request::Test(phases) = parsed(line).unwrap() else { unreachable!() };
+        phases
+    }
+
+    #[test]
+    fn all_runs_each_tier_and_a_shard_divides_only_the_slow_one() {
+        let selected =
+            |line| Vec::from_iter(phases(line).into_iter().map(|it| (it.selection.tier, it.selection.scope)));
+        assert_eq!(selected("test --all"), Tier::ALL.map(|tier| (tier, Scope::All)));
+        let in_ci = [(Tier::Static, Scope::All), (Tier::First, Scope::All), (Tier::Slow, Scope::Shard(Shard::Two))];
+        assert_eq!(selected("test --all --shard 2/3"), in_ci);
+        assert_eq!(selected("test --shard=2/3"), in_ci[2..]);
+        for wrong in ["0/3", "4/3", "1/2", "2"] {
+            assert!(refusal(&format!("test --shard {wrong}")).contains("Expected 1/3, 2/3 or 3/3"));
+        }
+        assert!(refusal("test --all --feature go").contains("only --shard and --skip"));
+    }
+
+    #[test]
+    fn the_commands_of_the_readme_are_accepted() {
+        let commands = include_str!("../../README.md").split("cargo xtask ").skip(1);
+        let requests =
+            Vec::from_iter(commands.map(|rest| parsed(rest.split(['`', '#', '\n']).next().unwrap()).unwrap()));
+        assert!(requests.contains(&Request::Play { port: None, open: true }));
+        assert!(requests.contains(&Request::Test(phases("test"))));
+    }
+
     fn tests(line: &str) -> (Vec<&'static str>, Tier, Scope) {
-        let Request::Test { chosen, selection } = parsed(line).unwrap() else { unreachable!() };
+        let [Phase { chosen, selection }] = phases(line).try_into().unwrap();
         (chosen, selection.tier, selection.scope)
     }
 
     #[test]
     fn only_and_skip_choose_checks_in_their_own_order() {
-        assert_eq!(tests("test --only web,native --changed"), (vec!["native", "web"], Tier::First, Scope::All));
+        assert_eq!(tests("test --only web,core --changed"), (vec!["core", "web"], Tier::First, Scope::All));
         assert_eq!(tests("test --skip browser").0.len(), tests("test").0.len() - 1);
         assert!(refusal("test --only fmt --skip fmt").contains("leave no check"));
     }

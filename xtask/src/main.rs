@@ -83,9 +83,9 @@ fn run(request: Request) -> Result<ExitCode, Error> {
         Request::Wheel { scripts: None } => wheel::build_and_report(&Tools::new(Workspace::find()?))?,
         Request::Wheel { scripts: Some(folder) } => wheel::build_scripts(&Tools::new(Workspace::find()?), &folder)?,
         Request::Play { port, open } => play::play(Tools::new(Workspace::find()?), port, open)?,
-        Request::Test { chosen, selection } => {
+        Request::Test(phases) => {
             let tools = Tools::new(Workspace::find()?);
-            if !checks::run(&tools, &chosen, &selection)? {
+            if !checks::run(&tools, &phases)? {
                 return Ok(ExitCode::FAILURE);
             }
         }

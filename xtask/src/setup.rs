@@ -81,6 +81,7 @@ struct Memos {
     python_linters: Memo<PathBuf>,
     /// By [`Build`].
     site: [Memo<()>; 2],
+    starter: Memo<()>,
 }
 
 /// wasm-pack, and the wasm-bindgen that it must find on the PATH.
@@ -229,6 +230,12 @@ impl Tools {
             Build::Quick => site::build_quick(self),
             Build::Shipped => site::build(self),
         })
+    }
+
+    /// One after the other, because cargo compiles both engines to the same file.
+    pub(crate) fn quick_site_and_starter(&self) -> Result<(), Error> {
+        self.site(Build::Quick)?;
+        recall(&self.memos.starter, || site::build_starter(self))
     }
 
     /// Go's compiler in the site's folder `go`.

@@ -124,8 +124,17 @@ pub(crate) fn needs_starter(workspace: &Workspace) -> bool {
 
 pub(crate) fn build_starter(tools: &Tools) -> Result<(), Error> {
     let ((), engine) = both(|| tools.web_packages(), || engine::build_starter(tools))?;
-    let folder = starter_folder(&tools.workspace);
-    bundle(&tools.workspace, "the playground, lessons and essays", &["--starter"], &engine, &folder)
+    let workspace = &tools.workspace;
+    let folder = starter_folder(workspace);
+    // The stamp covers only the page, because `complete_starter` adds to the folder.
+    early_build_stamp(workspace, "starter", folder.join("index.html"))
+        .make(|| bundle(workspace, "the playground, lessons and essays", &["--starter"], &engine, &folder))
+}
+
+/// The stamp of a build whose engine is not in web/pkg. This file is an input, because it has the bundler's options.
+fn early_build_stamp(workspace: &Workspace, name: &str, output: PathBuf) -> Stamp {
+    let sources = [SOURCES.as_slice(), &engine::SOURCES, &["xtask/src/site.rs"]].concat();
+    Stamp::in_workspace(workspace, name, &sources, output)
 }
 
 /// The modules are added once, so that a page from the starter always gets the glue that belongs to them.
@@ -143,8 +152,7 @@ pub(crate) fn preview_folder(workspace: &Workspace) -> PathBuf {
 }
 
 pub(crate) fn preview_stamp(workspace: &Workspace) -> Stamp {
-    let sources = [SOURCES.as_slice(), &engine::SOURCES].concat();
-    Stamp::in_workspace(workspace, "preview", &sources, preview_folder(workspace))
+    early_build_stamp(workspace, "preview", preview_folder(workspace))
 }
 
 pub(crate) fn build_preview(tools: &Tools) -> Result<(), Error> {
@@ -162,8 +170,8 @@ pub(crate) fn build_preview(tools: &Tools) -> Result<(), Error> {
 pub(crate) fn build_quick(tools: &Tools) -> Result<(), Error> {
     let workspace = &tools.workspace;
     let ((), engine) = both(|| tools.web_packages(), || engine::build_preview(tools))?;
-    let (sources, folder) = ([SOURCES.as_slice(), &engine::SOURCES].concat(), Build::Quick.folder(workspace));
-    Stamp::in_workspace(workspace, "quick", &sources, folder.clone())
+    let folder = Build::Quick.folder(workspace);
+    early_build_stamp(workspace, "quick", folder.clone())
         .make(|| bundle(workspace, "a quick build of the site", &["--quick"], &engine, &folder))
 }
 

@@ -1,6 +1,7 @@
 //! The checks of each tier: what each tests, needs and runs.
 
 use super::selection::{BROWSER_TESTS, Scope, Selection, Suite, Tier, UNIT_TESTS, USER_CODE_TESTS, WASM_CRATE};
+use super::shard::Shard;
 use super::verdict::Verdict;
 use super::{notes, page, rust, rust_tests, style};
 use crate::error::Error;
@@ -20,9 +21,11 @@ pub(super) struct Check {
     pub(super) run: fn(&Tools, &Selection, &Step) -> Result<Verdict, Error>,
 }
 
-/// Decides whether `--crate` or `--feature` selects a check.
+/// Decides whether `--shard`, `--crate` or `--feature` selects a check.
 enum Subject {
     Project,
+    /// The project, in one shard only.
+    Shard(Shard),
     NativeCrates,
     WasmCrate,
     Files(Suite),
@@ -31,7 +34,8 @@ enum Subject {
 impl Check {
     pub(super) fn concerns(&self, tools: &Tools, selection: &Selection) -> Result<bool, Error> {
         Ok(match (&self.subject, &selection.scope) {
-            (_, Scope::All) => true,
+            (Subject::Shard(shard), scope) => scope.includes(*shard),
+            (_, Scope::All | Scope::Shard(_)) => true,
             (Subject::NativeCrates, Scope::Crate(name)) => *name != WASM_CRATE,
             (Subject::WasmCrate, Scope::Crate(name)) => *name == WASM_CRATE,
             (Subject::Files(suite), _) => !selection.files(tools.workspace.root(), suite)?.is_empty(),
@@ -46,8 +50,8 @@ pub(super) const ALONE: &str = "browser";
 /// After this check has failed, no other starts. The rest of the slow tier tests its build, and takes much longer.
 pub(super) const GATE: &str = "site";
 
-pub(super) const LEFT_TO_SLOW_TIER: &str = "the shipped site and its size budgets, the other browser tests, Firefox \
-    and WebKit, long Rust and Go runs, the Python package, and compiling the benchmarks and examples/raft-rs";
+pub(super) const LEFT_TO_SLOW_TIER: &str = "the native tests of the simulator, the commands and raft-node, \
+    Go, Python, released versions, the shipped site, most browser tests, and long runs";
 
 pub(super) const LEFT_TO_STATIC_CHECKS: &str = "formatting, linters, types, packaging, and raft-core without std";
 
@@ -56,14 +60,14 @@ pub(super) fn checks(tier: Tier) -> &'static [Check] {
     match tier {
         // The cheap ones come first, so that their faults show first.
         Tier::Static => &[FMT, TYPES, CRATES, LINT, NO_STD, FEATURES, CLIPPY_WASM, CLIPPY],
-        // The long ones come early, so that the short ones fill the gaps. `go` has work to do until the site is built.
-        Tier::First => &[NATIVE, QUICK_SITE, GO, WASM, WEB, LAYOUT, BROWSER],
+        // The long ones come early, so that the short ones fill the gaps.
+        Tier::First => &[CORE, QUICK_SITE, WASM, WEB, BROWSER],
         // Checks that wait for the site come last. The others use the core that its last steps leave idle.
-        Tier::Slow => &[SHIPPED_SITE, SLOW_NATIVE, OUTSIDE, GO, PYTHON, WEB, SLOW_BROWSER],
+        Tier::Slow => &[SHIPPED_SITE, NATIVE, OUTSIDE, GO, PYTHON, WEB, LAYOUT, SLOW_BROWSER],
     }
 }
 
-/// The check of this name in a tier, or else in another tier. A check that only one tier has ignores the tier.
+/// The check of this name in a tier, or else in another tier. In the first tier, `native` and `go` run their quick tests.
 pub(super) fn find(tier: Tier, name: &str) -> Option<&'static Check> {
     [tier].into_iter().chain(Tier::ALL).flat_map(checks).find(|check| check.name == name)
 }
@@ -153,14 +157,21 @@ const NATIVE: Check = Check {
     run: rust_tests::native,
 };
 
-const SLOW_NATIVE: Check = Check { about: "Long tests of the crates (cargo test -- --ignored)", ..NATIVE };
+const CORE: Check = Check {
+    name: "core",
+    about: "Tests of raft-core: the README's story, the paper's figures and each rule (cargo test)",
+    subject: Subject::Project,
+    needs: &[],
+    prepare: nothing,
+    run: rust_tests::core,
+};
 
 const QUICK_SITE: Check = Check {
     name: "quick-site",
-    about: "The quick build has all files of the site",
+    about: "The site builds on the engines of `play`",
     subject: Subject::Project,
     needs: &[Need::WasmTarget, Need::WebPackages],
-    prepare: |tools, _| tools.site(Build::Quick),
+    prepare: |tools, _| tools.quick_site_and_starter(),
     run: |_, _, _| Ok(Verdict::Holds),
 };
 
@@ -211,7 +222,7 @@ const LAYOUT: Check = Check {
 const OUTSIDE: Check = Check {
     name: "outside",
     about: "The benchmarks and examples/raft-rs compile (cargo check)",
-    subject: Subject::Project,
+    subject: Subject::Shard(Shard::One),
     needs: &[],
     prepare: nothing,
     run: rust::outside,
@@ -228,7 +239,7 @@ const PYTHON: Check = Check {
 
 const BROWSER: Check = Check {
     name: ALONE,
-    about: "The page in Chromium (Playwright)",
+    about: "The README's story, each place and the basic controls in Chromium (Playwright)",
     subject: Subject::Files(BROWSER_TESTS),
     needs: &[Need::Chromium, Need::BrowserTestPackages],
     prepare: page::build_for_browser,
@@ -244,6 +255,7 @@ const SLOW_BROWSER: Check = Check {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::checks::Phase;
     use crate::workspace::Workspace;
     use std::collections::BTreeSet;
 
@@ -257,15 +269,16 @@ mod tests {
     #[test]
     fn a_name_finds_the_check_of_its_tier_before_that_of_the_other() {
         let about = |tier, name| find(tier, name).map(|check| check.about);
-        assert_eq!(about(Tier::First, "native"), Some(NATIVE.about));
-        assert_eq!(about(Tier::Slow, "native"), Some(SLOW_NATIVE.about));
+        assert_eq!(about(Tier::First, "browser"), Some(BROWSER.about));
+        assert_eq!(about(Tier::Slow, "browser"), Some(SLOW_BROWSER.about));
         assert_eq!(about(Tier::First, "site"), Some(SHIPPED_SITE.about));
         assert_eq!(about(Tier::Slow, "types"), Some(TYPES.about));
     }
 
     #[test]
-    fn the_first_tier_installs_no_linter_python_package_or_other_browser() {
-        let of_others = [Need::LintPackages, Need::PythonEnvironment, Need::OtherBrowsers, Need::BareMetalTarget];
+    fn the_first_tier_installs_no_go_linter_python_package_or_other_browser() {
+        let of_others =
+            [Need::Go, Need::LintPackages, Need::PythonEnvironment, Need::OtherBrowsers, Need::BareMetalTarget];
         for check in checks(Tier::First) {
             assert!(!check.needs.iter().any(|need| of_others.contains(need)), "{}", check.name);
         }
@@ -275,13 +288,12 @@ mod tests {
     fn a_crate_or_a_feature_selects_only_the_checks_that_test_it() {
         let tools = Tools::new(Workspace::find().unwrap());
         let selected = |scope| {
-            let selection = Selection { tier: Tier::First, scope };
-            let checks = checks(Tier::First).iter().filter(|check| check.concerns(&tools, &selection).unwrap());
-            checks.map(|check| check.name).collect::<Vec<_>>().join(" ")
+            let phase = Phase::new(Selection { tier: Tier::First, scope }, &[], &[]);
+            phase.checks(&tools).unwrap().iter().map(|check| check.name).collect::<Vec<_>>().join(" ")
         };
         assert_eq!(selected(Scope::Crate("raft-sim")), "native");
         assert_eq!(selected(Scope::Crate("raft-wasm")), "wasm");
-        assert_eq!(selected(Scope::Feature("workshop".to_owned())), "go web browser");
+        assert_eq!(selected(Scope::Feature("workshop".to_owned())), "web browser go");
         assert_eq!(selected(Scope::Feature("lessons".to_owned())), "web browser");
         assert_eq!(selected(Scope::Feature("no-such-feature".to_owned())), "");
     }

@@ -1,4 +1,4 @@
-//! `cargo xtask test`: runs the checks of one tier, two at a time, and ends with one table and the failures.
+//! `cargo xtask test`: runs the checks of a tier, two at a time, and ends it with one table and the failures.
 
 mod counts;
 mod failures;
@@ -11,11 +11,13 @@ mod runner;
 mod rust;
 mod rust_tests;
 mod selection;
+mod shard;
 mod style;
 mod times;
 mod verdict;
 
 pub(crate) use selection::{CRATES, FEATURES, Scope, Selection, Tier};
+pub(crate) use shard::Shard;
 
 use crate::error::Error;
 use crate::processor_time::measure;
@@ -51,13 +53,55 @@ pub(crate) fn needs() -> Vec<Need> {
     Tier::ALL.into_iter().flat_map(list::checks).flat_map(|check| check.needs).copied().collect()
 }
 
-/// Runs the chosen checks that the selection concerns. Returns whether all passed.
-pub(crate) fn run(tools: &Tools, chosen: &[&str], selection: &Selection) -> Result<bool, Error> {
-    let began = Instant::now();
-    let mut checks = Vec::new();
-    for check in chosen.iter().filter_map(|name| list::find(selection.tier, name)) {
-        checks.extend(check.concerns(tools, selection)?.then_some(check));
+/// The checks that run together, and share one table.
+#[derive(Debug, PartialEq, Eq)]
+pub(crate) struct Phase {
+    pub(crate) chosen: Vec<&'static str>,
+    pub(crate) selection: Selection,
+}
+
+impl Phase {
+    /// `--only`, `--crate` and `--feature` also reach the checks that only another tier has.
+    pub(crate) fn new(selection: Selection, only: &[&str], skip: &[&str]) -> Self {
+        let mut chosen: Vec<_> = list(selection.tier).map(|(name, _)| name).collect();
+        if !only.is_empty() || !selection.scope.is_project() {
+            let of_other_tiers: Vec<_> = names().into_iter().filter(|name| !chosen.contains(name)).collect();
+            chosen.extend(of_other_tiers);
+        }
+        chosen.retain(|name| (only.is_empty() || only.contains(name)) && !skip.contains(name));
+        Self { chosen, selection }
     }
+
+    /// The chosen checks that the selection concerns.
+    fn checks(&self, tools: &Tools) -> Result<Vec<&'static Check>, Error> {
+        let mut checks = Vec::new();
+        for check in self.chosen.iter().filter_map(|name| list::find(self.selection.tier, name)) {
+            checks.extend(check.concerns(tools, &self.selection)?.then_some(check));
+        }
+        Ok(checks)
+    }
+}
+
+/// Runs the phases until one fails. Returns whether all passed.
+pub(crate) fn run(tools: &Tools, phases: &[Phase]) -> Result<bool, Error> {
+    let mut rows = Vec::new();
+    for (position, phase) in phases.iter().enumerate() {
+        if phases.len() > 1 {
+            println!("Phase {} of {}: cargo xtask test{}", position + 1, phases.len(), phase.selection.options());
+        }
+        rows.extend(run_phase(tools, phase)?);
+        let has_passed = rows.iter().all(Row::has_passed);
+        if !has_passed || position + 1 == phases.len() {
+            println!("{}", report::ending(&rows, &phase.selection, &logs(tools, phase.selection.tier)));
+            return Ok(has_passed);
+        }
+    }
+    Ok(true)
+}
+
+fn run_phase(tools: &Tools, phase: &Phase) -> Result<Vec<Row>, Error> {
+    let began = Instant::now();
+    let (checks, selection) = (phase.checks(tools)?, &phase.selection);
     let rows = run_while_installing(tools, &checks, selection);
     if selection.scope != Scope::All && report::total(&rows) == Counts::default() {
         return Err(no_tests(selection));
@@ -71,14 +115,16 @@ pub(crate) fn run(tools: &Tools, chosen: &[&str], selection: &Selection) -> Resu
     let mut not_started: Vec<_> = checks.iter().map(|check| check.name).collect();
     not_started.retain(|name| !rows.iter().any(|row| row.name == *name));
     println!("\n{}", report::table(&rows, began.elapsed()));
-    println!("{}", report::ending(&rows, &not_started, selection, &logs));
-    Ok(rows.iter().all(Row::has_passed))
+    if !not_started.is_empty() {
+        println!("Not started, because `{GATE}` failed: {}.\n", not_started.join(", "));
+    }
+    Ok(rows)
 }
 
 fn no_tests(selection: &Selection) -> Error {
     Error::usage(
         format!("`cargo xtask test{}` selects no test.", selection.options()),
-        "Its tests may all be in the other tier. `cargo xtask test --help` lists the crates and features.",
+        "Its tests may all be in another tier or shard. `cargo xtask test --help` lists the crates and features.",
     )
 }
 
@@ -166,7 +212,7 @@ fn one(tools: &Tools, check: &Check, selection: &Selection) -> Row {
 
 /// A check that runs no tests fails. Only one crate or feature may have no tests for some runner.
 fn require_tests(counted: Counts, scope: &Scope) -> Result<(), Error> {
-    if counted == Counts::default() && *scope == Scope::All {
+    if counted == Counts::default() && scope.is_project() {
         return Err(Error::unfit("no test was run", "expected at least one test"));
     }
     Ok(())

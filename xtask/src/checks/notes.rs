@@ -1,7 +1,7 @@
 //! The Python package in the tools that build course notes.
 
 use super::runner::Runner;
-use super::selection::Selection;
+use super::selection::{PYTHON_TESTS, Selection};
 use super::verdict::{Verdict, tested};
 use crate::error::Error;
 use crate::setup::Tools;
@@ -22,10 +22,11 @@ pub(super) fn install_wheel(tools: &Tools, _: &Selection) -> Result<(), Error> {
     })
 }
 
-pub(super) fn pytest(tools: &Tools, _: &Selection, step: &Step) -> Result<Verdict, Error> {
+pub(super) fn pytest(tools: &Tools, selection: &Selection, step: &Step) -> Result<Verdict, Error> {
     let mut pytest = Command::new(tools.python_environment()?);
     // `-I` keeps the working directory out of `sys.path`, so that the tests import the wheel and not its sources.
-    pytest.args(["-I", "-m", "pytest", "-p", "no:cacheprovider", "--durations=0", "tests"]);
+    pytest.args(["-I", "-m", "pytest", "-p", "no:cacheprovider", "--durations=0"]);
+    pytest.args(selection.files(tools.workspace.root(), &PYTHON_TESTS)?);
     pytest.current_dir(tools.workspace.python_package()).env_remove("PYTHONPATH");
     // pytest cuts each error in its summary to this width.
     pytest.env("COLUMNS", "300");

@@ -13,6 +13,9 @@ use std::process::Command;
 /// It stands for the crates behind it too. Each of those has its integration tests there, in a program named after it.
 const FACADE: &str = "raft-sim";
 
+/// The tests of raft-core's rules, which both `--crate raft-core` and `--crate raft-tests` select.
+const CORE_TESTS: &str = "raft-tests-core";
+
 pub(super) struct OneCrate<'a> {
     root: &'a Path,
     name: &'a str,
@@ -97,6 +100,7 @@ impl<'a> OneCrate<'a> {
 fn is_selected(name: &str, package: &Value, target: &Value) -> bool {
     match text(&package["name"]) {
         owner if owner == name => true,
+        CORE_TESTS => ["raft-core", "raft-tests"].contains(&name),
         FACADE => simulator_part(name) == Some(text(&target["name"])),
         owner => name == FACADE && simulator_part(owner).is_some(),
     }
@@ -136,7 +140,7 @@ mod tests {
         let workspace = Workspace::find().unwrap();
         let targets = |name| OneCrate::find(&workspace, name).unwrap().test_targets();
         assert_eq!(targets("raft-cli"), ["--bin=raft-sim", "--test=commands"]);
-        assert_eq!(targets("raft-core"), ["--lib", "--test=three_threads"]);
+        assert_eq!(targets("raft-core"), ["--lib", "--test=rules", "--test=three_threads", "--test=transcripts"]);
     }
 
     #[test]

@@ -6,13 +6,17 @@ use super::selection::{BROWSER_TESTS, Scope, Selection, Suite, Tier, UNIT_TESTS,
 use super::verdict::{Verdict, tested};
 use crate::error::Error;
 use crate::setup::{Tools, both};
-use crate::site::Build;
+use crate::site::{self, Build};
 use crate::step::Step;
 use crate::{engine, npm, sizes};
 use std::path::PathBuf;
+use std::process::Command;
 
 /// How a browser test imports the module that runs the command `raft-sim`.
 const COMMAND_IMPORT: &str = "from '../cli'";
+
+/// The browser tests of the README, one of which opens the starter.
+const README_TESTS: &str = "readme.spec.ts";
 
 fn build(tier: Tier) -> Build {
     match tier {
@@ -38,10 +42,14 @@ pub(super) fn build_site_and_command(tools: &Tools, selection: &Selection) -> Re
     both(|| build_site_of_tier(tools, selection.tier), || rust_tests::compile_command(tools)).map(drop)
 }
 
-/// Compiles the command only if a selected test runs it, since that is slow after an edit to raft-sim.
+/// Compiles the starter and the command only if a selected test needs them, since that is slow after an edit to raft-sim.
 pub(super) fn build_for_browser(tools: &Tools, selection: &Selection) -> Result<(), Error> {
+    let specs = files(tools, selection, &BROWSER_TESTS)?;
     let runs_command = |spec: &PathBuf| std::fs::read_to_string(spec).is_ok_and(|text| text.contains(COMMAND_IMPORT));
-    if files(tools, selection, &BROWSER_TESTS)?.iter().any(runs_command) {
+    let is_slow = selection.tier == Tier::Slow;
+    if !is_slow && specs.iter().any(|spec| spec.ends_with(README_TESTS)) {
+        tools.quick_site_and_starter()
+    } else if is_slow && specs.iter().any(runs_command) {
         build_site_and_command(tools, selection)
     } else {
         build_site_of_tier(tools, selection.tier)
@@ -49,13 +57,14 @@ pub(super) fn build_for_browser(tools: &Tools, selection: &Selection) -> Result<
 }
 
 /// The variables from which tests and the command take the site, the engine's modules and the command.
-fn locations(tools: &Tools, tier: Tier) -> [(&'static str, PathBuf); 4] {
+fn locations(tools: &Tools, tier: Tier) -> [(&'static str, PathBuf); 5] {
     let workspace = &tools.workspace;
     let site = build(tier).folder(workspace);
     let engine = if build(tier) == Build::Quick { engine::preview_folder(workspace) } else { workspace.engine() };
     [
         ("RAFT_TEST_DIST", site.clone()),
         ("RAFT_PLAYGROUND_PAGE", site),
+        ("RAFT_TEST_STARTER", site::starter_folder(workspace)),
         ("RAFT_TEST_PKG", engine),
         ("RAFT_SIM", rust_tests::command_path(tools)),
     ]
@@ -93,25 +102,32 @@ pub(super) fn user_code(tools: &Tools, selection: &Selection, step: &Step) -> Re
     tested(step, [node], Runner::Node)
 }
 
+/// The projects are those of tests/browser/tiers.ts.
 pub(super) fn browser(tools: &Tools, selection: &Selection, step: &Step) -> Result<Verdict, Error> {
+    let run = |options: &[&str]| playwright(tools, selection, options);
+    let runs = match (selection.tier, &selection.scope) {
+        (Tier::Static | Tier::First, _) => vec![run(&["--project=first"])?],
+        // `--shard` divides all projects of a run, so the fixed part has a run of its own.
+        (Tier::Slow, Scope::Shard(shard)) => {
+            vec![run(&["--project=fixed"])?, run(&["--project=sharded", &format!("--shard={shard}")])?]
+        }
+        (Tier::Slow, _) => vec![run(&["--project=fixed", "--project=sharded"])?],
+    };
+    tested(step, runs, Runner::Playwright)
+}
+
+fn playwright(tools: &Tools, selection: &Selection, options: &[&str]) -> Result<Command, Error> {
     let mut playwright = npm::program(&tools.workspace.browser_tests(), "playwright");
-    playwright.arg("test").envs(locations(tools, selection.tier)).env("CHROMIUM", tools.browser()?.program);
+    playwright.arg("test").args(options);
+    playwright.envs(locations(tools, selection.tier)).env("CHROMIUM", tools.browser()?.program);
     // Tests start this program's server. `cargo xtask` would take longer each time, and wait for a running cargo.
     playwright.envs(std::env::current_exe().ok().filter(|xtask| xtask.is_file()).map(|xtask| ("RAFT_XTASK", xtask)));
-    // The projects are those of tests/browser/tiers.ts.
-    match selection.tier {
-        Tier::Static | Tier::First => playwright.arg("--project=first"),
-        Tier::Slow => {
-            playwright.arg("--project=slow").envs(tools.other_browsers()?.map(|driver| ("GECKODRIVER", driver)))
-        }
-    };
-    let is_long = std::env::var_os("RAFT_TEST_LONG").is_some_and(|value| value == "1");
-    if selection.tier == Tier::Slow && (is_long || selection.scope != Scope::All) {
-        playwright.arg("--project=extended");
+    if selection.tier == Tier::Slow {
+        playwright.envs(tools.other_browsers()?.map(|driver| ("GECKODRIVER", driver)));
     }
-    if selection.scope != Scope::All {
+    if !selection.scope.is_project() {
         let specs = files(tools, selection, &BROWSER_TESTS)?;
         playwright.arg("--pass-with-no-tests").args(specs.iter().map(|file| format!("specs/{}", file_name(file))));
     }
-    tested(step, [playwright], Runner::Playwright)
+    Ok(playwright)
 }

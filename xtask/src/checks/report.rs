@@ -2,7 +2,7 @@
 
 use super::counts::Counts;
 use super::failures::Failure;
-use super::list::{GATE, LEFT_TO_SLOW_TIER, LEFT_TO_STATIC_CHECKS};
+use super::list::{LEFT_TO_SLOW_TIER, LEFT_TO_STATIC_CHECKS};
 use super::selection::{Scope, Selection, Tier};
 use crate::processor_time;
 use crate::step::seconds;
@@ -14,6 +14,8 @@ const ERROR_LINES: usize = 60;
 const LINES_PER_ERROR_MIN: usize = 2;
 const LINES_PER_ERROR_MAX: usize = 15;
 const LINE_CHARS_MAX: usize = 300;
+
+const ALL: &str = "`cargo xtask test --all` runs everything.";
 
 /// The result of one check.
 pub(super) struct Row {
@@ -48,15 +50,15 @@ pub(super) fn table(rows: &[Row], took: Duration) -> String {
 }
 
 /// The lines after the table. The last is `N passed, N failed`.
-pub(super) fn ending(rows: &[Row], not_started: &[&str], selection: &Selection, logs: &Path) -> String {
+pub(super) fn ending(rows: &[Row], selection: &Selection, logs: &Path) -> String {
     let mut paragraphs = Vec::new();
-    if !not_started.is_empty() {
-        paragraphs.push(format!("Not started, because `{GATE}` failed: {}.", not_started.join(", ")));
-    }
     if !rows.iter().all(Row::has_passed) {
         paragraphs.push(format!("Failures (more output is above, and in {}):{}", logs.display(), failures(rows)));
     } else if selection.tier == Tier::First {
         paragraphs.push(left_to_other_tiers(selection));
+    }
+    if let Scope::Shard(shard) = selection.scope {
+        paragraphs.push(format!("This was shard {shard}. `cargo xtask test{}` repeats it.", selection.options()));
     }
     let Counts { passed, failed } = total(rows);
     paragraphs.push(format!("{passed} passed, {failed} failed"));
@@ -81,7 +83,7 @@ fn left_to_other_tiers(selection: &Selection) -> String {
     let left_to = |tier| format!("Left to `cargo xtask test{}`", Selection { tier, ..selection.clone() }.options());
     let (of_static, of_slow) = (left_to(Tier::Static), left_to(Tier::Slow));
     match selection.scope {
-        Scope::All => format!("{of_static}: {LEFT_TO_STATIC_CHECKS}.\n{of_slow}: {LEFT_TO_SLOW_TIER}."),
+        Scope::All => format!("{of_static}: {LEFT_TO_STATIC_CHECKS}.\n{of_slow}: {LEFT_TO_SLOW_TIER}.\n{ALL}"),
         _ => format!("{of_slow}: its slow tests, if it has any."),
     }
 }
@@ -110,7 +112,7 @@ pub(super) mod tests {
     }
 
     fn first_tier_ending(rows: &[Row], scope: Scope) -> String {
-        ending(rows, &[], &Selection { tier: Tier::First, scope }, Path::new("logs"))
+        ending(rows, &Selection { tier: Tier::First, scope }, Path::new("logs"))
     }
 
     #[test]
@@ -154,10 +156,20 @@ all                                       3.0 s      5.0 s
     }
 
     #[test]
+    fn a_shard_is_named_whether_it_passes_or_fails() {
+        let selection = Selection { tier: Tier::Slow, scope: Scope::Shard(crate::checks::Shard::Two) };
+        for has_passed in [true, false] {
+            let lines = ending(&[row("site", None, has_passed)], &selection, Path::new("logs"));
+            assert!(lines.contains("`cargo xtask test --shard 2/3` repeats it"), "{lines}");
+        }
+    }
+
+    #[test]
     fn the_first_tier_names_the_command_for_the_rest() {
         let lines = |scope| first_tier_ending(&[row("native", Some((1, 0)), true)], scope);
         assert!(lines(Scope::All).starts_with("Left to `cargo xtask test --static`: formatting"));
-        assert!(lines(Scope::All).contains("\nLeft to `cargo xtask test --slow`: the shipped site"));
+        assert!(lines(Scope::All).contains("\nLeft to `cargo xtask test --slow`: the native tests"));
+        assert!(lines(Scope::All).ends_with("--all` runs everything.\n\n1 passed, 0 failed"));
         assert!(lines(Scope::Crate("xtask")).starts_with("Left to `cargo xtask test --slow --crate xtask`: "));
     }
 }

@@ -6,11 +6,13 @@
 use super::one_crate::OneCrate;
 use super::runner::Runner;
 use super::selection::{Scope, Selection, Tier, WASM_CRATE};
+use super::shard::Shard;
 use super::verdict::{Verdict, tested};
 use crate::error::Error;
 use crate::programs;
 use crate::setup::Tools;
 use crate::step::{Step, step};
+use std::collections::BTreeSet;
 use std::path::PathBuf;
 use std::process::Command;
 
@@ -24,11 +26,19 @@ const SLOW_TESTS: [&str; 3] = ["--ignored", "--skip", "manual_"];
 /// other features than the default members, and compile the simulator again.
 const WITH_HEAVY_LIBRARIES: [&str; 5] = ["test", "--workspace", "--exclude", WASM_CRATE, "--test=libraries"];
 
+const SHARD_OF_HEAVY_LIBRARIES: Shard = Shard::Two;
+
+/// Cargo selects the unit tests of one library only with its package, which is a build of its own.
+/// Without features and optimisation, that build takes seconds.
+const CORE_ALONE: [&str; 2] = ["--package=raft-core", "--config=profile.dev.package.raft-core.opt-level=0"];
+
 /// A test program's options that print each test's time. They are unstable, so it needs `RUSTC_BOOTSTRAP`.
 const REPORT_TIME: [&str; 2] = ["-Zunstable-options", "--report-time"];
 
 /// Sets that variable for test programs, but not for the compiler.
 const TIMED_RUNNER: &str = r#"target."cfg(unix)".runner=["env","RUSTC_BOOTSTRAP=1"]"#;
+
+const WASM_PACK_TEST: [&str; 4] = ["test", "--headless", "--chrome", WASM_CRATE];
 
 fn cargo(tools: &Tools, words: &[&str]) -> Command {
     let mut cargo = Command::new("cargo");
@@ -55,40 +65,66 @@ pub(super) fn command_path(tools: &Tools) -> PathBuf {
     tools.workspace.target().join("debug").join(programs::executable("raft-sim"))
 }
 
+/// raft-core's quick tests, which do not need the simulator.
+pub(super) fn core(tools: &Tools, _: &Selection, step: &Step) -> Result<Verdict, Error> {
+    let mut alone = cargo(tools, &["test", "--no-fail-fast"]);
+    alone.args(CORE_ALONE);
+    tested(step, [timed_tests(tools, &["--test=rules", "--test=transcripts"], &[]), alone], Runner::Cargo)
+}
+
 pub(super) fn native(tools: &Tools, selection: &Selection, step: &Step) -> Result<Verdict, Error> {
-    let (mut commands, documentation) = match selection.scope {
-        Scope::Crate(name) => {
-            let one = OneCrate::find(&tools.workspace, name)?;
-            let mut programs = one.test_programs()?;
-            for program in &mut programs {
-                program.env("RUSTC_BOOTSTRAP", "1");
-            }
-            (programs, one.documentation_tests())
-        }
-        _ => (
-            vec![cargo(tools, &["test", "--no-fail-fast", "--tests", "--config", TIMED_RUNNER, "--"])],
-            Some(cargo(tools, &["test", "--no-fail-fast", "--doc"])),
-        ),
+    let commands = match selection.scope {
+        Scope::Crate(name) => tests_of_crate(&OneCrate::find(&tools.workspace, name)?, selection.tier)?,
+        _ => tests_of_project(tools, selection)?,
     };
-    for command in &mut commands {
-        command.args(test_options(selection));
-    }
-    commands.extend(documentation.filter(|_| selection.tier != Tier::Slow));
-    if selection.tier == Tier::Slow && selection.scope == Scope::All {
-        commands.push(cargo(tools, &WITH_HEAVY_LIBRARIES));
-    }
     tested(step, commands, Runner::Cargo)
 }
 
-/// The options of each test program.
-fn test_options(selection: &Selection) -> Vec<&'static str> {
-    let mut options = if cfg!(unix) { REPORT_TIME.to_vec() } else { Vec::new() };
-    if selection.tier == Tier::Slow {
-        options.extend(SLOW_TESTS);
-    } else if selection.scope == Scope::All {
-        options.extend(LAYOUT_TESTS.into_iter().flat_map(|name| ["--skip", name]));
+fn tests_of_crate(one: &OneCrate<'_>, tier: Tier) -> Result<Vec<Command>, Error> {
+    let mut commands = one.test_programs()?;
+    for program in &mut commands {
+        program.env("RUSTC_BOOTSTRAP", "1").args(REPORT_TIME);
+        if tier == Tier::Slow {
+            program.args(SLOW_TESTS);
+        }
     }
-    options
+    commands.extend(one.documentation_tests().filter(|_| tier != Tier::Slow));
+    Ok(commands)
+}
+
+/// The quick tests, and in the slow tier also the selected slow ones.
+fn tests_of_project(tools: &Tools, selection: &Selection) -> Result<Vec<Command>, Error> {
+    let without_layout = LAYOUT_TESTS.map(|name| ["--skip", name]).concat();
+    let mut commands =
+        vec![timed_tests(tools, &["--tests"], &without_layout), cargo(tools, &["test", "--no-fail-fast", "--doc"])];
+    if selection.tier != Tier::Slow {
+        return Ok(commands);
+    }
+    let mut slow = timed_tests(tools, &["--tests"], &SLOW_TESTS);
+    if let Scope::Shard(shard) = selection.scope {
+        slow.arg("--exact").args(shard.select(slow_test_names(tools)?, String::as_str));
+    }
+    commands.push(slow);
+    if selection.scope.includes(SHARD_OF_HEAVY_LIBRARIES) {
+        commands.push(cargo(tools, &WITH_HEAVY_LIBRARIES));
+    }
+    Ok(commands)
+}
+
+fn slow_test_names(tools: &Tools) -> Result<BTreeSet<String>, Error> {
+    let list =
+        Step::default().run(cargo(tools, &["test", "--quiet", "--tests", "--", "--list"]).args(SLOW_TESTS))?.ok()?;
+    Ok(list.lines().filter_map(|line| line.strip_suffix(": test")).map(str::to_owned).collect())
+}
+
+/// Runs the test programs that `targets` select, each with `options`.
+fn timed_tests(tools: &Tools, targets: &[&str], options: &[&str]) -> Command {
+    let mut tests = cargo(tools, &["test", "--no-fail-fast", "--config", TIMED_RUNNER]);
+    tests.args(targets).arg("--").args(options);
+    if cfg!(unix) {
+        tests.args(REPORT_TIME);
+    }
+    tests
 }
 
 pub(super) fn layout(tools: &Tools, _: &Selection, step: &Step) -> Result<Verdict, Error> {
@@ -101,7 +137,7 @@ pub(super) fn wasm(tools: &Tools, _: &Selection, step: &Step) -> Result<Verdict,
     let wasm_pack = tools.wasm_pack()?;
     let mut command = Command::new(&wasm_pack.program);
     // The README's command, with the profile of the quick site, so that raft-sim is compiled once for both.
-    command.args(["test", "--headless", "--chrome", WASM_CRATE, "--profile", "preview"]);
+    command.args(WASM_PACK_TEST).args(["--profile", "preview"]);
     command.current_dir(tools.workspace.root());
     tools.wasm()?.prepare(&mut command);
     command.env("PATH", programs::path_with(wasm_pack.wasm_bindgen.parent())?);
@@ -112,6 +148,19 @@ pub(super) fn wasm(tools: &Tools, _: &Selection, step: &Step) -> Result<Verdict,
 mod tests {
     use super::*;
     use crate::cargo_tree::libraries;
+
+    #[test]
+    fn wasm_pack_gets_the_words_of_the_readme() {
+        let line = include_str!("../../../README.md").lines().find_map(|line| line.strip_prefix("wasm-pack ")).unwrap();
+        assert_eq!(line.split_whitespace().take_while(|word| *word != "#").collect::<Vec<_>>(), WASM_PACK_TEST);
+    }
+
+    #[test]
+    fn the_tests_of_the_rules_do_not_compile_the_simulator() {
+        let used = libraries(&["--package=raft-tests-core"]);
+        assert!(used.iter().any(|(library, _)| library.starts_with("raft-core ")));
+        assert!(!used.iter().any(|(library, _)| library.starts_with("raft-sim")), "{used:?}");
+    }
 
     #[test]
     #[ignore = "slow"]

@@ -1,16 +1,18 @@
-//! The part of the tests that one command runs: a tier, and optionally one crate or one feature of the page.
+//! The part of the tests that one command runs: a tier, and optionally one shard, one crate or one feature of the page.
 
+use super::shard::Shard;
 use crate::error::Error;
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
-/// The phases of CI, in their order. Each test is in exactly one.
+/// The phases of CI, in their order.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Tier {
     /// Reads and compiles the sources, and runs no tests.
     Static,
-    /// Uses the quick build of the site.
+    /// The README's test command. It compiles the simulator only as `play` does, and uses the quick build of the site.
     First,
-    /// Uses the site as it is shipped.
+    /// All other tests. Uses the site as it is shipped.
     Slow,
 }
 
@@ -21,9 +23,23 @@ impl Tier {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum Scope {
     All,
+    /// The fixed part of the slow tier, and one shard of the rest.
+    Shard(Shard),
     Crate(&'static str),
     /// A folder of [`FEATURE_FOLDERS`], or the start of the names of test files.
     Feature(String),
+}
+
+impl Scope {
+    /// Whether it covers every crate and feature.
+    pub(crate) fn is_project(&self) -> bool {
+        matches!(self, Self::All | Self::Shard(_))
+    }
+
+    /// Whether it includes work that belongs to this shard as a whole.
+    pub(super) fn includes(&self, shard: Shard) -> bool {
+        [Self::All, Self::Shard(shard)].contains(self)
+    }
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -67,16 +83,39 @@ pub(super) struct Suite {
     /// Whether the folder `test/` of each feature belongs to it too.
     in_features: bool,
     suffix: &'static str,
-    /// Whether the runner divides each file among the tiers. Otherwise `.slow.` in its name marks a slow file.
-    divides_files: bool,
+    division: Division,
+}
+
+/// The way in which the tiers share the files of a suite. A file is quick unless it has `.slow.` in its name.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Division {
+    QuickInFirstTier,
+    /// The first tier runs the quick files only on request, so they are in the fixed part of the slow tier.
+    QuickInSlowTier,
+    /// Each file counts as slow, whatever its name.
+    AllSlow,
+    /// The runner divides the tests within each file.
+    ByRunner,
 }
 
 pub(super) const UNIT_TESTS: Suite =
-    Suite { folders: &["web/test"], in_features: true, suffix: ".test.ts", divides_files: false };
-pub(super) const USER_CODE_TESTS: Suite =
-    Suite { folders: &["tests/go", "tests/workshop"], in_features: false, suffix: ".test.mjs", divides_files: false };
+    Suite { folders: &["web/test"], in_features: true, suffix: ".test.ts", division: Division::QuickInFirstTier };
+pub(super) const USER_CODE_TESTS: Suite = Suite {
+    folders: &["tests/go", "tests/workshop"],
+    in_features: false,
+    suffix: ".test.mjs",
+    division: Division::QuickInSlowTier,
+};
+pub(super) const PYTHON_TESTS: Suite =
+    Suite { folders: &["web/python/tests"], in_features: false, suffix: ".py", division: Division::AllSlow };
 pub(super) const BROWSER_TESTS: Suite =
-    Suite { folders: &["tests/browser/specs"], in_features: false, suffix: ".spec.ts", divides_files: true };
+    Suite { folders: &["tests/browser/specs"], in_features: false, suffix: ".spec.ts", division: Division::ByRunner };
+
+impl Suite {
+    fn is_slow(&self, file: &Path) -> bool {
+        self.division == Division::AllSlow || file_name(file).contains(".slow.")
+    }
+}
 
 impl Selection {
     /// The selected files of a suite, sorted.
@@ -86,19 +125,26 @@ impl Selection {
             let features = entries(&root.join(FEATURE_FOLDERS))?;
             folders.extend(features.iter().map(|feature| feature.join("test")).filter(|tests| tests.is_dir()));
         }
-        let mut files = Vec::new();
+        let mut files = BTreeSet::new();
         for folder in folders {
             files.extend(entries(&folder)?.into_iter().filter(|path| self.includes(suite, path)));
         }
-        files.sort();
-        Ok(files)
+        if let Scope::Shard(shard) = self.scope {
+            let slow_files = files.extract_if(.., |file| suite.is_slow(file)).collect();
+            files.extend(shard.select(slow_files, |file| file_name(file)));
+        }
+        Ok(files.into_iter().collect())
     }
 
     fn includes(&self, suite: &Suite, file: &Path) -> bool {
         let (name, folder) = (file_name(file), file.parent().map_or("", file_name));
-        let is_in_tier = suite.divides_files || name.contains(".slow.") == (self.tier == Tier::Slow);
+        let is_in_tier = match suite.division {
+            Division::AllSlow | Division::ByRunner => true,
+            Division::QuickInSlowTier if self.tier == Tier::Slow && self.scope.is_project() => true,
+            Division::QuickInFirstTier | Division::QuickInSlowTier => suite.is_slow(file) == (self.tier == Tier::Slow),
+        };
         let is_in_scope = match &self.scope {
-            Scope::All => true,
+            Scope::All | Scope::Shard(_) => true,
             Scope::Crate(_) => false,
             Scope::Feature(feature) => {
                 file.parent().is_some_and(|tests| tests.ends_with(format!("{FEATURE_FOLDERS}/{feature}/test")))
@@ -117,6 +163,7 @@ impl Selection {
         };
         match &self.scope {
             Scope::All => tier.to_owned(),
+            Scope::Shard(shard) => format!(" --shard {shard}"),
             Scope::Crate(name) => format!("{tier} --crate {name}"),
             Scope::Feature(name) => format!("{tier} --feature {name}"),
         }
@@ -146,12 +193,24 @@ mod tests {
     }
 
     #[test]
-    fn each_file_of_node_tests_is_in_exactly_one_tier() {
-        for suite in [UNIT_TESTS, USER_CODE_TESTS] {
-            let undivided = Suite { divides_files: true, ..suite };
-            let mut both = [Tier::First, Tier::Slow].map(|tier| selected(tier, Scope::All, &suite)).concat();
-            both.sort();
-            assert_eq!(both, selected(Tier::First, Scope::All, &undivided));
+    fn each_file_is_in_the_fixed_part_of_ci_or_in_exactly_one_shard() {
+        let first_tier = selected(Tier::First, Scope::All, &UNIT_TESTS);
+        for suite in [UNIT_TESTS, USER_CODE_TESTS, PYTHON_TESTS] {
+            let runs = Shard::ALL.map(|shard| selected(Tier::Slow, Scope::Shard(shard), &suite));
+            let whole_tier = selected(Tier::Slow, Scope::All, &suite);
+            assert!(runs.iter().all(|run| run.len() < whole_tier.len()));
+            for file in selected(Tier::First, Scope::All, &Suite { division: Division::ByRunner, ..suite }) {
+                let name = file_name(&file);
+                let allowed: &[usize] = if first_tier.contains(&file) {
+                    &[0]
+                } else if name.contains("releases") || name.ends_with(".mjs") && !name.contains(".slow.") {
+                    &[3]
+                } else {
+                    &[1, 3]
+                };
+                assert!(allowed.contains(&runs.iter().filter(|run| run.contains(&file)).count()), "{name}");
+                assert_ne!(first_tier.contains(&file), whole_tier.contains(&file), "{name}");
+            }
         }
     }
 
@@ -185,7 +244,7 @@ mod tests {
     #[test]
     fn no_two_files_of_unit_tests_have_the_same_name() {
         let files = [Tier::First, Tier::Slow].map(|tier| selected(tier, Scope::All, &UNIT_TESTS)).concat();
-        let names: std::collections::BTreeSet<&str> = files.iter().map(|file| file_name(file)).collect();
+        let names: BTreeSet<&str> = files.iter().map(|file| file_name(file)).collect();
         assert_eq!(names.len(), files.len());
     }
 

@@ -80,11 +80,13 @@ pub(crate) fn build_preview(tools: &Tools) -> Result<PathBuf, Error> {
 pub(crate) fn build_starter(tools: &Tools) -> Result<PathBuf, Error> {
     let workspace = &tools.workspace;
     let folder = workspace.scratch().join("starter-pkg");
-    // The preview's profile, so that it reuses the macros and most dependencies.
-    let mut cargo = cargo_rustc(workspace, &tools.wasm()?, "preview");
-    cargo.args(own_crates_at_level("preview", 0)).args(["--features", SHARED_LIBRARY_FEATURES]);
-    cargo.args(STARTER_MODULES.iter().flat_map(|module| ["--features", module.features]));
-    build_combined(tools, "the engine of the playground, lessons and essays", cargo, &STARTER_MODULES, &folder)?;
+    Stamp::in_workspace(workspace, "starter-engine", &SOURCES, folder.clone()).make(|| {
+        // The preview's profile, so that it reuses the macros and most dependencies.
+        let mut cargo = cargo_rustc(workspace, &tools.wasm()?, "preview");
+        cargo.args(own_crates_at_level("preview", 0)).args(["--features", SHARED_LIBRARY_FEATURES]);
+        cargo.args(STARTER_MODULES.iter().flat_map(|module| ["--features", module.features]));
+        build_combined(tools, "the engine of the playground, lessons and essays", cargo, &STARTER_MODULES, &folder)
+    })?;
     Ok(folder)
 }
 
