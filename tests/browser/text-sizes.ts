@@ -11,7 +11,7 @@ export function textsBelow(page: Page, minPx: number): Promise<string[]> {
       sizes.push([`canvas ${text}`, Number(/([\d.]+)px/.exec(this.font)?.[1])]);
       fillText.call(this, text, ...place);
     };
-    // Pausing paints the stage again, without the servers' cached images.
+    // Pausing paints the stage again.
     (host as HTMLElement & { pause(): void }).pause();
     await new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)));
     prototype.fillText = fillText;

@@ -6,7 +6,6 @@ import { paintLinks } from './paint-links';
 import { faultPainters, fillWithTerm, paintPause, paintPlate, strokePath } from './paint-signs';
 import { paintWall } from './paint-walls';
 import { asksForVotes, type Scene, type ServerItem } from './scene';
-import type { ServerImages } from './server-images';
 
 export { stripTop } from './strip-origin';
 
@@ -15,8 +14,6 @@ export interface Marks {
   readonly selected: ReadonlySet<number>;
   /** Whether too many messages move to draw each in detail. */
   readonly crowded?: boolean;
-  /** Present during playback. */
-  readonly images?: ServerImages | undefined;
   /** The logs are shown elsewhere. */
   readonly withoutLogs?: boolean;
   readonly selectedWall: number;
@@ -65,10 +62,7 @@ export function paint(ctx: CanvasRenderingContext2D, scene: Scene, layout: Layou
     const server = scene.servers.at(i);
     paintHalo(ctx, server, layout, colours, marks);
     paintTimer(ctx, server, radiusOf(server, layout), layout, colours);
-    const paintOn = (target: CanvasRenderingContext2D): void => paintServer(target, server, layout, colours, marks);
-    const plain = server.membership === 'voter' && !server.ails && !server.paused && !asksForVotes(server);
-    if (marks.images && plain) marks.images.draw(ctx, server, layout, paintOn);
-    else paintOn(ctx);
+    paintServer(ctx, server, layout, colours, marks);
   }
   if (marks.evidence.size > 0) paintEvidenceKey(ctx, layout, colours);
 }

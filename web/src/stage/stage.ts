@@ -14,7 +14,6 @@ import { Overlay } from './overlay';
 import { type Marks, paint } from './paint';
 import type { ReplacedEntries } from './replaced-entries';
 import { Scene } from './scene';
-import { ServerImages } from './server-images';
 import type { StoreValues } from './store-values';
 
 /** The part of `UiController` that the stage calls. The controller owns the stage, so the stage cannot import it. */
@@ -99,7 +98,6 @@ export class Stage {
   private readonly sizes: ResizeObserver;
   private readonly motion = matchMedia('(prefers-reduced-motion: reduce)');
   private readonly values = new EntryValues();
-  private readonly images = new ServerImages();
   private width = 800;
   private height = 600;
   private density = 1;
@@ -116,8 +114,8 @@ export class Stage {
     buttons.className = 'overlay';
     buttons.setAttribute('role', 'group');
     root.prepend(this.canvas, buttons);
-    // An opaque canvas would smooth its texts differently from the servers' images.
-    this.ctx = this.canvas.getContext('2d');
+    // An opaque canvas takes half the time to composite.
+    this.ctx = this.canvas.getContext('2d', { alpha: false });
     this.hands = new PointerInput(root, this);
     this.overlay = new Overlay(buttons, this);
     this.name = () => buttons.setAttribute('aria-label', WORDS.stage);
@@ -191,18 +189,17 @@ export class Stage {
     const [chosen, pointed, all] = [this.chosenMessage, this.hands.hoveredMessage || this.lit.message, !playing && !this.crowded];
     const isLabelled = (id: number): boolean => !!this.labels && (all || id === chosen || id === pointed);
     ctx.setTransform(this.density, 0, 0, this.density, 0, 0);
-    this.paintOn(ctx, colours, playing || this.crowded ? this.images.begin([this.layout, colours, spokenVersion(), this.evidence, withoutLogs, this.replaced, [...this.chosen].join()]) : undefined, withoutLogs, isLabelled, playing);
+    this.paintOn(ctx, colours, withoutLogs, isLabelled, playing);
     this.partition?.paintAbove(ctx, colours);
     const taken = [this.partition?.labelled ? this.partition.labelBoxes : this.isCramped ? [] : this.client?.boxes, this.painter.labels].flatMap((boxes) => boxes ?? []);
     this.labels?.paint(ctx, this.scene, this.layout, colours, { chosen, pointed, all, withoutLogs, taken });
   }
 
   /** As it is seen, on any ground. An export has no labels, and every message in detail. */
-  paintOn(ctx: CanvasRenderingContext2D, colours: Colours, images?: ServerImages, withoutLogs = false, isLabelled?: Marks['isLabelled'], playing = false): void {
+  paintOn(ctx: CanvasRenderingContext2D, colours: Colours, withoutLogs = false, isLabelled?: Marks['isLabelled'], playing = false): void {
     const { hands } = this;
     const over = hands.hovered;
     const marks: Marks = {
-      images,
       withoutLogs,
       crowded: this.crowded && ctx === this.ctx,
       selected: this.chosen,

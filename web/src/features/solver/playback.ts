@@ -155,8 +155,6 @@ export class Playback implements Narrator {
     stage.scene.bare = bare;
     if (bare) stage.painter = paintWithoutLogs;
     else if (stage.painter === paintWithoutLogs) stage.painter = paint;
-    // A new layout discards the servers' cached images, which include their logs.
-    stage.layout = { ...stage.layout };
     this.ui.repaint();
   }
 
