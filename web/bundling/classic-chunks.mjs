@@ -24,7 +24,7 @@ const src = join(web, 'src');
 const CONSTANTS = featureConstants('script', true);
 
 /** Imported late elsewhere, and by nearly all who play a scene: the scene itself, the bar, the time line, the logs, and words for what happened. */
-const AT_FIRST = ['controller/commit-text', 'shell/compact-controls', 'shell/message-legend', 'element/playback-attributes', 'i18n/engine-text', 'views/logs/grid', 'views/events/event-lines', 'views/timeline/timeline-views', 'views/checks/violation', 'stage/paint-fault-badges', 'stage/log-extras'];
+const AT_FIRST = ['controller/commit-text', 'shell/compact-controls', 'shell/run-views', 'element/playback-attributes', 'i18n/engine-text', 'views/checks/violation'];
 /** The lessons' texts and their WebAssembly module form a chunk of their own. */
 const LESSONS = /\/shipped-/;
 /** The page's catalogue of a language and the features' texts in it form one chunk. */

@@ -2,7 +2,7 @@
 import { readFile, readdir } from 'node:fs/promises';
 import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { main, web } from './settings.mjs';
+import { web } from './settings.mjs';
 
 const LESSONS = join(web, '../lessons');
 
@@ -37,8 +37,7 @@ export const withLessons = {
   name: 'with-lessons',
   setup(plugin) {
     plugin.onLoad({ filter: /[\\/]lessons[\\/]storage[\\/]shipped-[\w-]+\.ts$/ }, async ({ path }) => ({
-      // Like every lazy module, it imports the first chunk, which therefore stays one file.
-      contents: `import ${JSON.stringify(main)}; export default ${JSON.stringify(await contentOf(basename(path, '.ts')))};`,
+      contents: `export default ${JSON.stringify(await contentOf(basename(path, '.ts')))};`,
     }));
   },
 };

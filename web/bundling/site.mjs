@@ -4,30 +4,14 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { withCatalogue } from '../site/catalogue.mjs';
 import { enginePlugin } from './engine-plugin.mjs';
-import { lateModules, withTrackedImports } from './lazy-imports.mjs';
+import { trackedImports } from './lazy-imports.mjs';
 import { withLessons } from './lessons.mjs';
 import { withSearchSources } from '../site/search.mjs';
 import { exampleTexts, featureConstants, main, shared, styleTexts, web, workers } from './settings.mjs';
+import { sharedScripts } from './shared-scripts.mjs';
 import { lateInPage, lateInWorker } from './starter.mjs';
 
 const CONSTANTS = featureConstants('site', true);
-
-/**
- * What is imported late imports all of the first part, which is there by then. Otherwise each late part shares another piece
- * of it, every such piece is a file of its own, and each of those packs worse.
- */
-const oneFirstPart = {
-  name: 'one-first-part',
-  async setup(plugin) {
-    // Found in advance, because a static import may load such a module before its dynamic import is seen.
-    const late = new Set((await lateModules(CONSTANTS)).map((path) => join(web, 'src', `${path}.ts`)));
-    plugin.onLoad({ filter: /\.ts$/ }, async ({ path }) => {
-      const source = await readFile(path, 'utf8');
-      const contents = withTrackedImports(source) + (late.has(path) ? `\nimport ${JSON.stringify(main)};\n` : '');
-      return contents === source ? undefined : { contents, loader: 'ts' };
-    });
-  },
-};
 
 /** The frame's own script reads the names in the list of features, and loads none of their code. */
 const withoutLateModules = {
@@ -71,7 +55,7 @@ export async function buildSite(pkg, out, { starter }) {
     chunkNames: '[name]-[hash]',
     loader: { '.wasm': 'file' },
     assetNames: '[name]-[hash]',
-    plugins: [...inPage, enginePlugin(pkg), styleTexts, exampleTexts, workers(pkg, inWorker), withLessons, withCatalogue, withSearchSources, oneFirstPart],
+    plugins: [sharedScripts(CONSTANTS), ...inPage, enginePlugin(pkg), styleTexts, exampleTexts, workers(pkg, inWorker), withLessons, withCatalogue, withSearchSources, trackedImports],
   });
   const { outputs } = metafile;
   // The page in a frame sets the element up before its script comes, and knows nothing of it but its name.

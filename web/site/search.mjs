@@ -2,7 +2,7 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { importInNode } from '../bundling/in-memory.mjs';
-import { main, repository } from '../bundling/settings.mjs';
+import { repository } from '../bundling/settings.mjs';
 import { buildOf, readCatalogue } from './catalogue.mjs';
 import { CONTRIBUTORS_PART, manualChapters } from './manual/chapters.mjs';
 
@@ -28,8 +28,7 @@ export const withSearchSources = {
   setup(plugin) {
     plugin.onLoad({ filter: /[\\/]search[\\/]bundled-sources\.ts$/ }, () => {
       const { items } = readCatalogue(buildOf(plugin));
-      // Like every lazy module, it imports the first chunk, which therefore stays one file.
-      return { contents: `import ${JSON.stringify(main)}; export default ${JSON.stringify(bundledSources(repository, items))};` };
+      return { contents: `export default ${JSON.stringify(bundledSources(repository, items))};` };
     });
   },
 };

@@ -36,7 +36,7 @@ test.describe('on a phone', () => {
 
     test('the card comes late, and moves nothing', async ({ page }) => {
       const shifted = await watchShifts(page);
-      await delay(page, 'invitation');
+      await delay(page, 'common-parts');
       await page.goto('./');
       await isThere(page);
       await expect(page.locator('.invitation')).toBeVisible();
@@ -45,8 +45,8 @@ test.describe('on a phone', () => {
     });
 
     test('the cluster plays without waiting for the card', async ({ page }) => {
-      const requested = page.waitForRequest(/invitation-\w+\.js$/);
-      await page.route('**/invitation-*.js', () => undefined);
+      const requested = page.waitForRequest(/common-parts-\w+\.js$/);
+      await page.route('**/common-parts-*.js', () => undefined);
       await page.goto('./', { waitUntil: 'commit' });
       await requested;
       await expect.poll(() => page.locator('raft-playground').evaluate((element: RaftPlayground) => element.time)).toBeGreaterThan(0);

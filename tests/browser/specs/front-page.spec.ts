@@ -324,10 +324,8 @@ test.describe('on a phone', () => {
   });
 });
 
-test('the cluster moves before the hidden panel is built, and the log grid loads with Details', async ({ page }) => {
+test('the cluster moves before the hidden panel is built, and the log grid is built with Details', async ({ page }) => {
   const playground = new Playground(page);
-  const scripts: string[] = [];
-  page.on('request', (request) => scripts.push(request.url()));
   await page.addInitScript(() => {
     const watch = (): void => {
       const element = document.querySelector('raft-playground');
@@ -339,8 +337,9 @@ test('the cluster moves before the hidden panel is built, and the log grid loads
   await page.goto('./');
   await expect(page.locator('body')).toHaveAttribute('data-had-moved', 'true');
   await expect(card(playground)).toBeVisible();
-  expect(scripts.join()).not.toContain('/grid-');
+  await playground.settled();
+  await expect(playground.host.locator('.logs')).toHaveCount(0);
   await part(playground, 'details').click();
   await expect(playground.host.locator('.logs-place')).toContainText('S5');
-  expect(scripts.join()).toContain('/grid-');
+  await expect(playground.host.locator('.logs')).toHaveCount(1);
 });

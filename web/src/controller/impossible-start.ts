@@ -23,7 +23,7 @@ async function check(ui: UiController, started: Scenario): Promise<void> {
   if (!solver) return;
   const scenario = ui.running().simulation.scenario();
   // Imported late, because the classic script's first file contains this module.
-  const { loadFeature } = await import('./open-feature');
+  const { loadFeature } = await import('./navigation');
   const warning = await (await loadFeature(solver)).checkStart?.(scenario);
   warnings.set(started, warning);
   if (warning && ui.started === started) ui.tell(warning());

@@ -30,7 +30,7 @@ async function openFile(ui: UiController, src: string): Promise<void> {
     const response = await fetch(src).catch((error: unknown) => Promise.reject(refuse(Error, messageOf(error))));
     if (!response.ok) throw refuse(Error, EMBED.status(response.status));
     const file = new File([await response.blob()], src.replace(/[?#,].*/s, '').split('/').pop() || src);
-    const isTaken = !(await isScenario(file)) && (await (await import('../controller/open-feature')).openFeature(ui, { kind: 'src', file }));
+    const isTaken = !(await isScenario(file)) && (await (await import('../controller/navigation')).openFeature(ui, { kind: 'src', file }));
     if (!isTaken) ui.open(await readScenario(file));
   } catch (error) {
     throw explained(error, (why) => EMBED.badFile(src, why));

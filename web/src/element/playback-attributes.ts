@@ -15,7 +15,7 @@ import type { UiController } from '../controller/ui-controller';
 import { featureOfAttributes, featureOfParameters, isPlainPage } from '../controller/feature';
 import { arriveAt } from '../controller/place';
 
-const router = (): Promise<typeof import('../controller/open-feature')> => import('../controller/open-feature');
+const router = (): Promise<typeof import('../controller/navigation')> => import('../controller/navigation');
 
 const MS_MAX = 3_600_000;
 const PAUSES: Readonly<Record<string, number>> = { election: FLAG.leader, commit: FLAG.commit, violation: FLAG.violation };
@@ -60,7 +60,7 @@ export class PlaybackAttributes {
   constructor(private readonly ui: UiController) {
     const feature = featureOfParameters(ui) ?? featureOfAttributes(ui);
     // Fetched in parallel with the engine. Opening it reports a failure.
-    if (ui.arriving) import('../controller/navigation').catch(() => undefined);
+    if (ui.arriving) router().catch(() => undefined);
     if (feature) router().then(({ loadFeature }) => loadFeature(feature)).catch(() => undefined);
     if (ui.arriving && isPlainPage(ui, placeIn(ui, location.href))) void ui.element.updateComplete.then(() => (ui.live ? undefined : arriveAt(ui)));
   }

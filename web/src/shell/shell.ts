@@ -53,16 +53,15 @@ export class Shell {
   private readonly violation: Lazy<typeof import('../views/checks/violation')>;
   private readonly client: Lazy<Client>;
   private readonly partition: Lazy<PartitionView>;
-  private readonly past: Lazy<typeof import('../views/timeline/timeline-views')>;
+  private readonly runViews: Lazy<typeof import('./run-views')>;
   private readonly pair: Lazy<BranchComparison>;
   private readonly menus: Lazy<Menus>;
   private readonly card: Lazy<MessageCard>;
   private readonly variables: Lazy<typeof import('../views/server/variables')>;
   readonly paper: Lazy<Print>;
   private readonly bars: Lazy<typeof import('./compact-controls')>;
-  private readonly signs: Lazy<MessageLegend>;
+  private signs: MessageLegend | undefined;
   private readonly presenter: Lazy<Presenter>;
-  private readonly faultBadges: Lazy<unknown>;
   /** Until then, the classic script draws a scene's cut links without outlines, and spares its second file. */
   private fetchesAhead = false;
   private presented = false;
@@ -82,23 +81,27 @@ export class Shell {
     this.violation = parts.late(() => import('../views/checks/violation'));
     this.client = parts.late(async () => {
       await ahead();
-      return ((ui.stage as Stage).client = new (await import('../stage/client')).Client());
+      return ((ui.stage as Stage).client = new (await import('./common-parts')).Client());
     });
-    this.partition = parts.late(async () => ((ui.stage as Stage).partition = new (await import('../views/partition/partition-view')).PartitionView(ui, ui.stage as Stage)));
+    this.partition = parts.late(async () => ((ui.stage as Stage).partition = new (await import('./common-parts')).PartitionView(ui, ui.stage as Stage)));
     this.menus = parts.late(async () => new (await import('./menus-and-faults')).Menus(ui));
     this.card = parts.late(async () => (await import('../views/message/card')).messageCard(ui));
     this.variables = parts.late(() => import('../views/server/variables'));
     this.pair = parts.late(async () => new (await import('../views/compare/branch-comparison')).BranchComparison(ui));
     this.bars = parts.late(() => import('./compact-controls'));
-    this.signs = parts.late(async () => new (await import('./message-legend')).MessageLegend(ui));
     this.presenter = parts.late(async () => new (await import('./presenter/presenter')).Presenter(ui));
-    this.faultBadges = parts.late(() => import('../stage/paint-fault-badges'));
-    this.past = parts.late(() => import('../views/timeline/timeline-views'));
-    this.timeline = new TimelineSection(ui, parts, this.past);
-    this.captions = new CaptionSection(ui, parts);
-    this.side = new SidePanel(ui, parts);
+    this.runViews = parts.late(async () => {
+      const views = await import('./run-views');
+      views.completeStage(ui.stage as Stage);
+      this.signs = new views.MessageLegend(ui);
+      return views;
+    });
+    this.timeline = new TimelineSection(ui, parts, this.runViews);
+    const captionBand = parts.late(async () => new (await import('./common-parts')).CaptionBand(ui));
+    this.captions = new CaptionSection(ui, parts, captionBand);
+    this.side = new SidePanel(ui, parts, this.runViews);
     const diagram = (): Diagram | undefined => this.side.diagram;
-    this.paper = parts.quiet(async () => new (await import('../export/print/print')).Print(ui, () => diagram()?.stretch), () => undefined);
+    this.paper = parts.quiet(async () => new (await import('./common-parts')).Print(ui, () => diagram()?.stretch), () => undefined);
     this.scenes = new Scenes(ui);
     this.front = new FrontPage(ui, parts);
     // The search finds settings and languages in Setup and the menus, so they load together.
@@ -138,6 +141,7 @@ export class Shell {
   refresh(only?: 'events' | 'captions' | 'page' | 'logs'): void {
     const { live } = this.ui;
     if (!live || this.isOpening) return;
+    this.parts.unasked(this.runViews);
     try {
       live.guarded(() => {
         if (this.generation !== live.generation) this.forget();
@@ -161,7 +165,7 @@ export class Shell {
     const answer = this.ui.lastRead.fresh();
     const leader = this.ui.stage?.scene.leader();
     if (!answer || !leader || ended) return;
-    const text = this.past.part?.staleReadNote(answer, cluster.server(leader.id));
+    const text = this.runViews.part?.staleReadNote(answer, cluster.server(leader.id));
     if (text) this.ui.tell(text, true);
   }
 
@@ -204,10 +208,9 @@ export class Shell {
 
   /** With each frame: what is drawn as smoothly as the stage. */
   frame(timestamp: number, colours: Colours, withTab: boolean): void {
-    const { stage, everyServer } = this.ui;
+    const { stage } = this.ui;
     if (this.isOpening && this.frames === OPENING_FRAMES) this.ui.invalidate();
     this.frames += 1;
-    if (stage?.scene.links.count || everyServer.some(({ ails, paused }) => ails || paused)) this.parts.unasked(this.faultBadges);
     if (stage?.hands.dragging || (this.fetchesAhead && this.ui.anyCut)) this.parts.unasked(this.partition);
     this.front.frame();
     this.scenes.frame();
@@ -224,9 +227,7 @@ export class Shell {
     await ahead();
     if (this.ui.disposed) return;
     void this.paper.want();
-    // The first stroke is then drawn without a wait.
-    import('../views/partition/partition-view').catch(this.parts.reportIfBug);
-    if (this.ui.ownsPage) void import('../storage/offline/register').then(({ keepForLater }) => keepForLater(), this.parts.reportIfBug);
+    if (this.ui.ownsPage) void import('./common-parts').then(({ keepForLater }) => keepForLater(), this.parts.reportIfBug);
   };
 
   dispose(): void {
@@ -279,7 +280,7 @@ export class Shell {
         ${this.front.card(calm && !this.isOpening)}
         ${guide}
         <div class="stage" part="stage">
-          ${legend(hint, noticeAbove || fullPage ? '' : ui.notice, ui.news, joint, variables ?? (live && !this.isOpening ? this.parts.unasked(this.signs)?.render(calm) : nothing))} ${live || ui.failed || arriving ? nothing : poster ? html`<img class="poster" part="poster" alt="" src=${poster} />` : html`<p class="loading">${WORDS.loading}</p>`}
+          ${legend(hint, noticeAbove || fullPage ? '' : ui.notice, ui.news, joint, variables ?? (live && !this.isOpening ? this.signs?.render(calm) : nothing))} ${live || ui.failed || arriving ? nothing : poster ? html`<img class="poster" part="poster" alt="" src=${poster} />` : html`<p class="loading">${WORDS.loading}</p>`}
           ${ui.violation && !ui.recording ? this.parts.unasked(this.violation)?.violationLine(ui, ui.violation) : nothing}
           ${ui.failed && !fullPage ? failure(ui.failed, ui.failureReport ? () => this.copy(() => ui.failureReport) : undefined, ui.failedDownload) : nothing}
         </div>

@@ -26,7 +26,6 @@ export class SidePanel {
   private readonly explanation: Lazy<Explanation>;
   private readonly logs: Lazy<LogGrid>;
   private events: EventList | undefined;
-  private readonly eventLines: Lazy<typeof import('../views/events/event-lines')>;
   private readonly state: Lazy<typeof import('../views/server/panel')>;
   private held: StateView | undefined;
   /** Whether the form that writes a disk is to open with the panel of its server. */
@@ -40,15 +39,15 @@ export class SidePanel {
   constructor(
     private readonly ui: UiController,
     private readonly parts: LazyRegistry,
+    private readonly runViews: Lazy<typeof import('./run-views')>,
   ) {
     this.details = new Details(ui);
     this.tabs = new Tabs(
       () => ui.renderRoot,
       (tab) => this.turn(tab),
     );
-    this.logs = parts.late(async () => new (await import('../views/logs/grid')).LogGrid(ui));
+    this.logs = parts.late(async () => new (await import('./run-views')).LogGrid(ui));
     this.explanation = parts.late(async () => new (await import('../views/timeline/explanation')).Explanation(ui));
-    this.eventLines = parts.late(() => import('../views/events/event-lines'));
     this.state = parts.late(() => import('../views/server/panel'));
     this.views = {
       diagram: parts.late(async () => new (await import('../views/diagram/diagram')).Diagram(ui)),
@@ -95,7 +94,7 @@ export class SidePanel {
   }
 
   refreshEvents({ cluster }: Session): void {
-    const lines = cluster.eventCount > 0 ? this.parts.unasked(this.eventLines) : this.eventLines.part;
+    const lines = cluster.eventCount > 0 || this.events ? this.runViews.part?.eventLines : undefined;
     if (!lines) return;
     lines.adoptStyles(this.ui.renderRoot);
     this.events ??= new lines.EventList(
@@ -165,7 +164,7 @@ export class SidePanel {
       ${isSheet ? nothing : html`<section class="panel top" aria-label=${WORDS.panels.logs}><h2 class="head">${WORDS.panels.logs}</h2>${logs}</section>`}
       <section class="panel" aria-label=${WORDS.panels.events}>
         ${this.tabs.render(server?.id ?? 0, ui.recording?.fileTab, isSheet)}
-        <div id="tab-panel" role="tabpanel" tabindex="0" aria-labelledby=${`tab-${hasLogsOpen ? 'logs' : this.tabs.open}`} @click=${this.clicked} @keydown=${this.eventLines.part?.rove}>
+        <div id="tab-panel" role="tabpanel" tabindex="0" aria-labelledby=${`tab-${hasLogsOpen ? 'logs' : this.tabs.open}`} @click=${this.clicked} @keydown=${this.runViews.part?.eventLines.rove}>
           ${hasLogsOpen ? logs : this.openTab(eventCount)}
         </div>
       </section>
@@ -206,7 +205,7 @@ export class SidePanel {
     if (button?.matches(QUESTIONS)) void this.withExplanation((it) => it.follow(button));
     else if (button?.className === 'read')
       this.ui.emit('readMessage', { by: 'event', number: Number(button.closest('li')?.dataset['number']) });
-    else if (button?.className === 'when') this.eventLines.part?.goToLine(this.ui, button);
+    else if (button?.className === 'when') this.runViews.part?.eventLines.goToLine(this.ui, button);
   };
 
   private openFaults(from: number, to: number): void {

@@ -31,7 +31,6 @@ export interface StageHost {
   removeWall(wall: number): void;
   invalidate(soon: boolean): void;
   repaint(): void;
-  showError(error: unknown): void;
 }
 
 /** The groups of a partition and the stroke that makes them; see views/partition/. */
@@ -49,8 +48,6 @@ export type Painter = typeof paint & { readonly labels?: readonly Box[] };
 
 /** A moving message stops at so many places on its way when motion is to be reduced. */
 const REDUCED_STEPS = 5;
-/** The painters of messages and logs load at this time of a run: after the first frames, and before its first election. */
-const EXTRAS_US = 20_000;
 /** More messages than this cannot be read. Their details return at half the number, so that they do not flicker. */
 const DETAILED_MAX = 100;
 
@@ -85,8 +82,8 @@ export class Stage {
   declare labels?: MessageLabels;
   /** Loaded with the user's first request. */
   declare client?: Client;
-  /** Loaded for the first election. Null while it loads. */
-  declare replaced?: ReplacedEntries | null;
+  /** Loaded after the first frames. */
+  declare replaced?: ReplacedEntries;
   /** Loaded with `replaced`. */
   declare stores?: StoreValues;
   /** What is pointed at elsewhere: a message's number, a server's, or 0. */
@@ -163,15 +160,6 @@ export class Stage {
       this.stores?.fill(this.scene, cluster, version);
     }
     this.replaced?.read(this.scene, cluster, generation);
-    if (this.replaced === undefined && (this.scene.timeUs > EXTRAS_US || this.scene.messages.count > 0 || this.scene.servers.items.some(({ term, lastIndex }) => term + lastIndex > 0))) {
-      this.replaced = null;
-      import('./log-extras').then(({ MessageLabels, ReplacedEntries, StoreValues }) => {
-        this.labels = new MessageLabels();
-        this.stores = new StoreValues();
-        this.replaced = new ReplacedEntries();
-        this.host.invalidate(false);
-      }, (error: unknown) => this.host.showError(error));
-    }
   }
 
   paint(colours: Colours, playing: boolean, withoutLogs = false): void {

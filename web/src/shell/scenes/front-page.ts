@@ -34,7 +34,7 @@ export class FrontPage {
     if ((ownsPage && location.hash.startsWith('#r=')) || featureOfAttributes(ui)) return undefined;
 
     const visit = ownsPage ? lastVisit(() => localStorage) : '';
-    this.invitation = parts.quiet(async () => new (await import('./invitation')).Invitation(ui, !visit));
+    this.invitation = parts.quiet(async () => new (await import('../common-parts')).Invitation(ui, !visit));
     if (namesPlace(ui)) return undefined;
     if (visit.includes('#'))
       return import('../../controller/free-run').then(
@@ -60,7 +60,7 @@ export class FrontPage {
   frame(): void {
     const { ui, parts } = this;
     if (!this.elections && ui.isFree && ui.playing && ui.time > FIRST_MS) {
-      this.elections = parts.quiet(async () => new (await import('../../controller/election-pace')).ElectionPace(ui));
+      this.elections = parts.quiet(async () => new (await import('../common-parts')).ElectionPace(ui));
       void this.elections.want();
     }
     this.elections?.part?.frame();

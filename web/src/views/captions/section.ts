@@ -7,14 +7,11 @@ import type { CaptionBand } from './caption-band';
 
 /** Reserves the caption's place, and loads its code once there is a run. */
 export class CaptionSection {
-  private readonly band: Lazy<CaptionBand>;
-
   constructor(
     private readonly ui: UiController,
     private readonly parts: LazyRegistry,
-  ) {
-    this.band = parts.late(async () => new (await import('./caption-band')).CaptionBand(ui));
-  }
+    private readonly band: Lazy<CaptionBand>,
+  ) {}
 
   /** Embedded elements have no captions unless they ask. Recordings lack the reasons that captions state. */
   private get size(): 'small' | 'large' | undefined {
