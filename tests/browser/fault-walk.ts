@@ -92,6 +92,8 @@ export class Learner {
       this.storage = 'blocked';
     }
     await this.visit(stop, true);
+    // The service worker registers at the first action.
+    await this.page.keyboard.press('Shift');
   }
 
   async breakHost(fault: HostFault): Promise<void> {

@@ -213,3 +213,16 @@ for (const [release, lessonOpened] of [
     assert.deepEqual([await worker.read(lessons), await worker.read(CHAPTER)], [`build ${release}`, 'build 1']);
   });
 }
+
+test('under Save-Data only the reported files are cached, and the ordinary worker completes their parts', async () => {
+  const [opened = '', unopened = ''] = lessonFiles(1);
+  origin.host = 'build 1';
+  const saving = await origin.install('/a/', await workerScript(1), '?save-data');
+  await saving.post(addresses('?lesson=split-vote', opened));
+  origin.host = 'build 2';
+  await saving.post(addresses(''));
+  for (const name of ['', opened]) assert.equal(await readOffline(saving, name), 'build 1', name);
+  for (const name of [chunk(1), unopened]) assert.equal(await readOffline(saving, name), 'failed', name);
+  const worker = await install('/a/', 1);
+  for (const name of ['', chunk(1), unopened]) assert.equal(await readOffline(worker, name), 'build 1', name);
+});

@@ -36,7 +36,7 @@ export class Origin {
   }
 
   /** Rejects if the installation fails. */
-  async install(folder: string, script: string): Promise<ServiceWorker> {
+  async install(folder: string, script: string, search = ''): Promise<ServiceWorker> {
     const site = ORIGIN + folder;
     const listeners = new Map<string, (event: object) => void>();
     runInNewContext(script, {
@@ -46,6 +46,7 @@ export class Origin {
       clearTimeout: clearImmediate,
       caches: this.cacheStorage(),
       fetch: (key: Key, init?: RequestInit) => this.fetch(key, init),
+      location: { search },
       registration: { scope: site },
       addEventListener: (type: string, listener: (event: object) => void) => listeners.set(type, listener),
       clients: { claim: async () => undefined },

@@ -7,6 +7,7 @@ import type { AddressInfo } from 'node:net';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, Playground, test } from '../page';
+import { startServiceWorker } from '../service-worker';
 import { freePort, withServer } from '../server-process';
 import { Panel } from '../violation-search';
 import { DIST } from '../dist';
@@ -38,7 +39,7 @@ test.describe('with a service worker', () => {
     const site = `http://127.0.0.1:${(host.address() as AddressInfo).port}/`;
     try {
       await page.goto(site);
-      await page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined));
+      await startServiceWorker(page);
       await page.goto('about:blank');
     } finally {
       host.close().closeAllConnections();

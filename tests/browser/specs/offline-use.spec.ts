@@ -10,6 +10,7 @@ import { expect, Playground, test } from '../page';
 import { answerAndGoOn } from '../practise';
 import { follow } from '../places';
 import { spareWorkDone } from '../scheduler';
+import { startServiceWorker } from '../service-worker';
 import { Workshop, written } from '../workshop';
 
 test.use({ serviceWorkers: 'allow' });
@@ -154,7 +155,7 @@ const downloads = ({ requests }: FaultyHost): string[] =>
 
 /** Waits until the cache has every file that the host has sent, to the page or to a worker. */
 async function expectAllCached(page: Page, host: FaultyHost): Promise<void> {
-  await page.waitForFunction(() => navigator.serviceWorker.controller);
+  await startServiceWorker(page);
   const missing = async (): Promise<string[]> => {
     const cached = await page.evaluate(async () => {
       const files = await (await caches.open((await caches.keys()).at(-1) ?? '')).keys();
@@ -197,6 +198,32 @@ for (const { visit, uses } of tableOfManual()) {
       expect(unused, 'modules that the first visit fetches for nothing').toEqual([]);
     }));
 }
+
+test('under Save-Data only the opened places are stored, and a visit without it stores the rest', ({ page }) =>
+  withFaultyHost(DIST, async (host) => {
+    await page.addInitScript(() => {
+      Object.defineProperty(navigator, 'connection', { value: { saveData: location.search !== '?unmetered' } });
+    });
+    const opened = new Set<string>();
+    page.on('request', (request) => opened.add(request.url()));
+    for (const openPlace of [openLesson, openCourse]) {
+      await openPlace(page, host.site);
+      await spareWorkDone(page);
+      await expectAllCached(page, host);
+    }
+    const unopened = downloads(host).filter((name) => !opened.has(host.site + name));
+    expect(new Set(unopened)).toEqual(new Set(['service-worker.js?save-data']));
+    await leave(page);
+    host.become('dropped');
+    for (const openPlace of [openLesson, openCourse]) await openPlace(page, host.site);
+
+    host.become('working');
+    await page.goto(`${host.site}?unmetered`);
+    await page.waitForFunction(() => navigator.serviceWorker.controller?.scriptURL.endsWith('.js'));
+    await leave(page);
+    host.become('dropped');
+    await openSolver(page, host.site);
+  }));
 
 test('after a visit to the essay, the copy replaces a host that answers 503 or is silent', ({ page }) =>
   withFaultyHost(DIST, async (host) => {

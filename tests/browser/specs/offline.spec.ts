@@ -1,8 +1,9 @@
 /** After the first visit the page opens without a network; with one, it is what the host has now. */
 import type { Page } from '@playwright/test';
 import { openLearn } from '../learn';
-import { expect, Playground, test } from '../page';
+import { expect, Playground, type RaftPlayground, test } from '../page';
 import { spareWorkDone } from '../scheduler';
+import { startServiceWorker } from '../service-worker';
 
 test.use({ serviceWorkers: 'allow' });
 
@@ -15,7 +16,7 @@ async function goOffline(page: Page): Promise<void> {
 test('after the first visit the page opens without a network, with all that it needs to play', async ({ page }) => {
   await page.goto('./');
   await new Playground(page).ready();
-  await page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined));
+  await startServiceWorker(page);
   const sets = await page.evaluate(() => caches.keys());
   expect(sets).toHaveLength(1);
   expect(sets[0]?.replace(new URL('.', page.url()).href, 'FOLDER')).toMatch(/^raft-playground@FOLDER [0-9a-f]{16}$/);
@@ -35,10 +36,33 @@ test('after the first visit the page opens without a network, with all that it n
   await expect(page.locator('raft-playground .hit-server[data-server="7"]')).toBeVisible();
 });
 
+const registrations = (page: Page): Promise<number> =>
+  page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).length);
+
+const setHidden = (page: Page, hidden: boolean): Promise<void> =>
+  page.evaluate((value) => void Object.defineProperty(document, 'hidden', { value, configurable: true }), hidden);
+
+for (const path of ['./', 'summary.html']) {
+  test(`without an action, ${path} is stored after 20 seconds in view`, async ({ page }) => {
+    await page.clock.install({ time: 0 });
+    await page.clock.pauseAt(600_000);
+    await page.goto(path);
+    if (path === './') await page.locator('raft-playground').evaluate((element: RaftPlayground) => element.ready);
+    await setHidden(page, true);
+    await page.clock.runFor(30_000);
+    await setHidden(page, false);
+    for (let seconds = 0; seconds < 20; seconds += 1) {
+      expect(await registrations(page), `after ${seconds} s`).toBe(0);
+      await page.clock.runFor(1_000);
+    }
+    await expect.poll(() => registrations(page)).toBe(1);
+  });
+}
+
 test('with a network the page is what the host has now, not what was kept', async ({ page, context }) => {
   await page.goto('./');
   await new Playground(page).ready();
-  await page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined));
+  await startServiceWorker(page);
   await context.route('**/index.html', (route) => route.fulfill({ contentType: 'text/html', body: '<!doctype html><title>newer</title>' }));
   await page.goto('index.html');
   await expect(page).toHaveTitle('newer');
@@ -46,7 +70,8 @@ test('with a network the page is what the host has now, not what was kept', asyn
 
 test('an element in somebody else’s page leaves nothing behind', async ({ page }) => {
   await page.goto('embed.html');
-  await page.locator('raft-playground').evaluate((element: import('../page').RaftPlayground) => element.ready);
+  await page.locator('raft-playground').evaluate((element: RaftPlayground) => element.ready);
+  await page.keyboard.press('Shift');
   await spareWorkDone(page);
   expect(await page.evaluate(async () => [(await navigator.serviceWorker.getRegistrations()).length, (await caches.keys()).length])).toEqual([0, 0]);
 });

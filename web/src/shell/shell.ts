@@ -8,6 +8,7 @@ import type { Menus } from '../commands/menus';
 import type { Print } from '../export/print/print';
 import type { Client } from '../stage/client';
 import type { Stage } from '../stage/stage';
+import { whenInterested } from '../storage/offline/interest';
 import type { Session } from '../engine/session';
 import type { Colours } from '../ui/theme';
 import type { BranchComparison } from '../views/compare/branch-comparison';
@@ -64,6 +65,8 @@ export class Shell {
   private readonly presenter: Lazy<Presenter>;
   /** Until then, the classic script draws a scene's cut links without outlines, and spares its second file. */
   private fetchesAhead = false;
+  /** Set if the element is the whole page, which is then stored for offline use. */
+  private interest: Promise<void> | undefined;
   private presented = false;
   private calm = false;
   private frames = 0;
@@ -227,7 +230,8 @@ export class Shell {
     await ahead();
     if (this.ui.disposed) return;
     void this.paper.want();
-    if (this.ui.ownsPage) void import('./common-parts').then(({ keepForLater }) => keepForLater(), this.parts.reportIfBug);
+    const { interest } = this;
+    if (interest) void import('./common-parts').then(({ keepForLater }) => keepForLater(interest), this.parts.reportIfBug);
   };
 
   dispose(): void {
@@ -312,6 +316,7 @@ export class Shell {
 
   /** What would move all else if it came after that: there is something to wait for where it is needed. */
   first(): Promise<unknown> | undefined {
+    if (this.ui.ownsPage) this.interest ??= whenInterested();
     const screen = this.front.begin();
     this.ui.presenting ||= this.ui.ownsPage && new URLSearchParams(location.search).has('present');
     if (this.ui.presenting) return Promise.all([screen, this.presenter.want()]);

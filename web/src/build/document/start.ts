@@ -2,6 +2,7 @@
 
 import { openSearch } from '../../search/document-search';
 import { replaceAddress } from '../../storage/address';
+import { whenInterested } from '../../storage/offline/interest';
 import { keepForLater } from '../../storage/offline/register';
 import { siteRoot } from '../../ui/site-documents';
 import { startHeader } from '../header/start';
@@ -54,6 +55,7 @@ export function startDocument({ language, link = addressOnScreen, translation = 
     event.preventDefault();
     search(language);
   });
+  const interest = whenInterested();
   // The service worker's downloads wait until the document has loaded.
-  addEventListener('load', () => void keepForLater());
+  addEventListener('load', () => void keepForLater(interest));
 }

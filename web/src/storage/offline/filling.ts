@@ -1,6 +1,6 @@
 /** Fills the service worker's cache: with the files of the first visit, and with those that pages report. */
 
-import { BUILD, CACHE, copyOf, GO_MANIFEST, isFixed, nameOf, PREFIX, SITE } from './site-files';
+import { BUILD, CACHE, copyOf, GO_MANIFEST, isFixed, nameOf, PREFIX, SAVES_DATA, SITE } from './site-files';
 
 /** An empty entry that lists a part as used. Unlike its files, a part has the same name in the next build. */
 const markOf = (part: string): string => `${SITE}offline-part/${part}`;
@@ -23,15 +23,16 @@ async function keepFile(cache: Cache, name: string, url = SITE + name): Promise<
 
 async function keepPart(cache: Cache, part: string, files: readonly string[]): Promise<void> {
   await cache.put(markOf(part), new Response());
-  await Promise.all(files.map((name) => keepFile(cache, name)));
+  if (!SAVES_DATA) await Promise.all(files.map((name) => keepFile(cache, name)));
 }
 
 /** A part's first file selects the whole part. That includes its workers' files, which a page cannot list. */
 async function keepLoaded(cache: Cache, url: string): Promise<void> {
   const name = nameOf(url);
+  if (!name || name === GO_MANIFEST) return;
   // A page of a later build must not replace single files of the first visit.
-  if (!name || name === GO_MANIFEST || BUILD.firstVisit.includes(name)) return;
-  if (!isFixed(name)) return keepFile(cache, name, url);
+  if (BUILD.firstVisit.includes(name) && (await cache.match(SITE + name))) return;
+  if (SAVES_DATA || !isFixed(name)) await keepFile(cache, name, url);
   for (const [part, { starts, files }] of Object.entries(BUILD.parts))
     if (starts.includes(name)) await keepPart(cache, part, files);
 }
@@ -60,6 +61,7 @@ export async function fillCache(): Promise<void> {
   try {
     const cache = await caches.open(CACHE);
     await keepPart(cache, FIRST_VISIT, BUILD.firstVisit);
+    if (SAVES_DATA) return;
     for (const name of earlier) await takeOver(cache, await caches.open(name));
   } catch (error) {
     await caches.delete(CACHE);

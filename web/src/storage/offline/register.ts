@@ -4,10 +4,18 @@ import { beside } from '../../engine/compile';
 import { trusted } from '../../engine/trusted-types';
 import { reportFiles } from './report-files';
 
-export async function keepForLater(): Promise<void> {
+const savesData = (): boolean => !!(navigator as { connection?: { saveData?: boolean } }).connection?.saveData;
+
+/** Registers the service worker once `interest` resolves. A site that has one already reports its files at once. */
+export async function keepForLater(interest: Promise<void>): Promise<void> {
   try {
+    if (!isSecureContext || location.protocol === 'file:') return;
     const address = beside('./service-worker.js');
-    if (isSecureContext && location.protocol !== 'file:') reportFiles(await navigator.serviceWorker.register(trusted(address)));
+    const earlier = await navigator.serviceWorker.getRegistration(address);
+    if (earlier?.scope !== beside('./').href) await interest;
+    // A whole copy stays whole. Another address is another worker, so the end of Save-Data completes the copy.
+    if (savesData() && earlier?.active?.scriptURL !== address.href) address.search = 'save-data';
+    reportFiles(await navigator.serviceWorker.register(trusted(address)));
   } catch {
     // A private window, a frame without storage, a page that is one file.
   }

@@ -23,7 +23,9 @@ export const BUILD = SITE_BUILD;
 export const SITE = registration.scope;
 /** Cache storage belongs to the origin. A URL has no space, so no copy's prefix is the start of another's. */
 export const PREFIX = `raft-playground@${SITE} `;
-export const CACHE = PREFIX + BUILD.version;
+/** Under Save-Data, register.ts asks for a worker that caches only the files that pages have loaded. */
+export const SAVES_DATA = location.search === '?save-data';
+export const CACHE = PREFIX + BUILD.version + (SAVES_DATA ? ' save-data' : '');
 /** The Go feature has a cache of its own for this file, and for those that it lists. */
 export const GO_MANIFEST = 'go/manifest.json';
 
