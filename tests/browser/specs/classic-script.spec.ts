@@ -41,7 +41,7 @@ for (const [where, element] of [
     await playground.ready();
     await playground.host.locator('.controls [data-action="play"]').click();
     await expect.poll(() => playground.time()).toBeGreaterThan(0);
-    await playground.call((element) => (element.pause(), element.advance(600)));
+    await playground.call((element) => (element.pause(), element.advance(1_500)));
     await expect(playground.host.locator('.line-place .line')).toBeVisible();
     if (where === 'with all around it') {
       await expect(playground.host.locator('.logs-place .cell').first()).toBeVisible();

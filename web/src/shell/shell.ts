@@ -63,7 +63,7 @@ export class Shell {
   private readonly bars: Lazy<typeof import('./compact-controls')>;
   private signs: MessageLegend | undefined;
   private readonly presenter: Lazy<Presenter>;
-  /** Until then, the classic script draws a scene's cut links without outlines, and spares its second file. */
+  /** Until then, the classic script draws a scene's cut links without outlines, leaves out the client, and spares its second file. */
   private fetchesAhead = false;
   /** Set if the element is the whole page, which is then stored for offline use. */
   private interest: Promise<void> | undefined;
@@ -82,10 +82,7 @@ export class Shell {
     this.setup = parts.late(async () => new (await import('./setup')).Setup(ui));
     this.pageMenus = parts.late(async () => new (await import('./page-menus')).PageMenus(ui));
     this.violation = parts.late(() => import('../views/checks/violation'));
-    this.client = parts.late(async () => {
-      await ahead();
-      return ((ui.stage as Stage).client = new (await import('./common-parts')).Client());
-    });
+    this.client = parts.late(async () => ((ui.stage as Stage).client = new (await import('./common-parts')).Client()));
     this.partition = parts.late(async () => ((ui.stage as Stage).partition = new (await import('./common-parts')).PartitionView(ui, ui.stage as Stage)));
     this.menus = parts.late(async () => new (await import('./menus-and-faults')).Menus(ui));
     this.card = parts.late(async () => (await import('../views/message/card')).messageCard(ui));
@@ -152,7 +149,7 @@ export class Shell {
           this.side.refreshEvents(live);
           this.compare(live);
         }
-        if (!this.client.part && live.cluster.userRequests?.().length) this.parts.unasked(this.client);
+        if (this.fetchesAhead && !this.client.part && live.cluster.userRequests?.().length) this.parts.unasked(this.client);
         if (!only || only === 'captions') this.captions.refresh(live);
         if (!only || only === 'page') this.timeline.read(live);
         this.card.part?.refresh();
