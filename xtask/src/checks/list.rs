@@ -197,7 +197,7 @@ const WASM: Check = Check {
     about: "Tests of raft-wasm in a browser (wasm-pack test)",
     subject: Subject::WasmCrate,
     needs: &[Need::WasmTarget, Need::WasmPack, Need::Chromium],
-    prepare: nothing,
+    prepare: rust_tests::compile_wasm,
     run: rust_tests::wasm,
 };
 

@@ -9,9 +9,9 @@ use super::selection::{Scope, Selection, Tier, WASM_CRATE};
 use super::shard::Shard;
 use super::verdict::{Verdict, tested};
 use crate::error::Error;
-use crate::programs;
 use crate::setup::Tools;
 use crate::step::{Step, step};
+use crate::{programs, toolchain};
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 use std::process::Command;
@@ -39,6 +39,9 @@ const REPORT_TIME: [&str; 2] = ["-Zunstable-options", "--report-time"];
 const TIMED_RUNNER: &str = r#"target."cfg(unix)".runner=["env","RUSTC_BOOTSTRAP=1"]"#;
 
 const WASM_PACK_TEST: [&str; 4] = ["test", "--headless", "--chrome", WASM_CRATE];
+
+/// With the profile of `play`, the tests reuse its build of raft-sim.
+const WASM_PROFILE: [&str; 2] = ["--profile", "preview"];
 
 fn cargo(tools: &Tools, words: &[&str]) -> Command {
     let mut cargo = Command::new("cargo");
@@ -133,11 +136,17 @@ pub(super) fn layout(tools: &Tools, _: &Selection, step: &Step) -> Result<Verdic
     tested(step, [tests], Runner::Cargo)
 }
 
+/// wasm-pack would do the same, but only after it has been compiled itself, and mostly on one core.
+pub(super) fn compile_wasm(tools: &Tools, _: &Selection) -> Result<(), Error> {
+    let words = ["build", "--tests", "--package", WASM_CRATE, "--target", toolchain::WASM];
+    let mut build = tools.wasm()?.cargo(&tools.workspace, &words);
+    step("Compile the tests of raft-wasm (cargo build)", |step| step.run(build.args(WASM_PROFILE))?.ok().map(drop))
+}
+
 pub(super) fn wasm(tools: &Tools, _: &Selection, step: &Step) -> Result<Verdict, Error> {
     let wasm_pack = tools.wasm_pack()?;
     let mut command = Command::new(&wasm_pack.program);
-    // The README's command, with the profile of the quick site, so that raft-sim is compiled once for both.
-    command.args(WASM_PACK_TEST).args(["--profile", "preview"]);
+    command.args(WASM_PACK_TEST).args(WASM_PROFILE);
     command.current_dir(tools.workspace.root());
     tools.wasm()?.prepare(&mut command);
     command.env("PATH", programs::path_with(wasm_pack.wasm_bindgen.parent())?);
