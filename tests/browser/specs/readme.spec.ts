@@ -40,6 +40,18 @@ async function openNotes(page: Page, body: string): Promise<Playground> {
   return playground;
 }
 
+/** The embed is on the second of three slides, so a swipe in either direction would leave it. */
+function openSlide(page: Page): Promise<Playground> {
+  const slides = ['Before', snippet('html'), 'After'].map((slide) => `<section>${slide}</section>`);
+  return openNotes(
+    page,
+    `<link rel="stylesheet" href="reveal.js/dist/reveal.css">
+    <div class="reveal"><div class="slides">${slides.join('')}</div></div>
+    <script src="reveal.js/dist/reveal.js"></script>
+    <script>location.hash = '/1'; Reveal.initialize({ transition: 'none' })</script>`,
+  );
+}
+
 /** Returns a function that lists each height that the element has had since this call. */
 async function recordHeights({ host }: Playground): Promise<() => Promise<number[]>> {
   const heights = await host.evaluateHandle((element) => {
@@ -137,13 +149,7 @@ test.describe('on a projector', () => {
   test.use({ viewport: { width: 1920, height: 1080 } });
 
   test('the story in the embed on a scaled slide, where a menu opens at its server', FRESH, async ({ page }) => {
-    const playground = await openNotes(
-      page,
-      `<link rel="stylesheet" href="reveal.js/dist/reveal.css">
-      <div class="reveal"><div class="slides"><section>${snippet('html')}</section></div></div>
-      <script src="reveal.js/dist/reveal.js"></script>
-      <script>Reveal.initialize()</script>`,
-    );
+    const playground = await openSlide(page);
     const scale = await playground.call((element) => element.getBoundingClientRect().width / element.offsetWidth);
     expect(scale).toBeGreaterThan(1.4);
     await playPartitionStory(playground, mouse(playground));
@@ -159,6 +165,28 @@ test.describe('on a projector', () => {
     await playground.press('Escape');
     await playground.stage.locator('[data-control="menu"]').click();
     await expectMenuAtServer();
+  });
+});
+
+test.describe('on a tablet', () => {
+  test.use({ hasTouch: true, viewport: { width: 1024, height: 768 } });
+
+  test('drawing and typing stay on the slide, and Heal is within reach', FRESH, async ({ page }) => {
+    const playground = await openSlide(page);
+    await playground.call((element) => element.pause());
+    const rightEdge = (selector: string): Promise<number> =>
+      playground.host.locator(selector).evaluate((element) => element.getBoundingClientRect().right);
+    expect.soft(await rightEdge('.deck .heal')).toBeLessThanOrEqual(await rightEdge('.deck'));
+
+    // Reveal.js blanks the screen for "b". A second one shows it again.
+    await playground.server(1).tap();
+    await playground.valueField.pressSequentially('b=b');
+    expect.soft(await playground.valueField.inputValue()).toBe('b=b');
+
+    const { x, y } = await playground.centre(playground.stage);
+    await playground.dragByTouch({ x: x - 250, y: y + 20 }, { x: x + 250, y: y + 20 });
+    expect(await page.locator('.present raft-playground').count(), 'the slide is still shown').toBe(1);
+    await expect(playground.host.locator('.group-label')).toHaveCount(2);
   });
 });
 

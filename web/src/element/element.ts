@@ -18,6 +18,7 @@ import type { PlaybackAttributes } from './playback-attributes';
 import { spokenLanguage, whenSpoken } from '../i18n/languages';
 import { handleClick, handleKey } from '../commands/input-handlers';
 import { ElementLanguage } from './language';
+import { keepOwnInput } from './own-input';
 import { RenderLoop } from './render-loop';
 import { inSpareTime } from '../engine/scheduler';
 import { SessionListener } from './session-listener';
@@ -72,6 +73,7 @@ export class RaftPlaygroundElement extends PublicApi {
     this.addEventListener('keydown', (event) => {
       if (this.getAttribute('keys') !== 'page') handleKey(this.ui, event);
     });
+    keepOwnInput(this);
     this.addEventListener('click', (event) => followLink(this.ui, event));
     for (const type of ['dragover', 'drop'] as const) {
       this.addEventListener(type, (event) => {
