@@ -40,7 +40,10 @@ const registrations = (page: Page): Promise<number> =>
   page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).length);
 
 const setHidden = (page: Page, hidden: boolean): Promise<void> =>
-  page.evaluate((value) => void Object.defineProperty(document, 'hidden', { value, configurable: true }), hidden);
+  page.evaluate((value) => {
+    Object.defineProperty(document, 'hidden', { value, configurable: true });
+    document.dispatchEvent(new Event('visibilitychange'));
+  }, hidden);
 
 for (const path of ['./', 'summary.html']) {
   test(`without an action, ${path} is stored after 20 seconds in view`, async ({ page }) => {

@@ -9,16 +9,26 @@ const GLANCE_SECONDS = 20;
 /** Resolves at the reader's first action, or when the page has been in view for longer than a glance. */
 export function whenInterested(): Promise<void> {
   return new Promise((resolve) => {
+    const listeners = new AbortController();
     let secondsInView = 0;
-    const timer = every(() => {
-      if (!document.hidden) secondsInView += 1;
-      if (secondsInView === GLANCE_SECONDS) finish();
-    }, 1_000);
+    let timer: ReturnType<typeof every> | undefined;
     function finish(): void {
       cancel(timer);
-      for (const type of ACTIONS) removeEventListener(type, finish, true);
+      listeners.abort();
       resolve();
     }
-    for (const type of ACTIONS) addEventListener(type, finish, true);
+    function countSecond(): void {
+      secondsInView += 1;
+      if (secondsInView === GLANCE_SECONDS) finish();
+    }
+    // A hidden tab must run no script, so the timer stops there.
+    function countWhileInView(): void {
+      cancel(timer);
+      if (!document.hidden) timer = every(countSecond, 1_000);
+    }
+    const options = { capture: true, signal: listeners.signal };
+    for (const type of ACTIONS) addEventListener(type, finish, options);
+    document.addEventListener('visibilitychange', countWhileInView, options);
+    countWhileInView();
   });
 }
