@@ -77,8 +77,8 @@ jobs:
         with:
           persist-credentials: false
       - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal --no-self-update
-      - run: cargo install --locked --path raft-cli --target "$TARGET" --root "release/commands/$TARGET" --no-track
-      - run: cargo install --locked --path raft-node --target "$TARGET" --root "release/commands/$TARGET" --no-track
+      - run: cargo install --locked --profile shipped --path raft-cli --target "$TARGET" --root "release/commands/$TARGET" --no-track
+      - run: cargo install --locked --profile shipped --path raft-node --target "$TARGET" --root "release/commands/$TARGET" --no-track
       - name: Print raft-node's help
         run: '"release/commands/$TARGET/bin/raft-node" --help'
       - name: Run a scene

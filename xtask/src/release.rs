@@ -32,6 +32,9 @@ pub(crate) const PUBLISHED: [&str; 9] = [
 /// The programs of a release, each with its crate.
 const PROGRAMS: [(&str, &str); 2] = [("raft-sim", "raft-cli"), ("raft-node", "raft-node")];
 
+/// Cargo's profile for the programs, and their folder in target/.
+const PROFILE: &str = "shipped";
+
 /// What each of them must hold.
 const LICENSES: [&str; 2] = ["LICENSE-APACHE", "LICENSE-MIT"];
 
@@ -108,12 +111,12 @@ pub(crate) fn make(tools: &Tools, since: Option<&str>) -> Result<(), Error> {
     let mut programs = Vec::new();
     // One build for each, so that raft-node does not get the features that the simulator enables in raft-core.
     for (program, package) in PROGRAMS {
-        step(&format!("Compile {program} for this machine (cargo build --release)"), |step| {
+        step(&format!("Compile {program} for this machine (cargo build)"), |step| {
             let mut cargo = Command::new("cargo");
-            cargo.args(["build", "--release", "--package", package]).current_dir(workspace.root());
+            cargo.args(["build", "--profile", PROFILE, "--package", package]).current_dir(workspace.root());
             step.run(&mut cargo)?.ok()
         })?;
-        programs.push(workspace.target().join("release").join(executable(program)));
+        programs.push(workspace.target().join(PROFILE).join(executable(program)));
     }
     let files = step("Copy the artifacts to release/ and write checksums", |_| {
         empty(&release)?;
