@@ -113,7 +113,7 @@ export class Share {
         ${SHARE.link}
       </button>
       <p id="about-link" class=${fits ? 'quiet' : 'too-long'}>
-        ${hasAddress ? (fits ? SHARE.linkTells(this.hash.length) : SHARE.tooLong(this.hash.length, LINK_CHARACTERS_MAX)) : SHARE.notHere}
+        ${hasAddress ? (fits ? SHARE.linkTells : SHARE.tooLong(this.hash.length, LINK_CHARACTERS_MAX)) : SHARE.notHere}
       </p>
       ${fits && hasAddress ? nothing : this.saveButton()}`;
   }
@@ -183,7 +183,7 @@ export class Share {
       // A guest's moment can be gone on with where the whole playground is.
       const address = inAddressBar ? location : new URL(hash, playgroundAddress(ui));
       void copy(address.href).then(
-        () => ui.tell(SHARE.copied(hash.length, us), true),
+        () => ui.tell(SHARE.copied(us), true),
         () => ui.tell(inAddressBar ? SHARE.notCopied : SHARE.notCopiedHere),
       );
     });

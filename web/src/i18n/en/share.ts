@@ -12,11 +12,11 @@ export const SHARE = spoken('share', {
   noLink: 'Links are made on the Playground’s own page.',
   guideCopied: 'Link copied.',
   link: 'Copy link to this moment',
-  linkTells: (characters: number) => `The link holds the whole run, its bookmarks and the current moment: ${characters} characters. Nothing is uploaded.`,
+  linkTells: 'The link holds the whole run, its bookmarks and the current moment. Nothing is uploaded.',
   tooLong: (characters: number, most: number) =>
     `The link would have ${characters} characters, but the limit is ${most}: save the run as a file instead.`,
   notHere: 'Links are made on the Playground’s own page. A file can be saved here.',
-  copied: (characters: number, us: number) => `Link copied: ${timeText(us)}, ${characters} characters.`,
+  copied: (us: number) => `Link copied. It opens at ${timeText(us)}.`,
   notCopied: 'The browser did not allow copying: the link is in the address bar now.',
   notCopiedHere: 'The browser did not allow copying.',
   html: 'Copy HTML for my notes',

@@ -232,7 +232,7 @@ export const HUNT = spoken('hunt', {
     sceneOver: 'Goal reached. You can continue from here.',
     kept: 'An example run that you played stays among the recent runs (O), even after you close the page.',
     link: 'Copy link',
-    linkCopied: (characters: number) => `A link of ${characters} characters was copied: it opens this example run at its beginning.`,
+    linkCopied: 'Link copied. It opens this example run at its beginning.',
     save: 'Save',
   },
   /** Two stages in step. */

@@ -219,7 +219,7 @@ export const hunt: Catalogue['hunt'] = {
     sceneOver: '就是这里：从这里起可以随意继续。',
     kept: '播放过的结果保存在最近的运行（O）中，关闭页面以后也在。',
     link: '复制链接',
-    linkCopied: (characters) => `已复制 ${characters} 个字符的链接：它从头打开这个过程。`,
+    linkCopied: '链接已复制。它从头打开这个过程。',
     save: '保存',
   },
   twin: {

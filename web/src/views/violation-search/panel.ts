@@ -352,7 +352,7 @@ export class ViolationSearchPanel implements TabView {
     const hash = writeFragment({ bytes, time_us: 0 });
     if (hash.length > LINK_CHARACTERS_MAX) return ui.tell(SHARE.tooLong(hash.length, LINK_CHARACTERS_MAX));
     void copyText(location.origin + location.pathname + location.search + hash).then(
-      () => ui.tell(HUNT.story.linkCopied(hash.length), true),
+      () => ui.tell(HUNT.story.linkCopied, true),
       () => ui.tell(WORDS.notCopied),
     );
   }
