@@ -29,6 +29,8 @@ export const lateInPage = {
     plugin.onResolve({ filter: /^\..*\/compile$/ }, ({ path, resolveDir, importer }) =>
       importer !== LOADER && join(resolveDir, path) === join(web, 'src/engine/compile') ? { path: LOADER } : undefined,
     );
+    // There is no service worker to register.
+    plugin.onLoad({ filter: /offline[\\/]register\.ts$/ }, () => ({ contents: 'export async function keepForLater() {}' }));
     plugin.onResolve({ filter: /^wasm-engine-/ }, ({ path }) => (isLate(path) ? { path, namespace: 'late' } : undefined));
     plugin.onLoad({ filter: /./, namespace: 'late' }, ({ path }) => {
       const address = JSON.stringify(`${lateStem(path)}_bg.wasm`);
