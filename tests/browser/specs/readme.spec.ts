@@ -89,7 +89,7 @@ async function crashLeaderAndReadMessage(playground: Playground): Promise<void> 
 
 test.use({ visited: false });
 
-test('the story by mouse, on the page that `play` serves first', { tag: '@starter' }, async ({ page }) => {
+test('the story by mouse, on the page that `play` serves first', async ({ page }) => {
   expect(existsSync(join(STARTER, 'index.html')), `${STARTER} has the starter; run \`cargo xtask test\``).toBe(true);
   // The other modules are still being compiled. A request for one fails the test.
   await page.route('**/late/**', (route) => route.fulfill({ status: 404 }));
@@ -99,6 +99,10 @@ test('the story by mouse, on the page that `play` serves first', { tag: '@starte
     await playground.ready();
     await playPartitionStory(playground, mouse(playground));
     await crashLeaderAndReadMessage(playground);
+
+    await page.goto(`${site}summary.html`);
+    await page.keyboard.press('/');
+    await expect(page.getByRole('combobox'), 'a document’s search opens').toBeVisible();
     // The page must stop loading before its server ends.
     await page.goto('about:blank');
   });
@@ -111,6 +115,18 @@ test('the story by mouse in the embed, whose height never changes', FRESH, async
   expect(await heights(), 'the heights during the first step').toEqual([480]);
   await crashLeaderAndReadMessage(playground);
   expect(await heights(), 'the heights during both steps').toEqual([480]);
+});
+
+test('the embed keeps its keys when Heal vanishes under the pointer', FRESH, async ({ page }) => {
+  const playground = await openNotes(page, snippet('html'));
+  await playground.call((element) => element.partition([[1], [2, 3, 4, 5]]));
+  await playground.server(2).click();
+  await expect(playground.server(2)).toHaveAttribute('aria-pressed', 'true');
+  await playground.action('heal').click();
+  await expect(playground.action('heal')).toBeHidden();
+  await playground.settled();
+  await page.keyboard.press('Escape');
+  await expect(playground.server(2)).toHaveAttribute('aria-pressed', 'false');
 });
 
 test('the embed fills a centring flex column', FRESH, async ({ page }) => {

@@ -1,6 +1,5 @@
 /** The builds that `cargo xtask play` serves work, and have no dead link. xtask's own tests cover the waiting for a build. */
 import { execFileSync } from 'node:child_process';
-import { cpSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { Page } from '@playwright/test';
 import { type Crawl, crawl } from '../dead-links';
@@ -45,20 +44,5 @@ test('the preview lacks only the single file, for which a link waits', FRESH, as
   await whileServed(preview, async (site) => {
     const dead = await deadLinks(page, site);
     expect(new Set(dead.map(({ link }) => link))).toEqual(new Set(['raft-playground.html']));
-  });
-});
-
-test('the first page of a new clone runs without the later modules', FRESH, async ({ page }, info) => {
-  const [pkg, starter] = [info.outputPath('pkg'), info.outputPath('starter')];
-  const allModules = resolve(BUILD_SCRIPT, '..', process.env['RAFT_TEST_PKG'] ?? 'pkg');
-  cpSync(allModules, pkg, { recursive: true, filter: (path) => !/raft_wasm_(explore|hosted|trace)/.test(path) });
-  execFileSync(process.execPath, [BUILD_SCRIPT, '--starter', '--pkg', pkg, '--out', starter]);
-  await whileServed(starter, async (site) => {
-    await page.goto(site);
-    await expect(page.locator('.hit-server')).toHaveCount(5);
-    await page.goto(`${site}summary.html`);
-    await page.keyboard.press('/');
-    await expect(page.getByRole('combobox')).toBeVisible();
-    await page.goto('about:blank');
   });
 });

@@ -1,6 +1,7 @@
 /** Turns key presses and button clicks into actions. */
 
 import { action, actionForKey } from './actions';
+import { focused } from '../controller/arrival';
 import type { UiController } from '../controller/ui-controller';
 
 /** Ctrl Z belongs to a field or an editor, and outside an embedded element to its host. With Shift it means redo. */
@@ -61,9 +62,25 @@ export function handleKey(ui: UiController, event: KeyboardEvent): void {
   ui.run(found);
 }
 
+const isVisible = (element: Element): boolean =>
+  element.getClientRects().length > 0 && getComputedStyle(element).visibility === 'visible';
+
+/** A button such as Heal vanishes after its action. An embedded element would lose the focus, and with it its keys. */
+function keepFocusInside(ui: UiController, button: Element): void {
+  const holder = focused(ui) ?? document.activeElement;
+  const hasMoved = holder !== button && holder !== document.body;
+  if (hasMoved || isVisible(button)) return;
+  ui.renderRoot.querySelector<HTMLElement>('.controls [data-action="play"]')?.focus({ preventScroll: true });
+}
+
 /** Runs the action that the clicked button names in `data-action`. */
 export function handleClick(ui: UiController, event: Event): void {
   const target = event.composedPath()[0];
-  const id = target instanceof Element ? target.closest<HTMLElement>('[data-action]')?.dataset['action'] : undefined;
-  if (id) ui.run(action(id));
+  const button = target instanceof Element ? target.closest<HTMLElement>('[data-action]') : null;
+  const id = button?.dataset['action'];
+  if (!button || !id) return;
+  const hadFocus = focused(ui) === button;
+  ui.run(action(id));
+  // The action has requested its frame first, so the bars are rendered by then.
+  if (hadFocus && !ui.ownsPage) requestAnimationFrame(() => keepFocusInside(ui, button));
 }
