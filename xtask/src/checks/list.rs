@@ -44,7 +44,7 @@ impl Check {
     }
 }
 
-/// The check that runs last and alone: it fills both cores, and its tests have time limits.
+/// In the slow tier, this check runs last and alone: it fills both cores, and its long tests have time limits.
 pub(super) const ALONE: &str = "browser";
 
 /// After this check has failed, no other starts. The rest of the slow tier tests its build, and takes much longer.
@@ -60,8 +60,8 @@ pub(super) fn checks(tier: Tier) -> &'static [Check] {
     match tier {
         // The cheap ones come first, so that their faults show first.
         Tier::Static => &[FMT, TYPES, CRATES, LINT, NO_STD, FEATURES, CLIPPY_WASM, CLIPPY],
-        // The long ones come early, so that the short ones fill the gaps.
-        Tier::First => &[CORE, QUICK_SITE, WASM, WEB, BROWSER],
+        // `wasm` waits for wasm-pack, and then uses one core. All others run beside it.
+        Tier::First => &[CORE, WASM, QUICK_SITE, WEB, BROWSER],
         // Checks that wait for the site come last. The others use the core that its last steps leave idle.
         Tier::Slow => &[SHIPPED_SITE, NATIVE, OUTSIDE, GO, PYTHON, WEB, LAYOUT, SLOW_BROWSER],
     }

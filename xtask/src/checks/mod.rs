@@ -145,7 +145,7 @@ fn run_while_installing(tools: &Tools, checks: &[&Check], selection: &Selection)
         // An error is ignored here. Each check with that need reports it.
         let start = |need| scope.spawn(move || measure(|| tools.install(need)).1);
         let installations: Vec<_> = needs.into_iter().map(start).collect();
-        let mut rows = run_in_order(checks, |check| one(tools, check, selection));
+        let mut rows = run_in_order(checks, selection.tier, |check| one(tools, check, selection));
         for (payer, time) in payers.into_iter().zip(installations.into_iter().map(join)) {
             rows.iter_mut().filter(|row| row.name == payer).for_each(|row| row.processor += time);
         }
@@ -154,14 +154,15 @@ fn run_while_installing(tools: &Tools, checks: &[&Check], selection: &Selection)
 }
 
 /// Returns a row for each check that was started. Only a failure of [`GATE`] keeps the others from starting.
-fn run_in_order(checks: &[&Check], run: impl Fn(&Check) -> Row + Sync) -> Vec<Row> {
+fn run_in_order(checks: &[&Check], tier: Tier, run: impl Fn(&Check) -> Row + Sync) -> Vec<Row> {
     let is_open = AtomicBool::new(true);
     let run_if_open = |check: &&Check| {
         let row = is_open.load(Ordering::Relaxed).then(|| run(check))?;
         is_open.fetch_and(check.name != GATE || row.has_passed(), Ordering::Relaxed);
         Some(row)
     };
-    let (alone, together): (Vec<&Check>, Vec<&Check>) = checks.iter().partition(|check| check.name == ALONE);
+    let runs_alone = |check: &&Check| tier == Tier::Slow && check.name == ALONE;
+    let (alone, together): (Vec<&Check>, Vec<&Check>) = checks.iter().copied().partition(runs_alone);
     let rows = map_in_parallel(&together, run_if_open);
     rows.into_iter().chain(alone.iter().map(run_if_open)).flatten().collect()
 }
@@ -247,7 +248,8 @@ mod tests {
     fn only_a_failed_site_keeps_later_checks_from_starting() {
         let started_after = |failed: &str| {
             let checks = [failed, "browser"].map(|name| list::find(Tier::Slow, name).unwrap());
-            let rows = run_in_order(&checks, |check| report::tests::row(check.name, None, check.name != failed));
+            let rows =
+                run_in_order(&checks, Tier::Slow, |check| report::tests::row(check.name, None, check.name != failed));
             rows.iter().map(|row| row.name).collect::<Vec<_>>()
         };
         assert_eq!(started_after("site"), ["site"]);

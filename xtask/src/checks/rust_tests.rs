@@ -29,8 +29,9 @@ const WITH_HEAVY_LIBRARIES: [&str; 5] = ["test", "--workspace", "--exclude", WAS
 const SHARD_OF_HEAVY_LIBRARIES: Shard = Shard::Two;
 
 /// Cargo selects the unit tests of one library only with its package, which is a build of its own.
-/// Without features and optimisation, that build takes seconds.
-const CORE_ALONE: [&str; 2] = ["--package=raft-core", "--config=profile.dev.package.raft-core.opt-level=0"];
+/// These tests run for seconds, and optimising raft-core would take longer.
+const CORE_ALONE: [&str; 3] =
+    ["--package=raft-core", "--package=raft-tests-core", "--config=profile.dev.package.raft-core.opt-level=0"];
 
 /// A test program's options that print each test's time. They are unstable, so it needs `RUSTC_BOOTSTRAP`.
 const REPORT_TIME: [&str; 2] = ["-Zunstable-options", "--report-time"];
@@ -70,9 +71,9 @@ pub(super) fn command_path(tools: &Tools) -> PathBuf {
 
 /// raft-core's quick tests, which do not need the simulator.
 pub(super) fn core(tools: &Tools, _: &Selection, step: &Step) -> Result<Verdict, Error> {
-    let mut alone = cargo(tools, &["test", "--no-fail-fast"]);
-    alone.args(CORE_ALONE);
-    tested(step, [timed_tests(tools, &["--test=rules", "--test=transcripts"], &[]), alone], Runner::Cargo)
+    let mut tests = cargo(tools, &["test", "--no-fail-fast"]);
+    tests.args(CORE_ALONE);
+    tested(step, [tests], Runner::Cargo)
 }
 
 pub(super) fn native(tools: &Tools, selection: &Selection, step: &Step) -> Result<Verdict, Error> {
