@@ -67,7 +67,8 @@ fn a_run_is_the_same_as_natively_in_steps_of_any_size() {
         for rate in [60.0, 144.0, 1000.0] {
             let mut playground = Playground::new(scenario()).unwrap();
             let step = (1_000_000.0_f64 / rate).floor();
-            while playground.time_us() < until {
+            // The steps are counted, because a violation stops the time.
+            for _ in 0..(until / step).ceil() as u32 {
                 let rest = until - playground.time_us();
                 playground.advance(step.min(rest), 1e9).unwrap();
             }

@@ -70,7 +70,11 @@ const ALL_CHUNKS: f64 = 1e9;
 fn a_call_ends_with_the_first_chunk_after_its_time() {
     let states_after = |chunks: f64, max_ms: Option<f64>| {
         let mut everything = Everything::new(&object(r#"{ "terms": 3, "writes": 1, "depth": 8 }"#)).unwrap();
-        while number(&everything.go_on(ALL_CHUNKS, None).unwrap(), "depth") < 7.0 {}
+        let mut came = everything.go_on(ALL_CHUNKS, None).unwrap();
+        while number(&came, "depth") < 7.0 {
+            assert!(get(&came, "ended").is_null(), "the search ended early: {}", text(&came));
+            came = everything.go_on(ALL_CHUNKS, None).unwrap();
+        }
         number(&with_clock("10 * n", || everything.go_on(chunks, max_ms)).unwrap(), "beyond.0")
     };
     assert_eq!(states_after(ALL_CHUNKS, Some(25.0)), 3.0 * 256.0, "each chunk takes 10 ms");

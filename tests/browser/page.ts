@@ -192,11 +192,11 @@ export class Playground {
     const test = (await this.frame.evaluateHandle(`(${wanted})`)) as unknown as typeof wanted;
     const [found, state] = await this.call(
       (element, { test, withinMs, stepMs, argument }) => {
-        const end = element.time + withinMs;
-        for (;;) {
+        // The element's own time is no limit, because a violation stops it.
+        for (let passedMs = 0; ; passedMs += stepMs) {
           const state = element.state();
           if (test(state, argument as A)) return [true, state] as const;
-          if (state.time_ms >= end) return [false, state] as const;
+          if (passedMs >= withinMs) return [false, state] as const;
           element.advance(stepMs);
         }
       },
