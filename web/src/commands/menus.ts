@@ -4,6 +4,7 @@ import { Panicked } from '../engine/simulation';
 import { readSettings } from '../engine/read-faults';
 import { adopt } from '../ui/adopt-styles';
 import { type ClientPoint, clientPoint, localPoint } from '../ui/local-point';
+import { enlargeLike } from '../ui/popover';
 import styles from '../styles/menu.css';
 import { serverNames } from '../i18n/format';
 import { MENU } from '../i18n/en/faults';
@@ -209,7 +210,9 @@ export class Menus {
     const { page, at } = last;
     render(this.template(page, opened.path.length > 1), this.place);
     const menu = this.place.querySelector<HTMLElement>('.menu');
-    if (!menu) return;
+    const { stage } = this.ui;
+    if (!menu || !stage) return;
+    menu.style.setProperty('--scale', String(enlargeLike(menu, stage.root)));
     if (!menu.matches(':popover-open')) menu.showPopover();
     this.put(menu, opened);
     this.items[Math.min(at, this.items.length - 1)]?.focus();

@@ -1,7 +1,4 @@
-/**
- * Converts between the window's pixels and an element's own. They differ on a scaled slide and in a zoomed panel.
- * A popover is in the top layer, which no transform scales, so it is placed in the window's pixels.
- */
+/** Converts between the window's pixels and an element's own. They differ on a scaled slide and in a zoomed panel. */
 
 interface Point {
   readonly x: number;
@@ -11,7 +8,8 @@ interface Point {
 /** A point in the window, such as a pointer event's. */
 export type ClientPoint = Pick<MouseEvent, 'clientX' | 'clientY'>;
 
-function placementOf(element: HTMLElement): { left: number; top: number; scale: number } {
+/** The element's top left corner in the window, and how many of the window's pixels one of its own takes. */
+export function placementOf(element: HTMLElement): { left: number; top: number; scale: number } {
   const { left, top, width } = element.getBoundingClientRect();
   // `offsetWidth` is rounded, so a smaller difference is no scale.
   const isScaled = Math.abs(width - element.offsetWidth) >= 1;

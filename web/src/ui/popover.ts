@@ -1,18 +1,39 @@
+/** Places popovers. They are in the top layer, so they are placed in the window's pixels. */
+
+import { placementOf } from './local-point';
+
 const GAP_PX = 6;
 const HEIGHT_PX_MIN = 240;
 const MARGIN_PX = 12;
 
-/** Puts a sheet under its button, or above it where there is more room, and within the page. */
-export function hang(sheet: HTMLElement, button: HTMLElement, widthPx: number): void {
+/**
+ * Enlarges a popover as much as its anchor is, as on a scaled slide, and returns the factor.
+ * It never shrinks, because its items must stay large enough for a finger.
+ */
+export function enlargeLike(popover: HTMLElement, anchor: HTMLElement): number {
+  const scale = Math.max(1, placementOf(anchor).scale);
+  const parent = popover.parentElement ?? (popover.getRootNode() as ShadowRoot).host;
+  // The top layer ignores an ancestor's transform, but inherits its zoom, which would multiply `left` and `top` too.
+  // Older browsers lack `currentCSSZoom`.
+  popover.style.zoom = String(1 / (parent.currentCSSZoom || 1));
+  popover.style.scale = scale > 1 ? String(scale) : '';
+  return scale;
+}
+
+/** Puts a sheet on the side of its button that has more room, or below it if `enoughPx` are free there. */
+export function hang(sheet: HTMLElement, button: HTMLElement, widthPx: number, enoughPx = Infinity): void {
+  const scale = enlargeLike(sheet, button);
   const { left, top, bottom } = button.getBoundingClientRect();
   const room = document.documentElement.clientWidth - 2 * MARGIN_PX;
-  const width = Math.min(widthPx, room);
+  const width = Math.min(widthPx * scale, room);
   const below = innerHeight - bottom - GAP_PX - MARGIN_PX;
   const above = top - GAP_PX - MARGIN_PX;
+  const isBelow = below >= Math.min(above, enoughPx * scale) || above < Math.min(HEIGHT_PX_MIN, enoughPx);
   const { style } = sheet;
-  style.width = `${width}px`;
+  style.width = `${width / scale}px`;
+  style.maxHeight = `${Math.max(HEIGHT_PX_MIN, below, above) / scale}px`;
   style.left = `${scrollX + Math.max(MARGIN_PX, Math.min(left, MARGIN_PX + room - width))}px`;
-  style.maxHeight = `${Math.max(HEIGHT_PX_MIN, below, above)}px`;
-  style.top = below >= above || above < HEIGHT_PX_MIN ? `${scrollY + bottom + GAP_PX}px` : 'auto';
-  style.bottom = style.top === 'auto' ? `${innerHeight - scrollY - top + GAP_PX}px` : 'auto';
+  style.top = isBelow ? `${scrollY + bottom + GAP_PX}px` : 'auto';
+  style.bottom = isBelow ? 'auto' : `${innerHeight - scrollY - top + GAP_PX}px`;
+  style.transformOrigin = isBelow ? 'left top' : 'left bottom';
 }

@@ -3,10 +3,9 @@
 import { cancel, soon, type Timer } from '../../engine/scheduler';
 import { sectionText } from '../../i18n/section-text';
 import { DEFINITIONS, type Term } from '../../i18n/en/state';
+import { hang } from '../../ui/popover';
 
 const WIDTH_PX = 300;
-const GAP_PX = 4;
-const MARGIN_PX = 12;
 /** With less room than this below a term, what it means stands above it. */
 const HEIGHT_PX = 130;
 /** From a term to its definition a hand may take so long. */
@@ -26,20 +25,8 @@ function show(root: Element, term: HTMLElement): void {
   where.className = 'section';
   where.textContent = sectionText(section);
   tip.replaceChildren(text, ' ', where);
-  place(tip, term);
+  hang(tip, term, WIDTH_PX, HEIGHT_PX);
   if (!tip.matches(':popover-open')) tip.showPopover();
-}
-
-/** Below its term, or above it near the end of the window. */
-function place({ style }: HTMLElement, term: HTMLElement): void {
-  const { left, top, bottom } = term.getBoundingClientRect();
-  const room = document.documentElement.clientWidth - 2 * MARGIN_PX;
-  const width = Math.min(WIDTH_PX, room);
-  const below = innerHeight - bottom > HEIGHT_PX;
-  style.width = `${width}px`;
-  style.left = `${scrollX + Math.max(MARGIN_PX, Math.min(left, MARGIN_PX + room - width))}px`;
-  style.top = below ? `${scrollY + bottom + GAP_PX}px` : 'auto';
-  style.bottom = below ? 'auto' : `${innerHeight - scrollY - top + GAP_PX}px`;
 }
 
 function hide(root: Element): boolean {
