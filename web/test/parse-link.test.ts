@@ -53,7 +53,7 @@ test('what is wrong with a fragment is named', () => {
     ['#r=AA&t=5&t=6', /^it has t twice/],
     ['#r=AA&t=5&z=6', /^it has the unknown parameter "z"/],
     ['#r=AA&t=5&<img>=6', /^it has the unknown parameter "<img>"/],
-    [`#r=${'A'.repeat(LINK_CHARACTERS_MAX)}&t=5`, /^it has 8007 characters; expected at most 8000/],
+    [`#r=${'A'.repeat(LINK_CHARACTERS_MAX)}&t=5`, /^its data has 8007 characters; expected at most 8000/],
   ];
   for (const [hash, says] of cases) assert.throws(() => readFragment(hash), (error: Error) => error instanceof BadLink && says.test(error.message), hash.slice(0, 40));
 });

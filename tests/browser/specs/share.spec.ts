@@ -174,7 +174,7 @@ test('a run too long for a link is offered as a file, and says so', async ({ pla
   const before = page.url();
   await playground.press('y');
   const sheet = playground.host.getByRole('dialog', { name: 'Share' });
-  await expect(sheet).toContainText(/The link would have \d+ characters, but the limit is 8000/);
+  await expect(sheet).toContainText(/This run takes \d+ characters, and at most 8000 fit/);
   await expect(sheet.getByRole('button', { name: 'Copy link' })).toHaveAttribute('aria-disabled', 'true');
   await expect(sheet.getByRole('button', { name: 'Save the run as JSON' })).toBeEnabled();
   expect(page.url()).toBe(before);

@@ -7,7 +7,7 @@ export const LINKS = spoken('links', {
   letters: (name: string, found: string, at: number) => `${name} holds ${found} at character ${at}; expected letters, digits, - and _`,
   empty: (name: string) => `${name} is empty; expected a run`,
   cutShort: (name: string) => `${name} ends in the middle of a byte; expected the whole link`,
-  tooLong: (found: number, most: number) => `it has ${found} characters; expected at most ${most}`,
+  tooLong: (found: number, most: number) => `its data has ${found} characters; expected at most ${most}`,
   unknown: (found: string) => `it has the unknown parameter ${found}; expected r, t and n`,
   twice: (name: string) => `it has ${name} twice; expected it once`,
   noRun: 'r, the run, is missing; expected the whole link',

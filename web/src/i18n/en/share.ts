@@ -14,7 +14,7 @@ export const SHARE = spoken('share', {
   link: 'Copy link to this moment',
   linkTells: 'The link holds the whole run, its bookmarks and the current moment. Nothing is uploaded.',
   tooLong: (characters: number, most: number) =>
-    `The link would have ${characters} characters, but the limit is ${most}: save the run as a file instead.`,
+    `This run takes ${characters} characters, and at most ${most} fit. Save it as a file instead.`,
   notHere: 'Links are made on the Playground’s own page. A file can be saved here.',
   copied: (us: number) => `Link copied. It opens at ${timeText(us)}.`,
   notCopied: 'The browser did not allow copying: the link is in the address bar now.',

@@ -6,7 +6,7 @@ export const links: Catalogue['links'] = {
   letters: (name, found, at) => `${name} 在第 ${at} 个字符处是 ${found}；应为字母、数字、- 和 _`,
   empty: (name) => `${name} 是空的；应为一次运行`,
   cutShort: (name) => `${name} 在一个字节的中间结束；应为完整的链接`,
-  tooLong: (found, most) => `它有 ${found} 个字符；至多应为 ${most} 个`,
+  tooLong: (found, most) => `它的数据有 ${found} 个字符；至多应为 ${most} 个`,
   unknown: (found) => `其中有本页不认识的 ${found}；应为 r、t 和 n`,
   twice: (name) => `其中有两个 ${name}；应只有一个`,
   noRun: '缺少 r，即运行；应为完整的链接',

@@ -12,7 +12,7 @@ export const share: Catalogue['share'] = {
   guideCopied: '链接已复制。',
   link: '复制指向此刻的链接',
   linkTells: '链接包含整个运行、它的书签以及它所处的时刻，不会发送给任何人。',
-  tooLong: (characters, most) => `链接会有 ${characters} 个字符，超过 ${most} 个字符的链接在有些地方会被截断：请改为把运行保存成文件。`,
+  tooLong: (characters, most) => `这次运行需要 ${characters} 个字符，而最多只能容纳 ${most} 个。请改为把它保存成文件。`,
   notHere: '链接只能在 Playground 自己的页面上生成。在这里可以保存成文件。',
   copied: (us) => `链接已复制。打开时停在 ${timeText(us)}。`,
   notCopied: '浏览器不允许复制：链接现在就在地址栏里。',

@@ -164,7 +164,7 @@ export const SOLVER = translatable({
     explore: 'Explore these logs',
   },
   link: {
-    tooLong: (length: number, most: number) => `The link would have ${length} characters; the limit is ${most}.`,
+    tooLong: (length: number, most: number) => `This input takes ${length} characters; a link holds at most ${most}.`,
     version: (found: number, known: number) =>
       `The logs in it have version ${found}; this page reads version ${known}.`,
     damaged: 'The logs in it are damaged or cut short.',

@@ -150,7 +150,7 @@ export const SOLVER: typeof en.SOLVER = {
     explore: '研究这些日志',
   },
   link: {
-    tooLong: (length, most) => `链接将有 ${length} 个字符，上限是 ${most} 个。`,
+    tooLong: (length, most) => `这些输入需要 ${length} 个字符，而链接最多容纳 ${most} 个。`,
     version: (found, known) => `其中的日志是版本 ${found}，本页只能读取版本 ${known}。`,
     damaged: '其中的日志已损坏或被截断。',
   },
