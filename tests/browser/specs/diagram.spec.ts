@@ -193,10 +193,7 @@ test('the row of times is a scrubber, and the marked event is gone to by Enter',
 
 test('hovering a message on its way lights it up on the stage', async ({ playground }) => {
   await playground.elect();
-  await playground.call((element) => {
-    const { stage } = (element as unknown as { ui: { stage: { scene: { messages: { count: number } } } } }).ui;
-    while (stage.scene.messages.count < 2) element.advance(3);
-  });
+  await playground.advanceUntil((state) => state.messages_in_flight.length >= 2, 500, { stepMs: 3 });
   const drawn = await new Drawn(playground).open();
   const before = await playground.stage.screenshot();
   await drawn.walkTo(/in flight/);

@@ -98,8 +98,8 @@ test('a recording shows the fields that its file has, and predicts nothing', asy
   await playground.call((element) => {
     element.pause();
     element.seek(0);
-    while (element.state().messages_in_flight.length === 0) element.step();
   });
+  await playground.advanceUntil((state) => state.messages_in_flight.length > 0, 2_000, { stepMs: 1 });
   await playground.press('q');
   await expect(cardOf(playground).locator('.field-list')).toContainText(/type"MsgVote".*logTerm1index5/);
   await expect(cardOf(playground)).toContainText('Nothing is predicted');
@@ -112,8 +112,8 @@ test('the user’s own Raft shows the fields that it sent, and predicts nothing'
   await workshop.call((element) => {
     element.pause();
     element.seek(0);
-    while (element.state().messages_in_flight.length === 0) element.step();
   });
+  await workshop.advanceUntil((state) => state.messages_in_flight.length > 0, 2_000, { stepMs: 1 });
   await workshop.server(1).press('q');
   await expect(cardOf(workshop).locator('.field-list')).toContainText(
     /term1lastLogIndex0lastLogTerm0type"RequestVote"/,
