@@ -46,7 +46,6 @@ const SHARED_SCRIPTS = {
     'ui/custom-properties',
     'ui/site-documents',
     'views/checks/evidence',
-    'views/guide/focus',
     'views/message/rule-line',
     'views/story/address',
     'views/violation-search/worker-pool',

@@ -2,6 +2,7 @@
 
 import { action, actionForKey } from './actions';
 import { focused } from '../controller/arrival';
+import { focusPlay } from '../controller/focus';
 import type { UiController } from '../controller/ui-controller';
 
 /** Ctrl Z belongs to a field or an editor, and outside an embedded element to its host. With Shift it means redo. */
@@ -69,8 +70,7 @@ const isVisible = (element: Element): boolean =>
 function keepFocusInside(ui: UiController, button: Element): void {
   const holder = focused(ui) ?? document.activeElement;
   const hasMoved = holder !== button && holder !== document.body;
-  if (hasMoved || isVisible(button)) return;
-  ui.renderRoot.querySelector<HTMLElement>('.controls [data-action="play"]')?.focus({ preventScroll: true });
+  if (!hasMoved && !isVisible(button)) focusPlay(ui);
 }
 
 /** Runs the action that the clicked button names in `data-action`. */

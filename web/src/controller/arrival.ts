@@ -1,5 +1,6 @@
 /** What a page load would do for a new place: no open dialog, the scroll position, and the focus. */
 
+import { PLAY_BUTTON } from './focus';
 import type { UiController } from './ui-controller';
 
 /** The first of these that is visible takes the focus. */
@@ -12,7 +13,7 @@ const STARTS = [
   '.guide:not(.scene-guide) h2',
   '.bar-place [aria-current="step"]',
   '.bar-place button',
-  '.controls [data-action="play"]',
+  PLAY_BUTTON,
 ];
 
 export function closeOverlays(ui: UiController): void {

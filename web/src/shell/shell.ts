@@ -35,6 +35,7 @@ import { FrontPage } from './scenes/front-page';
 import { Scenes } from './scenes/scenes';
 import { SidePanel } from './side-panel';
 import { failedPage } from '../controller/failed-place';
+import { PLAY_BUTTON } from '../controller/focus';
 import type { UiController } from '../controller/ui-controller';
 
 /** The first frame shows the cluster, and the second its first move, which reaches the screen during the third. */
@@ -194,7 +195,7 @@ export class Shell {
   settle(root: ParentNode): void {
     if (this.presented !== this.ui.presenting) {
       // What had the focus may be gone. The bar that takes it may be on its way.
-      const play = root.querySelector<HTMLElement>('.controls [data-action="play"]');
+      const play = root.querySelector<HTMLElement>(PLAY_BUTTON);
       if (play) this.presented = this.ui.presenting;
       play?.focus();
     }

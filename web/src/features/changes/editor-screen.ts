@@ -10,7 +10,7 @@ import type { Comparison } from '../../programs/whatif/types';
 import { spokenLanguage } from '../../i18n/languages';
 import { Editor, type EditorLanguage } from '../../views/editor/editor';
 import { interfaceCompletions } from '../../views/editor/interface-completion';
-import { focusPart } from '../../views/guide/focus';
+import { focusPart } from '../../controller/focus';
 import { addressOf, OWN } from '../../views/story/address';
 import { button } from '../../views/story/panel';
 import { Screen } from '../../views/story/screen';

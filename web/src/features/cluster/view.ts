@@ -1,6 +1,7 @@
 /** Shows a real cluster in place of the simulation. */
 
 import { html, nothing, type TemplateResult } from 'lit';
+import { focusPlay } from '../../controller/focus';
 import type { ShownRecording } from '../../controller/shown-recording';
 import type { UiController } from '../../controller/ui-controller';
 import type { Operation } from '../../engine/recording/capabilities';
@@ -149,7 +150,7 @@ export class ClusterView implements ShownRecording {
     ui.clearNotice();
     ui.play();
     // The pressed button goes.
-    ui.renderRoot.querySelector<HTMLElement>('.controls [data-action="play"]')?.focus({ preventScroll: true });
+    focusPlay(ui);
   }
 
   /** A paused view falls behind the cluster. A menu pauses it too, but its items are meant for the present. */

@@ -16,7 +16,7 @@ import {
   unfinishedAfter,
 } from '../../storage/progress/course';
 import { lessonStore } from '../../storage/progress/lessons';
-import { focusPlay } from '../../views/guide/focus';
+import { focusPlay } from '../../controller/focus';
 import { backToLearn, relatedLinks } from '../../views/guide/related';
 import { type Actions, type Button, button, type Card } from './cards';
 import { Challenge } from './challenge';

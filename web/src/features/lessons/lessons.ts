@@ -32,7 +32,7 @@ import { cancel, later, type Timer } from '../../engine/scheduler';
 import type { Input, Instance, Scenario } from '../../engine/types';
 import { spokenLanguage } from '../../i18n/languages';
 import type { MissedQuestion } from '../../storage/progress/course';
-import { focusPlay } from '../../views/guide/focus';
+import { focusPlay } from '../../controller/focus';
 import { prefersStill } from '../../ui/motion';
 import { adoptHandsOn, takeOver } from '../../views/guide/hands-on';
 import { backToLearn } from '../../views/guide/related';

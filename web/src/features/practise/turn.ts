@@ -7,7 +7,7 @@ import type { Check, Turn, TurnTexts } from '../../controller/turn';
 import type { UiController } from '../../controller/ui-controller';
 import { spokenLanguage } from '../../i18n/languages';
 import { type Question, type Reply, type Round, rounds } from '../../storage/progress/rounds';
-import { focusPart } from '../../views/guide/focus';
+import { focusPart } from '../../controller/focus';
 import { lineLinks } from '../../views/page/line-links';
 import { pageFrame } from '../../views/page/page';
 import { questionTrack } from '../../views/page/track';

@@ -11,7 +11,7 @@ import { askBeforeLeaving } from '../../ui/leave-guard';
 import { LINK_CHARACTERS_MAX } from '../../storage/parse-link';
 import { NEW_GAME_ADDRESS } from '../../storage/progress/games';
 import { keepTypedText, typedText } from '../../storage/typed-texts';
-import { focusPart } from '../../views/guide/focus';
+import { focusPart } from '../../controller/focus';
 import { button, type Future } from './answer-view';
 import { MODELS } from './examples';
 import { HistoryPanel } from './history/panel';

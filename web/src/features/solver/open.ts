@@ -9,7 +9,7 @@ import type { FeatureTexts } from '../../i18n/feature-texts';
 import { typedText } from '../../storage/typed-texts';
 import termStyles from '../../styles/terms.css';
 import { adopt } from '../../ui/adopt-styles';
-import { focusPart } from '../../views/guide/focus';
+import { focusPart } from '../../controller/focus';
 import type { Future } from './answer-view';
 import { SolverClient } from './client';
 import { readGameLink } from './drill/address';

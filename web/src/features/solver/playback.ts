@@ -9,7 +9,7 @@ import type { UiController } from '../../controller/ui-controller';
 import type { PlayedRows, TypedRow } from '../../engine-data';
 import { paint } from '../../stage/paint';
 import type { Painter } from '../../stage/stage';
-import { focusPlay } from '../../views/guide/focus';
+import { focusPlay } from '../../controller/focus';
 import { guideFrame } from '../../views/guide/frame';
 import { adoptHandsOn, takeOver } from '../../views/guide/hands-on';
 import { button, type Future } from './answer-view';

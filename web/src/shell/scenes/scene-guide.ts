@@ -13,7 +13,7 @@ import type { UiController } from '../../controller/ui-controller';
 import { SCENE_CONTROLS } from '../../i18n/en/scene-controls';
 import { WORDS } from '../../i18n/format';
 import { marks } from '../../storage/progress/marks';
-import { focusPlay } from '../../views/guide/focus';
+import { focusPlay } from '../../controller/focus';
 import { type FrameButton, guideFrame } from '../../views/guide/frame';
 import { adoptHandsOn, takeOver } from '../../views/guide/hands-on';
 import { backToLearn, relatedLinks } from '../../views/guide/related';

@@ -12,7 +12,7 @@ import { fetchScenes } from '../../storage/scenes';
 import narratedStyles from '../../styles/narrated.css';
 import styles from '../../styles/scenes.css';
 import { adopt } from '../../ui/adopt-styles';
-import { focusPlay } from '../../views/guide/focus';
+import { focusPlay } from '../../controller/focus';
 import { SceneGuide } from './scene-guide';
 import { type BuiltInScene, builtInScene } from './scene-steps';
 

@@ -13,7 +13,7 @@ import { isWhole } from '../../storage/code/values';
 import { adopt } from '../../ui/adopt-styles';
 import { prefersStill } from '../../ui/motion';
 import type { Colours } from '../../ui/theme';
-import { focusPart, focusPlay } from '../guide/focus';
+import { focusPart, focusPlay } from '../../controller/focus';
 import { adoptFrame } from '../guide/frame';
 import { relatedLinks } from '../guide/related';
 import { keptFields, leaveQuestion } from './address';

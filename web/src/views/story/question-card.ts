@@ -7,7 +7,7 @@ import type { Rule } from '../../engine/rules';
 import type { Expected } from '../../programs/whatif/cases';
 import { linesOfChange } from '../../storage/progress/asked-lines';
 import { marks } from '../../storage/progress/marks';
-import { focusPart } from '../guide/focus';
+import { focusPart } from '../../controller/focus';
 import { relatedLinks } from '../guide/related';
 import { lineLinks } from '../page/line-links';
 import { addressOf, keptFields } from './address';

@@ -9,7 +9,7 @@ import type { UiController } from '../../controller/ui-controller';
 import { refuse } from '../../engine/refusal';
 import { WRONG } from '../../i18n/en/argument-errors';
 import { adopt } from '../../ui/adopt-styles';
-import { focusPart } from '../guide/focus';
+import { focusPart } from '../../controller/focus';
 import { adoptFrame, type Frame, guideFrame, guideHead } from '../guide/frame';
 import { replaceRun } from '../recording/show';
 import { LIST_ADDRESS } from './address';

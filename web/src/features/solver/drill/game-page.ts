@@ -8,7 +8,7 @@ import type { DrillGame, DrillRound } from '../../../engine-data';
 import { addressInGame, GAME_ROUNDS, itemOfRound, NEW_GAME_ADDRESS } from '../../../storage/progress/games';
 import { marks } from '../../../storage/progress/marks';
 import { progress, type State } from '../../../storage/progress/progress';
-import { focusPart } from '../../../views/guide/focus';
+import { focusPart } from '../../../controller/focus';
 import { mark } from '../../../views/page/page';
 import { questionTrack } from '../../../views/page/track';
 import { STORY_SUFFIX } from '../../../views/story/address';

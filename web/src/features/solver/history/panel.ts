@@ -6,7 +6,7 @@ import { hrefOf } from '../../../controller/place';
 import type { HistoryAnswer } from '../../../engine-data';
 import { WORDS } from '../../../i18n/format';
 import { properties } from '../../../ui/custom-properties';
-import { focusPart } from '../../../views/guide/focus';
+import { focusPart } from '../../../controller/focus';
 import { button } from '../answer-view';
 import type { Field, Panel } from '../panel';
 import { sentences } from '../sentences';

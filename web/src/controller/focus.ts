@@ -1,6 +1,8 @@
 /** Moves the focus after the page has changed, because the pressed button is often gone by then. */
 
-import type { UiController } from '../../controller/ui-controller';
+import type { UiController } from './ui-controller';
+
+export const PLAY_BUTTON = '.controls [data-action="play"]';
 
 export async function focusPart({ element, renderRoot }: UiController, selector: string): Promise<void> {
   element.requestUpdate();
@@ -8,4 +10,4 @@ export async function focusPart({ element, renderRoot }: UiController, selector:
   renderRoot.querySelector<HTMLElement>(selector)?.focus({ preventScroll: true });
 }
 
-export const focusPlay = (ui: UiController): void => void focusPart(ui, '.controls [data-action="play"]');
+export const focusPlay = (ui: UiController): void => void focusPart(ui, PLAY_BUTTON);
