@@ -1,4 +1,4 @@
-/** Popovers are in the top layer, which ignores an ancestor's transform and inherits its zoom. */
+/** Popovers and dialogs are in the top layer, which ignores an ancestor's transform and inherits its zoom. */
 import type { Locator } from '@playwright/test';
 import { expect, FRESH, type Playground, test } from '../page';
 
@@ -43,3 +43,14 @@ for (const enlargement of ENLARGEMENTS) {
     expect(enlarged.map((width, at) => (width / (plain[at] ?? 0)).toFixed(1))).toEqual(['1.5', '1.5', '1.5']);
   });
 }
+
+test('dialogs stay in the window under an ancestor’s zoom', FRESH, async ({ playground, page }) => {
+  await page.evaluate(() => (document.body.style.zoom = '2'));
+  const dialog = playground.host.getByRole('dialog');
+  for (const key of ['?', 'o', 'Control+k']) {
+    await playground.press(key);
+    await expect(dialog, key).toBeInViewport({ ratio: 0.99 });
+    await playground.press('Escape');
+    await expect(dialog).toBeHidden();
+  }
+});

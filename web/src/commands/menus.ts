@@ -210,9 +210,10 @@ export class Menus {
     const { page, at } = last;
     render(this.template(page, opened.path.length > 1), this.place);
     const menu = this.place.querySelector<HTMLElement>('.menu');
-    const { stage } = this.ui;
-    if (!menu || !stage) return;
-    menu.style.setProperty('--scale', String(enlargeLike(menu, stage.root)));
+    if (!menu) return;
+    // On a very wide screen, the controls are zoomed too.
+    const model = this.ui.renderRoot.querySelector<HTMLElement>('.controls') ?? this.ui.element;
+    menu.style.setProperty('--scale', String(enlargeLike(menu, model)));
     if (!menu.matches(':popover-open')) menu.showPopover();
     this.put(menu, opened);
     this.items[Math.min(at, this.items.length - 1)]?.focus();

@@ -5,13 +5,15 @@ import { placementOf } from './local-point';
 const GAP_PX = 6;
 const HEIGHT_PX_MIN = 240;
 const MARGIN_PX = 12;
+/** The size of text for which the widths are given. Presenting enlarges it. */
+const FONT_PX = 14;
 
 /**
- * Enlarges a popover as much as its anchor is, as on a scaled slide, and returns the factor.
+ * Enlarges a popover as much as `model` is enlarged, as on a scaled slide, and returns the factor.
  * It never shrinks, because its items must stay large enough for a finger.
  */
-export function enlargeLike(popover: HTMLElement, anchor: HTMLElement): number {
-  const scale = Math.max(1, placementOf(anchor).scale);
+export function enlargeLike(popover: HTMLElement, model: HTMLElement): number {
+  const scale = Math.max(1, placementOf(model).scale);
   const parent = popover.parentElement ?? (popover.getRootNode() as ShadowRoot).host;
   // The top layer ignores an ancestor's transform, but inherits its zoom, which would multiply `left` and `top` too.
   // Older browsers lack `currentCSSZoom`.
@@ -25,7 +27,8 @@ export function hang(sheet: HTMLElement, button: HTMLElement, widthPx: number, e
   const scale = enlargeLike(sheet, button);
   const { left, top, bottom } = button.getBoundingClientRect();
   const room = document.documentElement.clientWidth - 2 * MARGIN_PX;
-  const width = Math.min(widthPx * scale, room);
+  const textScale = Math.max(1, parseFloat(getComputedStyle(sheet).fontSize) / FONT_PX);
+  const width = Math.min(widthPx * textScale * scale, room);
   const below = innerHeight - bottom - GAP_PX - MARGIN_PX;
   const above = top - GAP_PX - MARGIN_PX;
   const isBelow = below >= Math.min(above, enoughPx * scale) || above < Math.min(HEIGHT_PX_MIN, enoughPx);
