@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { BadLink, LINK_CHARACTERS_MAX, readFragment, toBytes } from '../src/storage/parse-link';
+import { BadLink, FRAGMENT_CHARACTERS_MAX, readFragment, toBytes } from '../src/storage/parse-link';
 import { toText, writeFragment } from '../src/storage/format-link';
 
 /** A generator of numbers below 2^32; the tests name its seed. */
@@ -53,7 +53,7 @@ test('what is wrong with a fragment is named', () => {
     ['#r=AA&t=5&t=6', /^it has t twice/],
     ['#r=AA&t=5&z=6', /^it has the unknown parameter "z"/],
     ['#r=AA&t=5&<img>=6', /^it has the unknown parameter "<img>"/],
-    [`#r=${'A'.repeat(LINK_CHARACTERS_MAX)}&t=5`, /^its data has 8007 characters; expected at most 8000/],
+    [`#r=${'A'.repeat(FRAGMENT_CHARACTERS_MAX)}&t=5`, /^its data has 400007 characters; expected at most 400000/],
   ];
   for (const [hash, says] of cases) assert.throws(() => readFragment(hash), (error: Error) => error instanceof BadLink && says.test(error.message), hash.slice(0, 40));
 });

@@ -38,6 +38,7 @@ test('copied HTML shows the same moment when it is pasted into notes on another 
   const fingerprint = await playground.fingerprint();
   const copy = async (form: string): Promise<string> => {
     await playground.press('o');
+    await expect(page.locator('#about-link')).toContainText('only on your computer');
     await shareTab(playground.page, 'embed');
     await page.getByRole('radio', { name: form }).check();
     await expect(page.locator('#about-html')).toContainText('only on your computer');

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import type { BrowserContext, Page } from '@playwright/test';
 import { openPausedScene } from '../learn';
-import { expect, openHostPage, Playground, test } from '../page';
+import { expect, FRESH, openHostPage, Playground, test } from '../page';
 import { frames } from '../scheduler';
 import { shareTab } from '../share';
 
@@ -163,7 +163,7 @@ test('whatever stands in the address, the page names what is wrong and goes on w
   await playground.advance(5);
 });
 
-test('a run too long for a link is offered as a file, and says so', async ({ playground, page }) => {
+test('a run too long for a link is offered as a file, and still opens from an embed', FRESH, async ({ playground, page }) => {
   await playground.elect();
   await playground.call((element) => {
     for (let number = 0; number < 160; number += 1) {
@@ -174,10 +174,26 @@ test('a run too long for a link is offered as a file, and says so', async ({ pla
   const before = page.url();
   await playground.press('y');
   const sheet = playground.host.getByRole('dialog', { name: 'Share' });
-  await expect(sheet).toContainText(/This run takes \d+ characters, and at most 8000 fit/);
+  await expect(sheet).toContainText(/This run takes \d+ characters, but a link holds at most 8000/);
   await expect(sheet.getByRole('button', { name: 'Copy link' })).toHaveAttribute('aria-disabled', 'true');
-  await expect(sheet.getByRole('button', { name: 'Save the run as JSON' })).toBeEnabled();
+  await expect(sheet.getByRole('button', { name: 'Save the run as JSON' })).toBeFocused();
   expect(page.url()).toBe(before);
+
+  const fingerprint = await playground.fingerprint();
+  await playground.press('Escape');
+  await playground.call((element) => {
+    element.setAttribute('full-page', './');
+    element.setAttribute('controls', 'auto');
+    element.style.cssText = 'width: 600px; height: 400px; min-height: 0';
+  });
+  const link = playground.host.locator('a.remix');
+  await link.focus();
+  const address = (await link.getAttribute('href')) ?? '';
+  expect(address.length).toBeGreaterThan(8_000);
+  await page.goto('about:blank');
+  await page.goto(address);
+  await playground.ready();
+  await expect.poll(() => playground.fingerprint()).toBe(fingerprint);
 });
 
 test('a saved file opens again, by button and by dropping it', async ({ playground, page }) => {

@@ -4,7 +4,7 @@ import type { Scenario } from '../engine/types';
 import { isExpected, messageOf } from '../ui/errors';
 import { arrive, scenarioOf } from '../storage/open-link';
 import { isScenario, readScenario } from '../storage/file';
-import { ATTRIBUTE_CHARACTERS_MAX, readFragment } from '../storage/parse-link';
+import { readFragment } from '../storage/parse-link';
 import { fetchScenes } from '../storage/scenes';
 import { EMBED } from '../i18n/en/embed';
 import { refuse } from '../engine/refusal';
@@ -42,7 +42,7 @@ export async function openLink(ui: UiController, text: string): Promise<void> {
   const { live } = ui;
   if (!live) return;
   try {
-    const link = readFragment(text.startsWith('#') ? text : `#${text}`, ATTRIBUTE_CHARACTERS_MAX);
+    const link = readFragment(text.startsWith('#') ? text : `#${text}`);
     if (!link) return;
     // Links come from attributes and from `setState`, so from the author, whom `readonly` does not restrict.
     ui.open(scenarioOf(live, link), true);

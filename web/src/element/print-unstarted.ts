@@ -9,7 +9,7 @@ import { type Assets, prepareAssets } from '../export/print/assets';
 import { blockingFetch } from '../export/print/blocking-fetch';
 import type { Print } from '../export/print/print';
 import { parseScenario } from '../storage/file';
-import { ATTRIBUTE_CHARACTERS_MAX, readFragment } from '../storage/parse-link';
+import { readFragment } from '../storage/parse-link';
 import { isExpected } from '../ui/errors';
 import type { Lazy } from '../ui/lazy';
 import { isLink, sceneOf } from './load-scenario';
@@ -39,7 +39,7 @@ function firstMoment(ui: UiController, assets: Assets): Simulation | undefined {
   // A feature needs a further module.
   if (featureOfAttributes(ui) || (src && name)) return undefined;
   const run = Simulation.start(assets.open, scenarioFromAttributes(element));
-  const link = name && isLink(name) ? readFragment(name.replace(/^#?/, '#'), ATTRIBUTE_CHARACTERS_MAX) : null;
+  const link = name && isLink(name) ? readFragment(name.replace(/^#?/, '#')) : null;
   let scenario: Scenario | undefined;
   if (src) scenario = parseScenario(blockingFetch(new URL(src, document.baseURI)));
   else if (name) scenario = link ? run.decode(link.bytes) : sceneOf(assets.scenes(), name);

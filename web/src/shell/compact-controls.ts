@@ -2,7 +2,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import { action } from '../commands/actions';
-import { LINK_CHARACTERS_MAX } from '../storage/parse-link';
+import { FRAGMENT_CHARACTERS_MAX } from '../storage/parse-link';
 import { BAR } from '../i18n/en/embed';
 import { adopt } from '../ui/adopt-styles';
 import styles from '../styles/compact-controls.css';
@@ -30,7 +30,7 @@ function slimBar(ui: UiController, line: unknown): TemplateResult {
   const leave = (event: Event): void => {
     const link = event.currentTarget as HTMLAnchorElement;
     const fragment = ui.linkFragment();
-    link.href = new URL(fragment.length <= LINK_CHARACTERS_MAX ? fragment : '#', new URL(ui.elsewhere ?? '', document.baseURI)).href;
+    link.href = new URL(fragment.length <= FRAGMENT_CHARACTERS_MAX ? fragment : '#', new URL(ui.elsewhere ?? '', document.baseURI)).href;
   };
   return controlBar(ui, line, html`${jumpButtons(ui)} ${ui.recording?.barEnd?.()}
     ${offersHeal(ui) ? actionButton(ui, 'heal', 'heal') : nothing}

@@ -8,7 +8,7 @@ import { WORDS } from '../i18n/format';
 import { spokenLanguage } from '../i18n/languages';
 import { BLOCK_BYTES_MAX, blockText, fenced, figureOfRun } from '../storage/figure-block';
 import { type NotesForm, figureHtml, notesHtml } from '../storage/notes-html';
-import { ATTRIBUTE_CHARACTERS_MAX } from '../storage/parse-link';
+import { FRAGMENT_CHARACTERS_MAX } from '../storage/parse-link';
 import { copyText } from '../ui/clipboard';
 
 const FORMS: readonly NotesForm[] = ['iframe', 'element'];
@@ -23,6 +23,10 @@ function siteFolder({ ownsPage, elsewhere }: UiController): string {
   const page = ownsPage ? location : Object.assign(document.createElement('a'), { href: elsewhere });
   return /^https?:$/.test(page.protocol) ? page.origin + page.pathname.replace(/[^/]*$/, '') : '';
 }
+
+/** A further line for the description of a link or of HTML, if other readers cannot reach this site. */
+export const localWarning = (ui: UiController): TemplateResult | undefined =>
+  LOCAL_HOST.test(siteFolder(ui)) ? html`<br />${SHARE.onlyLocal}` : undefined;
 
 export class ShareHtml {
   private form: NotesForm = 'iframe';
@@ -48,7 +52,7 @@ export class ShareHtml {
         <button type="button" data-part="copy-html" aria-describedby="about-html" @click=${() => this.ui.attempt(() => this.copy(form, folder))}>${SHARE.html}</button>
         ${hasChoice ? html`<span role="radiogroup" aria-label=${SHARE.htmlForm}>${FORMS.map(choice)}</span>` : nothing}
       </div>
-      <p id="about-html" class="quiet">${lesson?.about(folder !== '') ?? aboutRun} ${LOCAL_HOST.test(folder) ? SHARE.htmlLocal : nothing}</p>
+      <p id="about-html" class="quiet">${lesson?.about(folder !== '') ?? aboutRun}${localWarning(this.ui)}</p>
       ${lesson ? nothing : this.figure(folder)}
       ${
         this.uncopied
@@ -81,7 +85,7 @@ export class ShareHtml {
   private copyBlock(): void {
     const block = fenced(blockText(figureOfRun(this.ui.linkFragment(), this.ui.serverCount)));
     if (block.length <= BLOCK_BYTES_MAX) this.write(block, SHARE.blockCopied);
-    else this.finish(SHARE.tooLong(block.length, BLOCK_BYTES_MAX), false);
+    else this.finish(SHARE.tooLongForNotes(block.length, BLOCK_BYTES_MAX), false);
   }
 
   private choose(form: NotesForm): void {
@@ -112,8 +116,8 @@ export class ShareHtml {
   /** Refuses a run that is too long for an attribute. */
   private withFragment(use: (fragment: string) => void): void {
     const fragment = this.ui.linkFragment();
-    if (fragment.length <= ATTRIBUTE_CHARACTERS_MAX) use(fragment);
-    else this.finish(SHARE.tooLong(fragment.length, ATTRIBUTE_CHARACTERS_MAX), false);
+    if (fragment.length <= FRAGMENT_CHARACTERS_MAX) use(fragment);
+    else this.finish(SHARE.tooLongForNotes(fragment.length, FRAGMENT_CHARACTERS_MAX), false);
   }
 
   private write(text: string, notice: string): void {

@@ -6,6 +6,7 @@ import type { Place } from '../controller/place';
 import type { UiController } from '../controller/ui-controller';
 import { SHARE } from '../i18n/en/share';
 import { copyLater, type CopyText } from '../ui/clipboard';
+import { localWarning } from './share-html';
 
 /** The playground's own page, without a place and without the sender's settings. */
 export const playgroundAddress = ({ ownsPage, elsewhere }: UiController): URL =>
@@ -44,5 +45,5 @@ export function placeLinkButton(ui: UiController): TemplateResult | undefined {
     copyLater((copy) => copyPlaceLink(ui, copy));
   };
   return html`<button type="button" class="primary" data-part="copy-guide-link" autofocus aria-describedby="about-guide-link" @click=${press}>${SHARE.guideLink}</button>
-    <p id="about-guide-link" class="quiet">${ui.place?.aboutLink?.() ?? SHARE.guideLinkTells}</p>`;
+    <p id="about-guide-link" class="quiet">${ui.place?.aboutLink?.() ?? SHARE.guideLinkTells}${localWarning(ui)}</p>`;
 }

@@ -28,7 +28,7 @@ import type { Course } from '../controller/course';
 import { hasCourse } from '../controller/feature';
 import { loadCourse } from '../controller/open-feature';
 import { copyPlaceLink, placeLinkButton, playgroundAddress } from './share-place';
-import { ShareHtml } from './share-html';
+import { localWarning, ShareHtml } from './share-html';
 
 const PAGES = ['link', 'embed', 'more'] as const;
 type Page = (typeof PAGES)[number];
@@ -109,17 +109,19 @@ export class Share {
     const placeLink = placeLinkButton(ui);
     if (!this.showsRun) return placeLink ?? html`<p class="quiet">${ui.recording?.refusal('share-run') ?? SHARE.noLink}</p>`;
     const fits = this.hash.length <= LINK_CHARACTERS_MAX;
-    return html`${placeLink}<button type="button" class=${fits && hasAddress && !placeLink ? 'primary' : ''} data-part="copy-link" autofocus aria-disabled=${fits && hasAddress ? 'false' : 'true'} aria-describedby="about-link" @click=${(event: Event) => this.pressedCopy(event, fits && hasAddress)}>
+    const canCopy = fits && hasAddress;
+    return html`${placeLink}<button type="button" class=${canCopy && !placeLink ? 'primary' : ''} data-part="copy-link" ?autofocus=${canCopy} aria-disabled=${!canCopy} aria-describedby="about-link" @click=${(event: Event) => this.pressedCopy(event, canCopy)}>
         ${SHARE.link}
       </button>
       <p id="about-link" class=${fits ? 'quiet' : 'too-long'}>
         ${hasAddress ? (fits ? SHARE.linkTells : SHARE.tooLong(this.hash.length, LINK_CHARACTERS_MAX)) : SHARE.notHere}
+        ${canCopy && !placeLink ? localWarning(ui) : nothing}
       </p>
-      ${fits && hasAddress ? nothing : this.saveButton()}`;
+      ${canCopy ? nothing : this.saveButton()}`;
   }
 
   private saveButton(): TemplateResult {
-    return html`<button type="button" data-part="save" aria-describedby="about-save" @click=${(event: Event) => (this.ui.attempt(() => this.save()), close(event))}>${SHARE.save}</button>
+    return html`<button type="button" data-part="save" ?autofocus=${this.page === 'link'} aria-describedby="about-save" @click=${(event: Event) => (this.ui.attempt(() => this.save()), close(event))}>${SHARE.save}</button>
       <p id="about-save" class="quiet">${SHARE.saveTells}</p>`;
   }
 

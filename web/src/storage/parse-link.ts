@@ -4,10 +4,10 @@ import { LINKS } from '../i18n/en/links';
 import { WRONG } from '../i18n/en/argument-errors';
 import { type Link, toText } from './format-link';
 
-/** A longer link is cut off somewhere on its way. */
+/** The limit of a link that is copied to be sent. A longer one is cut off somewhere on its way. */
 export const LINK_CHARACTERS_MAX = 8_000;
-/** The limit in the attribute `scenario`, which no mail program or chat cuts short. */
-export const ATTRIBUTE_CHARACTERS_MAX = 400_000;
+/** The limit of what is read. An attribute or a figure's link passes through no mail program or chat. */
+export const FRAGMENT_CHARACTERS_MAX = 400_000;
 
 /** Why an address holds no run. */
 export class BadLink extends Error {
@@ -35,7 +35,7 @@ function wholeNumber(name: string, text: string, most: number): number {
 }
 
 /** What a fragment holds; null when it is none of ours. Whether the bytes are a run is for the door to say. */
-export function readFragment(hash: string, most = LINK_CHARACTERS_MAX): Link | null {
+export function readFragment(hash: string, most = FRAGMENT_CHARACTERS_MAX): Link | null {
   if (!/^#(r|t|n)=/.test(hash)) return null;
   if (hash.length > most) throw new BadLink(LINKS.tooLong(hash.length, most));
   const found = new Map<string, string>();

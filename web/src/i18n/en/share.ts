@@ -14,7 +14,9 @@ export const SHARE = spoken('share', {
   link: 'Copy link to this moment',
   linkTells: 'The link holds the whole run, its bookmarks and the current moment. Nothing is uploaded.',
   tooLong: (characters: number, most: number) =>
-    `This run takes ${characters} characters, and at most ${most} fit. Save it as a file instead.`,
+    `This run takes ${characters} characters, but a link holds at most ${most}. Save it as a file instead.`,
+  tooLongForNotes: (characters: number, most: number) =>
+    `This run takes ${characters} characters, but at most ${most} can be embedded. Save it as a file instead.`,
   notHere: 'Links are made on the Playground’s own page. A file can be saved here.',
   copied: (us: number) => `Link copied. It opens at ${timeText(us)}.`,
   notCopied: 'The browser did not allow copying: the link is in the address bar now.',
@@ -24,7 +26,7 @@ export const SHARE = spoken('share', {
   htmlForms: { iframe: 'Frame (iframe)', element: 'Element' },
   htmlTells: { iframe: 'Shows this moment in any page that accepts frames.', element: 'Shows this moment in a page that accepts scripts. You can add attributes and styles.' },
   htmlNoSite: 'Shows this moment in your page. Copy the Playground’s *.iife.js files into the folder of that page.',
-  htmlLocal: 'This address works only on your computer: for other readers, copy from a published Playground.',
+  onlyLocal: 'This address works only on your computer: for other readers, copy from a published Playground.',
   htmlCopied: (us: number) => `HTML copied: paste it into your notes. It opens at ${timeText(us)}.`,
   htmlNotCopied: 'The browser did not allow copying. Copy this text manually:',
   figure: 'Copy as a figure',
@@ -52,7 +54,7 @@ export const SHARE = spoken('share', {
   close: 'Close',
   untitled: (seed: number) => `Seed ${seed}`,
   about: (servers: number, us: number) => `${plural(servers, 'server', 'servers')}, up to ${timeText(us)}`,
-  badLink: (why: string) => `This link cannot be opened: ${why}. The current run is unchanged.`,
+  badLink: (why: string) => `This link cannot be opened: ${why}. Nothing has changed.`,
   badFile: (name: string, why: string) => `${name} cannot be opened: ${why}. The current run is unchanged.`,
   arrived: (us: number) => `The run is at ${timeText(us)}, as it was shared.`,
   opened: (name: string, marks: number) => `${name} is open. Press Play${marks > 0 ? `, or V for the first of its ${plural(marks, 'bookmark', 'bookmarks')}` : ''}.`,

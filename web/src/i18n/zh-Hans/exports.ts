@@ -50,7 +50,7 @@ export const exports: Catalogue['exports'] = {
   },
   trace: {
     save: '保存轨迹',
-    tells: '轨迹：到此刻为止发生的一切，每行一个事实，可由 raft-sim check 读取。第一次写盘时会另外下载一个部分。',
+    tells: '轨迹：到此刻为止发生的一切，每行一个事件，可由 raft-sim check 读取。首次导出时会额外加载一个模块。',
     writes: '正在重演这次运行并记录下来……',
     busy: '正在写轨迹。',
     tooLong: (megabytes) => `轨迹超过 ${megabytes} MB：用 raft-sim run --trace 可以从保存的运行写出任意长度的轨迹。`,
