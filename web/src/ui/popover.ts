@@ -38,5 +38,5 @@ export function hang(sheet: HTMLElement, button: HTMLElement, widthPx: number, e
   style.left = `${scrollX + Math.max(MARGIN_PX, Math.min(left, MARGIN_PX + room - width))}px`;
   style.top = isBelow ? `${scrollY + bottom + GAP_PX}px` : 'auto';
   style.bottom = isBelow ? 'auto' : `${innerHeight - scrollY - top + GAP_PX}px`;
-  style.transformOrigin = isBelow ? 'left top' : 'left bottom';
+  style.transformOrigin = isBelow ? '0 0' : '0 100%';
 }
