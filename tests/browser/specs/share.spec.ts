@@ -176,6 +176,7 @@ test('a run too long for a link is offered as a file, and still opens from an em
   const sheet = playground.host.getByRole('dialog', { name: 'Share' });
   await expect(sheet).toContainText(/This run takes \d+ characters, but a link holds at most 8000/);
   await expect(sheet.getByRole('button', { name: 'Copy link' })).toHaveAttribute('aria-disabled', 'true');
+  await expect(sheet.getByRole('button', { name: 'Save the run as JSON' })).toBeEnabled();
   await expect(sheet.getByRole('button', { name: 'Save the run as JSON' })).toBeFocused();
   expect(page.url()).toBe(before);
 
