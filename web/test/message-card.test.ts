@@ -7,6 +7,7 @@ import type { MessageRef } from '../src/engine/types';
 import type { InitialMessage, InitialServer, WorldOptions } from '../src/raft-playground';
 import { type CardContent, cardContent } from '../src/views/message/content';
 import { lineText } from '../src/views/message/decision';
+import { itemsOf } from '../src/views/message/items';
 import { inPastTense } from '../src/views/message/past-tense';
 import { FIGURE_7, start } from './message-truth/runs';
 
@@ -46,7 +47,10 @@ test('followers of Figure 7 refuse, or replace their entries', () => {
 
   const other = read(runWith(FIGURE_7, append(3, 10, 0)));
   assert.equal(marksOf(other), '9, 10 differs, 11');
-  assert.match(linesOf(other).at(-1) ?? '', /success false, prevLogIndex 10, conflictTerm 3, conflictIndex 7/);
+  assert.equal(
+    linesOf(other).at(-1),
+    'Reply: term 8, success false. Not in the paper: prevLogIndex 10, conflictTerm 3, conflictIndex 7.',
+  );
 
   const replaces = read(runWith(FIGURE_7, append(3, 3, 1)));
   assert.deepEqual(replaces.fields, {
@@ -56,8 +60,8 @@ test('followers of Figure 7 refuse, or replace their entries', () => {
     prevLogTerm: '1',
     entries: '1',
     leaderCommit: '0',
-    round: '0',
   });
+  assert.deepEqual(replaces.additions, { round: '0' });
   assert.equal(marksOf(replaces), '2, 3 matches, 4 conflicts, 5, …');
   assert.deepEqual(replaces.lines.map(({ rule }) => rule).slice(1, 4), ['consistency', 'conflict', 'store']);
   assert.ok(linesOf(replaces).includes('Its entry 4 has term 2, not 4, so it deletes entries 4 to 11.'));
@@ -152,4 +156,91 @@ test('the user’s requests have cards, and their values stay as they are in the
     inPastTense('S1 reads “is” as of index 2: “has”. It is done.'),
     'S1 read “is” as of index 2: “has”. It was done.',
   );
+});
+
+/** Runs until such a message is in flight, and reads it. */
+function readNext(run: Simulation, name: string): CardContent {
+  while (!run.state().messages_in_flight.some((message) => message.name === name)) run.step();
+  return read(run, latest(run, name));
+}
+
+/** The citations of a card, by the kind of the sentence that each follows. */
+function citationsOf({ lines }: CardContent): Record<string, string> {
+  const cited = itemsOf(lines)
+    .flat()
+    .filter(({ citation }) => citation);
+  return Object.fromEntries(cited.map(({ kind, citation }) => [kind, citation]));
+}
+
+const LEADER: InitialServer = { server: 1, role: 'leader', term: 2, log: [2] };
+
+test('each sentence cites its own rule of Figure 2', () => {
+  const run = runWith([LEADER, { server: 2, term: 1, log: [1] }], append(2, 0, 1));
+  run.apply({ kind: 'crash', server: 3 });
+  assert.deepEqual(citationsOf(read(run)), {
+    term_adopted: 'Figure 2, all servers',
+    heard_leader: 'rule for followers',
+    prev_matches: 'rule 2',
+    removed: 'rule 3',
+    appended: 'rule 4',
+  });
+  assert.deepEqual(citationsOf(readNext(run, 'AppendEntries reply')), {
+    matched: 'Figure 2, rule for leaders',
+    leader_commits: 'rule for leaders',
+    applies: 'all servers',
+  });
+  assert.deepEqual(
+    citationsOf(
+      read(
+        runWith(
+          [
+            { server: 1, role: 'candidate', term: 3 },
+            { server: 2, term: 2 },
+          ],
+          REQUEST,
+        ),
+      ),
+    ),
+    {
+      term_adopted: 'Figure 2, all servers',
+      vote_granted: 'rule 2',
+      timer_reset: 'rule for followers',
+    },
+  );
+});
+
+test('a reply has the two fields of Figure 2, and its additions apart', () => {
+  const { fields, additions } = readNext(runWith([LEADER], append(2, 0, 1)), 'AppendEntries reply');
+  assert.deepEqual(fields, { term: '2', success: 'true' });
+  assert.deepEqual(additions, { matchIndex: '1', round: '0' });
+});
+
+test('a deposed leader leads only its follower’s term', () => {
+  const run = runWith([LEADER, { server: 2, term: 2 }, { server: 3, term: 3 }], append(2, 0, 1));
+  assert.equal(linesOf(read(run))[0], 'S1 leads S2’s term, so S2 resets its election timer.');
+});
+
+test('a new leader’s first append explains its no-op, if it has one', () => {
+  const purposeWith = (noop_on_election: boolean): string =>
+    readNext(start({ options: { noop_on_election } }), 'AppendEntries').purpose?.sentences.join(' ') ?? '';
+  assert.match(purposeWith(true), /Entry 1 is a no-op.*§8/);
+  assert.doesNotMatch(purposeWith(false), /no-op/);
+});
+
+test('a follower uses a configuration after it has appended it', () => {
+  const run = start({ servers: 3, initial: { servers: [LEADER] } });
+  run.pass(500_000);
+  run.apply({ kind: 'set_members', voters: [1, 2], learners: [3] });
+  assert.deepEqual(
+    readNext(run, 'AppendEntries').lines.map(({ kind }) => kind),
+    ['heard_leader', 'prev_matches', 'appended', 'configuration_in_force', 'reply'],
+  );
+});
+
+test('an outdated TimeoutNow says why it is ignored', () => {
+  const run = start({ servers: 3, initial: { servers: [LEADER] } });
+  run.pass(500_000);
+  run.apply({ kind: 'transfer', server: 1, to: 2 });
+  run.apply({ kind: 'time_out', server: 2 });
+  assert.deepEqual(linesOf(readNext(run, 'TimeoutNow')), ['S2 ignores it: term 2 is lower than its own term 3.']);
 });

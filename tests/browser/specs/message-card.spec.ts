@@ -53,7 +53,7 @@ test('one click pauses and opens the card, and Deliver does what it says', async
   await expect(card.getByRole('link', { name: 'rule 2' })).toHaveAttribute('href', './summary.html#consistency');
   await expect(card).toHaveAccessibleName('AppendEntries, S1 → S3');
   expect(await playground.call((element) => element.playing)).toBe(false);
-  await expect(card.locator('.field-list')).toContainText(/prevLogIndex\s*1/);
+  await expect(card.locator('.field-list').first()).toContainText(/prevLogIndex\s*1/);
   await expect(card.getByRole('row').last()).toContainText(/no-op\s*matches.*x=1\s*conflicts/);
   await expect.poll(said).toContainEqual(expect.stringContaining('If it arrives now: Term 2 is higher than 1'));
   await expectNoServerCovered(playground);

@@ -145,7 +145,7 @@ fn an_append_of_several_terms_is_explained_as_one_message() {
     let text = "1 1 3 3 term 3\nS1 gets AE from S2: term 4, PLI 1, PLT 1, entries [1 2 4], LC 9";
     let expected = [
         "Term 4 is higher than 3, so S1 goes to term 4, where it has not voted yet.",
-        "S2 is the current leader, so S1 resets its election timer.",
+        "S2 leads S1's term, so S1 resets its election timer.",
         "S1 accepts: it has entry 1 of term 1.",
         "It already has entry 2.",
         "Its entry 3 has term 3, not 2, so it deletes entries 3 to 4.",

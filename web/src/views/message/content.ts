@@ -7,16 +7,15 @@ import type { MessageRef } from '../../engine/types';
 import { WORDS } from '../../i18n/format';
 import { type Columns, comparisonOf } from './comparison';
 import { decisionLines, type Line, lineText } from './decision';
-import { fieldTexts, titleOf } from './fields';
+import { type FieldTexts, fieldTexts, type FieldValues, titleOf } from './fields';
 import { inPastTense } from './past-tense';
 import { type Purpose, purposeOf } from './purpose';
 import { fieldsOfEtcd, sendingLine } from './source-line';
 import { CARD } from './texts/en';
 
-export interface CardContent {
+export interface CardContent extends FieldTexts {
   readonly reading: MessageReading;
   readonly title: string;
-  readonly fields: Readonly<Record<string, string>>;
   readonly columns: Columns | undefined;
   /** Undefined in a recording, whose causes only the list of all causes tells. */
   readonly purpose: Purpose | undefined;
@@ -70,7 +69,7 @@ export function cardContent(run: Run, ref: MessageRef): CardContent | null {
   return {
     reading,
     title: titleOf(reading),
-    fields: fieldTexts({ ...reading, fields: fieldsInLine ?? reading.fields }, isSimulated),
+    ...fieldTexts({ ...reading, fields: fieldsInLine ?? reading.fields }, isSimulated),
     columns: isSimulated ? comparisonOf(reading) : undefined,
     purpose: isSimulated ? purposeOf(run, reading) : undefined,
     source: fieldsInLine ? '' : line,
@@ -81,12 +80,18 @@ export function cardContent(run: Run, ref: MessageRef): CardContent | null {
   };
 }
 
+const spokenFields = (fields: FieldValues): string =>
+  Object.entries(fields)
+    .map((field) => field.join(' '))
+    .join(WORDS.sign.comma);
+
 /** The card in one text, for a screen reader. */
-export function spokenCard({ title, fields, purpose, source, isCutOff, head, lines }: CardContent): string {
-  const values = Object.entries(fields).map((field) => field.join(' '));
+export function spokenCard({ title, fields, additions, purpose, source, isCutOff, head, lines }: CardContent): string {
+  const added = spokenFields(additions);
   return [
     `${title}.`,
-    `${values.join(WORDS.sign.comma)}.`,
+    `${spokenFields(fields)}.`,
+    added && `${CARD.additions} ${added}.`,
     ...(purpose?.sentences ?? []),
     source,
     isCutOff ? CARD.cutOff : '',

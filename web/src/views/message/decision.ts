@@ -1,24 +1,17 @@
 /** What the receiver does with a message, as the lines of the card. */
 
 import type { LineName } from '../../catalogue/lines';
-import type {
-  Decision,
-  EntryId,
-  MessageContent,
-  MessageReading,
-  ReceiverStep,
-  Reception,
-  StepReason,
-} from '../../engine-data';
+import type { EntryId, MessageContent, MessageReading, ReceiverStep, Reception, StepReason } from '../../engine-data';
 import type { EventRecord } from '../../engine/types';
 import { RULES } from '../../i18n/en/rules';
 import { sentence } from '../../i18n/event-text';
 import { serverNames, WORDS } from '../../i18n/format';
 import { sectionText } from '../../i18n/section-text';
-import { fieldTexts } from './fields';
+import { fieldTexts, type FieldValues } from './fields';
 import { inPastTense } from './past-tense';
 import { entriesText, reasonSentence } from './reason-sentence';
 import { lineOfReason } from './rule-line';
+import { causesFirst, decisionOf, kindOf } from './step-order';
 import { CARD } from './texts/en';
 
 export interface Line {
@@ -27,6 +20,8 @@ export interface Line {
   readonly text: string;
   /** Values that follow the text. They may be the user's. */
   readonly values?: string;
+  /** The values of a reply that the paper's reply lacks. */
+  readonly additions?: string;
   /** The rule behind it, in "Raft on one page". */
   readonly rule?: LineName | undefined;
   /** The section of the paper or the dissertation, for a rule that Figure 2 lacks. */
@@ -35,9 +30,6 @@ export interface Line {
 
 /** At most this many changed keys are listed. */
 const KEYS_MAX = 3;
-
-const decisionOf = (step: ReceiverStep): Decision | undefined =>
-  'record' in step ? (step.record['event'] as Decision | undefined) : undefined;
 
 /** The solver's sentence, except where a run needs a shorter or more general one. */
 export function reasonText(me: number, reason: StepReason): string {
@@ -55,15 +47,29 @@ function uncertainEntries(record: EventRecord): string {
   return first > last ? '' : CARD.steps.mayBeLost(entriesText({ first, last }));
 }
 
+/** The source of a reason that has a line in "Raft on one page", but none in Figure 2. */
+function sectionOf(kind: StepReason['kind'], message: string): string {
+  if (kind === 'old_reply') return sectionText('P§5.1');
+  if (message !== 'InstallSnapshot') return '';
+  if (kind === 'heard_leader') return sectionText('P§7');
+  return kind === 'old_request' ? sectionText('P Fig. 13') : '';
+}
+
+function isResetByVote(step: ReceiverStep): boolean {
+  const decision = decisionOf(step);
+  return decision?.kind === 'timer_reset' && decision.reason.because === 'granted_vote';
+}
+
 /** A step with its reason, as it holds for a server that follows all rules. */
 function fullLine({ to: me, name }: MessageReading, step: ReceiverStep): Line {
   if ('reason' in step) {
     const { reason } = step;
-    const section = reason.kind === 'old_reply' ? sectionText('P§5.1') : '';
+    const section = sectionOf(reason.kind, name);
     return { kind: reason.kind, text: reasonText(me, reason), rule: lineOfReason(reason.kind, name), section };
   }
   const { text, section } = sentence(step.record);
-  const kind = decisionOf(step)?.kind ?? step.record.kind;
+  const kind = kindOf(step);
+  if (isResetByVote(step)) return { kind, text: CARD.plain.timer(me), rule: 'timer' };
   const own: Partial<Record<string, (me: number) => string>> = {
     timer_reset: CARD.plain.timer,
     lost: step.record['why'] === 'receiver_down' ? CARD.steps.crashed : undefined,
@@ -116,12 +122,10 @@ function plainText(me: number, step: ReceiverStep): string | undefined {
 }
 
 /** Up to the first difference from a server with all rules, the usual reasons hold. There the disabled rules are named. */
-function stepLines(
-  reading: MessageReading,
-  { steps, disabled, with_all_rules }: Reception,
-  tense: (text: string) => string,
-): Line[] {
-  const differs = steps.findIndex((step, at) => JSON.stringify(step) !== JSON.stringify(with_all_rules[at]));
+function stepLines(reading: MessageReading, reception: Reception, tense: (text: string) => string): Line[] {
+  const { disabled } = reception;
+  const [steps, withAllRules] = [causesFirst(reception.steps), causesFirst(reception.with_all_rules)];
+  const differs = steps.findIndex((step, at) => JSON.stringify(step) !== JSON.stringify(withAllRules[at]));
   const first = disabled.length === 0 || differs < 0 ? steps.length : differs;
   const lines = steps.map((step, at): Line => {
     const full = fullLine(reading, step);
@@ -131,7 +135,7 @@ function stepLines(
     return plain === undefined ? { ...full, text: tense(full.text) } : { kind: full.kind, text: tense(plain) };
   });
   const warnings = disabled.map((rule): Line => ({ kind: 'disabled', text: CARD.steps.disabled(RULES.list[rule][0]) }));
-  const otherwise = with_all_rules[first];
+  const otherwise = withAllRules[first];
   if (otherwise)
     warnings.push({
       ...fullLine(reading, otherwise),
@@ -156,10 +160,14 @@ function appliedLines({ before, after }: Reception, tense: (text: string) => str
 /** These are the same as in the request, or mean nothing outside it. */
 const ECHOED = ['round', 'context', 'clientId', 'sequenceNum'];
 
-function briefFields(message: MessageContent): string {
+function briefFields(message: MessageContent): { values: string; additions: string } {
   const isEmpty = (name: string): boolean => message.to === 0 && message.fields[name] === null;
-  const shown = Object.entries(fieldTexts(message, true)).filter(([name]) => !ECHOED.includes(name) && !isEmpty(name));
-  return shown.map((field) => field.join(' ')).join(', ');
+  const brief = (values: FieldValues): string => {
+    const shown = Object.entries(values).filter(([name]) => !ECHOED.includes(name) && !isEmpty(name));
+    return shown.map((field) => field.join(' ')).join(', ');
+  };
+  const { fields, additions } = fieldTexts(message, true);
+  return { values: brief(fields), additions: brief(additions) };
 }
 
 /** These lines have no tense: in the past, a crash may have come between the decision and the save. */
@@ -169,12 +177,12 @@ function sendLines({ from }: MessageReading, { sends, saves_first }: Reception):
   for (const sent of sends) {
     if (sent.to === 0) {
       if (!lines.some(({ kind }) => kind === 'answer'))
-        lines.push({ kind: 'answer', text: CARD.steps.answers, values: briefFields(sent) });
+        lines.push({ kind: 'answer', text: CARD.steps.answers, ...briefFields(sent) });
     } else if (sent.to === from && sent.name.endsWith(' reply')) {
       lines.push({
         kind: 'reply',
         text: saves_first ? CARD.steps.replyAfterSave : CARD.steps.reply,
-        values: briefFields(sent),
+        ...briefFields(sent),
       });
     } else receivers.set(sent.name, (receivers.get(sent.name) ?? new Set<number>()).add(sent.to));
   }
@@ -185,13 +193,15 @@ function sendLines({ from }: MessageReading, { sends, saves_first }: Reception):
 }
 
 /** The reason for a reception without any step. The service around raft-core records none. */
-function idleText({ from, to: me, status }: MessageReading, { before, sends }: Reception): string {
+function idleText({ from, to: me, status, fields }: MessageReading, { before, sends }: Reception): string {
   if (!before) return CARD.steps.outdated;
   if (!before.up) return CARD.steps.crashed(me);
   const isHeldUp = before.paused || before.step_ms > 0 || before.backlog > 0;
   if (from === 0 && status === 'in_flight' && isHeldUp) return CARD.steps.queued(me);
   if (from === 0 && before.role !== 'leader' && sends.length > 0) return CARD.steps.notLeader(me);
-  return sends.length > 0 ? '' : CARD.steps.idle(me);
+  if (sends.length > 0) return '';
+  const term = Number(fields['term']);
+  return term < before.current_term ? CARD.steps.oldTerm(me, term, before.current_term) : CARD.steps.idle(me);
 }
 
 /** In the past tense for a message that has ended. */
@@ -215,4 +225,7 @@ export function decisionLines(reading: MessageReading): Line[] {
 }
 
 /** A line as plain text, for a screen reader. */
-export const lineText = ({ text, values }: Line): string => (values ? `${text}${WORDS.sign.gap}${values}.` : text);
+export function lineText({ text, values, additions }: Line): string {
+  const parts = [text, values && `${values}.`, additions && `${CARD.additions}${WORDS.sign.gap}${additions}.`];
+  return parts.filter(Boolean).join(WORDS.sign.gap);
+}

@@ -9,6 +9,22 @@ import { CARD } from './texts/en';
 const FIRST = `term nextTerm leaderId candidateId prevLogIndex prevLogTerm lastLogIndex lastLogTerm lastIncludedIndex
   lastIncludedTerm voteGranted success`.split(/\s+/);
 const SERVERS = ['leaderId', 'candidateId', 'leaderHint', 'vote'];
+/** The fields that raft-core adds to the messages of Figures 2 and 13. */
+const ADDITIONS: Readonly<Record<string, readonly string[]>> = {
+  RequestVote: ['leadershipTransfer'],
+  AppendEntries: ['round'],
+  'AppendEntries reply': ['matchIndex', 'prevLogIndex', 'conflictTerm', 'conflictIndex', 'round'],
+  InstallSnapshot: ['lastConfig', 'round'],
+  'InstallSnapshot reply': ['lastIncludedIndex', 'offset', 'done', 'round'],
+};
+
+export type FieldValues = Readonly<Record<string, string>>;
+
+export interface FieldTexts {
+  readonly fields: FieldValues;
+  /** The fields that the paper's message lacks. Empty in a recording. */
+  readonly additions: FieldValues;
+}
 
 /** The entries that a simulated AppendEntries carries. */
 export const entriesOf = ({ fields }: MessageContent): readonly EntryState[] =>
@@ -30,10 +46,17 @@ function valueText(name: string, value: unknown, isSimulated: boolean): string {
   return value === null ? CARD.nothing : String(value);
 }
 
-export function fieldTexts({ fields }: MessageContent, isSimulated: boolean): Record<string, string> {
+export function fieldTexts(message: MessageContent, isSimulated: boolean): FieldTexts {
   const rank = (name: string): number => (FIRST.includes(name) ? FIRST.indexOf(name) : FIRST.length);
   // Only the election of a transfer has a use for this flag.
-  const all = Object.entries(fields).filter(([name, value]) => !isSimulated || name !== 'leadershipTransfer' || value);
+  const all = Object.entries(message.fields).filter(
+    ([name, value]) => !isSimulated || name !== 'leadershipTransfer' || value,
+  );
   if (!isSimulated) all.sort(([one], [other]) => rank(one) - rank(other));
-  return Object.fromEntries(all.map(([name, value]) => [name, valueText(name, value, isSimulated)]));
+  const texts = all.map(([name, value]) => [name, valueText(name, value, isSimulated)] as const);
+  const added = isSimulated ? (ADDITIONS[message.name] ?? []) : [];
+  return {
+    fields: Object.fromEntries(texts.filter(([name]) => !added.includes(name))),
+    additions: Object.fromEntries(texts.filter(([name]) => added.includes(name))),
+  };
 }

@@ -1,15 +1,12 @@
-/** Joins the lines of a decision to the numbered items of the card, each with its rules. */
+/** Joins the lines of a decision to the numbered items of the card, and cites the rule of each sentence. */
 
 import { type LineName, LINES } from '../../catalogue/lines';
-import { WORDS } from '../../i18n/format';
 import type { Line } from './decision';
 import { CARD } from './texts/en';
 
-export interface Item {
-  readonly lines: readonly Line[];
-  readonly rules: string;
-  /** The first of these rules. */
-  readonly rule: LineName | undefined;
+export interface CitedLine extends Line {
+  /** Empty if it has no rule, or shares the citation of the next sentence. */
+  readonly citation: string;
 }
 
 /** Neighbours from one of these lists are one item. */
@@ -39,23 +36,25 @@ function headingOf(rule: LineName): string {
   return rule === 'timer' ? CARD.rules.followers : CARD.rules.all;
 }
 
-/** A receiver's numbered rules say more than a heading does. `label` is empty for a rule that Figure 2 lacks. */
-function rulesOf(lines: readonly Line[]): { label: string; rule: LineName | undefined } {
-  const rules = lines.flatMap(({ rule, section }) => (rule && !section ? rule : []));
-  const numbers = [...new Set(rules.flatMap((rule) => LINES[rule].number ?? []))].sort();
-  const rule = rules.find((one) => LINES[one].number === numbers[0]);
-  if (!rule) return { label: '', rule: lines[0]?.rule };
-  if (numbers.length === 0) return { label: headingOf(rule), rule };
-  return { label: CARD.rules.numbered(numbers.join(WORDS.sign.list), numbers.length), rule };
+/** Empty for a line that Figure 2 lacks. */
+function placeInFigure({ rule, section }: Line): string {
+  if (!rule || section) return '';
+  const { number } = LINES[rule];
+  return number ? CARD.rules.numbered(number) : headingOf(rule);
 }
 
-/** The first rule from Figure 2 names the figure. */
-export function itemsOf(all: readonly Line[]): Item[] {
-  const groups = grouped(all).map((lines) => ({ lines, ...rulesOf(lines) }));
-  const first = groups.findIndex(({ label }) => label);
-  return groups.map(({ lines, label, rule }, at) => ({
-    lines,
-    rules: at === first ? CARD.rules.figure(label) : label || (lines[0]?.section ?? ''),
-    rule,
-  }));
+const sourceOf = (line: Line): string => line.section || placeInFigure(line);
+
+function cited(line: Line, next: Line | undefined): CitedLine {
+  const isShared = next !== undefined && sourceOf(next) === sourceOf(line);
+  return { ...line, citation: isShared ? '' : sourceOf(line) };
+}
+
+/** The first citation from Figure 2 names the figure. */
+export function itemsOf(all: readonly Line[]): CitedLine[][] {
+  const items = grouped(all).map((lines) => lines.map((line, at) => cited(line, lines[at + 1])));
+  const first = items.flat().find((line) => line.citation && placeInFigure(line));
+  const withFigure = (line: CitedLine): CitedLine =>
+    line === first ? { ...line, citation: CARD.rules.figure(line.citation) } : line;
+  return items.map((lines) => lines.map(withFigure));
 }

@@ -45,6 +45,14 @@ function ofAppend(reading: MessageReading, [sending, cause]: readonly EventRecor
   return decision?.kind === 'read_waits' ? CARD.why.read(from) : CARD.why.heartbeat(from, to);
 }
 
+/** Explains an empty entry that begins its sender's term. */
+function ofNoOp(reading: MessageReading): string[] {
+  const [first] = entriesOf(reading);
+  if (!first || first.command !== null || first.configuration !== null) return [];
+  const beginsTerm = first.term === numberOf(reading, 'term') && first.term > numberOf(reading, 'prevLogTerm');
+  return beginsTerm ? [CARD.why.noOp(first.index)] : [];
+}
+
 function ofReply(run: Run, { name, from, to }: MessageReading, causes: readonly EventRecord[]): Purpose {
   const delivery = causes.find(({ kind }) => kind === 'delivered');
   const isRequest =
@@ -91,6 +99,6 @@ export function purposeOf(run: Run, reading: MessageReading): Purpose {
   if (causes[0]?.time_us === 0 && !causes[0].cause) return { sentences: [...copy, CARD.why.initial] };
   const purpose = reading.name.endsWith(' reply')
     ? ofReply(run, reading, causes)
-    : { sentences: [ofRequest(reading, causes)] };
+    : { sentences: [ofRequest(reading, causes), ...ofNoOp(reading)] };
   return { ...purpose, sentences: [...copy, ...purpose.sentences] };
 }

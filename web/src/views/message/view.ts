@@ -3,8 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { WORDS } from '../../i18n/format';
 import type { CardContent } from './content';
-import type { Line } from './decision';
-import { type Item, itemsOf } from './items';
+import { type CitedLine, itemsOf } from './items';
 import { logTable } from './log-table';
 import { fieldList } from './parts';
 import { lineLink } from './rule-line';
@@ -25,11 +24,20 @@ export interface CardActions {
   close(): void;
 }
 
-const linePart = ({ kind, text, values }: Line): TemplateResult =>
-  html`<span data-step=${kind}>${text} ${values ? html`<b>${values}</b> ` : nothing}</span>`;
+const linePart = ({ kind, text, values, additions, rule, citation }: CitedLine): TemplateResult =>
+  html`<span data-step=${kind}>${text} ${values ? html`<b>${values}</b> ` : nothing}</span>
+    ${citation ? html`<small>${lineLink(rule, citation)}</small> ` : nothing}
+    ${additions ? html`<small class="message-additions">${CARD.additions} ${additions}</small>` : nothing}`;
 
-const listItem = ({ lines, rules, rule }: Item): TemplateResult =>
-  html`<li>${lines.map(linePart)}${rules ? html`<small>${lineLink(rule, rules)}</small>` : nothing}</li>`;
+const listItem = (lines: readonly CitedLine[]): TemplateResult => html`<li>${lines.map(linePart)}</li>`;
+
+function fieldsPart({ fields, additions }: CardContent): TemplateResult {
+  if (Object.keys(additions).length === 0) return fieldList(fields);
+  return html`<div>
+    ${fieldList(fields)}
+    <div class="message-additions">${CARD.additions} ${fieldList(additions, new Map([['round', CARD.round]]))}</div>
+  </div>`;
+}
 
 function purposePart({ purpose, reading: { sent } }: CardContent, actions: CardActions): unknown {
   const request = purpose?.request;
@@ -55,14 +63,14 @@ function footer({ reading: { from, to, status } }: CardContent, actions: CardAct
 }
 
 export function cardView(content: CardContent, actions: CardActions): TemplateResult {
-  const { reading, title, fields, columns, purpose, source, isCutOff, head, verdict, lines } = content;
+  const { reading, title, columns, purpose, source, isCutOff, head, verdict, lines } = content;
   return html`<section class="message-card" aria-labelledby="message-title" data-status=${reading.status ?? nothing}>
     <div class="message-head">
       <h2 id="message-title" tabindex="-1">${title}</h2>
       <button type="button" class="plain" data-part="message-close" aria-label=${CARD.close} title=${CARD.close} @click=${() => actions.close()}>×</button>
     </div>
     <div class="message-body" tabindex="0" role="group" aria-labelledby="message-title">
-      ${fieldList(fields, new Map(purpose ? [['round', CARD.round]] : []))} ${purpose ? nothing : html`<p class="quiet">${CARD.recorded.only}</p>`}
+      ${fieldsPart(content)} ${purpose ? nothing : html`<p class="quiet">${CARD.recorded.only}</p>`}
       ${source ? html`<code>${source}</code>` : nothing} ${columns ? logTable(reading, columns) : nothing} ${purposePart(content, actions)}
       <div class="message-steps">
         ${isCutOff ? html`<p data-step="cut-off">${CARD.cutOff}</p>` : nothing}

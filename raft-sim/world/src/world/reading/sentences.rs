@@ -26,7 +26,7 @@ pub fn sentence(me: &str, reason: &Reason) -> String {
         R::SteppedDown => format!("{me} becomes a follower."),
         R::Yielded { leader } => format!("S{leader} has won this term, so {me} becomes a follower. Its vote stays."),
         R::OldRequest { term, own_term } => format!("{me} refuses: term {term} is lower than its own term {own_term}."),
-        R::HeardLeader { leader } => format!("S{leader} is the current leader, so {me} resets its election timer."),
+        R::HeardLeader { leader } => format!("S{leader} leads {me}'s term, so {me} resets its election timer."),
         R::LogTooShort { index, last } => format!("{me} refuses: it has no entry {index}. Its last index is {last}."),
         R::OtherTerm { index, term, own_term } => {
             format!("{me} refuses: its entry {index} has term {own_term}, not {term}. A refusal deletes nothing.")

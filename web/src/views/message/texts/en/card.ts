@@ -10,7 +10,8 @@ export const CARD = translatable({
   unknown: 'This run has no record of that message.',
   cutOff: 'Its link is cut, so it will not arrive unless you deliver it by hand.',
   nothing: 'none',
-  round: 'Not in the paper: the number of the leader’s round of heartbeats. Replies repeat it, which confirms reads.',
+  additions: 'Not in the paper:',
+  round: 'The number of the leader’s round of heartbeats. Replies repeat it, which confirms reads.',
   buttons: { deliver: 'Deliver', hold: 'Hold', release: 'Release', drop: 'Drop', more: 'More' },
   previous: 'Previous message',
   next: 'Next message',
@@ -72,6 +73,8 @@ export const CARD = translatable({
     crashed: (me: number) => `S${me} has crashed, so the message is lost.`,
     queued: (me: number) => `S${me} is paused or slow, so the message waits in its queue.`,
     idle: (me: number) => `S${me} decides nothing.`,
+    oldTerm: (me: number, term: number, own: number) =>
+      `S${me} ignores it: term ${term} is lower than its own term ${own}.`,
     outdated: 'The client no longer waits for this answer.',
     lostRequest: 'Its server crashed, or had a full queue.',
     disabled: (text: string) => `Disabled rule: ${text}`,
@@ -95,7 +98,7 @@ export const CARD = translatable({
   },
   rules: {
     figure: (text: string) => `Figure 2, ${text}`,
-    numbered: (numbers: string, count: number) => `${count === 1 ? 'rule' : 'rules'} ${numbers}`,
+    numbered: (number: number) => `rule ${number}`,
     all: 'all servers',
     followers: 'rule for followers',
     candidates: 'rule for candidates',
@@ -111,6 +114,8 @@ export const CARD = translatable({
     timeoutNow: (from: number, to: number) =>
       `S${from} was transferring its leadership to S${to}, which had all its entries.`,
     elected: (from: number, term: number) => `S${from} had just won term ${term}, and told the others at once.`,
+    noOp: (index: number) =>
+      `Entry ${index} is a no-op: a new leader must commit an entry of its own term to learn which earlier ones are committed (§8).`,
     heartbeat: (from: number, to: number) =>
       `A heartbeat: S${from} sent it so that S${to} starts no election, and learns what is committed.`,
     appended: (from: number) => `S${from} had appended to its own log, and copied that to its followers.`,

@@ -18,7 +18,7 @@ export const REASONS = translatable({
     old_request: (me: number, term: number, own: number) =>
       `S${me} refuses: term ${term} is lower than its own term ${own}.`,
     heard_leader: (me: number, leader: number) =>
-      `S${leader} is the current leader, so S${me} resets its election timer.`,
+      `S${leader} leads S${me}’s term, so S${me} resets its election timer.`,
     log_too_short: (me: number, index: number, last: number) =>
       `S${me} refuses: it has no entry ${index}. Its last index is ${last}.`,
     other_term: (me: number, index: number, term: number, own: number) =>

@@ -12,7 +12,7 @@ export const REASONS: typeof en.REASONS = {
     stepped_down: (me) => `S${me} 成为跟随者。`,
     yielded: (me, leader) => `S${leader} 已在本任期当选，S${me} 成为跟随者，已投的票不变。`,
     old_request: (me, term, own) => `S${me} 拒绝：任期 ${term} 低于自己的任期 ${own}。`,
-    heard_leader: (me, leader) => `S${leader} 是现任领导者，S${me} 重置选举定时器。`,
+    heard_leader: (me, leader) => `S${leader} 是 S${me} 所在任期的领导者，S${me} 重置选举定时器。`,
     log_too_short: (me, index, last) => `S${me} 拒绝：自己没有条目 ${index}，最后的索引是 ${last}。`,
     other_term: (me, index, term, own) =>
       `S${me} 拒绝：自己的条目 ${index} 属于任期 ${own}，不是任期 ${term}。拒绝时不删除条目。`,
