@@ -98,6 +98,10 @@ const CANDIDATES_MAX = 60;
 const PASSAGE_TERMS_MIN = { all: 9, ofField: 2 };
 const HITS_MAX = 10;
 const NEAREST_MAX = 3;
+/** The terms of a query such as "7 servers", which names the control for their number. */
+const CLUSTER_SIZE = /^\d+ server(?: cluster)?$/;
+
+const hitOf = (entry: Entry): Hit => ({ entry, sentence: entry.sentences[0] ?? '' });
 
 /** "What if a message is dropped?" has the same terms as "How do I drop a message?", but asks for an explanation. */
 const controlFactor = (typed: string): number => (HOW_TO.test(typed) ? 1.5 : QUESTION.test(typed) ? 0.1 : 1);
@@ -169,8 +173,7 @@ export class TextIndex {
 
   /** The main places, for an empty box and for a query that matches nothing. */
   places(): Hit[] {
-    const places = this.entries.filter(({ kind }) => kind === 'place');
-    return places.map((entry) => ({ entry, sentence: entry.sentences[0] ?? '' }));
+    return this.entries.filter(({ kind }) => kind === 'place').map(hitOf);
   }
 
   find(typed: string): Findings {
@@ -185,7 +188,7 @@ export class TextIndex {
     const titled = this.entries.find(
       (it) => it.kind !== 'manual' && it.title.toLowerCase() === typed.toLowerCase() && !listed.includes(it),
     );
-    if (titled) hits.splice(HITS_MAX - 1, 0, { entry: titled, sentence: titled.sentences[0] ?? '' });
+    if (titled) hits.splice(HITS_MAX - 1, 0, hitOf(titled));
     const isGood = named.length > 0 || ranked.slice(0, NEAREST_MAX).some((it) => it.coverage >= GOOD_COVERAGE_MIN);
     return { isGood, hits: (hits.length > 0 ? hits : this.places()).slice(0, isGood ? HITS_MAX : NEAREST_MAX) };
   }
@@ -194,7 +197,9 @@ export class TextIndex {
   private named(words: readonly string[]): Hit[] {
     const isTyped = (name: string): boolean => words.length > 0 && wordsOf(name).join() === words.join();
     const places = this.places().filter(({ entry }) => [entry.title, ...entry.topics].some(isTyped));
-    return places.map((hit) => ({ ...hit, isNamed: true }));
+    const isSize = CLUSTER_SIZE.test(termsOfWords(words).join(' '));
+    const controls = isSize ? this.entries.filter(({ id }) => id === 'control:server-count').map(hitOf) : [];
+    return [...places, ...controls].map((hit) => ({ ...hit, isNamed: true }));
   }
 
   private isIndexed(term: string): boolean {

@@ -47,7 +47,7 @@ const en = {
   logMarks: 'Marks in the grid',
   serverCount: {
     title: 'Number of servers',
-    steps: (setup: string): string => `Press “${setup}” in the corner of the stage, and choose a number.`,
+    steps: (setup: string): string => `Press “${setup}”, and choose a number.`,
   },
   /** Other names, by the id of a control or sign. Actions also have those of `SEARCH_WORDS`. */
   otherNames: {
@@ -90,7 +90,7 @@ const zhHans: typeof en = {
   logMarks: '表格中的标记',
   serverCount: {
     title: '服务器数量',
-    steps: (setup) => `点击舞台一角的“${setup}”，再选择数量。`,
+    steps: (setup) => `点击“${setup}”，再选择数量。`,
   },
   otherNames: {
     'server-count': '修改服务器数量，集群规模',
