@@ -29,10 +29,12 @@ test('the first step offers its two writes and nothing else, and Play does not e
   await expect(playground.removeButton(1)).toBeHidden();
   await strip.action('Write x=2 to S2').click({ force: true });
   await expect(playground.notice).toHaveText('The next action is “Write x=1 to S1”.');
-  for (const label of ['Write x=1 to S1', 'Write x=2 to S2']) await strip.action(label).click();
+  await strip.action('Write x=1 to S1').click();
+  await expect(playground.action('play')).toBeDisabled();
+  await strip.action('Write x=2 to S2').click();
   await expect(strip.button('next')).toBeFocused();
-  await playground.action('play').click();
-  await expect(strip.note).toContainText('The run has gone back.');
+  await playground.action('play').click({ force: true });
+  await expect(playground.notice).toHaveText('This step ends here. Continue with the lesson.');
   await expect(playground.violationCard).toHaveCount(0);
 });
 

@@ -34,6 +34,7 @@ const valueField = (ui: UiController): HTMLInputElement | null => ui.renderRoot.
 
 const always = (): null => null;
 const ended = (ui: UiController): string | null => (ui.ended ? REFUSALS.ended : null);
+const timeRefusal = (ui: UiController): string | null => ended(ui) ?? ui.lesson?.timeRefusal ?? null;
 
 /** Refuses without a choice, or when no chosen server passes `would`. */
 const forTargets =
@@ -155,23 +156,23 @@ const DEFINED: readonly Defined[] = [
     group: 'time',
     label: (ui) => (ui.playing ? REFUSALS.pause : ACTION_NAMES.play),
     keys: [' ', 'k'],
-    refusal: ended,
+    refusal: timeRefusal,
     run: (ui) => (ui.playing ? ui.pause() : ui.play()),
   },
-  { id: 'step', group: 'time', keys: ['.'], refusal: ended, run: (ui) => ui.paused().step(1) },
+  { id: 'step', group: 'time', keys: ['.'], refusal: timeRefusal, run: (ui) => ui.paused().step(1) },
   { id: 'step-back', group: 'time', keys: [','], refusal: (ui) => (ui.atBeginning ? REFUSALS.beginning : null), run: (ui) => ui.paused().stepBack() },
   {
     id: 'next-election',
     group: 'time',
     keys: ['e'],
-    refusal: ended,
+    refusal: timeRefusal,
     run: (ui) => ui.jump('leader', true),
   },
   {
     id: 'next-commit',
     group: 'time',
     keys: ['m'],
-    refusal: ended,
+    refusal: timeRefusal,
     run: (ui) => ui.jump('commit', true),
   },
   backTo('election', 'leader', 'E'),

@@ -16,6 +16,8 @@ export interface Guide {
   readonly wantsWall?: boolean;
   /** The input that the task expects next. */
   readonly nextInput?: Input | undefined;
+  /** Why time cannot go forward now, or null. */
+  readonly timeRefusal?: string | null;
   /** The inputs with which the solution of the present task cuts links. */
   readonly plannedCuts?: readonly Input[];
   /** Makes the exercises for printing. Undefined if there are none. */

@@ -18,6 +18,7 @@ export class ClipPlayer {
   private target: { readonly moment: Moment; readonly arrived: () => void } | undefined;
   private readonly pacer: Pacer;
   private loaded: { readonly scenario: Scenario; readonly run: number } | undefined;
+  private foreseen = { run: '', violationUs: Infinity };
 
   constructor(
     private readonly ui: Playback,
@@ -33,6 +34,19 @@ export class ClipPlayer {
 
   get hasTarget(): boolean {
     return this.target !== undefined;
+  }
+
+  /** The time of the run's violation up to `untilUs`, or Infinity. It simulates a copy, so the timeline shows no future. */
+  violationUs(untilUs: number): number {
+    const { simulation, runs } = this.ui.running();
+    const run = [runs, simulation.branch, simulation.inputCount, untilUs].join();
+    if (run !== this.foreseen.run) {
+      const copy = simulation.copy();
+      copy.pass(untilUs);
+      this.foreseen = { run, violationUs: copy.state().violation ? copy.timeUs : Infinity };
+      copy.dispose();
+    }
+    return this.foreseen.violationUs;
   }
 
   /** Omits the scene's title, text, bookmarks and expectations, which may give the outcome away. */

@@ -54,6 +54,7 @@ import { stepLevel } from './step-level';
 import { type StepListener, StepPlayer } from './step-player';
 import { type LessonSource, shippedLesson, shippedNames } from './storage/library';
 import { type Reserve, Strip } from './strip';
+import { ADVICE } from './texts/en/advice';
 import { LESSONS } from './texts/en/lessons';
 
 /** Long enough to read a step's two or three sentences. */
@@ -152,6 +153,11 @@ export class Lessons implements Guide {
 
   get nextInput(): Input | undefined {
     return this.player?.nextInput;
+  }
+
+  get timeRefusal(): string | null {
+    if (!this.player?.blocksTime) return null;
+    return this.player.solution ? ADVICE.stepEnds : ADVICE.actFirst;
   }
 
   /** `steps` selects steps, as in "3 5". If the lesson is refused, this throws and the page stays as it is. */

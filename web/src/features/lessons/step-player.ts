@@ -38,6 +38,8 @@ const SECONDS = { arrival: 1.2, wait: 2, goal: 4, ending: 3, script: 6 } as cons
 const VERDICT_US = 1_000_000;
 /** Advice replays the step, so a playing run gets it only this often. */
 const ADVICE_MS = 500;
+/** A violation this near leaves nothing to watch before it. */
+const IMMINENT_US = 100_000;
 const REFUSED_MAX = 100;
 
 /** One step of a lesson as a state machine. The engine makes every judgement; this class has no DOM. */
@@ -59,6 +61,8 @@ export class StepPlayer {
   heldBack = false;
   /** Whether the run has just been taken back from a violation that is not part of the step. */
   turnedBack = false;
+  /** Whether time has to stand, because such a violation is imminent. */
+  blocksTime = false;
   picked: PickVerdict | undefined;
   /** The last range that was measured in vain, with the reason. */
   missedRange: Unmet | undefined;
@@ -246,6 +250,20 @@ export class StepPlayer {
     if (dragging) return;
     if (this.hasStrayViolation) this.turnBack();
     this.advise(nowMs);
+    this.lookAhead();
+  }
+
+  private lookAhead(): void {
+    const { clips, plan, solution } = this;
+    const { player, ended } = this.ui.running();
+    const nowUs = clips.now.time_us;
+    const endUs = (solution?.ending.clip ?? plan.script).to.time_us;
+    const awaitsLearner = solution ? nowUs >= endUs : this.dueInput !== undefined && nowUs >= plan.start.time_us;
+    const stands = awaitsLearner && !clips.hasTarget && !player.playing && !ended;
+    const blocksTime = stands && clips.violationUs(endUs + IMMINENT_US) <= nowUs + IMMINENT_US;
+    if (blocksTime === this.blocksTime) return;
+    this.blocksTime = blocksTime;
+    this.listener.changed();
   }
 
   /** A step's own violation lies on the way to its goal, or within the run that it ends with. */

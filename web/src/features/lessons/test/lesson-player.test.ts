@@ -14,6 +14,8 @@ test('every shipped task ends when the learner makes its inputs wherever the pag
       if (mode !== 'act' && mode !== 'run') continue;
       const page = new Page(lesson, step);
       if (answer !== null) page.player.answer(answer);
+      page.wait();
+      assert.ok(!page.player.blocksTime || mode === 'act', `${folder} needs Play`);
       if (mode === 'run') page.live.player.play();
       page.wait();
       for (const { input } of inputs) {
@@ -88,7 +90,22 @@ test('a rule that a step disables does not stop it, during the task or after it'
   assert.deepEqual(playOn(), [false, true, 'done', 50_000]);
 });
 
-test('Play after the first of two writes keeps that write', () => {
+test('time is blocked just before a violation that is not part of the step', () => {
+  const page = new Page(load('one-order'), 0);
+  const isBlocked = (): boolean => {
+    page.wait();
+    return page.player.blocksTime;
+  };
+  assert.equal(isBlocked(), false);
+  page.act({ kind: 'propose', server: 1, value: 'x=1' });
+  assert.equal(isBlocked(), true);
+  page.act({ kind: 'propose', server: 2, value: 'x=2' });
+  assert.equal(isBlocked(), true);
+  page.live.seek(0);
+  assert.equal(isBlocked(), false, 'the step can be watched again');
+});
+
+test('a jump after the first of two writes keeps that write', () => {
   const page = new Page(load('one-order'), 0);
   const { player, live } = page;
   page.act({ kind: 'propose', server: 1, value: 'x=1' });

@@ -158,6 +158,8 @@ export const ADVICE = translatable({
   },
   answerFirst: 'Time waits for your prediction. Choose an answer first.',
   selectFirst: 'Time stands still while you select.',
+  actFirst: 'Time stands still until your next action.',
+  stepEnds: 'This step ends here. Continue with the lesson.',
   turnedBack: 'Going further would violate a guarantee of Raft, which is not part of this step. The run has gone back.',
   /** Parts of instructions. */
   how: {

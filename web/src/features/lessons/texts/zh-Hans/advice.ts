@@ -132,6 +132,8 @@ export const ADVICE: typeof en.ADVICE = {
   },
   answerFirst: '时间在等你的预测，请先选一个答案。',
   selectFirst: '选择期间，时间保持不动。',
+  actFirst: '时间已暂停，请先完成下一个操作。',
+  stepEnds: '本步到此结束，请继续课程。',
   turnedBack: '再继续就会破坏 Raft 的一项保证，而这不是本步的内容。运行已退回。',
   how: {
     useTools: '先选一台服务器，再选一个操作',
