@@ -101,7 +101,7 @@ export const test = base.extend<Fixtures & Internals, { sharedPages: Map<string,
   },
 });
 
-const MENU_OF: Readonly<Record<string, 'menu' | 'go-to' | 'more'>> = {
+const MENU_OF: Readonly<Record<string, 'menu' | 'go-to' | 'rules'>> = {
   search: 'menu',
   share: 'menu',
   present: 'menu',
@@ -109,10 +109,7 @@ const MENU_OF: Readonly<Record<string, 'menu' | 'go-to' | 'more'>> = {
   'step-back': 'go-to',
   'next-election': 'go-to',
   'next-commit': 'go-to',
-  reset: 'go-to',
-  transfer: 'more',
-  read: 'more',
-  'add-server': 'more',
+  reset: 'rules',
 };
 
 /** A playground on a page, and the hands of somebody before it. */
@@ -253,9 +250,9 @@ export class Playground {
     return this.host.getByRole('button', { name: `Remove wall ${wall}` });
   }
 
-  /** The button of an action, other than in "Go to", and other than the copies in "More". */
+  /** The button of an action, other than in "Go to". */
   action(id: string): Locator {
-    return this.host.locator(`[data-action="${id}"]:not(#go-to *, #more :is([data-action="timeout"], [data-action="part"]))`);
+    return this.host.locator(`[data-action="${id}"]:not(#go-to *)`);
   }
 
   /** A link of the site's header. */
@@ -264,11 +261,18 @@ export class Playground {
   }
 
   /** Opens a menu or Setup, and waits for its content. */
-  async openMenu(id: 'menu' | 'go-to' | 'more' | 'rules'): Promise<Locator> {
+  async openMenu(id: 'menu' | 'go-to' | 'rules'): Promise<Locator> {
     const menu = this.host.locator(`#${id}`);
     await this.host.locator(`[data-part="${id}"]`).click();
     await expect(menu.locator(':scope > *').first()).toBeVisible();
     return menu;
+  }
+
+  /** Opens the selected server's menu with "More", and returns an item of it or of its page `within`. */
+  async moreItem(id: string, within?: string): Promise<Locator> {
+    await this.host.locator('[data-part="more"]').click();
+    if (within) await this.host.locator(`[data-item="${within}"]`).click();
+    return this.host.locator(`[data-item="${id}"]`);
   }
 
   /** Opens Setup with all its options, and with the groups of rules. */

@@ -59,7 +59,7 @@ test('axe finds nothing with learners, strangers, two majorities and a snapshot,
   await expect(playground.host.locator('.cell.snapshot:visible').first()).toBeVisible();
   expect(await axeViolationsInBothSchemes(page), 'with members of all kinds').toEqual([]);
   await playground.host.locator('[data-part="more"]').click();
-  await expect(playground.host.locator('#more')).toBeVisible();
+  await expect(playground.host.getByRole('menu')).toBeVisible();
   expect(await axeViolationsInBothSchemes(page), 'with what else a server can do').toEqual([]);
   await page.keyboard.press('Escape');
   await playground.openSetup();

@@ -132,7 +132,7 @@ test('Escape closes what hangs from a button, wherever the focus is, and leaves 
   await playground.advance(300);
   await playground.press('2');
   const { host } = playground;
-  for (const name of ['rules', 'menu', 'go-to', 'more']) {
+  for (const name of ['rules', 'menu', 'go-to']) {
     const sheet = host.locator(`#${name}`);
     await host.locator(`[data-part="${name}"]`).click();
     await expect(sheet).toBeVisible();
@@ -142,6 +142,10 @@ test('Escape closes what hangs from a button, wherever the focus is, and leaves 
     await expect(sheet).toBeHidden();
     await expect(playground.server(2)).toHaveAttribute('aria-pressed', 'true');
   }
+  await expect(await playground.moreItem('crash')).toBeFocused();
+  await playground.press('Escape');
+  await expect(host.locator('[data-part="more"]')).toBeFocused();
+  await expect(playground.server(2)).toHaveAttribute('aria-pressed', 'true');
   await playground.press('Escape');
   await expect(playground.server(2)).toHaveAttribute('aria-pressed', 'false');
 });

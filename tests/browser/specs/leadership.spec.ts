@@ -26,7 +26,7 @@ test('the chosen follower is made leader, within a round trip', async ({ playgro
   const leader = leaderOf(await playground.state());
   const next = leader?.id === 1 ? 2 : 1;
   await playground.server(next).click();
-  await playground.choose('transfer');
+  await (await playground.moreItem('transfer')).click();
   await playground.advance(200);
   const after = leaderOf(await playground.state());
   expect([after?.id, after?.current_term]).toEqual([next, (leader?.current_term ?? 0) + 1]);

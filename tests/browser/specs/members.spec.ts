@@ -45,7 +45,7 @@ async function joins(playground: Playground, add: () => Promise<void>): Promise<
 }
 
 test('a server is added by mouse: it learns, becomes a voter and has the log', ({ playground }) =>
-  joins(playground, () => playground.server(1).click().then(() => playground.choose('add-server'))));
+  joins(playground, () => playground.server(1).click().then(async () => (await playground.moreItem('add-server', 'members')).click())));
 
 test('a server is added by its key: it learns, becomes a voter and has the log', ({ playground }) => joins(playground, () => playground.press('a')));
 
@@ -71,9 +71,8 @@ test('a follower is removed by mouse, and added again by its key', async ({ play
   const other = leader === 1 ? 2 : 1;
   const four = [1, 2, 3, 4, 5].filter((id) => id !== other);
   await playground.clickAt(await playground.serverCentre(other));
-  await playground.clickAt(await playground.centre(playground.host.locator('[data-part="more"]')));
-  await playground.clickAt(await playground.centre(playground.action('leave')));
-  await expect(playground.host.locator('#more'), 'the sheet closes by itself').toBeHidden();
+  await playground.clickAt(await playground.centre(await playground.moreItem('leave', 'members')));
+  await expect(playground.host.getByRole('menu'), 'the sheet closes by itself').toBeHidden();
   await untilVoters(playground, four);
   await playground.settled();
   await expect(playground.server(other)).toHaveAccessibleName(new RegExp(`^S${other}, [a-z-]+, not a member`));
@@ -129,8 +128,7 @@ test('two that leave at once need both majorities for a while, and the page says
   const line = playground.host.locator('.legend .joint');
   await expect(line).toHaveText('joint consensus: 3 of 5 old and 2 of 3 new voters needed');
   await expect(playground.server(one)).toHaveAccessibleName(/leaving \(old voter\)/);
-  await playground.openMenu('more');
-  await expect(playground.action('leave'), 'one change at a time').toHaveAttribute('aria-disabled', 'true');
+  await expect(await playground.moreItem('leave', 'members'), 'one change at a time').toHaveAttribute('aria-disabled', 'true');
   await untilVoters(playground, [1, 2, 3, 4, 5].filter((id) => id !== one && id !== two));
   await playground.settled();
   await expect(line).toHaveCount(0);
@@ -139,7 +137,7 @@ test('two that leave at once need both majorities for a while, and the page says
 
 test('a change of members that cannot begin is marked, and says why', async ({ playground }) => {
   const refuses = async (action: string, reason: RegExp): Promise<void> => {
-    const button = action === 'add-server' ? await playground.offered(action) : playground.action(action);
+    const button = await playground.moreItem(action, 'members');
     await expect(button).toHaveAttribute('aria-disabled', 'true');
     await playground.clickAt(await playground.centre(button));
     await expect(playground.notice).toHaveText(reason);
@@ -153,10 +151,10 @@ test('a change of members that cannot begin is marked, and says why', async ({ p
   const before = await playground.fingerprint();
   await playground.press('j');
   await expect(playground.notice).toHaveText('S1 is already in the cluster.');
-  await playground.host.locator('[data-part="more"]').click();
-  await expect(playground.host.locator('#why-join')).toHaveText('S1 is already in the cluster.');
-  await playground.clickAt(await playground.centre(playground.action('join')));
-  await expect(playground.host.locator('#more'), 'it stays, to say why').toBeVisible();
+  const join = await playground.moreItem('join', 'members');
+  await expect(join).toHaveAccessibleDescription('S1 is already in the cluster.');
+  await playground.clickAt(await playground.centre(join));
+  await expect(playground.host.getByRole('menu'), 'it stays, to say why').toBeVisible();
   expect(await playground.fingerprint()).toBe(before);
   await playground.press('Escape');
   await playground.call((element) => element.reset({ servers: 1 }));

@@ -88,6 +88,22 @@ test('by keys alone: the menu key opens it where the focus is, arrows go through
   await expect(playground.server(3)).toBeFocused();
 });
 
+test('"More" opens and closes the server’s menu beside it, also without a selection bar', async ({ playground }) => {
+  const more = playground.host.locator('[data-part="more"]');
+  await playground.server(2).click();
+  for (const controls of ['full', 'none']) {
+    await playground.call((element, value) => element.setAttribute('controls', value), controls);
+    await playground.settled();
+    await more.click();
+    await expect(menuOf(playground)).toHaveAccessibleName('S2');
+    const server = await playground.server(2).evaluate((element) => element.getBoundingClientRect());
+    const menu = await playground.host.locator('.menu').evaluate((element) => element.getBoundingClientRect());
+    expect(menu.left > server.right || menu.right < server.left).toBe(true);
+    await (controls === 'none' ? more.click() : playground.press('Escape'));
+    await expect(menuOf(playground)).toHaveCount(0);
+  }
+});
+
 test('what would change nothing says why, and does nothing', async ({ playground }) => {
   await playground.elect();
   await openAt(playground, await playground.serverCentre(1));
@@ -302,7 +318,7 @@ test.describe('by touch', () => {
     expect((await playground.serverState(2)).paused).toBe(true);
     await playground.press('Escape');
     await playground.tapAt(await playground.serverCentre(3));
-    await playground.tapAt(await playground.centre(playground.host.getByRole('button', { name: 'Commands for S3', exact: true })));
+    await playground.tapAt(await playground.centre(playground.host.getByRole('button', { name: 'More', exact: true })));
     await expect(menuOf(playground)).toHaveAccessibleName('S3');
     const box = await playground.host.locator('.menu').boundingBox();
     expect((box?.x ?? -1) >= 0 && (box?.y ?? -1) >= 0 && (box?.x ?? 0) + (box?.width ?? 999) <= 390, 'it is seen whole').toBe(true);

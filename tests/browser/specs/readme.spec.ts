@@ -174,12 +174,14 @@ test.describe('on a projector', () => {
     const expectMenuAtServer = async (): Promise<void> => {
       await expect(menu.getByRole('menu')).toHaveAccessibleName(/S2/);
       const left = await menu.evaluate((element) => element.getBoundingClientRect().left);
-      expect(Math.abs(left - (await playground.serverCentre(2)).x)).toBeLessThan(10);
+      const server = await playground.server(2).evaluate((element) => element.getBoundingClientRect());
+      expect(left).toBeGreaterThan(server.right);
+      expect(left).toBeLessThan(server.right + server.width / 2);
     };
     await playground.server(2).click({ button: 'right' });
     await expectMenuAtServer();
     await playground.press('Escape');
-    await playground.stage.locator('[data-control="menu"]').click();
+    await playground.host.locator('[data-part="more"]').click();
     await expectMenuAtServer();
   });
 });

@@ -160,7 +160,7 @@ test('a leader that was deposed unknowingly answers no read; without the rule th
     await student.chooses(1);
     await playground.typeValue('x');
     await playground.host.locator('.deck [data-part="more"]').click();
-    await playground.host.locator('#more [data-action="read"]').click();
+    await playground.host.locator('.menu [data-item="read"]').click();
   };
   await toTheRead();
   await expect(playground.host.locator('.answer')).toHaveText('x = …');

@@ -102,7 +102,7 @@ const VIEWS: Readonly<Record<string, (playground: Playground) => Promise<void>>>
   'what else a server can do': async (playground) => {
     await lively(playground);
     await playground.press('2');
-    await sheet(playground, 'more', '#more');
+    await sheet(playground, 'more', '.menu');
   },
   'the help': async (playground) => {
     await playground.press('?');

@@ -220,7 +220,7 @@ test('a message, a vote, a role and an entry can be asked about where they are s
   const [message] = messages_in_flight;
   if (!message) throw new Error('nothing is on its way');
   await playground.press(String(message.from));
-  await host.locator('.handle').click();
+  await host.locator('[data-part="more"]').click();
   // Behind the way of each stands what it carries.
   const carries = new RegExp(`^${message.name} S${message.from} → S${message.to}(: |$)`);
   for (const name of ['Messages in flight', carries, 'Why was it sent?']) await host.getByRole('menuitem', { name, exact: true }).first().click();

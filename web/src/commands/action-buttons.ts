@@ -1,5 +1,6 @@
 import { html, type TemplateResult } from 'lit';
 import { action, keyText } from './actions';
+import { WORDS } from '../i18n/format';
 import { loadedTexts } from '../i18n/registry';
 import { hang } from '../ui/popover';
 import type { UiController } from '../controller/ui-controller';
@@ -20,6 +21,10 @@ export function actionButton(ui: UiController, id: string, look = '', text?: unk
     ${text ?? name}
   </button>`;
 }
+
+/** Opens the menu of the selected servers, also while the card of a message is open. */
+export const moreButton = (ui: UiController): TemplateResult =>
+  html`<button type="button" data-part="more" aria-haspopup="menu" title=${WORDS.deck.moreAbout} @click=${() => ui.emit('openMenu', 0)}>${WORDS.deck.more}</button>`;
 
 /** The button that opens the popover with this id. */
 export const popoverButton = (id: string, look: string, text: unknown, about: string): TemplateResult =>

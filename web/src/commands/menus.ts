@@ -3,16 +3,15 @@ import { toStage } from '../stage/geometry';
 import { Panicked } from '../engine/simulation';
 import { readSettings } from '../engine/read-faults';
 import { adopt } from '../ui/adopt-styles';
-import { type ClientPoint, clientPoint, localPoint } from '../ui/local-point';
+import { type ClientPoint, clientPoint, localPoint, placementOf } from '../ui/local-point';
 import { enlargeLike } from '../ui/popover';
 import styles from '../styles/menu.css';
-import { serverNames } from '../i18n/format';
 import { MENU } from '../i18n/en/faults';
 import { type SearchableCommand, searchableCommands } from './searchable-commands';
 import type { Item, Moment, Page } from './items';
 import { pageOf } from './menu-pages';
 import { type Spot, spotAt } from './hit-test';
-import { handlePosition } from './handle-position';
+import { menuPosition, type Subject } from './menu-position';
 import type { UiController } from '../controller/ui-controller';
 import { later } from '../engine/scheduler';
 
@@ -20,54 +19,41 @@ import { later } from '../engine/scheduler';
 const LONG_PRESS_MS = 480;
 /** Browsers that know long presses tell of them too, a little later. */
 const SAME_PRESS_MS = 1_000;
-const MARGIN_PX = 8;
-/** Beside a finger, so that it hides nothing. */
-const ASIDE_PX = 6;
+/** A server's timer and the ring of its selection reach this many radii from its centre. */
+const SERVER_REACH = 1.4;
 
 interface Opened {
   /** The pages gone through, the latest last, each with the item that the next was opened by. */
   readonly path: { readonly page: Page; at: number }[];
   readonly moment: Moment;
-  readonly x: number;
-  readonly y: number;
+  readonly subject: Subject;
   /** What had the focus. */
   readonly from: HTMLElement | null;
   readonly played: boolean;
   readonly openedMs: number;
 }
 
-/** The menu of whatever is pressed on the stage, and the way to it beside what is chosen. */
+/** The menu of whatever is pressed on the stage. */
 export class Menus {
   private readonly place: HTMLElement;
-  private readonly handle: HTMLButtonElement;
   private opened: Opened | undefined;
-  private placed = '';
 
   constructor(private readonly ui: UiController) {
     adopt(ui.renderRoot, styles);
     this.place = ui.renderRoot.querySelector('.menus') as HTMLElement;
-    this.handle = document.createElement('button');
-    this.handle.type = 'button';
-    this.handle.className = 'handle';
-    this.handle.textContent = '…';
-    this.handle.hidden = true;
-    this.handle.dataset['control'] = 'menu';
-    this.handle.setAttribute('aria-haspopup', 'menu');
-    this.handle.addEventListener('click', () => this.openChosen(0));
-    ui.renderRoot.querySelector('.stage .overlay')?.after(this.handle);
   }
 
   /** A press on the stage: with the other button or a menu key it opens the menu, a finger that rests does so too. */
   on(event: PointerEvent, target: HTMLElement): void {
     if (event.type === 'contextmenu') this.asked(event, target);
-    else if (target !== this.handle) this.pressed(event);
+    else this.pressed(event);
   }
 
   /** The menu of what is chosen, or of the cluster. */
   openChosen(message = this.ui.stage?.chosenMessage ?? 0): void {
     const { ui } = this;
     const { stage } = ui;
-    if (!stage) return;
+    if (!stage || this.opened) return this.close();
     const marked = stage.scene.message(message);
     const [server] = ui.targets;
     const wall = stage.scene.wall(ui.wallChosen);
@@ -90,29 +76,7 @@ export class Menus {
 
   /** Another language is spoken: what is open is of the one before. */
   onLanguageChange(): void {
-    this.placed = '';
     this.close();
-  }
-
-  /** With each frame: the way to the menu stands beside what is chosen. */
-  follow(): void {
-    const { ui } = this;
-    const { stage } = ui;
-    if (!stage) return;
-    const [id] = ui.chosen;
-    const server = id === undefined ? undefined : stage.scene.server(id);
-    const at = ui.recording?.refusal('menu') ? undefined : server;
-    const { layout, painter } = stage;
-    const placed = at ? [ui.choice, layout.width, layout.height, painter.labels, ui.everyServer.map(({ stageX, stageY }) => stageX * 1e5 + stageY)].join() : '';
-    if (placed === this.placed) return;
-    this.placed = placed;
-    this.handle.hidden = !at;
-    if (!at) return;
-    const { x, y } = handlePosition(at, ui.everyServer, layout, painter.labels);
-    const name = MENU.more(serverNames(ui.chosen));
-    if (this.handle.getAttribute('aria-label') !== name) this.handle.setAttribute('aria-label', name);
-    this.handle.title = name;
-    this.handle.style.transform = `translate(${x}px, ${y}px) translate(-50%, -50%)`;
   }
 
   // ---- what asks for it ----
@@ -172,13 +136,21 @@ export class Menus {
       const { state, settings } = live.guarded(() => readSettings(live));
       live.look();
       const moment: Moment = { ui, scene: stage.scene, state, settings, place: toStage(stage.layout, x, y) };
-      this.opened = { path: [{ page: pageOf(spot, moment), at: 0 }], moment, x: point.clientX, y: point.clientY, from, played, openedMs: performance.now() };
+      this.opened = { path: [{ page: pageOf(spot, moment), at: 0 }], moment, subject: this.subjectOf(spot, point), from, played, openedMs: performance.now() };
     } catch (error) {
       if (!(error instanceof Panicked)) throw error;
       return;
     }
     document.addEventListener('pointerdown', this.outside, true);
     this.draw();
+  }
+
+  private subjectOf(spot: Spot, pressed: ClientPoint): Subject {
+    const { stage } = this.ui;
+    const server = spot.kind === 'server' && stage?.scene.server(spot.id);
+    if (!stage || !server) return { x: pressed.clientX, y: pressed.clientY, radius: 0 };
+    const { clientX, clientY } = clientPoint(stage.root, server);
+    return { x: clientX, y: clientY, radius: stage.layout.radius * SERVER_REACH * placementOf(stage.root).scale };
   }
 
   private close(goOn = true): void {
@@ -195,7 +167,9 @@ export class Menus {
   }
 
   private readonly outside = (event: Event): void => {
-    if (event.composedPath().includes(this.place)) return;
+    // "More" closes the menu with its click, which would otherwise open it again.
+    const button = this.ui.renderRoot.querySelector('button[data-part="more"][aria-haspopup]');
+    if (event.composedPath().some((node) => node === this.place || node === button)) return;
     // It closes the menu and does nothing besides.
     event.stopPropagation();
     this.close();
@@ -219,13 +193,14 @@ export class Menus {
     this.items[Math.min(at, this.items.length - 1)]?.focus();
   }
 
-  private put(menu: HTMLElement, { x, y }: Opened): void {
+  private put(menu: HTMLElement, { subject }: Opened): void {
     const { style } = menu;
     const { clientWidth, clientHeight } = document.documentElement;
-    const { width, height } = menu.getBoundingClientRect();
-    const beside = x + ASIDE_PX + width + MARGIN_PX <= clientWidth ? x + ASIDE_PX : x - ASIDE_PX - width;
-    style.left = `${Math.max(MARGIN_PX, Math.min(beside, clientWidth - width - MARGIN_PX))}px`;
-    style.top = `${Math.max(MARGIN_PX, Math.min(y, clientHeight - height - MARGIN_PX))}px`;
+    style.maxHeight = '';
+    const { left, top, maxHeight } = menuPosition(subject, menu.getBoundingClientRect(), { width: clientWidth, height: clientHeight });
+    style.left = `${left}px`;
+    style.top = `${top}px`;
+    style.maxHeight = `calc(${maxHeight}px / var(--scale))`;
   }
 
   private template(page: Page, below: boolean): TemplateResult {

@@ -22,8 +22,8 @@ export interface SearchableCommand {
 
 /** With more servers than this there would be thousands of links. */
 const LINKS_OF_SERVERS_MAX = 9;
-/** Messages come and go faster than anybody types. */
-const LEFT_OUT = 'messages';
+/** Messages come and go faster than anybody types. "Add server" is found as an action, and is the same in every menu. */
+const LEFT_OUT = ['messages', 'add-server'];
 
 export function searchableCommands(moment: Moment): SearchableCommand[] {
   const { ui, scene, settings } = moment;
@@ -45,7 +45,7 @@ const choosing = (ui: UiController, targets: readonly ServerItem[]): UiControlle
 /** The items of a page and of those that it opens. A page that is refused is refused as one. */
 function* within({ title, items }: Page, withLinks: boolean): Generator<SearchableCommand> {
   for (const item of items) {
-    if (item.id === LEFT_OUT || (item.id === 'links' && !withLinks)) continue;
+    if (LEFT_OUT.includes(item.id) || (item.id === 'links' && !withLinks)) continue;
     if (item.page && item.refusal === null) yield* within(item.page(), withLinks);
     else yield { name: `${title}${WORDS.sign.colon}${item.label}`, title, label: item.label, refusal: item.refusal, run: runOf(item), shows: item.shows ?? false };
   }

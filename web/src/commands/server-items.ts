@@ -139,6 +139,7 @@ function members(moment: Moment, act: (id: string, more?: Partial<Item>) => Item
   const voters = ui.targets.filter(({ membership }) => membership === 'voter');
   const joint: Input = { kind: 'set_members', voters: all('voter'), learners: all('learner'), stays_joint: true };
   return [
+    act('add-server'),
     act('join'),
     act('learn'),
     leave,

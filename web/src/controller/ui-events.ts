@@ -23,8 +23,8 @@ export interface UiEvents {
   openDetails: [];
   /** A guide's step or a verdict is new. A panel that a command has opened closes in a guide, and on a phone. */
   showSentences: [];
-  /** Open the menu of the selection. */
-  openMenu: [];
+  /** Open the menu of a message, by default that of the open card. With 0 or without a card, that of the selection. */
+  openMenu: [message?: number];
   /** Open the fault settings of a link; 0 means any server. */
   openFaults: [from: number, to: number];
   openDiskEditor: [server: number];

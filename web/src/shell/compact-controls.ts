@@ -7,16 +7,25 @@ import { BAR } from '../i18n/en/embed';
 import { adopt } from '../ui/adopt-styles';
 import styles from '../styles/compact-controls.css';
 import { controlBar, icon, jumpButtons } from './controls';
-import { actionButton } from '../commands/action-buttons';
+import { actionButton, moreButton } from '../commands/action-buttons';
 import type { UiController } from '../controller/ui-controller';
 
 /** A sign in the place of a name that is heard. */
 const signed = (ui: UiController, id: string, sign: string): TemplateResult => actionButton(ui, id, 'plain sign', icon(sign, action(id).label(ui)));
 
 /** The bar of an element that does not show all its panels. */
-export function compactBar(ui: UiController, line: unknown): TemplateResult | undefined {
+export function compactBar(ui: UiController, line: unknown): unknown {
   adopt(ui.renderRoot, styles);
-  if (ui.layoutMode === 'slim') return slimBar(ui, line);
+  return [loneMore(ui), ui.layoutMode === 'slim' ? slimBar(ui, line) : lonePlay(ui)];
+}
+
+/** Without a selection bar, "More" stands in the stage's corner. */
+function loneMore(ui: UiController): TemplateResult | undefined {
+  const hasMenu = ui.chosen.size > 0 && !ui.lesson && !ui.recording?.refusal('menu');
+  return hasMenu ? html`<div class="lone-more">${moreButton(ui)}</div>` : undefined;
+}
+
+function lonePlay(ui: UiController): TemplateResult | undefined {
   // What moves by itself needs a way to pause it (WCAG 2.2.2), and with reduced motion a way to start it.
   return ui.element.hasAttribute('autoplay') ? html`<div class="lone-play" part="play">${signed(ui, 'play', ui.playing ? '❚❚' : '▶')}</div>` : undefined;
 }

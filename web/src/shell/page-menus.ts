@@ -1,4 +1,4 @@
-/** The content of the page's three menus: the main menu, "Go to", and "More" in the selection bar. */
+/** The content of the page's two menus: the main menu and "Go to". */
 
 import { html, nothing, type TemplateResult } from 'lit';
 import { action, keyText } from '../commands/actions';
@@ -24,8 +24,6 @@ import { bookmarkList } from '../views/timeline/bookmarks';
 import type { TimelineState } from '../views/timeline/timeline';
 
 const JUMPS = ['election', 'commit', 'input'].flatMap((kind) => [`previous-${kind}`, `next-${kind}`]);
-/** A narrow selection bar lacks "Time out" and "Wall off", so they are here too. */
-const MORE_ACTIONS = ['timeout', 'transfer', 'part', 'read', 'snapshot', 'add-server', 'join', 'learn', 'leave'];
 
 export class PageMenus {
   constructor(private readonly ui: UiController) {
@@ -49,19 +47,9 @@ export class PageMenus {
   /** "Step back" leaves the menu open, so that it can be repeated. */
   goTo(timeline: TimelineState | undefined, branches: unknown): TemplateResult {
     return html`${this.speed()}
-      <div class="items pairs">${this.item('step-back')} <span @click=${closesMenu}>${this.item('reset')}</span></div>
+      <div class="items pairs">${this.item('step-back')} <span @click=${closesMenu}>${hasSetup(this.ui) ? nothing : this.item('reset')}</span></div>
       <div class="items pairs" @click=${closesMenu}>${JUMPS.map(this.item)}</div>
       ${branches} ${timeline ? bookmarkList(this.ui, timeline) : nothing}`;
-  }
-
-  /** Each action stands above its description, or above the reason why it would change nothing. */
-  more(): TemplateResult {
-    const { ui } = this;
-    const described = (id: string): TemplateResult => {
-      const it = action(id);
-      return html`${this.button(id, `why-${id}`)}<p class="quiet" id="why-${id}">${it.refusal(ui) ?? ACTION_HELP[it.id]}</p>`;
-    };
-    return html`<div @click=${closesMenu}>${MORE_ACTIONS.map(described)}</div>`;
   }
 
   /** The site has these under Code. */
@@ -70,15 +58,13 @@ export class PageMenus {
       <button type="button" data-part="own-raft" @click=${() => navigate(this.ui, '#go=')}>${PAGE_MENUS.ownRaft}</button>`;
   }
 
-  private readonly item = (id: string): TemplateResult => this.button(id);
-
-  private button(id: string, description?: string): TemplateResult {
+  private readonly item = (id: string): TemplateResult => {
     const it = action(id);
     const refusal = it.refusal(this.ui);
-    return html`<button type="button" data-action=${id} aria-disabled=${refusal !== null} aria-describedby=${description ?? nothing} title=${description ? nothing : (refusal ?? ACTION_HELP[it.id])}>
+    return html`<button type="button" data-action=${id} aria-disabled=${refusal !== null} title=${refusal ?? ACTION_HELP[it.id]}>
       ${it.label(this.ui)} <kbd aria-hidden="true">${keyText(it.keys[0] ?? '')}</kbd>
     </button>`;
-  }
+  };
 
   private readonly language = (language: Language): TemplateResult =>
     html`<button type="button" lang=${language.tag} data-language=${language.tag} aria-current=${language === spokenLanguage()} @click=${() => chooseLanguage(this.ui, language)}>${language.name}</button>`;
@@ -97,6 +83,10 @@ export class PageMenus {
     </label>`;
   }
 }
+
+/** Reset is in Setup. Small elements, talks, recordings and guides may lack that, so there it is also in "Go to". */
+const hasSetup = (ui: UiController): boolean =>
+  ui.layoutMode === 'full' && !(ui.presenting || ui.recording || ui.lesson || ui.narrator);
 
 /** Whether the site's header has a button for this action. The query is that of header.css, which hides Share on a phone. */
 function isInHeader(ui: UiController, id: string): boolean {

@@ -1,7 +1,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { ServerItem } from '../stage/scene';
 import { serverNames, WORDS } from '../i18n/format';
-import { actionButton, popoverButton } from '../commands/action-buttons';
+import { actionButton, moreButton } from '../commands/action-buttons';
 import type { StepAction } from '../controller/guide';
 import type { Answer } from '../controller/last-read';
 import type { UiController } from '../controller/ui-controller';
@@ -33,7 +33,7 @@ function serverButtons(ui: UiController): unknown[] {
     actionButton(ui, ui.targets.some(({ up }) => up) ? 'crash' : 'restart', 'power'),
     actionButton(ui, 'timeout', 'rare', html`${WORDS.deck.timeOut.seen}<span class="unseen">${WORDS.deck.timeOut.unseen}</span>`),
     actionButton(ui, 'part', 'rare'),
-    popoverButton('more', '', WORDS.deck.more, WORDS.deck.moreAbout),
+    moreButton(ui),
   ];
 }
 

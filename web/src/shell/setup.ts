@@ -51,7 +51,8 @@ export class Setup {
     };
     return html`<h3 class="head">${SWITCHES.newRun}</h3>
       <div class="setup-row">${this.runField('servers', ui.serverCount, 1)} ${USUAL_SERVERS.map(this.serversButton)}
-        ${this.runField('seed', ui.seed, 0)} ${actionButton(ui, 'fresh-seed')}</div>
+        ${this.runField('seed', ui.seed, 0)} ${actionButton(ui, 'fresh-seed')}
+        <span @click=${this.close}>${actionButton(ui, 'reset')}</span></div>
       <div class="setup-compare">
         <span class="quiet">${SWITCHES.replays}</span>
         <button type="button" data-part="compare-options" aria-disabled=${refusal === null ? 'false' : 'true'} title=${refusal ?? SWITCHES.compareAbout} @click=${compare}>${SWITCHES.compare}</button>

@@ -106,7 +106,7 @@ export const WORDS = spoken('page', {
     placeholder: 'key=value',
     cut: 'Cut the network',
     more: 'More',
-    moreAbout: 'more commands: leadership, reads, snapshots, members',
+    moreAbout: 'more commands: leadership, reads, snapshots, faults, members',
     answer: 'Answer to the read',
     waits: (key: string) => `${key} = …`,
     answered: (key: string, value: string | null) => (value === null ? `${key} was never written` : `${key} = ${value}`),

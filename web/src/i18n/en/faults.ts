@@ -114,7 +114,6 @@ export const FAULTS = spoken('faults', {
 });
 
 export const MENU = spoken('menu', {
-  more: (what: string) => `Commands for ${what}`,
   stage: 'the cluster',
   title: { stage: 'The cluster', link: (a: number, b: number) => `S${a} – S${b}`, way: (from: number, to: number) => `S${from} → S${to}` },
   message: (name: string, from: number, to: number) => `${name} S${from} → S${to}`,

@@ -23,7 +23,7 @@ export const HELP = spoken('help', {
     ['click an entry', 'highlights it in all logs, and lists the servers that know it is committed'],
     ['click a server', 'selects it; with Shift or Ctrl adds it'],
     ['click a wall', 'selects it; its × removes it'],
-    ['right click, long press', 'opens the menu of a server, message, link, wall or the stage; so does … beside the selection'],
+    ['right click, long press', 'opens the menu of a server, message, link, wall or the stage; “More” opens that of the selected server'],
     ['drag the diagram', 'goes back and forth in time; two fingers or Ctrl and the wheel zoom; a click goes to that moment, a double click shows all of it'],
     ['drag the diagram’s times', 'moves the run back and forth in time'],
   ],

@@ -94,7 +94,7 @@ export const page: Catalogue['page'] = {
     placeholder: 'key=value',
     cut: '切断网络',
     more: '更多',
-    moreAbout: '更多命令：成员、快照、读取',
+    moreAbout: '更多命令：成员、快照、读取、故障',
     answer: '读取的结果',
     waits: (key) => `${key} = …`,
     answered: (key, value) => (value === null ? `${key} 从未被写入` : `${key} = ${value}`),

@@ -98,7 +98,6 @@ export const faults: Catalogue['faults'] = {
 };
 
 export const menu: Catalogue['menu'] = {
-  more: (what) => `对${/^[\w]/.test(what) ? ` ${what} ` : what}能做的事`,
   stage: '集群',
   title: { stage: '集群', link: (a, b) => `S${a} – S${b}`, way: (from, to) => `S${from} → S${to}` },
   message: (name, from, to) => `${called(name)} S${from} → S${to}`,
