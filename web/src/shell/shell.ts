@@ -111,7 +111,7 @@ export class Shell {
     void ahead().then(() => (this.fetchesAhead = true));
     ui.subscribe({
       runReplaced: () => this.forget(),
-      openMenu: () => this.menus.want().then((menus) => menus?.openChosen()),
+      openMenu: (message) => this.menus.want().then((menus) => menus?.openChosen(message)),
       readMessage: (message) => {
         ui.pause();
         void this.card.want().then((card) => (typeof message === 'number' ? card?.step(message) : card?.open(message)));
@@ -220,7 +220,7 @@ export class Shell {
     if (withTab) this.side.frame(timestamp, colours);
     this.pair.part?.follow(colours);
     this.setup.part?.comparison.follow(colours);
-    (this.ui.chosen.size > 0 ? this.parts.unasked(this.menus) : this.menus.part)?.follow();
+    if (this.ui.chosen.size > 0) this.parts.unasked(this.menus);
   }
 
   /** A browser that prints waits for nothing: what puts the moment on paper is fetched while nobody waits for anything else. */
@@ -298,7 +298,6 @@ export class Shell {
       ${lazyPopover('rules', WORDS.rules.head, 500, this.setup.part?.render(), () => this.setup.want())}
       ${lazyPopover('menu', WORDS.controls.menu, 260, menus?.main(), loadMenus)}
       ${lazyPopover('go-to', WORDS.controls.goTo, 480, menus?.goTo(this.timeline.view, this.timeline.branches()), loadMenus)}
-      ${lazyPopover('more', WORDS.deck.moreAbout, 460, menus?.more(), loadMenus)}
       ${this.sheets.render()}
       <div class="menus"></div>
       <div class="print"></div>
