@@ -246,6 +246,10 @@ impl Recording {
         or_null(self.view().mark(index))
     }
 
+    pub fn lead_change(&self, index: usize) -> Result<JsValue, JsValue> {
+        self.view().lead_changes().get(index).map_or(Ok(JsValue::NULL), to_js)
+    }
+
     pub fn commit_count(&self) -> f64 {
         self.view().commit_count() as f64
     }

@@ -58,6 +58,7 @@ const SHARED_TYPES: &[(&str, Part, &str)] = &[
     ("raft-wasm/src/state/message.rs", Part::Internal, "ReceptionView=Reception"),
     ("raft-sim/world/src/history/diff.rs", Part::Internal, "Difference"),
     ("raft-sim/world/src/history/marks.rs", Part::Internal, "TimelineMark"),
+    ("raft-sim/world/src/history/lead_changes.rs", Part::Internal, "LeadChange"),
     ("raft-sim/trace/src/trace/events.rs", Part::Internal, "Source"),
     ("raft-sim/trace/src/trace/convert/mod.rs", Part::Internal, "Format"),
     ("raft-sim/trace/src/trace/version_2.rs", Part::Internal, "Content"),

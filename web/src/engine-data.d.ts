@@ -445,6 +445,19 @@ export type TimelineMark = {
 };
 
 // prettier-ignore
+/** A server starts or stops leading. */
+export type LeadChange = {
+  /** The number of the event record at which it was observed. */
+  readonly number: number;
+  /** The time of that record. */
+  readonly time_us: number;
+  /** The server that changes. */
+  readonly server: number;
+  /** The term that it leads from now on, if any. */
+  readonly term: number | null;
+};
+
+// prettier-ignore
 /** A line of an input file. */
 export type Source = {
   /** The file, counted from 0 in the order of reading. */

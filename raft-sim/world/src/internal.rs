@@ -17,6 +17,7 @@ pub use crate::format::link;
 pub use crate::format::value::{
     Blank, EXACT, Object, Read, check_range, fill_record, invalid_field, one_named, quoted, read,
 };
+pub use crate::history::lead_changes::{LeadChange, LeadChanges};
 pub use crate::history::marks::{COMMIT_RESOLUTION, COMMITS_ALL_MARKED};
 pub use crate::net::event_queue::{Due, Queue};
 pub use crate::net::inputs::{Change, Net, NetworkInputs};

@@ -44,7 +44,7 @@ mod thinning;
 use std::collections::BTreeMap;
 
 use raft_core::{Configuration, Payload, ServerId, Time};
-use raft_sim_world::internal::ConfigurationFrom;
+use raft_sim_world::internal::{ConfigurationFrom, LeadChange, LeadChanges};
 use raft_sim_world::{Position, Violation};
 
 pub use messages::{MessageKind, MessageState, RecordedMessage};
@@ -145,6 +145,7 @@ pub struct Recording {
     /// Set by an annotation: the next candidate has not voted for itself.
     next_lacks_own_vote: bool,
     marks: Vec<Number>,
+    lead_changes: LeadChanges,
     commit_count: u64,
     last_commit_mark: Time,
 
@@ -209,6 +210,13 @@ impl Recording {
     pub fn cause_of_refusals(&self, follower: ServerId) -> Option<Departure> {
         let list = self.departures.as_ref().filter(|_| follower.0 > 0)?;
         list.cause(&list.stuck(follower))?.departure()
+    }
+
+    /// The starts and ends of the leaderships, up to the end of the viewable stretch.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn lead_changes(&self) -> &[LeadChange] {
+        self.lead_changes.list()
     }
 
     /// The number of commits by leaders, up to the end of the viewable stretch.

@@ -148,6 +148,9 @@ impl Recording {
         let role = self.latest.get(event.server).map(|server| server.role);
         self.apply_latest(&mut event);
         self.add_mark(&event);
+        if let Some(server) = self.latest.get(event.server) {
+            self.lead_changes.observe(self.total.into(), event.at, event.server, server.leads().then_some(server.term));
+        }
         if let Some(block) = self.blocks.last_mut() {
             block.messages_until = block.messages_until.max(event.at);
             if matches!(

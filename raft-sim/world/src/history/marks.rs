@@ -1,9 +1,12 @@
 //! The marks of a timeline: elections, commits, inputs and the violation of each branch.
 
-use raft_core::{CommitReason, Event};
+use raft_core::{CommitReason, Event, Server, ServerId, Term};
 use serde::Serialize;
 
+use super::lead_changes::{LeadChange, LeadChanges};
 use super::{History, Moment};
+use crate::util::index_of;
+use crate::world::World;
 use crate::world::record::{EventKind, Record};
 
 /// Number of commits of a branch that are all marked.
@@ -61,6 +64,7 @@ pub struct TimelineMark {
 #[derive(Debug, Default)]
 pub(super) struct Marks {
     list: Vec<TimelineMark>,
+    lead_changes: LeadChanges,
     /// The number of the last record that was examined. Replayed records are not marked again.
     examined: u64,
     /// Commits since the fork, marked or not.
@@ -71,7 +75,7 @@ pub(super) struct Marks {
 impl Marks {
     /// The marks of a branch that forks off after the record with this number.
     pub(super) fn fork(&self, number: u64) -> Self {
-        let mut fork = Self { examined: number, ..Self::default() };
+        let mut fork = Self { examined: number, lead_changes: self.lead_changes.fork(number), ..Self::default() };
         for mark in &self.list {
             if mark.record.number <= number {
                 fork.list.push(mark.clone());
@@ -97,11 +101,29 @@ impl History {
         self.branches[self.current].marks.commits
     }
 
+    /// The starts and ends of the leaderships in the current branch, as far as it was simulated.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn lead_changes(&self) -> &[LeadChange] {
+        self.branches[self.current].marks.lead_changes.list()
+    }
+
+    /// A scenario can start with leaders, which no record names.
+    pub(super) fn mark_initial_leaders(&mut self) {
+        let changes = &mut self.branches[self.current].marks.lead_changes;
+        for server in (1..).take(self.world.servers().len()).map(ServerId) {
+            changes.observe(0, self.world.now(), server, led_term(&self.world, server));
+        }
+    }
+
     /// Marks the records of the last step. With `manual`, the first input among them is a manual one.
     pub(super) fn mark_new_records(&mut self, mut manual: bool) {
         let (marks, moment) = (&mut self.branches[self.current].marks, self.world.moment());
         for record in self.world.events_since(marks.examined) {
             marks.examined = record.number;
+            if let EventKind::Decision { server, .. } | EventKind::Crashed { server, .. } = record.happening {
+                marks.lead_changes.observe(record.number, self.world.now(), server, led_term(&self.world, server));
+            }
             let Some(kind) = Mark::of(record) else { continue };
             if kind == Mark::Commit {
                 marks.commits += 1;
@@ -115,4 +137,10 @@ impl History {
             marks.list.push(TimelineMark { kind, moment, manual, record: record.clone() });
         }
     }
+}
+
+/// The term of a server that is up and leads.
+fn led_term(world: &World, id: ServerId) -> Option<Term> {
+    let server = world.servers().get(index_of(id))?.server();
+    server.filter(|server| server.is_leader()).map(Server::current_term)
 }

@@ -10,6 +10,7 @@ mod checkpoints;
 mod diff;
 mod explain;
 mod find_event;
+pub(crate) mod lead_changes;
 pub(crate) mod marks;
 mod memory_size;
 mod message;
@@ -159,6 +160,7 @@ impl History {
         let weight = beginning.weight;
         first.checkpoints.push(beginning);
         let mut history = Self { world, branches: vec![first], current: 0, budget, weight };
+        history.mark_initial_leaders();
         history.mark_new_records(false);
         Ok(history)
     }

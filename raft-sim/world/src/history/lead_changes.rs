@@ -1,0 +1,59 @@
+//! The start and the end of each leadership, for the bars of a timeline.
+//!
+//! They come from the servers' states, because some have no event: a scenario can start with a leader, and with a rule
+//! disabled, a leader can move to another term.
+
+use raft_core::{ServerId, Term, Time};
+use serde::Serialize;
+
+use crate::util::index_of;
+
+/// A server starts or stops leading.
+#[derive(Clone, Copy, Debug, Serialize)]
+pub struct LeadChange {
+    /// The number of the event record at which it was observed.
+    pub number: u64,
+    /// The time of that record.
+    pub time_us: u64,
+    /// The server that changes.
+    pub server: ServerId,
+    /// The term that it leads from now on, if any.
+    pub term: Option<Term>,
+}
+
+/// The changes of one branch or recording. They are only appended.
+#[derive(Debug, Default)]
+pub struct LeadChanges {
+    list: Vec<LeadChange>,
+    /// The term that each server leads after the last change.
+    led_terms: Vec<Option<Term>>,
+}
+
+impl LeadChanges {
+    /// Adds a change if the server led another term before, or none.
+    pub fn observe(&mut self, number: u64, at: Time, server: ServerId, term: Option<Term>) {
+        let index = index_of(server);
+        while self.led_terms.len() <= index {
+            self.led_terms.push(None);
+        }
+        if self.led_terms[index] != term {
+            self.led_terms[index] = term;
+            self.list.push(LeadChange { number, time_us: at.0, server, term });
+        }
+    }
+
+    /// The changes, oldest first.
+    #[must_use]
+    pub fn list(&self) -> &[LeadChange] {
+        &self.list
+    }
+
+    /// The changes up to the record with this number.
+    pub(super) fn fork(&self, number: u64) -> Self {
+        let mut fork = Self::default();
+        for change in self.list.iter().take_while(|change| change.number <= number) {
+            fork.observe(change.number, Time(change.time_us), change.server, change.term);
+        }
+        fork
+    }
+}
