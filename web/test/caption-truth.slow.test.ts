@@ -25,6 +25,8 @@ const SEEDS = [RARE_SEED, ...Array.from({ length: 14 * ROUNDS }, (_, at) => at +
 const SPEEDS = [0.02, 0.05, 0.2, 1, 5, 0.1];
 /** More changes of the caption in a second are flicker, unless each follows an action. */
 const CHANGES_A_SECOND_MAX = 5;
+/** A phone has two lines for the headline and "Why?". */
+const HEADLINE_LENGTH_MAX = 60;
 /** Of each kind, so many claims are kept for the last test. */
 const SAMPLES_MAX = 40;
 
@@ -120,6 +122,7 @@ class Reader {
       totals.captions += 1;
       if (page.ui.playing && simulation.inputCount === inputCount) this.countChange();
     }
+    if (text.length > HEADLINE_LENGTH_MAX && !simulation.harm) this.complain('too long', text);
     const key = [simulation.eventCount, text, detail, why].join();
     if (key !== this.verdict.key) this.verdict = { key, faults: this.faults(page.shown) };
     totals.frames += 1;
@@ -258,6 +261,19 @@ test('captions are true during joint consensus', () => {
   simulation.pass(100_000);
   simulation.apply({ kind: 'partition', groups: [[4]] });
   assertNone(complaints('joint consensus', simulation.scenario(), simulation.timeUs + 500_000, 1));
+});
+
+test('captions are true when a new server gets a snapshot, or cannot catch up', () => {
+  for (const isDown of [false, true]) {
+    const simulation = start({ version: 1, seed: 1, servers: 5 });
+    simulation.pass(400_000);
+    simulation.apply({ kind: 'compact', server: 4 });
+    simulation.apply({ kind: 'new_server' });
+    simulation.pass(200_000);
+    if (isDown) simulation.apply({ kind: 'crash', server: 6 });
+    simulation.apply({ kind: 'set_members', voters: [1, 2, 3, 4, 5, 6], catch_up: true });
+    assertNone(complaints('new server', simulation.scenario(), isDown ? 5_000_000 : 1_200_000, 1));
+  }
 });
 
 test('captions do not flicker while leaders come and go', () => {

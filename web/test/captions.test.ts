@@ -72,16 +72,27 @@ test('an election, a redirect and a commit are named in order, each long enough 
   const run = new Watched();
   assert.match(
     run.play(400),
-    /^There is no leader.*\nS4 starts an election.*\nS4 is the new leader: 3 of 5 voted for it\..* took \d\d ms\.$/,
+    /^There is no leader.*\nS4 starts an election.*\nS4 is the new leader: it got the 3 votes it needs\..* took \d\d ms\.$/,
   );
   assert.match(
     run.play(300, { kind: 'propose', value: 'x=1' }),
-    /is a follower: it sends the client to the leader, S4[^]*x=1 is committed: 3 servers confirmed it/,
+    /is a follower: it sends the client to the leader, S4[^]*x=1 is committed: a majority confirmed it/,
   );
   for (const [at, { text, atMs }] of run.shown.entries()) {
     const standsMs = (run.shown[at + 1]?.atMs ?? Infinity) - atMs;
     assert.ok(standsMs >= READING_MS.other || /asks for votes|confirm x=1/.test(text), text);
   }
+});
+
+test('a snapshot is named at once, and so is each step of adding a server', () => {
+  const run = withLeader();
+  assert.match(run.play(2, { kind: 'compact', server: 4 }), /^S4 took a snapshot of its log up to entry 1\./);
+  const add: Input[] = [{ kind: 'new_server' }, { kind: 'set_members', voters: [1, 2, 3, 4, 5, 6], catch_up: true }];
+  assert.match(run.play(2, ...add), /^S6 is a learner.* With 5 voters, a majority is 3\.$/);
+  assert.match(
+    run.play(600),
+    /S6 installed a snapshot from S4[^]*change of members is committed\. With 6 voters, a majority is 4\.$/,
+  );
 });
 
 test('a scripted write to a follower names the leader', () => {
@@ -100,7 +111,7 @@ test('the lack of a majority is named for exactly as long as it lasts', () => {
   const run = withLeader();
   assert.match(
     run.play(800, ...[3, 4, 5].map((server): Input => ({ kind: 'crash', server }))),
-    /^No majority: only 2 servers can reach each other, 3 are needed\..*$/,
+    /^No majority: only 2 servers can reach each other\. A majority is 3\..*$/,
   );
   assert.match(run.play(800, { kind: 'restart', server: 3 }), /^S3 has restarted[^]*is the new leader/);
 });
@@ -133,7 +144,7 @@ test('each write is named at once, and a heal names the lost value and the kept 
   run.play(500);
   assert.match(
     run.play(200, { kind: 'propose', value: 'x=2', server: run.scene.leader()?.id ?? 0 }),
-    /x=2 is committed: 3 servers/,
+    /x=2 is committed: a majority confirmed it\. It takes 3 servers/,
   );
   assert.match(run.play(120, { kind: 'heal' }), /x=1 is lost, and x=2 is kept\..*$/);
 });

@@ -14,7 +14,7 @@ test('captions, logs and events name an election, a value and a partition, and t
   await playground.press('k');
   await expect(host.getByRole('tabpanel')).not.toContainText('Press Play');
   await playground.press('e');
-  await expect(caption).toHaveText('S4 is the new leader: 3 of 5 voted for it.');
+  await expect(caption).toHaveText('S4 is the new leader: it got the 3 votes it needs.');
   const elected = await playground.time();
 
   await host.locator('.caption').getByRole('button', { name: 'Why?' }).click();
@@ -25,7 +25,7 @@ test('captions, logs and events name an election, a value and a partition, and t
   await playground.typeValue('x=1');
   await playground.valueField.press('Enter');
   await playground.advance(300);
-  await expect(caption).toHaveText('x=1 is committed: 3 servers confirmed it.');
+  await expect(caption).toHaveText('x=1 is committed: a majority confirmed it.');
   await expect(host.locator('[aria-live=polite]')).toContainText('x=1 is committed');
   await expect(host.locator('.cell [data-value="x=1"]:visible')).toHaveCount(5);
   await expect(host.locator('.cell.no-op [data-value]:visible')).toHaveCount(0);

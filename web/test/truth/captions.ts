@@ -85,9 +85,23 @@ const commitsUpTo = (now: Moment, index: number) =>
       reason.because === 'quorum_holds' && commit.to === index ? { ...commit, ...reason.holders } : [],
     );
 
-/** `confirmers` has one number, or those of the old and the new voters. */
-const counted = ({ old, voters }: Tally, confirmers: string): boolean =>
-  confirmers.match(/\d+/g)?.join() === (old ? [old.have, voters.have] : [voters.have]).join();
+/** `quorum` has one number, or those of the old and the new voters. */
+const needs = ({ old, voters }: Tally, quorum: string): boolean =>
+  quorum.match(/\d+/g)?.join() === (old ? [old.needed, voters.needed] : [voters.needed]).join();
+
+const majorityOf = (voters: readonly unknown[]): number => Math.floor(voters.length / 2) + 1;
+
+const newestLeader = (now: Moment): ServerState | undefined =>
+  now.leaders.toSorted((a, b) => b.current_term - a.current_term)[0];
+
+/** The members according to the newest leader. */
+const membersAt = (now: Moment): Partial<NonNullable<ServerState['configuration']>> =>
+  newestLeader(now)?.configuration ?? {};
+
+const isChanging = ({ log, commit_index }: ServerState): boolean =>
+  log.some(({ configuration, index }) => configuration && index > commit_index);
+
+const isLearner = ({ now }: Context, id: number): boolean => !!membersAt(now).learners?.includes(id);
 
 /** Whether a majority confirmed the entry at an index to the leader of that entry's term. */
 const isOfOwnTerm = (now: Moment, index: number, id: number, term: number): boolean =>
@@ -199,9 +213,8 @@ export const CONDITIONS: Conditions<typeof CAPTIONS> = {
     why: GENERAL,
   },
   elected: {
-    // Further votes may have been in flight when it won.
-    text: ({ now }, id, votes, voters) =>
-      isNewest(now, id) && electors(now, id).length >= votes && now.votersOf(id).length === voters,
+    text: ({ now }, id, needed) =>
+      isNewest(now, id) && electors(now, id).length >= needed && needed === majorityOf(now.votersOf(id)),
     joint: ({ now }, id) =>
       isNewest(now, id) &&
       now.everyState.some(
@@ -249,20 +262,23 @@ export const CONDITIONS: Conditions<typeof CAPTIONS> = {
     cutOff: ({ now }, id) => now.leads(id) && !now.isMajority(id, now.reachedBy(id)),
   },
   committed: {
-    text: ({ now }, value, confirmers) =>
-      committedAs(now, value).some((entry) => commitsUpTo(now, entry.index).some((it) => counted(it, confirmers))),
+    text: ({ now }, value) =>
+      committedAs(now, value).some(({ index }) =>
+        commitsUpTo(now, index).some(({ voters }) => voters.have >= voters.needed),
+      ),
     servers: GENERAL,
     joint: GENERAL,
-    detail: (it, id, term) => {
-      const named = committedAs(it.now, it.value);
+    detail: (it, quorum, id, term) => {
+      const named = committedAs(it.now, it.value).filter(({ index }) =>
+        commitsUpTo(it.now, index).some((commit) => needs(commit, quorum)),
+      );
       return isSound(it) && named.some(({ index }) => isOfOwnTerm(it.now, index, id, term));
     },
     along: ({ now }, value, index) =>
       committedAs(now, value).some(
         (entry) => entry.index < index && commitsUpTo(now, index).some(({ from }) => from < entry.index),
       ),
-    alongDetail: ({ now }, confirmers, index, id, term) =>
-      isOfOwnTerm(now, index, id, term) && commitsUpTo(now, index).some((it) => counted(it, confirmers)),
+    alongDetail: ({ now }, index, id, term) => isOfOwnTerm(now, index, id, term),
     unproven: ({ now }, id, value, count) =>
       now.decided('committed', id).some(({ from, to, reason }) => {
         const entries = now.entries(value).filter(({ index }) => from < index && index <= to);
@@ -299,6 +315,37 @@ export const CONDITIONS: Conditions<typeof CAPTIONS> = {
         .some((entry) => !has(now.server(id), entry) && now.everyState.some((old) => old.id === id && has(old, entry))),
     detail: ({ now }) => now.decided('entries_removed').some(({ first, leaders_term }) => leaders_term !== first.term),
     why: isSound,
+  },
+  snapshot: {
+    taken: ({ now }, id, index) =>
+      now.server(id).snapshot?.index === index &&
+      now.decided('log_compacted', id).some(({ last_included }) => last_included.index === index),
+    takenDetail: GENERAL,
+    installed: ({ now }, id, leader) => now.decided('snapshot_installed', id).at(-1)?.leader === leader,
+    installedDetail: ({ now, subject }, index) => now.server(subject).snapshot?.index === index,
+    why: GENERAL,
+  },
+  members: {
+    outside: (it, id) => !isLearner(it, id) && it.now.servers.every((other) => !it.now.votersOf(other.id).includes(id)),
+    outsideDetail: GENERAL,
+    changing: ({ now }, id) => now.leads(id) && isChanging(now.server(id)),
+    changed: ({ now }) => {
+      const leader = newestLeader(now);
+      return !!leader && !isChanging(leader) && now.entries().some((it) => it.configuration && it.isCommitted);
+    },
+    joint: ({ now }) => !!membersAt(now).old_voters,
+    learns: isLearner,
+    abandoned: (it, id) =>
+      isLearner(it, id) && it.now.decided('catch_up_abandoned').some(({ learner }) => learner === id),
+    voters: ({ now }, count, needed) => {
+      const { voters, old_voters } = membersAt(now);
+      return !old_voters && voters?.length === count && needed === majorityOf(voters);
+    },
+    bothMajorities: ({ now }, old, needed) => {
+      const { voters = [], old_voters } = membersAt(now);
+      return !!old_voters && old === majorityOf(old_voters) && needed === majorityOf(voters);
+    },
+    why: GENERAL,
   },
   redirect: {
     text: ({ now }, id, leader) =>
@@ -341,10 +388,9 @@ export const CONDITIONS: Conditions<typeof CAPTIONS> = {
     healedWhy: GENERAL,
   },
   noMajority: {
-    text: ({ now }, have, needed) =>
-      have < needed &&
-      have === Math.max(...circles(now).map(({ peers }) => peers.length)) &&
-      needed === Math.floor(now.servers.length / 2) + 1,
+    text: ({ now }, have) =>
+      have < majorityOf(now.servers) && have === Math.max(...circles(now).map(({ peers }) => peers.length)),
+    needed: ({ now }, needed) => needed === majorityOf(now.servers),
     voters: lacksMajority,
     detail: lacksMajority,
     why: GENERAL,

@@ -43,8 +43,8 @@ export const CAPTIONS = spoken('captions', {
     why: 'Each server has one vote per term. Random timeouts make another split unlikely.',
   },
   elected: {
-    text: (id: number, votes: number, voters: number) =>
-      `S${id} is the new leader: ${votes} of ${voters} voted for it.`,
+    text: (id: number, needed: number) =>
+      `S${id} is the new leader: it got the ${plural(needed, 'vote', 'votes')} it needs.`,
     joint: (id: number) => `S${id} is the new leader: a majority voted for it.`,
     unproven: (id: number) => `S${id} is the new leader.`,
     term: (id: number, term: number) => `S${id} leads term ${term}.`,
@@ -84,14 +84,14 @@ export const CAPTIONS = spoken('captions', {
     cutOff: (id: number) => `The leader, S${id}, cannot reach a majority.`,
   },
   committed: {
-    text: (value: string, confirmers: string) => `${value} is committed: ${confirmers} confirmed it.`,
+    text: (value: string) => `${value} is committed: a majority confirmed it.`,
     servers: (count: number) => plural(count, 'server', 'servers'),
     joint: (old: number, count: number) => `${old} old and ${count} new voters`,
-    detail: (id: number, term: number) =>
-      `That is a majority, for an entry of S${id}’s own term ${term}. Older entries commit with it.`,
+    detail: (quorum: string, id: number, term: number) =>
+      `It takes ${quorum}, for an entry of S${id}’s own term ${term}. Older entries commit with it.`,
     along: (value: string, index: number) => `${value} is committed together with entry ${index}.`,
-    alongDetail: (confirmers: string, index: number, id: number, term: number) =>
-      `${confirmers} confirmed entry ${index}, which is of S${id}’s own term ${term}.`,
+    alongDetail: (index: number, id: number, term: number) =>
+      `A majority confirmed entry ${index}, which is of S${id}’s own term ${term}.`,
     unproven: (id: number, value: string, count: number) =>
       `S${id} counted ${plural(count, 'confirmation', 'confirmations')} and committed ${value}.`,
     why: 'A leader counts confirmations, including its own, only for entries of its own term.',
@@ -115,6 +115,25 @@ export const CAPTIONS = spoken('captions', {
     deleted: (value: string, id: number) => `${value} is deleted from the log of S${id}.`,
     detail: 'The new leader’s entries replace it.',
     why: 'Only committed entries are safe. No client was told that this one succeeded.',
+  },
+  snapshot: {
+    taken: (id: number, index: number) => `S${id} took a snapshot of its log up to entry ${index}.`,
+    takenDetail: 'The snapshot keeps the result of those entries, so the log can drop them.',
+    installed: (id: number, leader: number) => `S${id} installed a snapshot from S${leader}.`,
+    installedDetail: (index: number) => `It replaces the entries up to ${index}, which the sender no longer had.`,
+    why: 'A log cannot grow for ever. A snapshot stores the state in place of applied entries.',
+  },
+  members: {
+    outside: (id: number) => `S${id} is new, and not a member yet.`,
+    outsideDetail: 'A leader has to add it with an entry in the log.',
+    changing: (id: number) => `S${id} is changing the members.`,
+    changed: 'The change of members is committed.',
+    joint: 'Joint consensus: old and new voters decide together.',
+    learns: (id: number) => `S${id} is a learner: it gets the log, but has no vote.`,
+    abandoned: (id: number) => `S${id} did not catch up in time, so it stays a learner.`,
+    voters: (count: number, needed: number) => `With ${plural(count, 'voter', 'voters')}, a majority is ${needed}.`,
+    bothMajorities: (old: number, needed: number) => `It takes ${old} of the old voters, and ${needed} of the new.`,
+    why: 'The members are an entry in the log, which is copied and committed like a value.',
   },
   redirect: {
     text: (id: number, leader: number) => `S${id} is a follower: it sends the client to the leader, S${leader}.`,
@@ -151,8 +170,8 @@ export const CAPTIONS = spoken('captions', {
     healedWhy: 'Each message carries a term, so servers that are behind find out and catch up.',
   },
   noMajority: {
-    text: (have: number, needed: number) =>
-      `No majority: only ${have} servers can reach each other, ${needed} are needed.`,
+    text: (have: number) => `No majority: only ${have} servers can reach each other.`,
+    needed: (needed: number) => `A majority is ${needed}.`,
     voters: 'No majority: too few voters can reach each other.',
     detail: 'No new leader and no new value can get a majority.',
     why: 'Any two majorities share a server, so they cannot decide different things.',

@@ -36,7 +36,7 @@ export const STORIES = spoken('stories', {
       'A term is a numbered period. It begins with an election, and has at most one leader.',
     ],
     c: [
-      'S1 is elected leader: 3 of 5 voted for it.',
+      'S1 is elected leader: it got the 3 votes it needs.',
       'That is a majority. Only the leader adds to the list, the log. It begins with an empty entry.',
     ],
     d: [
@@ -44,8 +44,8 @@ export const STORIES = spoken('stories', {
       'The moving shapes are messages. x=1 is not safe until the leader commits it.',
     ],
     e: [
-      'x=1 is committed: 3 servers confirmed it.',
-      'That is a majority, in the leader’s own term. A committed value is never lost.',
+      'x=1 is committed: a majority confirmed it.',
+      'It takes 3 of 5, in the leader’s own term. A committed value is never lost.',
     ],
     f: [
       'A partition splits the network: S3 and S4 are cut off.',

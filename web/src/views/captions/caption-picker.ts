@@ -26,9 +26,9 @@ const TRIED_MAX = 60;
 /** Faults, and the loss of an entry, which the stage shows only briefly. */
 const URGENT_KINDS = new Set(['network', 'crashed', 'restarted', 'entries_removed']);
 
-/** The append of a value that was written directly to a leader. The user expects to read of it at once. */
-const isDirectWrite = ({ kind, cause }: KeyEvent, now: Situation): boolean =>
-  kind === 'entries_appended' && now.events.some((event) => event.number === cause && event.kind === 'propose');
+/** The result of a write to a leader, a change of members or a snapshot that the user asked for, and expects to read of at once. */
+const answersUser = (event: KeyEvent, now: Situation): boolean =>
+  (event.kind === 'entries_appended' || event.kind === 'log_compacted') && now.isRequested(event);
 
 /** The shown caption then stays true, and need not change with each server that joins the election. */
 const onlyAddsCandidates = (shown: Caption, current: Caption): boolean =>
@@ -99,7 +99,7 @@ export class CaptionPicker {
   private nextInTurn(now: Situation, captionOf: CaptionOf, nowMs: number): Caption | undefined {
     const { shown } = this;
     const latest = now.events
-      .filter((event) => event.number > this.passed && (URGENT_KINDS.has(event.kind) || isDirectWrite(event, now)))
+      .filter((event) => event.number > this.passed && (URGENT_KINDS.has(event.kind) || answersUser(event, now)))
       .pop();
     const urgent = latest && captionOf(latest);
     if (urgent) return urgent;

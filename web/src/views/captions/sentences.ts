@@ -8,8 +8,10 @@ import { harmText } from '../../i18n/harm-text';
 import { shorten } from '../../stage/entry-values';
 import type { ServerItem } from '../../stage/scene';
 import { cutLinksText, cutOffText, leaderLinksText, lossyWallText } from './connectivity';
+import { catchUpAbandoned, membersAppended, membersCommitted, serverAppeared } from './members';
 import type { KeyEvent } from './recent-events';
 import type { Situation } from './situation';
+import { snapshotInstalled, snapshotTaken } from './snapshots';
 
 export interface Caption {
   readonly text: string;
@@ -44,9 +46,11 @@ export function blockingCaption(now: Situation): Caption | undefined {
   const words = CAPTIONS.noMajority;
   const parts = now.parts().length;
   const countsServers = now.servers.every((server) => !server.up || now.allVoteFor(server));
+  const hasCount = countsServers && voters.have > 1;
+  const lead = parts > 1 ? CAPTIONS.network.parts(parts) : hasCount && words.needed(voters.needed);
   return {
-    text: countsServers && voters.have > 1 ? words.text(voters.have, voters.needed) : words.voters,
-    detail: parts > 1 ? `${CAPTIONS.network.parts(parts)}${WORDS.sign.gap}${words.detail}` : words.detail,
+    text: hasCount ? words.text(voters.have) : words.voters,
+    detail: lead ? `${lead}${WORDS.sign.gap}${words.detail}` : words.detail,
     why: words.why,
   };
 }
@@ -143,10 +147,10 @@ function candidate(event: KeyEvent, now: Situation, server: ServerItem): Caption
   return { text: words.text(id), detail: needs, why: words.why, opening: true, candidates: [id] };
 }
 
-/** The event's count of servers, if it can be stated as a share of the current cluster. */
-function plainCount(counted: unknown, now: Situation): number | undefined {
+/** The size of the event's quorum, if it is a plain majority of the current cluster. */
+function plainQuorum(counted: unknown, now: Situation): number | undefined {
   const { voters, old } = tally(counted);
-  return now.allVote && !old && voters.needed === Math.floor(now.scene.voters / 2) + 1 ? voters.have : undefined;
+  return now.allVote && !old && voters.needed === Math.floor(now.scene.voters / 2) + 1 ? voters.needed : undefined;
 }
 
 function elected(event: KeyEvent, now: Situation, server: ServerItem): Caption | undefined {
@@ -154,7 +158,8 @@ function elected(event: KeyEvent, now: Situation, server: ServerItem): Caption |
   if (now.leaders[0] !== server || term !== event.fields['term']) return undefined;
   if (now.leaders.length > 1) return stateCaption(now);
   const words = CAPTIONS.elected;
-  const votes = plainCount(event.fields['votes'], now);
+  // More servers may have voted than the winner has counted, so the sentence names only the quorum.
+  const votes = plainQuorum(event.fields['votes'], now);
   const start = now.before(event, (earlier) => earlier.kind === 'became_candidate' && earlier.server === id);
   const previous = now.before(event, ({ kind }) => kind === 'became_leader');
   const crash =
@@ -171,7 +176,7 @@ function elected(event: KeyEvent, now: Situation, server: ServerItem): Caption |
   const electors = now.servers.filter((voter) => voter.term === term && voter.votedFor === id);
   const withoutCount = now.sound ? words.joint(id) : words.unproven(id);
   return {
-    text: votes && (now.sound || electors.length >= votes) ? words.text(id, votes, now.scene.voters) : withoutCount,
+    text: votes && (now.sound || electors.length >= votes) ? words.text(id, votes) : withoutCount,
     detail: [words.term(id, term), ...duration].join(WORDS.sign.gap),
     why: guarantee(now, words.why),
   };
@@ -227,10 +232,10 @@ function committed(event: KeyEvent, now: Situation, server: ServerItem): Caption
   if (!now.sound)
     return { text: words.unproven(server.id, value, voters.have), detail: CAPTIONS.ruleOff, why: CAPTIONS.ruleOff };
   const term = now.entry(server.id, to)?.term ?? 0;
-  const confirmers = old ? words.joint(old.have, voters.have) : words.servers(voters.have);
+  const quorum = old ? words.joint(old.needed, voters.needed) : words.servers(voters.needed);
   return index === to
-    ? { text: words.text(value, confirmers), detail: words.detail(server.id, term), why: words.why }
-    : { text: words.along(value, to), detail: words.alongDetail(confirmers, to, server.id, term), why: words.why };
+    ? { text: words.text(value), detail: words.detail(quorum, server.id, term), why: words.why }
+    : { text: words.along(value, to), detail: words.alongDetail(to, server.id, term), why: words.why };
 }
 
 function withheld({ fields }: KeyEvent, now: Situation, server: ServerItem): Caption | undefined {
@@ -421,11 +426,15 @@ const OF_SERVER: Readonly<Record<string, typeof candidate>> = {
   became_candidate: candidate,
   became_leader: elected,
   became_follower: steppedDown,
-  entries_appended: appended,
+  entries_appended: (...args) => appended(...args) ?? membersAppended(...args),
   entries_removed: removed,
   commit_withheld: withheld,
   client_retries: retried,
-  committed,
+  committed: (...args) => membersCommitted(...args) ?? committed(...args),
+  server_appeared: serverAppeared,
+  catch_up_abandoned: catchUpAbandoned,
+  log_compacted: snapshotTaken,
+  snapshot_installed: snapshotInstalled,
   crashed,
   restarted,
 };

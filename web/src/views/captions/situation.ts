@@ -4,6 +4,8 @@ import type { EntryState } from '../../engine/types';
 import type { Scene, ServerItem } from '../../stage/scene';
 import type { KeyEvent } from './recent-events';
 
+const REQUESTS = new Set(['propose', 'compact', 'set_members', 'leave_joint']);
+
 /** The cluster at one moment, with the queries that captions need. */
 export class Situation {
   readonly servers: readonly ServerItem[];
@@ -52,6 +54,11 @@ export class Situation {
   /** The latest matching event before `event`. */
   before(event: KeyEvent, matches: (earlier: KeyEvent) => boolean): KeyEvent | undefined {
     return this.events.filter((earlier) => earlier.number < event.number && matches(earlier)).pop();
+  }
+
+  /** Whether an input to this server caused the event, such as a write to the leader. */
+  isRequested({ cause }: KeyEvent): boolean {
+    return this.events.some(({ number, kind }) => number === cause && REQUESTS.has(kind));
   }
 
   /** The running servers that can exchange messages with a server, including itself. */

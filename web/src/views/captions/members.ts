@@ -1,0 +1,63 @@
+/** The captions of a change of members. Each describes the configuration that the newest leader uses now. */
+
+import { CAPTIONS } from '../../i18n/en/captions';
+import { type EntryId, n } from '../../i18n/event-fields';
+import type { Members } from '../../raft-playground';
+import type { ServerItem } from '../../stage/scene';
+import { cutOffText } from './connectivity';
+import type { KeyEvent } from './recent-events';
+import type { Caption } from './sentences';
+import type { Situation } from './situation';
+
+/** A change is out of date once the log has grown by this many entries. */
+const LATER_ENTRIES_MAX = 16;
+
+const majorityOf = (voters: readonly number[]): number => Math.floor(voters.length / 2) + 1;
+
+/** The configuration of the newest leader, if it comes from an entry between these indexes. */
+function membersSetIn(first: number, last: number, now: Situation, leader: ServerItem): Members | undefined {
+  if (now.leaders[0] !== leader) return undefined;
+  const entries = now.simulation.entries(leader.id, first, LATER_ENTRIES_MAX);
+  const latest = entries.filter(({ configuration }) => configuration).pop();
+  if (!latest || latest.index > last || entries.length === LATER_ENTRIES_MAX) return undefined;
+  // With a rule disabled, a server may use another configuration than its latest.
+  const used = now.simulation.server(leader.id)?.configuration;
+  return used && JSON.stringify(used) === JSON.stringify(latest.configuration) ? used : undefined;
+}
+
+/** Joint consensus and a new server that only learns matter more than the `usual` text. */
+function membersCaption({ voters, old_voters, learners }: Members, usual: string, now: Situation): Caption {
+  const words = CAPTIONS.members;
+  const { why } = words;
+  if (old_voters)
+    return { text: words.joint, detail: words.bothMajorities(majorityOf(old_voters), majorityOf(voters)), why };
+  const newcomer = now.events.filter(({ kind }) => kind === 'server_appeared').pop()?.server ?? 0;
+  const text = learners.includes(newcomer) ? words.learns(newcomer) : usual;
+  return { text, detail: words.voters(voters.length, majorityOf(voters)), why };
+}
+
+export function membersAppended({ fields }: KeyEvent, now: Situation, leader: ServerItem): Caption | undefined {
+  const { index, term } = fields['first'] as EntryId;
+  const members = leader.term === term && leader.commitIndex < index && membersSetIn(index, index, now, leader);
+  if (!members) return undefined;
+  const caption = membersCaption(members, CAPTIONS.members.changing(leader.id), now);
+  return now.isCutOff(leader) ? { ...caption, detail: cutOffText(now, leader) } : { ...caption, opening: true };
+}
+
+export function membersCommitted({ fields }: KeyEvent, now: Situation, leader: ServerItem): Caption | undefined {
+  const last = Math.min(n(fields['to']), leader.commitIndex);
+  const members = membersSetIn(n(fields['from']) + 1, last, now, leader);
+  return members && membersCaption(members, CAPTIONS.members.changed, now);
+}
+
+export function serverAppeared(event: KeyEvent, now: Situation, { id, membership }: ServerItem): Caption | undefined {
+  const mayHaveJoined = now.events.some(({ kind, number }) => kind === 'set_members' && number > event.number);
+  if (mayHaveJoined || membership !== 'none') return undefined;
+  return { text: CAPTIONS.members.outside(id), detail: CAPTIONS.members.outsideDetail, why: CAPTIONS.members.why };
+}
+
+export function catchUpAbandoned({ fields }: KeyEvent, now: Situation, leader: ServerItem): Caption | undefined {
+  const learner = n(fields['learner']);
+  if (now.leaders[0] !== leader || now.scene.server(learner)?.membership !== 'learner') return undefined;
+  return { text: CAPTIONS.members.abandoned(learner), why: CAPTIONS.members.why };
+}
