@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Reason, TimelineMark } from '../src/engine/types';
 import { type Mark, Marks } from '../src/engine/timeline-marks';
-import { layOut, markText, momentText, nearest } from '../src/views/timeline/timeline-layout';
+import { markText, nearest, ticksOf } from '../src/views/timeline/timeline-layout';
 import { chain } from '../src/views/timeline/cause-chain';
 
 const at = (kind: Mark['kind'], us: number, more: Partial<Mark> = {}): Mark => ({ kind, fromUs: us, us, events: 0, ...more });
@@ -11,14 +11,14 @@ const times = (marks: readonly Mark[]): string[] => marks.map(({ kind, us }) => 
 
 test('a drag is one mark and is undone as one; inputs of the scenario are not undone', () => {
   const recorded = [move(2, 100, 1), move(2, 5_000, 2), move(2, 10_000, 3), move(3, 10_000, 4), move(3, 500_000, 9), move(3, 500_001, 10, false)];
-  const marks = new Marks({ branch: 0, mark: (index) => recorded[index] ?? null });
+  const marks = new Marks({ branch: 0, leadChange: () => null, mark: (index) => recorded[index] ?? null });
   assert.deepEqual(times(marks.all), ['input@10000', 'input@10000', 'input@500000', 'input@500001']);
   assert.deepEqual([0, 3, 9, 10].map((number) => marks.lastDone(number)?.fromUs), [undefined, 100, 500_000, 500_000]);
 });
 
 test('marks are cached per branch until a new run begins', () => {
   const recorded = [[move(1, 10, 1)], [move(2, 20, 1)]];
-  const engine = { branch: 0, mark: (index: number): TimelineMark | null => recorded[engine.branch]?.[index] ?? null };
+  const engine = { branch: 0, leadChange: () => null, mark: (index: number): TimelineMark | null => recorded[engine.branch]?.[index] ?? null };
   const marks = new Marks(engine);
   const [first] = marks.all;
   engine.branch = 1;
@@ -34,16 +34,11 @@ test('marks are cached per branch until a new run begins', () => {
 
 test('the line shows what was lived as a whole, and what stands close together as one', () => {
   const commits = Array.from({ length: 1_000 }, (_, k) => at('commit', k));
-  const drawn = layOut([...commits, at('leader', 100, { term: 1 }), at('leader', 110, { term: 2 }), at('leader', 900, { term: 3 }), at('violation', 1_000)], 500, 1_000);
-  assert.equal(drawn.now, 0.5);
-  assert.equal(drawn.commits.length, 251);
-  assert.deepEqual(drawn.elections, [
-    { at: 0.1, term: 1, labelled: false },
-    { at: 0.11, term: 2, labelled: true },
-    { at: 0.9, term: 3, labelled: true },
-  ]);
-  assert.deepEqual(drawn.violations, [1]);
-  assert.deepEqual(layOut([], 0, 0), { now: 0, commits: [], inputs: [], elections: [], violations: [] });
+  const marks = [...commits, at('violation', 1_000)];
+  const axis = { firstUs: 0, livedUs: 1_000, widthPx: 250, textWidth: () => 0 };
+  assert.equal(ticksOf(marks, 'commit', axis).length, 251);
+  assert.deepEqual(ticksOf(marks, 'violation', axis), [250]);
+  assert.deepEqual(ticksOf(marks, 'commit', { ...axis, livedUs: 0 }), [0]);
 });
 
 test('a press near a mark means it, and rather an election than a commit', () => {
@@ -53,10 +48,8 @@ test('a press near a mark means it, and rather an election than a commit', () =>
   assert.equal(nearest(marks, 1_000, 0.7, 0.01), undefined);
 });
 
-test('moments and marks are put into words', () => {
+test('marks are put into words', () => {
   const marks = [at('leader', 412_300, { leader: 2, term: 1 }), at('leader', 900_000, { leader: 3, term: 4 })];
-  assert.match(momentText(marks, 500_000, 1_000_000), /^500\.0 ms of 1\s000\.0 ms simulated; S2 was the last to be elected, in term 1$/);
-  assert.match(momentText(marks, 1_000, 1_000_000), /^1\.0 ms of 1\s000\.0 ms simulated$/);
   assert.equal(markText(marks[1] as Mark), '900.0 ms: S3 is elected in term 4');
   assert.equal(markText(at('input', 5_000, { input: { kind: 'crash', server: 4 } })), '5.0 ms: S4 is made to crash.');
 });

@@ -381,7 +381,7 @@ test('the help lists every shortcut, and every shortcut works', async ({ playgro
     U: () => changed(time, 'u'),
     'Shift M': () => changed(time, 'M'),
     B: async () => {
-      await changed(() => playground.host.locator('.flags .ribbon').count(), 'b');
+      await changed(() => playground.host.locator('.track .ribbon').count(), 'b');
       await playground.advance(10);
       await playground.press('b');
     },

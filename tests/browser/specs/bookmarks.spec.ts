@@ -6,7 +6,7 @@ import { shareTab } from '../share';
 
 const sheet = (playground: Playground) => playground.host.locator('#bookmarks');
 const rows = (playground: Playground) => sheet(playground).getByRole('listitem');
-const ribbons = (playground: Playground) => playground.host.locator('.flags .ribbon');
+const ribbons = (playground: Playground) => playground.host.locator('.track .ribbon');
 const open = (playground: Playground) => playground.host.locator('[data-part="go-to"]').click();
 const where = (playground: Playground) => playground.call((element) => [element.branches().present, element.time]);
 
@@ -77,7 +77,7 @@ test('the sheet goes to a bookmark, names it otherwise as plain text, and remove
 test('a press on a ribbon goes there; another run has no bookmarks', async ({ playground, page }) => {
   const { times } = await twoMarked(playground);
   const track = await playground.host.locator('.track').boundingBox();
-  const ribbon = await ribbons(playground).nth(0).locator('path').boundingBox();
+  const ribbon = await ribbons(playground).nth(0).boundingBox();
   if (!track || !ribbon) throw new Error('no ribbon is to be seen');
   await page.mouse.click(ribbon.x + ribbon.width / 2 + 2, track.y + track.height - 4);
   // It lies in this branch too.

@@ -46,7 +46,7 @@ test('the handle is moved by keys, and says where it stands', async ({ playgroun
   await lived(playground);
   await track(playground).focus();
   const leader = (await playground.state()).servers.find((server) => server.role === 'leader');
-  await expect(track(playground)).toHaveAttribute('aria-valuetext', new RegExp(`^2\\s000\\.0 ms of 2\\s000\\.0 ms simulated; S${leader?.id} was the last to be elected, in term ${leader?.current_term}$`));
+  await expect(track(playground)).toHaveAttribute('aria-valuetext', new RegExp(`^2\\s000\\.0 ms of 2\\s000\\.0 ms simulated; S${leader?.id} leads term ${leader?.current_term}$`));
   for (const [key, time] of [['ArrowLeft', 1_980], ['PageDown', 1_780], ['ArrowRight', 1_800], ['Home', 0], ['PageUp', 200], ['End', 2_000]] as const) {
     await playground.press(key);
     expect(await playground.time(), key).toBe(time);
@@ -170,4 +170,31 @@ test.describe('by finger', () => {
     await playground.dragByTouch(await placeAt(playground, 0.95), await placeAt(playground, 0.6));
     expect(Math.abs((await playground.time()) - 1_200)).toBeLessThan(40);
   });
+});
+
+test('bars and actions are named without overlaps, in a bar of constant height', async ({ playground, page }) => {
+  const bar = playground.host.locator('.controls');
+  const heightAtStart = (await bar.boundingBox())?.height;
+  await lived(playground);
+  await expect(track(playground).locator('text')).toContainText([/^S\d leads term 1$/, 'x=1', 'crash S2']);
+  await playground.call((element) => {
+    for (let value = 2; value < 30; value += 1) {
+      element.propose(`x=${value}`);
+      element.advance(5 * value);
+    }
+    element.crash(1);
+  });
+  const collisions = (): Promise<unknown[]> =>
+    bar.locator('.track text, .time').evaluateAll((texts) => {
+      const overlap = (a: DOMRect, b: DOMRect): boolean => a.left < b.right && b.left < a.right && Math.abs(a.top - b.top) < 12;
+      const collides = (text: Element): boolean => texts.some((other) => other !== text && overlap(text.getBoundingClientRect(), other.getBoundingClientRect()));
+      return texts.filter(collides).map((text) => text.textContent);
+    });
+  for (const width of [1366, 700, 375]) {
+    await page.setViewportSize({ width, height: 700 });
+    await playground.settled();
+    await expect(track(playground)).toContainText('crash S1');
+    await expect.poll(collisions).toEqual([]);
+    expect((await bar.boundingBox())?.height).toBe(heightAtStart);
+  }
 });

@@ -1,4 +1,4 @@
-import type { Group, MessageReading } from '../engine-data';
+import type { Group, LeadChange, MessageReading } from '../engine-data';
 import { RESOLUTION_US, timeText } from '../i18n/format';
 import type { Settings } from './fault-settings';
 import { Frame } from './frame';
@@ -51,6 +51,7 @@ export type RunEngine = Pick<
   | 'origin'
   | 'message'
   | 'mark'
+  | 'lead_change'
   | 'commit_count'
 >;
 
@@ -101,6 +102,11 @@ export abstract class Run {
   /** Only a simulation has clients that are the user's own. */
   get isRecorded(): boolean {
     return this.origin !== 'simulation';
+  }
+
+  /** Whether it comes from ordinary logs, which may omit the end of a leadership. */
+  get isLog(): boolean {
+    return false;
   }
 
   /** A time since the start, in the run's resolution. */
@@ -214,6 +220,11 @@ export abstract class Run {
   /** A timeline mark of the current branch; null after the last. */
   mark(index: number): TimelineMark | null {
     return this.call('mark', index);
+  }
+
+  /** The start or end of a leadership in the current branch; null after the last. */
+  leadChange(index: number): LeadChange | null {
+    return this.call('lead_change', index);
   }
 
   /** Increases when a leader commits in a newly simulated part of the current branch. */

@@ -1,5 +1,6 @@
 /** Caches the engine's timeline marks, and joins the steps of a drag into one mark. */
 
+import { type Leadership, Leaderships } from './leaderships';
 import type { Run } from './run';
 import type { Input, JumpKind } from './types';
 
@@ -24,12 +25,19 @@ const DRAG_US = 20_000;
 export class Marks {
   /** For each branch: its marks, how many were read from the engine, and the index of the last manual input. */
   private branches: { marks: Mark[]; read: number; lastManual: number }[] = [];
+  private branchLeaderships: Leaderships[] = [];
 
-  constructor(private readonly run: Pick<Run, 'branch' | 'mark'>) {}
+  constructor(private readonly run: Pick<Run, 'branch' | 'mark' | 'leadChange'>) {}
 
   /** Empties the cache for a new run. */
   clear(): void {
     this.branches = [];
+    this.branchLeaderships = [];
+  }
+
+  /** The leaderships of the current branch. */
+  get leaderships(): readonly Leadership[] {
+    return (this.branchLeaderships[this.run.branch] ??= new Leaderships()).read(this.run);
   }
 
   /** The marks of the current branch. The engine only appends marks, so each is read once. */

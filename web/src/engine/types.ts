@@ -1,6 +1,6 @@
 /** The classes of raft-wasm's first module. The types of their data are generated from Rust. */
 
-import type { Difference, Group, Harm, MessageReading, Stroke, Tally, TimelineMark as EngineMark, UserRequest } from '../engine-data';
+import type { Difference, Group, Harm, LeadChange, MessageReading, Stroke, Tally, TimelineMark as EngineMark, UserRequest } from '../engine-data';
 import type {
   Branch,
   ClusterState,
@@ -106,6 +106,7 @@ export interface Playground {
   origin(about: Question['about'], server: number, number: number): number;
   message(by: MessageRef['by'], number: number): MessageReading | null;
   mark(index: number): TimelineMark | null;
+  lead_change(index: number): LeadChange | null;
   commit_count(): number;
   lease_until(server: number): number;
   free(): void;

@@ -21,7 +21,7 @@ import { DOCUMENTS, documentAddress, siteRoot } from '../ui/site-documents';
 import type { ThemeName } from '../ui/theme';
 import { themeName } from '../ui/theme-name';
 import { bookmarkList } from '../views/timeline/bookmarks';
-import type { TimelineState } from '../views/timeline/timeline';
+import type { TimelineState } from '../views/timeline/timeline-layout';
 
 const JUMPS = ['election', 'commit', 'input'].flatMap((kind) => [`previous-${kind}`, `next-${kind}`]);
 

@@ -63,7 +63,7 @@ export class RecordedRun extends Run {
       clock.kind === 'relative' && hasTimes ? undefined : new LogClock(clock, origin_us, this.endUs, hasTimes);
   }
 
-  get isLog(): boolean {
+  override get isLog(): boolean {
     return this.leaderships !== null;
   }
 

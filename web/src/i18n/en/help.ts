@@ -53,7 +53,7 @@ export const HELP = spoken('help', {
     ['Filled drop', 'a request: ? RequestVote, and with a dashed edge PreVote; ≡ InstallSnapshot; ! TimeoutNow, which transfers leadership; R ReadIndex'],
     ['Hollow', 'a reply: round with ✓, yes; angular with ✕, no; empty: neither, as after a part of a snapshot'],
     ['Cross', 'a message that a wall or a cut link has blocked; a burst of rays: a lost message'],
-    ['Timeline', 'numbers: elections with their terms; short strokes above: commits, below: your actions; dashed: where this branch begins; ribbons: bookmarks; thick: a violation'],
+    ['Timeline', 'coloured bars: leaders; grey: no leader; names above: your actions; short strokes below: commits; dashed: where this branch begins; ribbons: bookmarks; thick: a violation'],
     ['Ringed numbers', 'the steps of the open explanation, shown at their servers and, on the diagram, joined to their effects'],
     ['Sign ≠', 'with two branches side by side: this server differs between them'],
     ['Boxes', 'the last entries of the log with their values, each index in the same place for every server; solid: this server knows that the entry is committed; pale and dashed: it does not; a small number: the term from this entry on; a number in place of a value: its term; red and struck out: just replaced by a leader; –: a new leader’s no-op; three dots: a configuration; +5: five earlier entries are left out; …5: a snapshot covers the log up to index 5; 5 fewer: the longest log has five more entries'],

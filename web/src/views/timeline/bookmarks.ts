@@ -7,7 +7,7 @@ import { PAGE_MENUS } from '../../i18n/en/page-menus';
 import { refuse } from '../../engine/refusal';
 import { actionButton } from '../../commands/action-buttons';
 import { branchText } from '../../i18n/branch-text';
-import type { TimelineState } from './timeline';
+import type { TimelineState } from './timeline-layout';
 import type { UiController } from '../../controller/ui-controller';
 
 const NAME_LENGTH_MAX = 64;

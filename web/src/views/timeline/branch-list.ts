@@ -10,7 +10,7 @@ import { PAST } from '../../i18n/en/timeline';
 import styles from '../../styles/branches.css';
 import { adopt } from '../../ui/adopt-styles';
 import { Compare } from './compare';
-import type { TimelineState } from './timeline';
+import type { TimelineState } from './timeline-layout';
 
 /** The branches that forked off from one, or the first; each with its own below it. */
 function tree(view: TimelineState, ui: UiController, under: number | null): TemplateResult | typeof nothing {

@@ -2,7 +2,8 @@ import { nothing, type TemplateResult } from 'lit';
 import type { Session } from '../../engine/session';
 import type { Lazy } from '../../ui/lazy';
 import type { LazyRegistry } from '../../ui/lazy-registry';
-import type { TimelineState, TimeLine } from './timeline';
+import type { TimeLine } from './timeline';
+import type { TimelineState } from './timeline-layout';
 import type { UiController } from '../../controller/ui-controller';
 
 type Past = typeof import('./timeline-views');
@@ -25,7 +26,8 @@ export class TimelineSection {
 
   read({ cluster, marks }: Session): void {
     const { branch, firstUs = 0 } = cluster;
-    this.view = { firstUs, nowUs: cluster.timeUs, livedUs: cluster.livedUs, number: cluster.eventCount, marks: marks.all, present: branch, branches: cluster.branches() };
+    const leaderships = cluster.isLog ? undefined : marks.leaderships;
+    this.view = { firstUs, nowUs: cluster.timeUs, livedUs: cluster.livedUs, number: cluster.eventCount, marks: marks.all, leaderships, present: branch, branches: cluster.branches() };
   }
 
   /** The time line, once something was lived: until then there is nothing to go to. */
@@ -44,5 +46,6 @@ export class TimelineSection {
   /** After rendering. */
   adoptStyles(root: ParentNode): void {
     if (this.timeLine) this.parts.unasked(this.past)?.adoptStyles(root);
+    this.timeLine?.observeTrack(root);
   }
 }

@@ -1,54 +1,43 @@
-/** Where on the time line things stand: decided here, drawn in line.ts. */
+/** Where on the time line things stand: decided here, drawn in picture.ts. */
 
+import type { Leadership } from '../../engine/leaderships';
 import type { Mark } from '../../engine/timeline-marks';
+import type { Branch } from '../../engine/types';
 import { sentence } from '../../i18n/event-text';
 import { timeText, WORDS } from '../../i18n/format';
 import { PAST } from '../../i18n/en/timeline';
 
-/** Things closer together than this part of the line are drawn as one. */
-const CELLS = 250;
-/** The numbers of terms stand at least so far apart, in parts of the whole. */
-const LABELS_APART = 0.025;
-const LABEL_PX = 24;
-/** More elections than this are drawn without their terms. */
-const ELECTIONS_MAX = 60;
-
-export interface Election {
-  readonly at: number;
-  readonly term: number;
-  readonly labelled: boolean;
+export interface TimelineState {
+  readonly firstUs: number;
+  readonly nowUs: number;
+  readonly livedUs: number;
+  /** The number of the latest event. */
+  readonly number: number;
+  readonly marks: readonly Mark[];
+  /** Undefined for ordinary logs. Their own strip shows the leaders, and what is in doubt. */
+  readonly leaderships: readonly Leadership[] | undefined;
+  readonly present: number;
+  readonly branches: readonly Branch[];
 }
 
-export interface Layout {
-  /** From 0 to 1, as everything here. */
-  readonly now: number;
-  readonly commits: readonly number[];
-  readonly inputs: readonly number[];
-  readonly elections: readonly Election[];
-  readonly violations: readonly number[];
+/** The times at the two ends of the timeline, and its measures in pixels. */
+export interface Axis {
+  readonly firstUs: number;
+  readonly livedUs: number;
+  readonly widthPx: number;
+  textWidth(text: string): number;
 }
 
-/** The place of a time on a line that runs from `firstUs` to `livedUs`. */
-export const placeOn = (us: number, livedUs: number, firstUs: number): number => (livedUs > firstUs ? Math.min(1, (us - firstUs) / (livedUs - firstUs)) : 0);
+/** The pixel of a time. Times outside the axis are at its ends. */
+export function xOf(us: number, { firstUs, livedUs, widthPx }: Axis): number {
+  const share = livedUs > firstUs ? (us - firstUs) / (livedUs - firstUs) : 0;
+  return Math.round(Math.max(0, Math.min(1, share)) * widthPx);
+}
 
-export function layOut(marks: readonly Mark[], nowUs: number, livedUs: number, widthPx = Infinity, firstUs = 0): Layout {
-  const place = (us: number): number => placeOn(us, livedUs, firstUs);
-  const thinned = (kind: Mark['kind']): number[] => {
-    const cells = new Set(marks.filter((mark) => mark.kind === kind).map((mark) => Math.round(place(mark.us) * CELLS)));
-    return [...cells].sort((a, b) => a - b).map((cell) => cell / CELLS);
-  };
-  const won = marks.filter((mark) => mark.kind === 'leader').sort((a, b) => a.us - b.us);
-  const elections: Election[] = [];
-  let labelledAt = Infinity;
-  // From the end, for the latest leader is the one that matters.
-  for (const { us, term = 0 } of won.slice(-ELECTIONS_MAX).reverse()) {
-    const at = place(us);
-    const labelled = labelledAt - at >= Math.max(LABELS_APART, LABEL_PX / widthPx);
-    if (labelled) labelledAt = at;
-    elections.unshift({ at, term, labelled });
-  }
-  const violations = marks.filter(({ kind }) => kind === 'violation').map(({ us }) => place(us));
-  return { now: place(nowUs), commits: thinned('commit'), inputs: thinned('input'), elections, violations };
+/** The pixels that have a mark of this kind. */
+export function ticksOf(marks: readonly Mark[], kind: Mark['kind'], axis: Axis): number[] {
+  const shown = marks.filter((mark) => mark.kind === kind && mark.us >= axis.firstUs);
+  return [...new Set(shown.map(({ us }) => xOf(us, axis)))];
 }
 
 /** The mark that stands nearest to a place, within `reach`; what is rarer than a commit is meant before one. */
@@ -73,10 +62,14 @@ export function markText({ kind, us, leader = 0, term = 0, input }: Mark, resolu
   return `${time}${WORDS.sign.colon}${sentence({ number: 0, time_us: us, kind: 'input_applied', input }).text}`;
 }
 
-/** The present moment in words: when, and who was elected last. */
-export function momentText(marks: readonly Mark[], nowUs: number, livedUs: number, resolutionUs?: number): string {
-  let last: Mark | undefined;
-  for (const mark of marks) if (mark.kind === 'leader' && mark.us <= nowUs && mark.us >= (last?.us ?? 0)) last = mark;
+/** Who leads at a time or after an event, in words. */
+export function leadersText(leaderships: readonly Leadership[], by: 'time_us' | 'number', at: number): string {
+  const current = leaderships.filter(({ start, end }) => start[by] <= at && at < (end?.[by] ?? Infinity));
+  return current.map(({ server, term }) => PAST.leads(server, term)).join(WORDS.sign.semicolon) || PAST.noLeader;
+}
+
+/** The present moment in words: when, and who leads. */
+export function momentText({ nowUs, livedUs, number, leaderships }: TimelineState, resolutionUs?: number): string {
   const when = PAST.of(timeText(nowUs, resolutionUs), timeText(livedUs, resolutionUs));
-  return last ? `${when}${WORDS.sign.semicolon}${PAST.leads(last.leader ?? 0, last.term ?? 0)}` : when;
+  return leaderships ? `${when}${WORDS.sign.semicolon}${leadersText(leaderships, 'number', number)}` : when;
 }

@@ -1,13 +1,12 @@
-import { html, nothing, svg, type TemplateResult } from 'lit';
+import { html, nothing, type TemplateResult } from 'lit';
 import { type Bookmark, onLine } from '../../engine/bookmarks';
-import type { Branch } from '../../engine/types';
 import type { Mark } from '../../engine/timeline-marks';
 import { PAST } from '../../i18n/en/timeline';
 import type { Lazy } from '../../ui/lazy';
 import type { LazyRegistry } from '../../ui/lazy-registry';
-import { termColour } from '../../ui/theme';
 import type { BranchList } from './branch-list';
-import { layOut, markText, momentText, nearest, placeOn } from './timeline-layout';
+import { timelinePicture } from './picture';
+import { leadersText, markText, momentText, nearest, type TimelineState } from './timeline-layout';
 import { WORDS } from '../../i18n/format';
 import type { UiController } from '../../controller/ui-controller';
 
@@ -19,17 +18,6 @@ const ARROW = 0.01;
 const PAGE = 0.1;
 const STEP_US_MIN = 1_000;
 
-export interface TimelineState {
-  readonly firstUs: number;
-  readonly nowUs: number;
-  readonly livedUs: number;
-  /** The number of the latest event. */
-  readonly number: number;
-  readonly marks: readonly Mark[];
-  readonly present: number;
-  readonly branches: readonly Branch[];
-}
-
 const timeAt = (place: number, { firstUs, livedUs }: TimelineState): number => firstUs + place * (livedUs - firstUs);
 
 /** The time line: what was lived, from its beginning on, with the present moment as a handle. */
@@ -39,6 +27,13 @@ export class TimeLine {
   /** Those of the moments that the line shows. */
   private bookmarks: readonly Bookmark[] = [];
   private readonly branchList: Lazy<BranchList>;
+  private track: Element | null = null;
+  private widthPx = 0;
+  /** Reports the track's width, so that no render has to force a layout. */
+  private readonly sizes = new ResizeObserver(([entry]) => {
+    this.widthPx = Math.floor(entry?.contentRect.width ?? 0);
+    this.ui.invalidate(true);
+  });
 
   constructor(
     private readonly ui: UiController,
@@ -52,16 +47,20 @@ export class TimeLine {
     return view && view.branches.length > 1 ? this.parts.unasked(this.branchList)?.render(view) : nothing;
   }
 
+  /** After rendering. Each kind of bar has its own track. */
+  observeTrack(root: ParentNode): void {
+    if (this.track?.isConnected) return;
+    this.sizes.disconnect();
+    this.track = root.querySelector('.line > .track');
+    if (this.track) this.sizes.observe(this.track);
+  }
+
   render(view: TimelineState): TemplateResult {
     this.view = view;
-    const { firstUs, nowUs, livedUs, marks, branches, present } = view;
-    const { now, commits, inputs, elections, violations } = layOut(marks, nowUs, livedUs, this.ui.size.width, firstUs);
+    const { firstUs, nowUs, livedUs, branches, present } = view;
     // What a file brought and was not lived yet has no place on it.
     this.bookmarks = onLine(this.ui.bookmarks.all, branches, present).filter(({ timeUs }) => timeUs <= livedUs);
     const here = this.ui.bookmark('here');
-    const forkedUs = branches[present]?.forked_at?.time_us;
-    const ticks = (places: readonly number[], from: number, to: number): string => places.map((at) => `M${at * 1000} ${from}V${to}`).join('');
-    const percent = (at: number): string => `${(at * 100).toFixed(2)}%`;
     return html`<div class="line" role="group" aria-label=${PAST.line}>
       <div
         class="track"
@@ -71,35 +70,14 @@ export class TimeLine {
         aria-valuemin=${firstUs / 1000}
         aria-valuemax=${livedUs / 1000}
         aria-valuenow=${nowUs / 1000}
-        aria-valuetext=${(this.ui.recording?.clock?.text(nowUs) ?? momentText(marks, nowUs, livedUs, this.ui.live?.cluster.resolutionUs)) + (here ? `${WORDS.sign.semicolon}${here.name}` : '')}
+        aria-valuetext=${(this.ui.recording?.clock?.text(nowUs) ?? momentText(view, this.ui.live?.cluster.resolutionUs)) + (here ? `${WORDS.sign.semicolon}${here.name}` : '')}
         @pointerdown=${this.press}
         @pointermove=${this.drag}
         @pointerup=${this.release}
         @pointercancel=${this.release}
         @keydown=${this.key}
       >
-        <svg class="ticks" viewBox="0 0 1000 36" preserveAspectRatio="none" aria-hidden="true">
-          <path class="rail" d="M0 23H1000" />
-          <path class="past" d=${`M0 23H${now * 1000}`} />
-          ${elections.filter(({ at }) => at < now).map(({ at, term }) => svg`<path class="led" stroke=${termColour(term)} d=${`M${at * 1000} 23H${now * 1000}`} />`)}
-          ${forkedUs === undefined ? nothing : svg`<path class="fork" d=${`M${Math.min(1, forkedUs / livedUs) * 1000} 14V34`} />`}
-          <path class="commits" d=${ticks(commits, 14, 20)} />
-          <path class="inputs" d=${ticks(inputs, 26, 34)} />
-          ${violations.map((at) => svg`<path class="broken" d=${`M${at * 1000} 2V34`} />`)}
-        </svg>
-        <svg class="flags" aria-hidden="true">
-          ${[...elections.filter(({ labelled }) => !labelled), ...elections.filter(({ labelled }) => labelled)].map(
-            ({ at, term, labelled }) => svg`<line x1=${percent(at)} x2=${percent(at)} y1="2" y2="22" />
-              ${
-                labelled
-                  ? svg`<g class=${`t${((term - 1) % 6) + 1}`} transform="translate(-9)"><rect x=${percent(at)} y="0.75" width="18" height="14" rx="4" /><text x=${percent(at)} dx="9" y="12">${term}</text></g>`
-                  : nothing
-              }`,
-          )}
-          ${this.bookmarks.map(({ timeUs }) => svg`<svg class="ribbon" x=${percent(placeOn(timeUs, livedUs, firstUs))} y="23"><path d="M-4.5 0h9v13l-4.5-4-4.5 4z" /></svg>`)}
-          ${marks.filter(({ kind }) => kind === 'harm').map(({ us }) => svg`<svg class="harm" x=${percent(placeOn(us, livedUs, firstUs))} y="8"><path d="M-5-5 5 5M5-5-5 5M0 0V26" /></svg>`)}
-          <circle cx=${percent(now)} cy="23" r="7" />
-        </svg>
+        ${timelinePicture(view, this.bookmarks, this.widthPx)}
       </div>
       ${this.ui.recording?.overTimeline?.()}
     </div>`;
@@ -128,7 +106,9 @@ export class TimeLine {
     }
     const bookmark = this.bookmarkAt(event);
     const mark = this.markAt(event);
-    (event.currentTarget as HTMLElement).title = bookmark ? bookmark.name : mark ? (this.ui.recording?.clock?.text(mark.us) ?? markText(mark, this.ui.live?.cluster.resolutionUs)) : '';
+    const { leaderships } = this.view;
+    const leaders = leaderships ? leadersText(leaderships, 'time_us', timeAt(this.placeOf(event), this.view)) : '';
+    (event.currentTarget as HTMLElement).title = bookmark ? bookmark.name : mark ? (this.ui.recording?.clock?.text(mark.us) ?? markText(mark, this.ui.live?.cluster.resolutionUs)) : leaders;
   };
 
   private readonly release = (): void => {
