@@ -93,8 +93,7 @@ mod flag {
     pub(crate) const ANY: u32 = 16;
 }
 
-/// How many bytes the checkpoints of a run take at most: a page that plays for long comes to rest at that within minutes, and any
-/// moment is still a few milliseconds away.
+/// The memory budget for a run's checkpoints, in bytes. The run's own logs come on top.
 const CHECKPOINT_BYTES: usize = 12 << 20;
 
 /// Says on the console where Rust panicked, should it ever.

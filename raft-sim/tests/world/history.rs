@@ -74,7 +74,7 @@ fn after_any_walk_through_the_past_a_moment_is_as_in_a_run_lived_straight_on() {
     let (mut looked, mut back, mut branches) = (0, 0, 0);
     for walk in 0..200 {
         let draw = |number, what, most| draw_between(0, most, &[77, walk, number, what]);
-        // Tiny budgets thin the checkpoints out, down to none but the beginning.
+        // Tiny budgets thin the checkpoints out, down to the beginning and the latest few.
         let budget = [0, 400_000, 2_000_000, 64 << 20][walk as usize % 4];
         let mut history = History::with_budget(stormy(walk), budget).unwrap();
         history.advance(draw(0, 1, UNTIL_US), u64::MAX);

@@ -37,6 +37,15 @@ impl Chunks {
         size_of_val(self.last.as_slice()) + size_of_val(self.gaps.as_slice())
     }
 
+    /// The bytes of the full chunks, and of their list, that `other` does not hold.
+    pub(super) fn shared_bytes_not_in(&self, other: &Self) -> usize {
+        if Arc::ptr_eq(&self.full, &other.full) {
+            return 0;
+        }
+        let common = self.full.iter().zip(other.full.iter()).take_while(|(own, other)| Arc::ptr_eq(own, other)).count();
+        size_of_val(self.full.as_slice()) + (self.full.len() - common) * size_of::<[u64; CHUNK]>()
+    }
+
     pub(super) fn len(&self) -> u64 {
         (self.in_full + self.last.len()) as u64 + self.in_gaps
     }

@@ -14,9 +14,8 @@ impl Checkers {
             + size_of_val(self.committed_in.as_slice())
     }
 
-    /// The bytes that this one shares with later ones and not with an earlier one: two numbers for each committed entry.
-    pub(crate) fn shared_bytes_since(&self, earlier: Option<&Self>) -> usize {
-        let before = earlier.map_or(0, |earlier| earlier.states.len());
-        self.states.len().saturating_sub(before) as usize * 16
+    /// The bytes that it shares with its clones, but not with `other`. The chain has as many hashes as there are states.
+    pub(crate) fn shared_bytes_not_in(&self, other: &Self) -> usize {
+        2 * self.states.shared_bytes_not_in(&other.states)
     }
 }

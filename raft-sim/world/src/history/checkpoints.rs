@@ -1,25 +1,33 @@
 //! Worlds kept to go back to: close together where the run is young, further apart as it ages.
 
-use super::{History, Moment};
+use super::{Branch, History, Moment};
 use crate::world::World;
 
 /// After so many events a branch has another checkpoint. As many have to be lived again at most, where none was thinned out.
 pub(super) const EVENTS_APART: u64 = 2_048;
 
+/// Number of the current branch's latest checkpoints that are kept with any budget, so that a step back stays cheap.
+const LATEST_KEPT: usize = 3;
+
 /// A world as it was.
 #[derive(Debug)]
 pub(super) struct Checkpoint {
     pub(super) world: World,
-    /// What it takes in memory: what is its own, and what became shared since the checkpoint before it.
+    /// The bytes that it holds and the branch's next checkpoint does not. A branch's last one is compared with the
+    /// current world. So the current logs are charged to no checkpoint: discarding one would not free them.
     pub(super) weight: usize,
 }
 
+/// The place of a checkpoint in a history.
+#[derive(Clone, Copy)]
+struct Position {
+    branch: usize,
+    at: usize,
+}
+
 impl Checkpoint {
-    /// The world as it stands; `before` is the latest checkpoint before it.
-    pub(super) fn of(world: &World, before: Option<&Self>) -> Self {
-        let world = world.clone();
-        let weight = world.own_bytes() + world.shared_bytes_since(before.map(|before| &before.world));
-        Self { world, weight }
+    pub(super) fn of(world: &World) -> Self {
+        Self { world: world.clone(), weight: world.own_bytes() }
     }
 
     pub(super) const fn moment(&self) -> Moment {
@@ -41,40 +49,57 @@ impl History {
         }
     }
 
-    /// Takes checkpoints away until the others fit into the budget: each time the one whose going leaves the gap that is
-    /// smallest for how long ago it is.
-    pub(super) fn thin_out(&mut self) {
-        while self.weight > self.budget {
-            let mut least: Option<(u64, usize, usize)> = None;
-            for (number, branch) in self.branches.iter().enumerate() {
-                let events = |at: usize| branch.checkpoints[at].world.events();
-                let Some(last) = branch.checkpoints.len().checked_sub(1) else { continue };
-                // The beginning stays, and so does the latest of each branch as long as there is another to take.
-                for at in usize::from(number == 0)..last {
-                    let before = if at > 0 { events(at - 1) } else { events(0).saturating_sub(EVENTS_APART) };
-                    let (gap, age) = (events(at + 1) - before, events(last) - events(at) + EVENTS_APART);
-                    // In parts of 2^16 of its age.
-                    let loss = (gap << 16) / age;
-                    if least.is_none_or(|(smallest, ..)| loss < smallest) {
-                        least = Some((loss, number, at));
-                    }
-                }
-            }
-            let last_of = |(number, branch): (usize, &super::Branch)| {
-                let at = branch.checkpoints.len().checked_sub(1)?;
-                (number > 0 || at > 0).then_some((0, number, at))
-            };
-            let Some((_, number, at)) = least.or_else(|| self.branches.iter().enumerate().find_map(last_of)) else {
-                return;
-            };
-            let gone = self.branches[number].checkpoints.remove(at);
-            self.weight -= gone.weight;
-            // What it shared with the one after it is that one's alone to keep now.
-            if let Some(next) = self.branches[number].checkpoints.get_mut(at) {
-                let shared = gone.weight - gone.world.own_bytes();
-                next.weight += shared;
-                self.weight += shared;
-            }
+    /// Stores the current world as its branch's latest checkpoint, and discards others until the rest fit the budget.
+    pub(super) fn add_checkpoint(&mut self) {
+        for branch in 0..self.branches.len() {
+            self.reweigh_before(Position { branch, at: self.branches[branch].checkpoints.len() });
+        }
+        let checkpoint = Checkpoint::of(&self.world);
+        self.weight += checkpoint.weight;
+        self.branches[self.current].checkpoints.push(checkpoint);
+
+        while self.weight > self.budget
+            && let Some(position) = self.least_useful()
+        {
+            self.weight -= self.branches[position.branch].checkpoints.remove(position.at).weight;
+            self.reweigh_before(position);
         }
     }
+
+    /// Updates the weight of the checkpoint before a position, if there is one.
+    fn reweigh_before(&mut self, Position { branch, at }: Position) {
+        let (earlier, later) = self.branches[branch].checkpoints.split_at_mut(at);
+        let Some(checkpoint) = earlier.last_mut() else { return };
+        let next = later.first().map_or(&self.world, |next| &next.world);
+        self.weight -= checkpoint.weight;
+        checkpoint.weight = checkpoint.world.own_bytes() + checkpoint.world.shared_bytes_not_in(next);
+        self.weight += checkpoint.weight;
+    }
+
+    /// The checkpoint to discard next. The beginning and the current branch's latest ones are never chosen.
+    fn least_useful(&self) -> Option<Position> {
+        let mut least: Option<(u64, Position)> = None;
+        for (branch, Branch { checkpoints, .. }) in self.branches.iter().enumerate() {
+            let kept = if branch == self.current { LATEST_KEPT } else { 0 };
+            for at in usize::from(branch == 0)..checkpoints.len().saturating_sub(kept) {
+                let usefulness = usefulness(checkpoints, at);
+                if least.is_none_or(|(smallest, _)| usefulness < smallest) {
+                    least = Some((usefulness, Position { branch, at }));
+                }
+            }
+        }
+        least.map(|(_, position)| position)
+    }
+}
+
+/// The gap that discarding a checkpoint would leave, in 65,536ths of its age. A branch's last one is the most useful.
+fn usefulness(checkpoints: &[Checkpoint], at: usize) -> u64 {
+    let last = checkpoints.len() - 1;
+    if at == last {
+        return u64::MAX;
+    }
+    let events = |at: usize| checkpoints[at].world.events();
+    let before = if at > 0 { events(at - 1) } else { events(0).saturating_sub(EVENTS_APART) };
+    let (gap, age) = (events(at + 1) - before, events(last) - events(at) + EVENTS_APART);
+    (gap << 16) / age
 }

@@ -1,8 +1,10 @@
 //! What a checkpoint takes in memory, as far as can be told without asking the allocator.
 
 use std::mem::size_of;
+use std::ptr;
+use std::sync::Arc;
 
-use raft_core::{Log, Role, Server};
+use raft_core::{Index, Log, Payload, Role};
 
 use crate::scenario::input::TimedInput;
 use crate::world::World;
@@ -12,6 +14,9 @@ use crate::world::node::Node;
 /// in that of some followers, and the counts of a shared text.
 const ALLOCATION: usize = 16;
 const ENTRY: usize = 24;
+
+/// Distance between the entries whose addresses are compared.
+const PROBE_STEP: u64 = 8;
 
 impl World {
     /// The bytes of a clone that no other world shares.
@@ -28,28 +33,37 @@ impl World {
             + self.reads.len() * 128
     }
 
-    /// The bytes that this world shares with later ones and not with an earlier one: entries, and the inputs that were
-    /// done in between.
-    pub(super) fn shared_bytes_since(&self, earlier: Option<&Self>) -> usize {
-        let mut bytes = self.checkers.shared_bytes_since(earlier.map(|world| &world.checkers));
+    /// The bytes that this world shares with its clones, but not with `other`: entries, their hashes, and inputs.
+    pub(super) fn shared_bytes_not_in(&self, other: &Self) -> usize {
+        let empty = Log::default();
+        let (mut entries, mut texts) = (0, 0);
         for (at, node) in self.nodes.iter().enumerate() {
-            let before = earlier.and_then(|world| world.nodes.get(at)).map(|node| log_of(node).last_index());
-            let first = before.unwrap_or_default().next();
-            let mut new = 0;
-            for (_, _, payload) in log_of(node).iter_from(first) {
-                // The text is there once; every server, and every disk, may have gathered its entries in memory of its own.
-                let text = if at == 0 { payload.bytes() + ALLOCATION * 2 } else { 0 };
-                new += text + 2 * ENTRY;
+            let other_log = other.nodes.get(at).map_or(&empty, |node| &node.durable().log);
+            let mut node_texts = 0;
+            for payload in entries_not_in(&node.durable().log, other_log) {
+                // The server and its disk each have a copy of an entry.
+                entries += 2 * ENTRY;
+                node_texts += payload.bytes() + 2 * ALLOCATION;
             }
-            bytes += new;
+            // All servers share an entry's text.
+            texts = node_texts.max(texts);
         }
-        let inputs = earlier.is_none_or(|world| world.applied.len() != self.applied.len());
-        bytes + if inputs { self.applied.len() * size_of::<TimedInput>() } else { 0 }
+        let inputs = if Arc::ptr_eq(&self.applied, &other.applied) { 0 } else { self.applied.len() };
+        entries + texts + inputs * size_of::<TimedInput>() + self.checkers.shared_bytes_not_in(&other.checkers)
     }
 }
 
-fn log_of(node: &Node) -> &Log {
-    node.server().map_or(&node.durable().log, Server::log)
+/// The entries whose memory `other` does not hold: those that it has compacted, and those after the last shared one.
+/// It compares addresses, because a replay makes equal copies. The shared entries are not visited.
+fn entries_not_in<'a>(log: &'a Log, other: &Log) -> impl Iterator<Item = &'a Payload> {
+    let address = |log: &Log, index| log.iter_from(index).next().map(|(.., payload)| ptr::from_ref(payload));
+    let first_shared = log.first_index().max(other.first_index());
+    let mut last_shared = log.last_index().min(other.last_index());
+    while last_shared >= first_shared && address(log, last_shared) != address(other, last_shared) {
+        last_shared = Index(last_shared.0.saturating_sub(PROBE_STEP));
+    }
+    let compacted = log.iter_from(log.first_index()).take_while(move |&(index, ..)| index < first_shared);
+    compacted.chain(log.iter_from(first_shared.max(last_shared.next()))).map(|(.., payload)| payload)
 }
 
 fn node_bytes(node: &Node) -> usize {

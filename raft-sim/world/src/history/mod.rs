@@ -149,13 +149,14 @@ impl History {
     }
 
     /// Creates a history at the start of a scenario, with about `budget` bytes at most for checkpoints. Older
-    /// checkpoints are sparser. The initial one is always kept, so any moment can be reached with any budget.
+    /// checkpoints are sparser. The initial one and the latest three are kept with any budget, so any moment can be
+    /// reached. Log entries that the current world holds too do not count.
     ///
     /// # Errors
     /// Returns an error for the first invalid field of the scenario.
     pub fn with_budget(scenario: Scenario, budget: usize) -> Result<Self, ScenarioError> {
         let world = World::new(scenario)?;
-        let beginning = Checkpoint::of(&world, None);
+        let beginning = Checkpoint::of(&world);
         let mut first = Branch::new("run".into(), None, world.plan().clone());
         let weight = beginning.weight;
         first.checkpoints.push(beginning);
@@ -194,7 +195,7 @@ impl History {
         self.branches.iter().enumerate().map(|(number, branch)| branch.view(number as u32))
     }
 
-    /// The estimated memory size of the checkpoints, in bytes.
+    /// The estimated memory size of the checkpoints in bytes, without what they share with the current world.
     #[must_use]
     pub const fn weight(&self) -> usize {
         self.weight
@@ -344,10 +345,7 @@ impl History {
         self.branches[self.current].lived = moment;
         let latest = self.checkpoint_before(self.current, moment);
         if self.world.events() >= latest.world.events() + checkpoints::EVENTS_APART {
-            let checkpoint = Checkpoint::of(&self.world, Some(latest));
-            self.weight += checkpoint.weight;
-            self.branches[self.current].checkpoints.push(checkpoint);
-            self.thin_out();
+            self.add_checkpoint();
         }
     }
 

@@ -1,6 +1,8 @@
 //! How much memory a scenario from outside can take before it is refused, whatever it announces: an allocator counts.
 #![allow(clippy::unwrap_used, clippy::panic)]
 
+mod long_runs;
+
 use std::alloc::{GlobalAlloc, Layout, System};
 use std::cell::Cell;
 
@@ -22,6 +24,7 @@ struct Counting;
 
 thread_local! {
     static LIVE: Cell<isize> = const { Cell::new(0) };
+    static ALLOCATIONS: Cell<usize> = const { Cell::new(0) };
     static PEAK: Cell<isize> = const { Cell::new(0) };
 }
 
@@ -29,6 +32,7 @@ fn count(by: usize, less: usize) {
     // While a thread ends, nobody asks any more.
     let counted = LIVE.try_with(|live| {
         live.set(live.get() + by.cast_signed());
+        ALLOCATIONS.set(ALLOCATIONS.get() + usize::from(by > 0));
         PEAK.with(|peak| peak.set(peak.get().max(live.get())));
         live.set(live.get() - less.cast_signed());
     });
