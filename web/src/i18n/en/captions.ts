@@ -70,7 +70,7 @@ export const CAPTIONS = spoken('captions', {
     },
   },
   sent: {
-    text: (id: number, value: string) => `S${id}, the leader, waits for others to confirm ${value}.`,
+    text: (id: number, value: string) => `S${id} waits for others to confirm ${value}.`,
     detail: 'It is committed if a majority confirms it in this term.',
     why: 'A value on one server would be lost with that server, so the leader copies it first.',
   },

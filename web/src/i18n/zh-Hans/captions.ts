@@ -63,7 +63,7 @@ export const captions: Catalogue['captions'] = {
     },
   },
   sent: {
-    text: (id, value) => `领导者 S${id} 等待其他服务器确认 ${value}。`,
+    text: (id, value) => `S${id} 等待其他服务器确认 ${value}。`,
     detail: '多数派在本任期内确认后，它才会提交。',
     why: '只存在一台服务器上的值会随故障丢失，所以领导者要先复制。',
   },
