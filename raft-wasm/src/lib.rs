@@ -404,14 +404,6 @@ impl Playground {
         self.history.marks().get(index).map_or(Ok(JsValue::NULL), to_js)
     }
 
-    /// The start or end of a leadership in the current branch at `index`, from 0; null after the last.
-    ///
-    /// # Errors
-    /// None that a history can cause.
-    pub fn lead_change(&self, index: usize) -> Result<JsValue, JsValue> {
-        self.history.lead_changes().get(index).map_or(Ok(JsValue::NULL), to_js)
-    }
-
     /// How often leaders have committed in the simulated part of the current branch, since its fork.
     #[must_use]
     #[allow(clippy::cast_precision_loss)] // Far below 2^53.

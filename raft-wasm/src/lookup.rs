@@ -1,4 +1,4 @@
-//! The methods of [`Playground`] that look up one thing on the stage: a message, or the event behind something.
+//! The methods of [`Playground`] that look up one thing: a message, a change of leader, or the event behind something.
 
 use raft_sim::reading::MessageId;
 use wasm_bindgen::prelude::*;
@@ -30,5 +30,13 @@ impl Playground {
         };
         let Some(reading) = self.history.message(id) else { return Ok(JsValue::NULL) };
         to_js(&ReadingView::of(&reading, self.history.world()))
+    }
+
+    /// The start or end of a leadership in the current branch at `index`, from 0; null after the last.
+    ///
+    /// # Errors
+    /// None that a history can cause.
+    pub fn lead_change(&self, index: usize) -> Result<JsValue, JsValue> {
+        self.history.lead_changes().get(index).map_or(Ok(JsValue::NULL), to_js)
     }
 }
