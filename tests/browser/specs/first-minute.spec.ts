@@ -181,7 +181,9 @@ test('a returning visitor finds the page as it was left', async ({ playground, p
   await playground.call((element) => element.pause());
   const fingerprint = await playground.fingerprint();
   await page.reload();
-  await expect(playground.host.locator('.caption-text')).toContainText('S1 is elected leader: 3 of 5');
+  await expect(playground.host.locator('.caption-text')).toContainText(
+    'S1 is elected leader: it got the 3 votes it needs.',
+  );
   expect(await playground.fingerprint()).toBe(fingerprint);
   await expect(start).toHaveCount(0);
 
