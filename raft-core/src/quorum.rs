@@ -4,7 +4,7 @@ use alloc::vec::Vec;
 
 use crate::configuration::{Configuration, Tally, reached_by};
 use crate::server::Server;
-use crate::{Rule, ServerId};
+use crate::{Index, Rule, ServerId};
 
 #[cfg(feature = "quorum-sizes")]
 impl Server {
@@ -60,6 +60,33 @@ impl Server {
         tally
     }
 
+    /// The voters that this leader knows to have saved the entry at `index`, and how many commit it (P§5.3).
+    ///
+    /// Returns `None` if it does not lead, has no such entry, or does not count copies of it. An entry of an older term
+    /// is committed only together with a later one (P§5.4.2).
+    #[must_use]
+    pub fn confirmations(&self, index: Index) -> Option<Tally> {
+        let followers = &self.leading()?.followers;
+        if self.log.term_at(index)? != self.current_term && self.follows(Rule::CommitOnlyOwnTermByCount) {
+            return None;
+        }
+        let has_saved = self.durable_index() >= index;
+        let has_confirmed = |id| followers.iter().any(|follower| follower.id == id && follower.match_index >= index);
+        let mut tally = self.tally(|id| if id == self.id { has_saved } else { has_confirmed(id) });
+        // Disabled rules take effect in the same order as in `reached_by_quorum`.
+        if !self.follows(Rule::QuorumIsMoreThanHalf) {
+            tally.old = None;
+        } else if self.follows(Rule::JointNeedsBothMajorities) && self.counts_itself_though_removed() {
+            tally.voters.have += usize::from(has_saved);
+            tally.old = None;
+        }
+        Some(tally)
+    }
+
+    fn counts_itself_though_removed(&self) -> bool {
+        !self.follows(Rule::RemovedLeaderCountsNot) && !self.configuration.is_voter(self.id)
+    }
+
     /// The largest number that a quorum has reached.
     pub(crate) fn reached_by_quorum(&self, reached: impl Fn(ServerId) -> u64) -> u64 {
         let voters = self.configuration.voters();
@@ -73,7 +100,7 @@ impl Server {
         if !self.follows(Rule::JointNeedsBothMajorities) {
             return reached_by(voters, voters.len() / 2 + 1, &reached);
         }
-        if !self.follows(Rule::RemovedLeaderCountsNot) && !self.configuration.is_voter(self.id) {
+        if self.counts_itself_though_removed() {
             let with_itself: Vec<ServerId> = voters.iter().copied().chain([self.id]).collect();
             return reached_by(&with_itself, voters.len() / 2 + 1, &reached);
         }

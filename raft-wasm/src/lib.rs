@@ -24,6 +24,8 @@ mod laboratory;
 #[cfg(any(test, feature = "lesson"))]
 mod lesson;
 #[cfg(not(without_playground))]
+mod log_facts;
+#[cfg(not(without_playground))]
 mod lookup;
 #[cfg(not(without_playground))]
 mod partition;
@@ -62,7 +64,8 @@ use js_sys::{Object, RangeError, Reflect, TypeError};
 use raft_core::{Event, Index, ServerId};
 use raft_sim::format::value::{FieldError, Unwritable, ValueTree};
 use raft_sim::{
-    BranchView, EventKind, History, HistoryError, Input, InputError, Mark, Moment, Page, Record, Scenario, Subject,
+    BranchView, EventKind, History, HistoryError, Input, InputError, Mark, Moment, Node, Page, Record, Scenario,
+    Subject,
 };
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
@@ -254,9 +257,12 @@ impl Playground {
     /// # Errors
     /// `RangeError` unless it is a whole number from 0 to 2^53 - 1.
     pub fn server(&self, server: f64) -> Result<JsValue, JsValue> {
-        let (world, id) = (self.history.world(), ServerId(small_number(server, "server")?));
-        let node = world.servers().iter().find(|node| node.id() == id);
-        to_js(&node.map(|node| ServerView::of(node, world, false)))
+        to_js(&self.node(server)?.map(|node| ServerView::of(node, self.history.world(), false)))
+    }
+
+    fn node(&self, server: f64) -> Result<Option<&Node>, JsValue> {
+        let id = ServerId(small_number(server, "server")?);
+        Ok(self.history.world().servers().iter().find(|node| node.id() == id))
     }
 
     /// A window on the logs, log by log: of each of `servers` servers from number `server` on, the entries of `count` indexes from
@@ -282,9 +288,8 @@ impl Playground {
     /// # Errors
     /// `RangeError` unless all are whole numbers from 0 to 2^53 - 1.
     pub fn entries(&self, server: f64, first: f64, count: f64) -> Result<JsValue, JsValue> {
-        let (id, first) = (ServerId(small_number(server, "server")?), Index(whole_number(first, "first")?));
+        let (node, first) = (self.node(server)?, Index(whole_number(first, "first")?));
         let count = whole_number(count, "count")?;
-        let node = self.history.world().servers().iter().find(|node| node.id() == id);
         to_js(&node.map_or_else(Vec::new, |node| entries(node, first, count)))
     }
 

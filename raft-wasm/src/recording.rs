@@ -212,6 +212,14 @@ impl Recording {
         to_js(&state::entries(self.view(), server_id(server)?, first, count))
     }
 
+    pub fn log_facts(&self, server: f64) -> Result<JsValue, JsValue> {
+        to_js(&state::log_facts(self.view(), server_id(server)?))
+    }
+
+    pub fn confirmations(&self, server: f64, index: f64) -> Result<JsValue, JsValue> {
+        to_js(&self.view().confirmations(server_id(server)?, Index(whole_number(index, "index")?)))
+    }
+
     pub fn events(&self, after: f64, max: f64) -> Result<JsValue, JsValue> {
         // One at a time: 200,000 records as trees would not fit into the memory.
         let list = js_sys::Array::new();

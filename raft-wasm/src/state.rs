@@ -391,6 +391,25 @@ pub(crate) fn entries(node: &Node, first: Index, count: u64) -> Vec<EntryView> {
     entries.map(|(index, term, payload)| EntryView::of(index, term, payload)).collect()
 }
 
+/// What is true of a server's log, whether the server knows it or not.
+#[derive(Serialize)]
+pub(crate) struct LogFactsView {
+    /// Up to this index, its entries are committed in the cluster.
+    committed_up_to: Index,
+    /// The entries that it has just given up for a leader's.
+    lost: Vec<EntryView>,
+}
+
+impl LogFactsView {
+    pub(crate) fn of(node: &Node, world: &World) -> Self {
+        let lost = world.lost_entries(node).iter();
+        Self {
+            committed_up_to: world.committed_up_to(node),
+            lost: lost.map(|(index, entry)| EntryView::of(*index, entry.term, &entry.payload)).collect(),
+        }
+    }
+}
+
 impl EntryView {
     fn of(index: Index, term: Term, payload: &Payload) -> Self {
         let (command, configuration) = match payload {

@@ -56,6 +56,7 @@ const SHARED_TYPES: &[(&str, Part, &str)] = &[
     ("raft-sim/world/src/world/reading/steps.rs", Part::Internal, "Step=ReceiverStep"),
     ("raft-wasm/src/state/message.rs", Part::Internal, "ContentView=MessageContent ReadingView=MessageReading"),
     ("raft-wasm/src/state/message.rs", Part::Internal, "ReceptionView=Reception"),
+    ("raft-wasm/src/state.rs", Part::Internal, "LogFactsView=LogFacts"),
     ("raft-sim/world/src/history/diff.rs", Part::Internal, "Difference"),
     ("raft-sim/world/src/history/marks.rs", Part::Internal, "TimelineMark"),
     ("raft-sim/world/src/history/lead_changes.rs", Part::Internal, "LeadChange"),

@@ -330,7 +330,9 @@ export type UserRequest = {
   readonly sent_us: number;
   /** When it arrives. A direct request and its answer take no time. */
   readonly arrives_us: number;
+  readonly entry: EntryId | null;
 };
+export type LogFacts = { readonly committed_up_to: number; readonly lost: readonly EntryState[] };
 
 // prettier-ignore
 /** The kind of a recorded event, with its data. */

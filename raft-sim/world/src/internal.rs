@@ -38,6 +38,7 @@ pub use crate::util::{draw_domains, index_of};
 pub use crate::world::clients::{DIRECT, PERSON};
 pub use crate::world::connectivity::{Connections, Running};
 pub use crate::world::in_order;
+pub use crate::world::lost_entries::{LOST_SHOWN_MAX, LOST_SHOWN_US};
 pub use crate::world::reading::reason::{of_accepted_entries, of_event, of_idle_success};
 pub use crate::world::reading::sentences::sentence;
 pub use crate::world::trace_recorder::{Tracer, Was};

@@ -1,14 +1,14 @@
 //! The state of a recording, in the shapes of a simulated run's.
 
-use raft_core::{Index, Payload, ServerId};
+use raft_core::{EntryId, Index, Payload, ServerId};
 use raft_sim::format::value::{Unwritable, ValueTree};
 use raft_sim::recording::{MessageState, RecordedServer, Recording, command_text};
 use raft_sim::{Linearizability, SortedMap};
 use serde::Serialize;
 
 use super::{
-    ByServer, ClientsView, ClockView, DiskView, EntryView, MembersView, MessageView, ServerView, SnapshotView,
-    StateView, ViolationView, VotesView, milliseconds,
+    ByServer, ClientsView, ClockView, DiskView, EntryView, LogFactsView, MembersView, MessageView, ServerView,
+    SnapshotView, StateView, ViolationView, VotesView, milliseconds,
 };
 
 /// Adds a field to an object, or replaces it.
@@ -110,7 +110,16 @@ pub(crate) fn server(recording: &Recording, id: ServerId, log: bool) -> Result<V
 }
 
 pub(crate) fn entries(recording: &Recording, id: ServerId, first: Index, count: u64) -> Vec<EntryView> {
-    let entries = recording.entries(id, first, count).into_iter().map(|(entry, payload)| EntryView {
+    entry_views(recording.entries(id, first, count))
+}
+
+pub(crate) fn log_facts(recording: &Recording, id: ServerId) -> Option<LogFactsView> {
+    let committed_up_to = recording.server(id)?.committed_up_to;
+    Some(LogFactsView { committed_up_to, lost: entry_views(recording.lost_entries(id)) })
+}
+
+fn entry_views(entries: Vec<(EntryId, &Payload)>) -> Vec<EntryView> {
+    let entries = entries.into_iter().map(|(entry, payload)| EntryView {
         index: entry.index,
         term: entry.term,
         command: command_text(payload),

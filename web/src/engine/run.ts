@@ -1,4 +1,4 @@
-import type { Group, LeadChange, MessageReading } from '../engine-data';
+import type { Group, LeadChange, LogFacts, MessageReading, Tally } from '../engine-data';
 import { RESOLUTION_US, timeText } from '../i18n/format';
 import type { Settings } from './fault-settings';
 import { Frame } from './frame';
@@ -44,6 +44,8 @@ export type RunEngine = Pick<
   | 'server'
   | 'cells'
   | 'entries'
+  | 'log_facts'
+  | 'confirmations'
   | 'events'
   | 'why'
   | 'why_leader'
@@ -63,6 +65,8 @@ export abstract class Run {
   abstract readonly origin: Origin;
   /** The smallest step of time that its texts tell apart. */
   readonly resolutionUs: number = RESOLUTION_US;
+  /** False for a recording that has no entries. */
+  readonly hasLogs: boolean = true;
   readonly frame = new Frame();
   /** The time at which playback ends. A run that can go on has none. */
   declare readonly endUs?: number;
@@ -183,6 +187,15 @@ export abstract class Run {
   /** At most so many entries of a server's log, from an index on. */
   entries(server: number, first: number, count: number): EntryState[] {
     return this.call('entries', server, first, count);
+  }
+
+  logFacts(server: number): LogFacts | null {
+    return this.call('log_facts', server);
+  }
+
+  /** What a leader counts for an entry; null if it counts nothing for it, or if that is unknown. */
+  confirmations(leader: number, index: number): Tally | null {
+    return this.call('confirmations', leader, index);
   }
 
   events(after: number, max: number): EventRecord[] {

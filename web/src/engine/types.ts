@@ -1,6 +1,6 @@
 /** The classes of raft-wasm's first module. The types of their data are generated from Rust. */
 
-import type { Difference, Group, Harm, LeadChange, MessageReading, Stroke, Tally, TimelineMark as EngineMark, UserRequest } from '../engine-data';
+import type { Difference, Group, Harm, LeadChange, LogFacts, MessageReading, Stroke, Tally, TimelineMark as EngineMark, UserRequest } from '../engine-data';
 import type {
   Branch,
   ClusterState,
@@ -79,6 +79,8 @@ export interface Playground {
   /** The cells of a window on the logs, log by log: each a lane as in a frame, 0 where there is no entry. */
   cells(first: number, count: number, server: number, servers: number): Uint32Array;
   entries(server: number, first: number, count: number): EntryState[];
+  log_facts(server: number): LogFacts | null;
+  confirmations(server: number, index: number): Tally | null;
   events(after: number, max: number): EventRecord[];
   notable_events(after: number, max: number): EventRecord[];
   scenario(): Scenario;

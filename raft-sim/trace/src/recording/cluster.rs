@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use raft_core::{Configuration, Index, RoleName, ServerId, Term};
+use raft_core::{Configuration, Index, RoleName, ServerId, Term, Time};
 use raft_sim_world::internal::index_of;
 
 use super::Setup;
@@ -40,6 +40,8 @@ pub(super) struct Server {
     pub(super) applied: Index,
     pub(super) base: Place,
     pub(super) last: Place,
+    /// When an append last replaced entries, and the end of the log before that.
+    pub(super) replaced: Option<(Time, Place)>,
     pub(super) disk: Disk,
     /// The latest known leader, with its term.
     pub(super) leader: Option<(Term, ServerId)>,
@@ -71,6 +73,7 @@ impl Server {
             applied: commit,
             base: disk.base,
             last: disk.last,
+            replaced: None,
             disk,
             leader: None,
             configuration: None,
@@ -205,6 +208,10 @@ impl Cluster {
             }
             Kind::StepDown(..) => server.set_role(RoleName::Follower, number),
             Kind::Append { last, leader, .. } => {
+                // A bare truncation may be a restart. Only an append over entries is known to be a leader's.
+                if !logs.contains(last, server.last) && !logs.contains(server.last, last) {
+                    server.replaced = Some((event.at, server.last));
+                }
                 server.last = last;
                 if let Some(leader) = leader.filter(|&leader| leader != id) {
                     server.follow(server.term, leader, number);

@@ -1,14 +1,14 @@
 //! The servers at the viewed moment.
 
-use raft_core::{Configuration, EntryId, Index, Payload, RoleName, ServerId, Term, Time};
-use raft_sim_world::internal::{ConfigurationFrom, index_of};
+use raft_core::{Configuration, EntryId, Index, Payload, RoleName, ServerId, Tally, Term, Time};
+use raft_sim_world::internal::{ConfigurationFrom, LOST_SHOWN_MAX, LOST_SHOWN_US, index_of};
 use raft_sim_world::{Position, Stage};
 
 use super::Recording;
 use super::cluster::Server;
 use super::sight::Known;
 use crate::trace::Observed;
-use crate::trace::log_tree::START;
+use crate::trace::log_tree::{Place, START};
 
 /// Bits for the values of a server that a trace does not show.
 pub mod unknown {
@@ -177,10 +177,40 @@ impl Recording {
     /// The entries of a server's log among `count` indexes from `first` on.
     #[must_use]
     pub fn entries(&self, id: ServerId, first: Index, count: u64) -> Vec<(EntryId, &Payload)> {
+        let Some(server) = self.cluster.get(id) else { return Vec::new() };
+        let last = self.logs.up_to(server.last, Index(first.0.saturating_add(count).saturating_sub(1)));
+        self.entries_between(first.max(self.logs.index(server.base).next()), last)
+    }
+
+    /// The entries that an append has replaced in a server's log in the last 600 ms: at most 64, in order.
+    #[must_use]
+    pub fn lost_entries(&self, id: ServerId) -> Vec<(EntryId, &Payload)> {
+        match self.cluster.get(id) {
+            Some(&Server { last, replaced: Some((at, before)), .. }) if self.now.since(at) < LOST_SHOWN_US => {
+                let kept = self.logs.shared(last, before);
+                self.entries_between(kept.next(), self.logs.up_to(before, kept.plus(LOST_SHOWN_MAX as u64)))
+            }
+            _ => Vec::new(),
+        }
+    }
+
+    /// The voters whose matchIndex at this leader has reached an entry of its own term, against the quorum of its
+    /// configuration. Returns `None` for any other entry, and if the trace has no `progress`.
+    #[must_use]
+    pub fn confirmations(&self, leader: ServerId, index: Index) -> Option<Tally> {
+        let server = self.server(leader)?;
+        let followers = server.followers?;
+        self.entries(leader, index, 1).first().filter(|(entry, _)| entry.term == server.term)?;
+        let has_confirmed = |id| followers.iter().any(|&(follower, matched, _)| follower == id && matched >= index);
+        let has_saved = server.durable_index >= index;
+        Some(server.configuration?.tally(|id| if id == leader { has_saved } else { has_confirmed(id) }))
+    }
+
+    /// `first` is at least 1.
+    fn entries_between(&self, first: Index, last: Place) -> Vec<(EntryId, &Payload)> {
         let (mut entries, tree) = (Vec::new(), &self.logs.tree);
-        let Some(server) = self.cluster.get(id) else { return entries };
-        let mut place = self.logs.up_to(server.last, Index(first.0.saturating_add(count).saturating_sub(1)));
-        while self.logs.index(place) >= first && self.logs.index(place) > self.logs.index(server.base) {
+        let mut place = last;
+        while self.logs.index(place) >= first {
             entries.push((tree.id(place), tree.payload(place)));
             place = tree.parent(place);
         }

@@ -118,6 +118,7 @@ impl World {
         if let Some(EntryId { index, term }) = appended.map_err(|why| InputError::Refused { server, why })? {
             let asked = self.begin_direct_request(operation.wants());
             self.follow_request((DIRECT, asked.sequence), server, text, false, record);
+            self.history.recent.appended((DIRECT, asked.sequence), EntryId { index, term });
             self.nodes[index_of(server)].awaited.insert(index, Awaited { term, client: DIRECT, asked });
         }
         Ok(())

@@ -21,6 +21,7 @@ pub(crate) mod inbox;
 pub(crate) mod injected_bugs;
 pub(crate) mod journal;
 mod lifecycle;
+pub(crate) mod lost_entries;
 mod network_inputs;
 pub(crate) mod node;
 pub mod reading;
@@ -82,6 +83,8 @@ pub struct World {
     pub(crate) applied: Arc<Vec<TimedInput>>,
     pub(crate) refusals: Refusals,
     setbacks: setbacks::Setbacks,
+    /// Not in the fingerprint.
+    losses: Vec<lost_entries::Replacement>,
     /// Set by [`World::check_traffic`]. It is not in the fingerprint.
     traffic: Option<Box<traffic::Traffic>>,
 
@@ -152,6 +155,7 @@ impl World {
             applied: Arc::default(),
             refusals: Refusals::default(),
             setbacks: setbacks::Setbacks::default(),
+            losses: Vec::new(),
             traffic: None,
             now: Time::ZERO,
             events_at_now: 0,

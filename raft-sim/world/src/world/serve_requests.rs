@@ -59,6 +59,7 @@ impl World {
         let command = Operation { client, sequence: asked.sequence, text }.encode();
         if let Some(EntryId { index, term }) = self.hand(index_of(server), CoreInput::Propose(command), None)? {
             self.nodes[index_of(server)].awaited.insert(index, Awaited { term, client, asked });
+            self.history.recent.appended((client, asked.sequence), EntryId { index, term });
         }
         Ok(())
     }

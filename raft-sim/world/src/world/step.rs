@@ -1,7 +1,7 @@
 //! Steps one server, runs the checkers and carries out the effects.
 
 use raft_core::{
-    Effect, Effects, EntryId, Index, Input as CoreInput, Message, Payload, Rejected, Save, SaveNumber, Server,
+    Effect, Effects, EntryId, Event, Index, Input as CoreInput, Message, Payload, Rejected, Save, SaveNumber, Server,
     Snapshot, Term,
 };
 
@@ -136,6 +136,7 @@ impl World {
                 }
                 Effect::Restore(snapshot) => {
                     self.setbacks.install_snapshot(node);
+                    self.note_lost_to_snapshot(node, snapshot.last_included);
                     self.restore(node, &snapshot);
                     check = check.and_then(|()| self.look_at_state(node, snapshot.last_included.index));
                 }
@@ -151,6 +152,9 @@ impl World {
                 Effect::ReadReady { read, .. } => check = check.and(self.read_ready(node, read)),
                 Effect::ReadFailed { read, reason } => self.read_failed(read, reason.into()),
                 Effect::Event(event) => {
+                    if let Event::EntriesRemoved { first, .. } = event {
+                        self.note_lost_entries(node, first.index);
+                    }
                     let (server, section) = (self.nodes[node].id, event.section());
                     let event = self.nodes[node].clock.in_the_worlds_time(event);
                     self.journal.note(self.now, || EventKind::Decision { server, section, event });

@@ -33,6 +33,7 @@ export class RecordedRun extends Run {
   readonly origin: Origin = 'file';
   override readonly resolutionUs: number;
   override readonly endUs: number;
+  override readonly hasLogs: boolean;
   /** Null unless the files are ordinary logs. */
   readonly leaderships: LeadershipTable | null;
   /** Undefined if the times of the files count from some origin. */
@@ -53,7 +54,8 @@ export class RecordedRun extends Run {
   ) {
     super();
     this.endUs = engine.lived_us();
-    const { first_event, start_us, clock, origin_us, events } = engine.info();
+    const { first_event, start_us, clock, origin_us, events, content } = engine.info();
+    this.hasLogs = content === 'full';
     // The times of a trace may only count its events, which would then all seem to be at the same time.
     this.resolutionUs = this.endUs > 0 && this.endUs < events * RESOLUTION_US ? 1 : RESOLUTION_US;
     [this.firstEvent, this.startUs] = [first_event, start_us];

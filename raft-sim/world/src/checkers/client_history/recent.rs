@@ -1,12 +1,12 @@
 //! The user's latest requests and their messages, for drawing the client. No run depends on them.
 
-use raft_core::{ServerId, Time};
+use raft_core::{EntryId, ServerId, Time};
 use serde::Serialize;
 
 use super::Which;
 
 /// Number of requests that are kept.
-const KEPT: usize = 4;
+const KEPT: usize = 16;
 
 /// A request of the user, through their client or directly to a server.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
@@ -36,6 +36,8 @@ pub struct UserRequest {
     pub sent_us: Time,
     /// When it arrives. A direct request and its answer take no time.
     pub arrives_us: Time,
+    /// The latest entry that a leader has appended for it.
+    pub entry: Option<EntryId>,
 }
 
 impl UserRequest {
@@ -97,12 +99,19 @@ impl RecentRequests {
             leader: None,
             sent_us: now,
             arrives_us: now,
+            entry: None,
         });
     }
 
     /// The request, if it is kept and has no result yet.
     pub(crate) fn waiting(&mut self, which: Which) -> Option<&mut UserRequest> {
         self.list.iter_mut().find(|request| request.is(which) && request.status == RequestStatus::Waiting)
+    }
+
+    pub(crate) fn appended(&mut self, which: Which, entry: EntryId) {
+        if let Some(request) = self.waiting(which) {
+            request.entry = Some(entry);
+        }
     }
 
     pub(super) fn answered(&mut self, now: Time, which: Which, value: Option<&String>) {
