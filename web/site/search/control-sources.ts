@@ -71,7 +71,7 @@ function signs({ help, logs }: PageTexts, language: SearchLanguage): Source[] {
     return { ...source('sign', id, subject === name ? name : title(subject, name), sentences), topics };
   });
   // The help has the other marks.
-  const marks = [logs.colour, logs.marks.unsaved, logs.marks.snapshot];
+  const marks = [logs.legend.term, logs.legend.unsaved].map(({ sign, long }) => title(sign, long));
   return [...ofHelp, { ...source('sign', 'log-marks', title(subjects.log, logMarks), marks), topics: looksIn(marks) }];
 }
 

@@ -12,6 +12,8 @@ export interface Guide {
   readonly name?: string;
   /** The part of the side panel that the step names. */
   readonly view?: string | undefined;
+  /** Whether a question is open, whose answer the picture must not give away. */
+  readonly isAsking?: boolean;
   /** Whether the task is to cut links. */
   readonly wantsWall?: boolean;
   /** The input that the task expects next. */
@@ -58,7 +60,7 @@ export interface Narrator extends Pick<Guide, 'link' | 'level' | 'followClicker'
 }
 
 /** What is shown besides the stage while Details is closed. `watch` also omits the selection bar, `view` is the open tab. */
-export type Level = 'watch' | 'stage' | 'logs' | 'view';
+export type Level = 'watch' | 'stage' | 'view';
 
 /** Notes, talks and two compared runs need their width for the stage. There, scenes and lessons have a strip above it. */
 export const hasRoomForFrame = ({ ownsPage, layoutMode, presenting, renderRoot }: UiController): boolean =>

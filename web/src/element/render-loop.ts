@@ -136,7 +136,7 @@ export class RenderLoop {
       this.ui.followChosenWall();
       session.guarded(() => stage.readValues(session));
       this.colours ??= worn(this.theme, getComputedStyle(this.ui.element));
-      stage.paint(this.colours, this.ui.playing, this.shell.showsLogsBeside);
+      stage.paint(this.colours, this.ui.playing);
       const { colours } = this;
       this.drawSafely(() => this.shell.frame(timestamp, colours, tabIsDue || !this.stepped || !this.ui.playing));
       // The caption waits for no step: it must never contradict the stage.

@@ -27,7 +27,6 @@ export class SessionListener implements Listener {
 
   moved(): void {
     this.ui.setViolation(null);
-    this.ui.stage?.replaced?.clear();
   }
 
   happened(): void {

@@ -12,6 +12,10 @@ import { GifForm } from './gif-form';
 import { TraceTooLong } from './trace-file';
 import { mermaid } from './mermaid';
 import { type Picture, png, svg } from '../ui/images';
+import type { Box } from '../stage/geometry';
+import { Logs } from '../views/logs/logs';
+import { pageOptions } from '../views/logs/page-options';
+import { paintTableIn } from '../views/logs/whole-picture';
 import type { UiController } from '../controller/ui-controller';
 
 /** What the diagram has for others while its tab is open. */
@@ -25,6 +29,7 @@ type Kind = 'png' | 'svg';
 /** Of longer runs the latest records are put into words, so many at a time. */
 const RECORDS_MAX = 20_000;
 const RECORDS_AT_ONCE = 1_000;
+const TABLE_WIDTH_MIN = 600;
 
 export class Exports {
   /** Whether a trace is being written. */
@@ -71,7 +76,14 @@ export class Exports {
     const { stage, seed, live } = this.ui;
     if (!stage || !live) return;
     const { width, height } = stage.layout;
-    this.savePicture({ width, height, paint: (ctx, colours) => stage.paintOn(ctx, colours) }, kind, 'stage', EXPORTS.stageAt(seed, live.cluster.timeUs));
+    const { cluster } = live;
+    // The table stands beside the ring, whatever covers or narrows it on the screen.
+    const table: Box = [width, 0, cluster.hasLogs ? Math.max(TABLE_WIDTH_MIN, width) : 0, height];
+    const paint: Picture['paint'] = (ctx, colours) => {
+      stage.paintOn(ctx, colours);
+      if (cluster.hasLogs) paintTableIn(ctx, new Logs(cluster, stage.scene), table, colours, pageOptions(this.ui));
+    };
+    this.savePicture({ width: width + table[2], height, paint }, kind, 'stage', EXPORTS.stageAt(seed, live.cluster.timeUs));
   }
 
   private saveDiagram(kind: Kind): void {

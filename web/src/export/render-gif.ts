@@ -4,15 +4,9 @@ import { Run } from '../engine/run';
 import { Simulation } from '../engine/simulation';
 import { loadEngine } from '../engine/load';
 import type { Scenario } from '../engine/types';
-import { Client } from '../stage/client';
-import { EntryValues } from '../stage/entry-values';
-import { layoutFor } from '../stage/geometry';
 import '../stage/paint-fault-badges';
-import { type Marks, paint } from '../stage/paint';
-import { ReplacedEntries, StoreValues } from '../stage/log-extras';
-import { Scene } from '../stage/scene';
-import { Outlines } from '../views/partition/outlines';
-import { NOTHING_MARKED } from '../stage/no-marks';
+import { paint } from '../stage/paint';
+import { WholePicture } from '../views/logs/whole-picture';
 import { type Colours, FONT } from '../ui/theme';
 import { LAST_HUNDREDTHS, PICTURE_HUNDREDTHS } from './gif-plan';
 import { ColourCount, GifWriter } from './gif';
@@ -113,40 +107,29 @@ async function live(cluster: Simulation, ...[momentsUs, look, rest]: Plan): Prom
 
 class Camera {
   private readonly ctx: CanvasRenderingContext2D;
-  private readonly outlines = new Outlines();
-  private readonly scene = new Scene();
-  private readonly replaced = new ReplacedEntries();
-  private readonly stores = new StoreValues();
+  private readonly whole: WholePicture;
 
   constructor(
     private readonly colours: Colours,
     private readonly caption: GifJob['caption'],
-    private readonly painter: typeof paint,
+    painter: typeof paint,
   ) {
+    this.whole = new WholePicture(painter);
     this.ctx = ground(GIF_FORMAT.width, GIF_FORMAT.height, true).ctx;
   }
 
   /** The stage as it is now, without what a hand has chosen. */
   picture(cluster: Run): Uint32Array {
-    const { ctx, scene, colours } = this;
+    const { ctx, whole, colours } = this;
     const { width, height } = GIF_FORMAT;
-    const frame = cluster.look();
-    const layout = layoutFor(width, height, frame.serverCount);
-    scene.build(frame, layout, 0);
-    new EntryValues().fill(scene, cluster);
-    this.stores.fill(scene, cluster);
-    const evidence = frame.violated ? new Set(cluster.standing().violation?.servers) : new Set<number>();
-    const marks: Marks = { ...NOTHING_MARKED(), evidence, paintGroups: this.outlines.of(cluster, scene, layout, colours) };
-    this.painter(ctx, scene, layout, colours, marks);
-    this.replaced.read(scene, cluster);
-    this.replaced.paint(ctx, scene, layout, colours, { moves: true });
-    const client = new Client();
-    client.read(cluster, 0);
-    client.paint(ctx, scene, layout, colours);
+    ctx.fillStyle = colours.stage;
+    ctx.fillRect(0, 0, width, height);
+    whole.look(cluster, width, height - 2.5 * CAPTION_PX);
+    whole.paint(ctx, cluster, colours);
     ctx.font = `600 ${CAPTION_PX}px ${FONT}`;
     ctx.textBaseline = 'middle';
     ctx.fillStyle = colours.soft;
-    const [left, right] = this.caption(scene.timeUs);
+    const [left, right] = this.caption(whole.scene.timeUs);
     ctx.textAlign = 'left';
     ctx.fillText(left, CAPTION_PX, height - CAPTION_PX * 1.25);
     ctx.textAlign = 'right';

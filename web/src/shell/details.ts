@@ -44,9 +44,14 @@ export class Details {
     return this.depth === 'stage' || this.depth === 'watch';
   }
 
-  /** On a phone the panel is a sheet below the stage, in which the logs are one more tab. */
+  /** On a phone the panel is a sheet in the place of the logs. */
   get isSheet(): boolean {
     return this.isOpen && this.isPhone;
+  }
+
+  /** A place that starts with the panel gives it a column of the full height. */
+  get hasColumn(): boolean {
+    return this.context === 'other' && !this.isPhone && !this.hasOwnPanels;
   }
 
   private get isPhone(): boolean {
@@ -85,7 +90,7 @@ export class Details {
   private isChosen(): boolean {
     const { context, choices } = this;
     if (this.hasOwnPanels) return true;
-    // A phone's sheet takes the place of the sentences, so it opens only on request.
+    // A phone's sheet takes the place of the logs, so it opens only on request.
     if (this.isPhone) return false;
     if (!choices.has(context)) choices.set(context, context === 'other' || isStored(context));
     return choices.get(context) === true;
@@ -93,7 +98,7 @@ export class Details {
 
   private readonly toggle = (): void => {
     const opens = !this.isOpen;
-    if (!opens) this.ui.emit('closeExplanation');
+    this.ui.emit(opens ? 'tabShown' : 'closeExplanation');
     this.isRequested = opens && this.isPhone;
     if (!this.isPhone) {
       this.choices.set(this.context, opens);

@@ -1,10 +1,9 @@
-/** Chooses the few signs that the front page explains: those on the stage now, and those that were just there. */
+/** Chooses the few signs that the legend explains: those on the stage now, and those that were just there. */
 
 import { type SignName, signOf } from '../stage/message-signs';
 import type { Scene } from '../stage/scene';
-import { NO_OP } from '../ui/look';
 
-export type LegendSign = SignName | 'blocked' | 'noOp';
+export type LegendSign = SignName | 'blocked';
 
 /** Places in the line, from the middle outwards. A sign keeps its place for as long as it is explained. */
 const PLACES = [1, 2, 0, 3];
@@ -12,14 +11,11 @@ const PLACES = [1, 2, 0, 3];
 const STAY = { seconds: 4, virtualUsMin: 100_000 } as const;
 
 /** The signs of a scene, the most telling first. */
-function signsOf({ messages, servers }: Scene): Set<LegendSign> {
+function signsOf({ messages }: Scene): Set<LegendSign> {
   const signs = new Set<LegendSign>();
   for (const message of messages.items.slice(0, messages.count))
     signs.add(message.state === 2 ? 'blocked' : signOf(message));
-  const showsNoOp = servers.items
-    .slice(0, servers.count)
-    .some(({ strip }) => strip.cells.some(({ text }) => text === NO_OP));
-  return showsNoOp ? signs.add('noOp') : signs;
+  return signs;
 }
 
 export class RecentSigns {
@@ -44,7 +40,7 @@ export class RecentSigns {
 
   /** Routine signs come and go all the time, so during playback they wait for a gap. Others replace the sign that has been gone longest. */
   private placeToTake(sign: LegendSign, now: number, isPaused: boolean): number | undefined {
-    if (!isPaused && ['heartbeat', 'yes', 'blocked', 'noOp'].includes(sign)) return undefined;
+    if (!isPaused && ['heartbeat', 'yes', 'blocked'].includes(sign)) return undefined;
     const seenUs = (place: number): number => this.line[place]?.seenUs ?? now;
     return PLACES.filter((place) => seenUs(place) < now).sort((a, b) => seenUs(a) - seenUs(b))[0];
   }

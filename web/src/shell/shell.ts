@@ -21,7 +21,8 @@ import type { Lazy } from '../ui/lazy';
 import { hasSiteHeader } from '../ui/site';
 import { Dialogs } from './dialogs';
 import { CaptionSection } from '../views/captions/section';
-import { legend } from './legend';
+import type { LogTable } from '../views/logs/log-table';
+import { watchPicture } from './picture-layout';
 import type { MessageLegend } from './message-legend';
 import type { PartitionView } from '../views/partition/partition-view';
 import { TimelineSection } from '../views/timeline/section';
@@ -62,6 +63,8 @@ export class Shell {
   private readonly variables: Lazy<typeof import('../views/server/variables')>;
   readonly paper: Lazy<Print>;
   private readonly bars: Lazy<typeof import('./compact-controls')>;
+  private logs: LogTable | undefined;
+  private pictureSizes: ResizeObserver | undefined;
   private signs: MessageLegend | undefined;
   private readonly presenter: Lazy<Presenter>;
   /** Until then, the classic script draws a scene's cut links without outlines, leaves out the client, and spares its second file. */
@@ -70,6 +73,7 @@ export class Shell {
   private interest: Promise<void> | undefined;
   private presented = false;
   private calm = false;
+  private twinned = false;
   private frames = 0;
   /** Whether the network has been cut, so that the hint on how to do that can go. */
   private hasCut = false;
@@ -95,6 +99,7 @@ export class Shell {
       const views = await import('./run-views');
       views.completeStage(ui.stage as Stage);
       this.signs = new views.MessageLegend(ui);
+      this.logs = new views.LogTable(ui);
       return views;
     });
     this.timeline = new TimelineSection(ui, parts, this.runViews);
@@ -135,7 +140,7 @@ export class Shell {
 
   /** While a page that plays at once draws its first frames, the card, the caption and the hidden panel wait. */
   get isOpening(): boolean {
-    return this.frames <= OPENING_FRAMES && this.calm && this.ui.playing;
+    return this.frames <= OPENING_FRAMES && this.calm && this.side.details.isFolded && this.ui.playing;
   }
 
   /** Reads from the run what the panels show: everything, or one part. */
@@ -154,7 +159,10 @@ export class Shell {
         if (!only || only === 'captions') this.captions.refresh(live);
         if (!only || only === 'page') this.timeline.read(live);
         this.card.part?.refresh();
-        if (!only || only === 'logs') this.side.refreshLogs(live);
+        if (!only || only === 'logs') {
+          this.logs?.describe();
+          this.side.refreshServer(live);
+        }
       });
     } catch (error) {
       // The session has told the panic already; what was read before it stays.
@@ -170,16 +178,6 @@ export class Shell {
     if (text) this.ui.tell(text, true);
   }
 
-  /** Whether the grid of logs is beside the stage, which then leaves them out. A violation's evidence stays there. */
-  get showsLogsBeside(): boolean {
-    const { ui } = this;
-    if (ui.stage?.isCramped || (ui.presenting && ui.presentsLogs)) return true;
-    const { depth } = this.side.details;
-    // On a phone, the grid of a step with a task is below the window's edge.
-    const hasGrid = depth === 'all' || (depth === 'logs' && !(ui.lesson?.nextInput && ui.isPhone));
-    return hasGrid && ui.ownsPage && !ui.recording && !ui.violation && !ui.presenting && ui.layoutMode === 'full' && !this.hasTwin;
-  }
-
   /** Whether a second stage shows another run for comparison. */
   private get hasTwin(): boolean {
     return this.ui.renderRoot.querySelector('.twin') !== null;
@@ -188,7 +186,7 @@ export class Shell {
   /** Whether the free playground is alone on the page, with the layout of calm.css. */
   private get isCalm(): boolean {
     const { isFree, presenting, fullPage, layoutMode } = this.ui;
-    return isFree && this.side.details.isFolded && !presenting && !fullPage && layoutMode === 'full' && !this.hasTwin;
+    return isFree && !presenting && !fullPage && layoutMode === 'full' && !this.hasTwin;
   }
 
   /** After rendering: focus and scrollers. */
@@ -200,7 +198,10 @@ export class Shell {
       play?.focus();
     }
     // This render may have added or removed a part with a layout of its own.
-    if (this.calm !== this.isCalm || this.ui.stage?.withoutLogs === !this.showsLogsBeside) this.ui.invalidate();
+    if (this.calm !== this.isCalm || this.twinned !== this.hasTwin) this.ui.invalidate();
+    const picture = root.querySelector<HTMLElement>('.picture');
+    if (picture) this.pictureSizes ??= watchPicture(picture);
+    this.logs?.mount(root.querySelector('.logs-place'));
     markSection(this.ui);
     this.card.part?.settle(root);
     this.side.mount(root);
@@ -209,7 +210,7 @@ export class Shell {
 
   /** With each frame: what is drawn as smoothly as the stage. */
   frame(timestamp: number, colours: Colours, withTab: boolean): void {
-    const { stage } = this.ui;
+    const { stage, live } = this.ui;
     if (this.isOpening && this.frames === OPENING_FRAMES) this.ui.invalidate();
     this.frames += 1;
     if (stage?.hands.dragging || (this.fetchesAhead && this.ui.anyCut)) this.parts.unasked(this.partition);
@@ -217,6 +218,7 @@ export class Shell {
     this.scenes.frame();
     this.presenter.part?.frame();
     (this.ui.lesson ?? this.ui.narrator)?.frame(colours);
+    live?.guarded(() => this.logs?.frame(live, timestamp, colours));
     if (withTab) this.side.frame(timestamp, colours);
     this.pair.part?.follow(colours);
     this.setup.part?.comparison.follow(colours);
@@ -237,6 +239,7 @@ export class Shell {
     this.pair.part?.close();
     this.setup.part?.comparison.close();
     this.side.dispose();
+    this.pictureSizes?.disconnect();
   }
 
   render(): TemplateResult {
@@ -249,8 +252,6 @@ export class Shell {
     const arriving = (ui.arriving || ui.awaitsNavigation) && !ui.failed;
     const fullPage = ui.failed ? ui.ownsPage && ui.failedDownload && failedPage(ui.failedDownload) : ui.fullPage;
     const poster = ui.element.getAttribute('poster');
-    const { oldVoters = 0, voters = 0 } = ui.stage?.scene ?? {};
-    const joint = oldVoters > 0 ? WORDS.twoMajorities(oldVoters, voters) : '';
     const look = ui.presenting ? 'presenting' : ui.layoutMode;
     const full = look === 'full';
     const { details } = this.side;
@@ -264,16 +265,25 @@ export class Shell {
     const cutHint = this.hasCut ? '' : this.coarse.matches && !draws ? WORDS.hintTouch : WORDS.hint;
     const messageHint = !calm || this.hasReadMessage ? '' : this.coarse.matches ? WORDS.hintMessageTouch : WORDS.hintMessage;
     const hint = ui.recording?.hint ?? [cutHint, messageHint].filter(Boolean).join(' · ');
-    // The free playground's stage has no free line, so a notice stands in the caption.
-    const noticeAbove = full && ui.isFree && !details.isSheet && !this.hasTwin && this.captions.isShown;
+    // The free playground's caption has room for a notice, except on a phone.
+    const noticeAbove = full && ui.isFree && !ui.isPhone && !this.hasTwin && this.captions.isShown;
     const caption = this.captions.render(noticeAbove && !fullPage ? ui.notice : '');
     const guide = (ui.lesson ?? ui.narrator)?.render(caption);
     const line = look === 'none' ? nothing : this.timeline.line();
-    const variables = live && ui.chosen.size === 1 ? this.parts.unasked(this.variables)?.variablesLine(ui) : undefined;
+    this.twinned = this.hasTwin;
+    const hasColumn = full && (details.hasColumn || (this.twinned && !ui.isPhone));
+    const hasLogs = (live?.cluster.hasLogs ?? true) && (!ui.presenting || ui.presentsLogs);
+    const logs = hasLogs ? html`<div class="logs-place"></div>` : nothing;
+    const logsAreInColumn = hasColumn && !this.twinned && !ui.isPhone;
+    const hasSide = full ? !this.isOpening : !ui.presenting && ui.lesson?.level?.() === 'view';
+    const card = this.card.part?.render() ?? nothing;
+    const hasPanel = card !== nothing || (hasSide && !hasColumn && !ui.recording?.barEnd && (!full || details.isOpen || (details.depth === 'view' && ui.size.width > 760)));
+    const notes = this.notes(noticeAbove || fullPage ? '' : ui.notice);
+    const isRingAlone = logsAreInColumn || (!hasLogs && !hasPanel);
     const menus = this.pageMenus.part;
     const loadMenus = (): Promise<unknown> => this.pageMenus.want();
     return html`
-      <div class=${`page ${look}${live ? ' live' : ''}${details.isSheet ? ' has-sheet' : ''}${calm ? ' calm' : ''}${draws ? ' draws' : ''}${this.front.invitation ? ' invites' : ''}${ui.anyCut ? ' parted' : ''}${ui.isUsed ? ' used' : ''}${hasSiteHeader(ui.element) ? ' site' : ''}${arriving ? ' arriving' : waiting ? ' waiting' : ''}${fullPage ? ' covered' : ''}`} part="page" data-depth=${attribute(full ? details.depth : '')}>
+      <div class=${`page ${look}${live ? ' live' : ''}${details.isSheet ? ' has-sheet' : ''}${hasColumn ? ' has-column' : ''}${hasPanel ? ' has-panel' : ''}${isRingAlone ? ' ring-alone' : ''}${calm ? ' calm' : ''}${draws ? ' draws' : ''}${this.front.invitation ? ' invites' : ''}${ui.anyCut ? ' parted' : ''}${ui.isUsed ? ' used' : ''}${hasSiteHeader(ui.element) ? ' site' : ''}${arriving ? ' arriving' : waiting ? ' waiting' : ''}${fullPage ? ' covered' : ''}`} part="page" data-depth=${attribute(full ? details.depth : '')}>
         ${!full ? html`<div class="unseen"><slot name="title">${WORDS.title}</slot></div>` : topBar(ui, this.scenes.button())}
         ${arriving ? html`<p class="loading">${WORDS.arriving}</p>` : nothing}
         ${fullPage ? html`<div class="full-page">${fullPage.render()}</div>` : nothing}
@@ -281,15 +291,18 @@ export class Shell {
         <div class="caption-place">${guide ? nothing : caption}</div>
         ${this.front.card(calm && !this.isOpening)}
         ${guide}
-        <div class="stage" part="stage">
-          ${legend(hint, noticeAbove || fullPage ? '' : ui.notice, ui.news, joint, variables ?? (live && !this.isOpening ? this.signs?.render(calm) : nothing))} ${live || ui.failed || arriving ? nothing : poster ? html`<img class="poster" part="poster" alt="" src=${poster} />` : html`<p class="loading">${WORDS.loading}</p>`}
-          ${ui.violation && !ui.recording ? this.parts.unasked(this.violation)?.violationLine(ui, ui.violation) : nothing}
+        <div class="picture">
+          <div class="stage" part="stage">
+            <div class="legend">${live && !this.isOpening ? this.signs?.render() : nothing}<p>${hint}</p></div>
+          </div>
+          <div class="shelf">${logsAreInColumn ? nothing : logs}${notes}</div>
+          ${live || ui.failed || arriving ? nothing : poster ? html`<img class="poster" part="poster" alt="" src=${poster} />` : html`<p class="loading">${WORDS.loading}</p>`}
           ${ui.failed && !fullPage ? failure(ui.failed, ui.failureReport ? () => this.copy(() => ui.failureReport) : undefined, ui.failedDownload) : nothing}
         </div>
-        ${this.card.part?.render()}
+        ${card}
         ${full && !ui.recording && !ui.lesson?.actions?.() ? setupButton(ui.options, ui.serverCount) : nothing}
         ${(full || ui.lesson || ui.presenting) && !ui.recording?.refusal('propose') ? selectionBar(ui) : nothing}
-        ${(full && !this.isOpening) || (ui.presenting ? ui.presentsLogs : ui.lesson?.view) ? this.side.render(this.timeline.number, guide ? nothing : this.scenes.library.part?.guide.steps()) : nothing}
+        ${hasSide ? this.side.render(this.timeline.number, guide ? nothing : this.scenes.library.part?.guide.steps(), logsAreInColumn ? (ui.recording?.tab('logs') ?? logs) : nothing) : nothing}
         ${full ? controlBar(ui, line, [jumpButtons(ui), ui.recording?.barEnd?.() ?? details.button()]) : ui.presenting ? this.parts.unasked(this.presenter)?.bar(line) : this.parts.unasked(this.bars)?.compactBar(ui, line)}
       </div>
       ${ui.failedDownload && !ui.failed && !ui.place?.hasFailed ? missingPart(ui.failedDownload, () => ui.showFailedDownload()) : nothing}
@@ -302,6 +315,20 @@ export class Shell {
       <div class="menus"></div>
       <div class="print"></div>
     `;
+  }
+
+  /** The lines below the table of logs, which gives way to them. */
+  private notes(notice: string): TemplateResult {
+    const { ui, parts } = this;
+    const { live, entry, violation } = ui;
+    const { oldVoters = 0, voters = 0 } = ui.stage?.scene ?? {};
+    return html`<div class="notes">
+      ${oldVoters > 0 ? html`<p class="joint">${WORDS.twoMajorities(oldVoters, voters)}</p>` : nothing}
+      ${live && entry ? this.runViews.part?.entryNote(ui, entry) : nothing}
+      ${live && !entry && ui.chosen.size === 1 ? parts.unasked(this.variables)?.variablesLine(ui) : nothing}
+      ${notice ? html`<p class=${ui.news ? 'notice news' : 'notice'}>${notice}</p>` : nothing}
+      ${violation && !ui.recording ? parts.unasked(this.violation)?.violationLine(ui, violation) : nothing}
+    </div>`;
   }
 
   /** A press on the stage that may ask for a menu. */

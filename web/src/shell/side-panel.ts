@@ -1,7 +1,6 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Diagram } from '../views/diagram/diagram';
 import type { ViolationSearchPanel } from '../views/violation-search/panel';
-import type { LogGrid } from '../views/logs/grid';
 import type { Session } from '../engine/session';
 import type { StateView } from '../views/server/server-state';
 import type { Colours } from '../ui/theme';
@@ -19,12 +18,11 @@ import type { UiController } from '../controller/ui-controller';
 /** The buttons that ask for an explanation. */
 const QUESTIONS = '.ask,[data-asks],[data-why-leader],[data-why-committed]';
 
-/** The column beside the stage: the log grid, and the tabs with their views. */
+/** The panel of Details: the tabs with their views. */
 export class SidePanel {
   readonly tabs: Tabs;
   readonly details: Details;
   private readonly explanation: Lazy<Explanation>;
-  private readonly logs: Lazy<LogGrid>;
   private events: EventList | undefined;
   private readonly state: Lazy<typeof import('../views/server/panel')>;
   private held: StateView | undefined;
@@ -38,7 +36,7 @@ export class SidePanel {
 
   constructor(
     private readonly ui: UiController,
-    private readonly parts: LazyRegistry,
+    parts: LazyRegistry,
     private readonly runViews: Lazy<typeof import('./run-views')>,
   ) {
     this.details = new Details(ui);
@@ -46,7 +44,6 @@ export class SidePanel {
       () => ui.renderRoot,
       (tab) => this.turn(tab),
     );
-    this.logs = parts.late(async () => new (await import('./run-views')).LogGrid(ui));
     this.explanation = parts.late(async () => new (await import('../views/timeline/explanation')).Explanation(ui));
     this.state = parts.late(() => import('../views/server/panel'));
     this.views = {
@@ -78,7 +75,6 @@ export class SidePanel {
     this.ui.lastRead.forget();
     this.explanation.part?.close();
     this.events?.clear();
-    this.logs.part?.forget();
     this.held = undefined;
     if (this.tabs.open === (this.ui.recording?.fileTab ? 'hunt' : 'file')) this.tabs.show('events');
   }
@@ -90,7 +86,7 @@ export class SidePanel {
     const { hunt, ...views } = this.views;
     hunt.part?.onLanguageChange();
     for (const view of Object.values(views)) view.part?.dispose();
-    for (const part of [this.logs, ...Object.values(views)]) part.again();
+    for (const part of Object.values(views)) part.again();
   }
 
   refreshEvents({ cluster }: Session): void {
@@ -109,9 +105,7 @@ export class SidePanel {
     if (this.events.root.isConnected) this.events.draw(this.ui.chosen, this.ui.live?.cluster.elapsedText);
   }
 
-  refreshLogs(live: Session): void {
-    this.logs.part?.outdate();
-    if (this.ui.playing) this.logs.part?.draw();
+  refreshServer(live: Session): void {
     this.held = this.read(live);
   }
 
@@ -126,12 +120,6 @@ export class SidePanel {
 
   /** Mounts the lazily loaded views after rendering. */
   mount(root: ParentNode): void {
-    const logs = this.details.isFolded && !this.ui.presenting ? null : root.querySelector('.logs-place');
-    const grid = logs ? this.parts.unasked(this.logs) : undefined;
-    if (logs && grid) {
-      grid.mount(logs);
-      grid.draw();
-    }
     const place = root.querySelector('.room');
     if (place) this.openView()?.get()?.mount(place);
     this.state.part?.adoptStyles(root);
@@ -153,19 +141,17 @@ export class SidePanel {
     if ((view && !view.part) || (this.tabs.open === 'server' && !this.state.part)) this.tabs.show('events');
   }
 
-  render(eventCount: number, story: unknown): TemplateResult {
+  /** `logs` stand above the tabs, where the panel has a column. */
+  render(eventCount: number, story: unknown, logs: unknown): TemplateResult {
     const { ui } = this;
     const [server] = ui.targets;
-    const { isSheet } = this.details;
-    const logs = ui.recording?.tab('logs') ?? html`<div class="logs-place"></div>`;
-    const hasLogsOpen = isSheet && this.tabs.showsLogs;
     return html`<div class="side" part="side">
       <div class="story-place">${story}</div>
-      ${isSheet ? nothing : html`<section class="panel top" aria-label=${WORDS.panels.logs}><h2 class="head">${WORDS.panels.logs}</h2>${logs}</section>`}
+      ${logs}
       <section class="panel" aria-label=${WORDS.panels.events}>
-        ${this.tabs.render(server?.id ?? 0, ui.recording?.fileTab, isSheet)}
-        <div id="tab-panel" role="tabpanel" tabindex="0" aria-labelledby=${`tab-${hasLogsOpen ? 'logs' : this.tabs.open}`} @click=${this.clicked} @keydown=${this.runViews.part?.eventLines.rove}>
-          ${hasLogsOpen ? logs : this.openTab(eventCount)}
+        ${this.tabs.render(server?.id ?? 0, ui.recording?.fileTab)}
+        <div id="tab-panel" role="tabpanel" tabindex="0" aria-labelledby=${`tab-${this.tabs.open}`} @click=${this.clicked} @keydown=${this.runViews.part?.eventLines.rove}>
+          ${this.openTab(eventCount)}
         </div>
       </section>
     </div>`;

@@ -9,8 +9,6 @@ export class Tabs {
   open: Tab = 'events';
   /** The tab of the search for a violation is there once somebody has asked for it. */
   hunts = false;
-  /** Whether a phone's sheet shows the logs in place of the open tab. */
-  showsLogs = true;
 
   constructor(
     private readonly root: () => ParentNode,
@@ -21,7 +19,6 @@ export class Tabs {
   show(tab: Tab): void {
     this.opens(tab);
     this.open = tab;
-    this.showsLogs = false;
   }
 
   /** Shows a tab, and puts the focus there. */
@@ -30,29 +27,23 @@ export class Tabs {
     this.root().querySelector<HTMLElement>(`#tab-${tab}`)?.focus();
   }
 
-  private choose(name: Tab | 'logs'): void {
-    this.show(name === 'logs' ? 'events' : name);
-    this.showsLogs = name === 'logs';
-  }
-
   /** The row of names; a chosen server has the name of its tab. */
-  render(server: number, file: string | undefined, withLogs: boolean): TemplateResult {
+  render(server: number, file: string | undefined): TemplateResult {
     const names = WORDS.panels;
-    const selected = withLogs && this.showsLogs ? 'logs' : this.open;
-    const tab = (name: Tab | 'logs', text: string): TemplateResult => html`<button
+    const selected = this.open;
+    const tab = (name: Tab, text: string): TemplateResult => html`<button
       type="button"
       role="tab"
       id=${`tab-${name}`}
       aria-selected=${selected === name ? 'true' : 'false'}
       aria-controls="tab-panel"
       tabindex=${selected === name ? 0 : -1}
-      @click=${() => this.choose(name)}
+      @click=${() => this.show(name)}
       @keydown=${(event: KeyboardEvent) => this.press(event)}
     >
       ${text}
     </button>`;
     return html`<div class="tabs" role="tablist">
-      ${withLogs ? tab('logs', names.logs) : nothing}
       ${tab('events', names.events)} ${tab('server', server > 0 ? `S${server}` : names.server)} ${tab('diagram', names.diagram)}
       ${tab('checks', names.checks)} ${tab('clients', names.clients)} ${tab('faults', names.faults)}
       ${file ? tab('file', file) : this.hunts ? tab('hunt', names.hunt) : nothing}

@@ -1,4 +1,4 @@
-/** The way from the client's card to a server. It bends round other servers, which would seem to take part. */
+/** The way from the client to a server. It bends round other servers, which would seem to take part. */
 
 import type { Layout, Point } from './geometry';
 

@@ -11,8 +11,6 @@ export interface ClientRow {
   readonly result: string;
   /** The name of the result's colour. */
   readonly tone: 'soft' | 'good' | 'warning';
-  /** Whether the request is struck out. */
-  readonly lost?: boolean;
   /** The request, if the client still has it. */
   readonly source?: UserRequest | undefined;
 }
@@ -39,20 +37,19 @@ function harmedRow(harm: Harm | null): ClientRow | undefined {
   if (harm?.kind !== 'lost_write' && harm?.kind !== 'applied_twice') return undefined;
   const lost = harm.kind === 'lost_write';
   const request = requestText({ text: harm.command, reads: false });
-  return { request, result: lost ? HARM.client.lost : HARM.client.twice, tone: 'warning', lost };
+  return { request, result: lost ? HARM.client.lost : HARM.client.twice, tone: 'warning' };
 }
 
-/** The latest `count` requests. The one that is harmed is always among them. */
-export function clientRows(requests: readonly UserRequest[], harm: Harm | null, count: number): ClientRow[] {
+/** Oldest first. The request that is harmed is among them, even if the client has forgotten it. */
+export function clientRows(requests: readonly UserRequest[], harm: Harm | null): ClientRow[] {
   const rows = requests.map((source): ClientRow => ({ ...rowOf(source, harm), source }));
   const harmed = harmedRow(harm);
-  if (!harm || !harmed) return rows.slice(-count);
+  if (!harm || !harmed) return rows;
   const isHarmed = (request: UserRequest): boolean =>
     request.status === 'answered' && request.sent_us <= harm.time_us && requestText(request) === harmed.request;
   const at = requests.map(isHarmed).lastIndexOf(true);
   const row = { ...harmed, source: requests[at] };
   if (at < 0) rows.unshift(row);
   else rows[at] = row;
-  const latest = rows.slice(-count);
-  return latest.includes(row) ? latest : [row, ...latest.slice(1)];
+  return rows;
 }

@@ -8,10 +8,8 @@ const DIRECTIONS = 48;
 
 /** The place nearest to `wanted` where the server is seen whole and covers no other. Both are in stage units. */
 export function freePlace({ servers }: Scene, layout: Layout, id: number, wanted: Point): Point {
-  const { radius, slots, slot } = layout;
   const others = servers.items.slice(0, servers.count).filter((other) => other.id !== id);
-  // With logs, there is also room for the one below the upper disc.
-  const gap = slots > 0 ? radius * 2.7 + slot : radius * 2.1;
+  const gap = layout.radius * (layout.roomy ? 2.7 : 2.1);
   const start = standable(layout, wanted);
   for (let distance = 0; distance < layout.width; distance += STEP_PX) {
     for (let turn = 0; turn < DIRECTIONS; turn += 1) {

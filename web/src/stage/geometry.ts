@@ -27,8 +27,11 @@ export const clamp = (value: number, low: number, high: number): number => Math.
 export interface Layout {
   readonly width: number;
   readonly height: number;
-  /** The lower edge of where servers may stand; hint and legend lie below. */
+  /** The upper and lower edge of the virtual coordinates. */
+  readonly top: number;
   readonly floor: number;
+  /** The height that hint and legend take at the bottom. */
+  readonly foot: number;
   /** Radius of a server's disc. */
   readonly radius: number;
   /** Whether a disc has room for its term under its name. */
@@ -37,61 +40,58 @@ export interface Layout {
   readonly textMin: number;
   readonly nameSize: number;
   readonly termSize: number;
-  /** One entry of a log strip. */
-  readonly slot: number;
-  /** Entries without values that a strip has room for; none when there is no room for three. */
-  readonly slots: number;
-  /** The room for a log. */
-  readonly logWidth: number;
   /** How much larger than on a desk everything is: 1 on a laptop, more on a projector. */
   readonly unit: number;
 }
 
-/** A narrower stage keeps more room below its servers. */
+/** A narrower stage has smaller labels. */
 export const NARROW_PX = 520;
 const RADIUS_MIN = 13;
 /** Where that would hide the neighbours. */
 const CROWDED_RADIUS_MIN = 8;
 const RADIUS_MAX = 150;
-const ROOMY_RADIUS_MIN = 24;
-const LOG_GAP = 46;
+const ROOMY_RADIUS_MIN = 22;
 /** Servers first stand on an ellipse of this half-axis, as a share of the stage. */
 const RING = 0.34;
 
-/** Lays the stage out for its size and number of servers: small stages get fewer entries and larger discs by share. */
-export function layoutFor(width: number, height: number, servers: number): Layout {
-  const floor = Math.max(80, height - (width < NARROW_PX ? 58 : 40));
-  const a = width * RING;
-  const b = floor * RING;
-  // Ramanujan's estimate of an ellipse's perimeter.
-  const perimeter = Math.PI * (3 * (a + b) - Math.sqrt((3 * a + b) * (a + 3 * b)));
-  const spacing = perimeter / Math.max(servers, 3);
-  // On a low stage the uppermost server keeps room for its crown. On a narrow one, a finger passes between the discs.
-  const wanted = Math.max(Math.sqrt(width * floor) * 0.054, Math.min(width < 400 ? 30 : 34, floor * 0.105));
-  // At the ends of the longer axis neighbours stand closest.
-  const closest = ((2 * Math.PI) / Math.max(servers, 3)) * Math.min(a, b);
-  // A log fits between two discs, as long as the discs keep their words.
-  const withLog = Math.max(ROOMY_RADIUS_MIN, (closest - LOG_GAP) / 2);
-  const radius = clamp(Math.min(wanted, closest * 0.31, withLog), clamp(closest / 2, CROWDED_RADIUS_MIN, RADIUS_MIN), RADIUS_MAX);
+/** Two lines of the legend, the hint alone, or nothing. picture.css has the same limits. */
+const footFor = (height: number): number => (height >= 300 ? 40 : height >= 200 ? 18 : 0);
+
+/** The largest radius that suits the stage, and leaves room for a stroke between any two neighbours. */
+function radiusFor(width: number, span: number, servers: number): number {
+  const step = (2 * Math.PI) / Math.max(servers, 3);
+  let closest = Infinity;
+  for (let angle = step / 2; angle < Math.PI + step / 2; angle += step)
+    closest = Math.min(closest, 2 * RING * Math.sin(step / 2) * Math.hypot(width * Math.cos(angle), span * Math.sin(angle)));
+  const wanted = Math.max(Math.min(width * 0.072, span * 0.098), Math.min(26, width * 0.095, span * 0.17));
+  const spacious = Math.max(closest * 0.28, Math.min(closest / 3, 26));
+  return clamp(Math.min(wanted, spacious), clamp(closest / 2, CROWDED_RADIUS_MIN, RADIUS_MIN), RADIUS_MAX);
+}
+
+/** Lays the stage out for its size and number of servers. Its coordinates are only stretched and moved, so a wall always crosses the same links. */
+export function layoutFor(width: number, height: number, servers: number, radiusMin = 0): Layout {
+  const foot = footFor(height);
+  const radius = Math.max(radiusMin, radiusFor(width, Math.min(height - foot, height * 0.9), servers));
   const roomy = radius >= ROOMY_RADIUS_MIN;
-  const unit = Math.max(1, radius / 38);
-  const slot = Math.round((radius < 30 ? 18 : 20) * unit);
-  const fit = Math.floor((Math.min(spacing * 0.85, width * 0.34) - 8) / slot);
+  // The highest server keeps room for its crown, and the lowest for its votes.
+  const highest = 0.5 - RING;
+  const lowest = 0.5 + RING * (servers % 2 ? Math.cos(Math.PI / Math.max(servers, 3)) : 1);
+  const above = radius + Math.max(roomy ? 17 : 22, radius * 0.7);
+  const below = foot + radius + (roomy ? 12 : 18);
+  const span = Math.max(40, Math.min(height - foot, (height - above) / (1 - highest), (height - above - below) / (lowest - highest)));
+  const top = Math.max(0, above - highest * span);
   return {
     width,
     height,
-    floor,
+    top,
+    floor: top + span,
+    foot,
     radius,
     roomy,
     textMin: TEXT_PX_MIN,
-    nameSize: roomy ? Math.max(14, Math.round(radius * 0.46)) : 11,
-    termSize: Math.max(radius < 30 ? 11 : 12, Math.round(radius * 0.32)),
-    slot,
-    // In a large cluster, a log would lie on the next server.
-    slots: fit < 3 || (servers > 9 && closest < 2 * (radius + slot)) ? 0 : Math.min(fit, 12),
-    // The two lowest servers stand side by side, and their logs must not meet.
-    logWidth: Math.min((Math.min(fit, 10) + (servers > 5 ? 1 : 2.3)) * slot, 2 * a * Math.sin(Math.PI / Math.max(servers, 5)) - 6),
-    unit,
+    nameSize: roomy ? Math.max(14, Math.round(radius * 0.44)) : radius < 15 ? 11 : 13,
+    termSize: Math.max(12, Math.round(radius * 0.32)),
+    unit: Math.max(1, radius / 42),
   };
 }
 
@@ -102,31 +102,32 @@ export interface Crown {
   readonly height: number;
 }
 
-/** On a low stage the crown moves down towards the disc, so that the top edge does not cut it. */
-export function crownOf({ radius, floor }: Layout): Crown {
+export function crownOf({ radius }: Layout): Crown {
   const half = Math.max(9, radius * 0.34);
   const height = half * 1.05;
-  return { base: clamp(floor * (0.5 - RING) - height - 2, radius, radius + Math.max(5, radius * 0.16)), half, height };
+  return { base: radius + Math.max(3, radius * 0.1), half, height };
 }
 
 export const toPixelX = (layout: Layout, x: number): number => (x / STAGE_EXTENT) * layout.width;
-export const toPixelY = (layout: Layout, y: number): number => (y / STAGE_EXTENT) * layout.floor;
+export const toPixelY = (layout: Layout, y: number): number => layout.top + (y / STAGE_EXTENT) * (layout.floor - layout.top);
 
 /** The nearest place of the stage, in whole virtual units. */
 export function toStage(layout: Layout, x: number, y: number): Point {
   return {
     x: clamp(Math.round((x / layout.width) * STAGE_EXTENT), 0, STAGE_EXTENT),
-    y: clamp(Math.round((y / layout.floor) * STAGE_EXTENT), 0, STAGE_EXTENT),
+    y: clamp(Math.round(((y - layout.top) / (layout.floor - layout.top)) * STAGE_EXTENT), 0, STAGE_EXTENT),
   };
 }
 
+/** How near to the edges a server's centre comes, in radii. At the top there is also its crown. */
+export const EDGE_MARGIN = { side: 1.3, top: 1.7 } as const;
+
 /** The nearest place where a server is seen whole. */
 export function standable(layout: Layout, place: Point): Point {
-  const margin = layout.radius * 1.3;
-  const mx = Math.ceil((margin / layout.width) * STAGE_EXTENT);
-  const top = Math.ceil(((margin + layout.radius * 0.4) / layout.floor) * STAGE_EXTENT);
-  const bottom = Math.ceil(((margin + (layout.slots > 0 ? layout.slot : 0)) / layout.floor) * STAGE_EXTENT);
-  return { x: clamp(place.x, mx, STAGE_EXTENT - mx), y: clamp(place.y, top, STAGE_EXTENT - bottom) };
+  const margin = layout.radius * EDGE_MARGIN.side;
+  const low = toStage(layout, margin, layout.radius * EDGE_MARGIN.top);
+  const high = toStage(layout, layout.width - margin, layout.height - layout.foot - margin);
+  return { x: clamp(place.x, low.x, high.x), y: clamp(place.y, low.y, high.y) };
 }
 
 /** The distance of a point from a line between two points. */

@@ -17,7 +17,6 @@ import {
 } from './paint-labels';
 import { hueOf, paintMessage, signSize } from './paint-messages';
 import type { MessageItem, Scene } from './scene';
-import { coversServer } from './strip-places';
 
 /** More labels than this cannot be read, and their placement would overrun a frame. */
 const LABELS_MAX = 24;
@@ -31,7 +30,8 @@ export interface Labelling {
   readonly pointed: number;
   /** Whether the other messages get labels too. */
   readonly all: boolean;
-  readonly withoutLogs: boolean;
+  /** Servers whose messages get a ring. */
+  readonly lit: readonly number[];
   /** Cards and labels of other parts. */
   readonly taken: readonly Box[];
 }
@@ -57,7 +57,7 @@ function onePerText(messages: readonly MessageItem[], scene: Scene): MessageItem
 const hasPlainSign = ({ state, flags, x, y }: MessageItem, scene: Scene, layout: Layout): boolean =>
   state === 0 &&
   !(flags & (MESSAGE_FLAG.inferred | MESSAGE_FLAG.kindUnknown)) &&
-  !coversServer([x - 2, y - 2, 4, 4], scene, layout);
+  scene.servers.items.slice(0, scene.servers.count).every((it) => Math.hypot(it.x - x, it.y - y) > layout.radius + 2);
 
 export class MessageLabels {
   /** The labels of the latest picture, by the numbers of their messages. */
@@ -77,7 +77,7 @@ export class MessageLabels {
       const texts = messageTexts(message, scene);
       paintLabel(ctx, box, texts[text] ?? '', { fill: isHollow ? colours.panel : hue, edge: hue, ink });
     };
-    // The signs lie above their ties and above the logs that they pass.
+    // The signs lie above their ties.
     const signs = scene.messages.items
       .slice(0, scene.messages.count)
       .filter(({ id }) => labelling.all || id === labelling.chosen || id === labelling.pointed);
@@ -86,6 +86,10 @@ export class MessageLabels {
     // Only the chosen or pointed label can lie on a sign, and it then has to stay readable.
     setLabelFont(ctx, layout);
     shown.forEach(paintText);
+    for (const message of scene.messages.items.slice(0, scene.messages.count)) {
+      const isLit = labelling.lit.includes(message.from) || labelling.lit.includes(message.to);
+      if (isLit && message.state === 0) this.paintRing(ctx, message, layout, 1.25, colours);
+    }
     this.paintRing(ctx, scene.message(labelling.pointed), layout, 1.25, colours);
     this.paintRing(ctx, scene.message(labelling.chosen), layout, 2.5, colours);
   }
@@ -107,7 +111,7 @@ export class MessageLabels {
   }
 
   private arrange(ctx: CanvasRenderingContext2D, scene: Scene, layout: Layout, labelling: Labelling): Label[] {
-    const { chosen, pointed, all, withoutLogs, taken } = labelling;
+    const { chosen, pointed, all, taken } = labelling;
     const urgent = [...new Set([chosen, pointed])].flatMap((id) => scene.message(id) ?? []);
     const inFlight = all ? scene.messages.items.slice(0, scene.messages.count).filter(({ state }) => state === 0) : [];
     if (urgent.length + inFlight.length === 0) return [];
@@ -119,10 +123,10 @@ export class MessageLabels {
     };
     const room: Room = {
       width: layout.width,
-      height: layout.floor,
-      foot: layout.height - layout.floor,
+      height: layout.height - layout.foot,
+      foot: layout.foot,
       labelHeight: labelHeight(layout),
-      obstacles: [...stageObstacles(scene, layout, withoutLogs), ...taken.map((box) => ({ box, margin: 4 }))],
+      obstacles: [...stageObstacles(ctx, scene, layout), ...taken.map((box) => ({ box, margin: 4 }))],
       signs: inFlight.map(({ x, y }) => disc(x, y, SIGN_RADIUS * signSize(layout))),
     };
     inFlight.sort((a, b) => Number(isRoutine(a)) - Number(isRoutine(b)) || a.id - b.id);

@@ -1,6 +1,7 @@
 /** What a message's label says. It states only what the frame proves, and a recording's frame has less. */
 
 import { MESSAGE_FLAG } from '../engine/recording/types';
+import { LOGS } from '../i18n/en/logs';
 import { MESSAGE_LABELS } from '../i18n/en/message-labels';
 import { WORDS } from '../i18n/format';
 import { signOf } from './message-signs';
@@ -15,13 +16,15 @@ const NAMES: Readonly<Record<MessageKind, string>> = {
   read: 'ReadIndex',
 };
 
-/** The value of an append's last entry, or "no-op"; empty if its sender's log does not show it. */
-function lastEntryOf({ from, term, lastIndex, value }: MessageItem, scene: Scene): string {
+/** The value of an append's last entry, or the word for its kind; empty if its sender's log does not show it. */
+export function lastEntryOf({ from, term, lastIndex, value }: MessageItem, scene: Scene): string {
   const sender = scene.server(from);
   // In a later term, the sender may have replaced the entries that it sent.
   if (value || lastIndex === 0 || sender?.term !== term) return value;
   const slot = lastIndex - sender.tailFirst;
-  return slot < sender.tailCount && sender.entryNoOps[slot] && !sender.entryMembers[slot] ? MESSAGE_LABELS.noOp : '';
+  if (slot >= sender.tailCount) return '';
+  if (sender.entryMembers[slot]) return LOGS.members;
+  return sender.entryNoOps[slot] ? LOGS.noOp : '';
 }
 
 function requestTexts(message: MessageItem, scene: Scene): string[] {

@@ -4,14 +4,10 @@ import { type Colours, FONT } from '../ui/theme';
 import { type Box, crownOf, type Layout, NARROW_PX, type Point } from './geometry';
 import { disc, type Obstacle, tieEnd } from './label-places';
 import { haloOf, termPlace } from './paint';
-import { asksForVotes, type Scene, type ServerItem } from './scene';
-import { stripLeft, stripTop } from './strip-origin';
+import { paintedPlates } from './paint-signs';
+import type { Scene } from './scene';
 import { textWidth } from './text-width';
 
-/** The button of Setup has this corner of the stage. */
-const CORNER = { width: 96, height: 56 } as const;
-/** A plate above or below a disc, in heights of its text. */
-const PLATE = { width: 10, height: 1.6 } as const;
 const WALL_END_PX = 12;
 
 const fontSize = ({ unit, width }: Layout): number => Math.round((width < NARROW_PX ? 12 : 13) * unit);
@@ -25,33 +21,19 @@ export function setLabelFont(ctx: CanvasRenderingContext2D, layout: Layout): voi
 export function labelWidths(ctx: CanvasRenderingContext2D, texts: readonly string[], layout: Layout): number[] {
   const size = fontSize(layout);
   setLabelFont(ctx, layout);
-  return texts.map((text) => Math.ceil(textWidth(ctx, text, size) + size * 1.3));
+  return texts.map((text) => Math.ceil(textWidth(ctx, text, ctx.font) + size * 1.3));
 }
 
-function boxesAround(server: ServerItem, layout: Layout, withoutLogs: boolean): Box[] {
-  const { x, y, strip } = server;
-  const boxes: Box[] = [];
-  const crown = crownOf(layout);
-  if (server.up && server.role === 'leader')
-    boxes.push([x - crown.half, y - crown.base - crown.height, 2 * crown.half, crown.height]);
-  const [width, height] = [PLATE.width * layout.termSize, PLATE.height * layout.termSize];
-  if (layout.roomy && server.membership !== 'voter')
-    boxes.push([x - width / 2, y - haloOf(layout) - height, width, height]);
-  if (asksForVotes(server) || server.ails || server.paused)
-    boxes.push([x - width / 2, y + layout.radius * 0.8, width, height]);
-  if (!withoutLogs && strip.width > 0)
-    boxes.push([stripLeft(server, layout), stripTop(server, layout), strip.width, layout.slot]);
-  return boxes;
-}
-
-/** Servers with their crowns, plates and logs as last painted, and the handles of walls. */
-export function stageObstacles({ servers, walls }: Scene, layout: Layout, withoutLogs: boolean): Obstacle[] {
-  const obstacles: Obstacle[] = [{ box: [layout.width - CORNER.width, 0, CORNER.width, CORNER.height], margin: 0 }];
+/** Servers with their crowns, the plates as last painted, and the handles of walls. */
+export function stageObstacles(ctx: CanvasRenderingContext2D, { servers, walls }: Scene, layout: Layout): Obstacle[] {
+  const obstacles: Obstacle[] = (paintedPlates.get(ctx) ?? []).map((box) => ({ box, margin: 3 }));
+  const { half, base, height } = crownOf(layout);
   for (const server of servers.items.slice(0, servers.count)) {
     obstacles.push(disc(server.x, server.y, haloOf(layout)));
     const term = termPlace(server, layout);
     if (!layout.roomy) obstacles.push(disc(term.x, term.y, layout.termSize * 0.7));
-    for (const box of boxesAround(server, layout, withoutLogs)) obstacles.push({ box, margin: 4 });
+    if (server.up && server.role === 'leader')
+      obstacles.push({ box: [server.x - half, server.y - base - height, 2 * half, height], margin: 4 });
   }
   for (const { ax, ay, bx, by } of walls.items.slice(0, walls.count))
     obstacles.push(disc(ax, ay, WALL_END_PX), disc(bx, by, WALL_END_PX));

@@ -46,7 +46,10 @@ export function paintLinks(
   const showsAll = marks.draft || (scene.guided && isOfInterest);
   const showsLinks = scene.servers.items.map(
     ({ id, up, role }) =>
-      marks.selected.has(id) || marks.hovered === id || (isSmall && (showsAll || (up && role !== 'follower'))),
+      marks.selected.has(id) ||
+      marks.hovered === id ||
+      marks.litRow?.includes(id) ||
+      (isSmall && (showsAll || (up && role !== 'follower'))),
   );
   // A labelled message has its link, which shows its sender and its receiver.
   const labelled = isSmall
@@ -76,7 +79,7 @@ export function paintLinks(
   });
 }
 
-/** The arrowhead of the direction that still passes. It stands far enough from the receiver to clear its log. */
+/** The arrowhead of the direction that still passes. */
 function paintPassing(
   ctx: CanvasRenderingContext2D,
   from: ServerItem,

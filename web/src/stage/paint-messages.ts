@@ -1,7 +1,9 @@
 import { FONT, ON_TERM, type Colours, mixed, termColour } from '../ui/theme';
+import { READABLE } from './entry-values';
 import type { Layout } from './geometry';
 import type { Anchor } from './label-places';
 import { type Sign, signOf, SIGNS } from './message-signs';
+import { lastEntryOf } from './message-texts';
 import type { Marks } from './paint';
 import { paintPause } from './paint-signs';
 import type { MessageItem, Scene } from './scene';
@@ -21,7 +23,7 @@ export function paintMessages(ctx: CanvasRenderingContext2D, scene: Scene, layou
     else {
       const isLabelled = message.state === 0 && marks.isLabelled?.(message.id);
       if (message.state === 2) ctx.globalAlpha = Math.max(0, 0.55 - 3 * message.gone);
-      else if (message.value && layout.roomy && !isLabelled) paintValue(ctx, message, layout, colours);
+      else if (scene.servers.count <= READABLE.serversMax && !isLabelled) paintValue(ctx, message, lastEntryOf(message, scene), layout, colours);
       if (!isLabelled) paintMessage(ctx, message, layout, colours);
       ctx.globalAlpha = 1;
       if (message.held) paintHeld(ctx, message, unit, colours);
@@ -95,11 +97,11 @@ function paintHeld(ctx: CanvasRenderingContext2D, message: MessageItem, unit: nu
 }
 
 /** A pill behind an append's sign, with its last value. */
-function paintValue(ctx: CanvasRenderingContext2D, message: MessageItem, { unit, textMin }: Layout, colours: Colours): void {
+function paintValue(ctx: CanvasRenderingContext2D, message: MessageItem, value: string, { unit, textMin }: Layout, colours: Colours): void {
+  if (!value) return;
   const size = Math.max(textMin, Math.round(12 * unit));
-  ctx.font = `700 ${size}px ${FONT}`;
-  const text = message.entries > 1 ? `… ${message.value}` : message.value;
-  const width = textWidth(ctx, text, size) + size;
+  const text = message.entries > 1 ? `… ${value}` : value;
+  const width = textWidth(ctx, text, `700 ${size}px ${FONT}`) + size;
   const [x, y] = [message.x - message.dx * (width / 2 + size * 0.7), message.y - message.dy * size * 1.7];
   ctx.beginPath();
   ctx.roundRect(x - width / 2, y - size * 0.85, width, size * 1.7, size);

@@ -2,19 +2,21 @@
 
 import type { Stroke } from '../ui/look';
 import { type Colours, FONT, mixed, termColour } from '../ui/theme';
-import type { Layout } from './geometry';
+import { type Box, clamp, type Layout } from './geometry';
 
 type LatePainters = typeof import('./paint-fault-badges') &
-  typeof import('./log-columns') &
   typeof import('./paint-messages') &
-  typeof import('./paint-strip') &
-  typeof import('./paint-stripes') &
-  typeof import('./strip-places');
+  typeof import('./paint-stripes');
 
 /** Empty until `paint-fault-badges.ts` and `log-extras.ts` are loaded, which the first screen does not need. */
 export const faultPainters: Partial<LatePainters> = {};
 
-export function strokePath(ctx: CanvasRenderingContext2D, stroke: Stroke, colour: string, { unit }: Layout): void {
+export function strokePath(
+  ctx: CanvasRenderingContext2D,
+  stroke: Stroke,
+  colour: string,
+  { unit }: Pick<Layout, 'unit'>,
+): void {
   ctx.lineWidth = stroke.width * unit;
   ctx.strokeStyle = mixed(colour, stroke.opacity);
   ctx.setLineDash(stroke.dash.map((length) => length * unit));
@@ -37,7 +39,10 @@ export function paintPause(ctx: CanvasRenderingContext2D, x: number, y: number, 
   ctx.fillRect(x + half * 0.3, y - half, half * 0.7, half * 2);
 }
 
-/** A few words on a ground of their own: ways and messages pass behind it. */
+/** The plates of the latest picture on each canvas. Labels keep clear of them. */
+export const paintedPlates = new WeakMap<CanvasRenderingContext2D, Box[]>();
+
+/** A few words on a ground of their own: ways and messages pass behind it. It stays within the stage's width. */
 export function paintPlate(
   ctx: CanvasRenderingContext2D,
   text: string,
@@ -48,8 +53,11 @@ export function paintPlate(
 ): void {
   ctx.font = `600 ${layout.termSize}px ${FONT}`;
   const width = ctx.measureText(text).width + 8 * layout.unit;
+  const left = clamp(x - width / 2, 0, layout.width - width);
+  const box: Box = [left, y - layout.termSize * 0.7, width, layout.termSize * 1.4];
+  paintedPlates.get(ctx)?.push(box);
   ctx.fillStyle = colours.stage;
-  ctx.fillRect(x - width / 2, y - layout.termSize * 0.7, width, layout.termSize * 1.4);
+  ctx.fillRect(...box);
   ctx.fillStyle = colours.soft;
-  ctx.fillText(text, x, y + 0.5);
+  ctx.fillText(text, left + width / 2, y + 0.5);
 }

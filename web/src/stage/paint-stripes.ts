@@ -7,7 +7,13 @@ import type { Box, Layout } from './geometry';
 const PITCH = 9;
 
 /** Stripes the current path, which lies within the box. */
-export function paintStripes(ctx: CanvasRenderingContext2D, term: number, box: Box, ink: string, layout: Layout): void {
+export function paintStripes(
+  ctx: CanvasRenderingContext2D,
+  term: number,
+  box: Box,
+  ink: string,
+  layout: Pick<Layout, 'unit'>,
+): void {
   const hatch = termHatch(term);
   if (hatch === 0) return;
   const [left, top, width, height] = box;

@@ -3,19 +3,17 @@ import { CROWN, rimOf, STROKES, TINT } from '../ui/look';
 import { FONT, ON_TERM, type Colours, mixed, termColour } from '../ui/theme';
 import { type Crown, crownOf, type Layout, type Point } from './geometry';
 import { paintLinks } from './paint-links';
-import { faultPainters, fillWithTerm, paintPause, paintPlate, strokePath } from './paint-signs';
+import { faultPainters, fillWithTerm, paintedPlates, paintPause, paintPlate, strokePath } from './paint-signs';
 import { paintWall } from './paint-walls';
 import { asksForVotes, type Scene, type ServerItem } from './scene';
-
-export { stripTop } from './strip-origin';
 
 /** What the hand is doing and has chosen; drawn with the scene but no part of the run. */
 export interface Marks {
   readonly selected: ReadonlySet<number>;
   /** Whether too many messages move to draw each in detail. */
   readonly crowded?: boolean;
-  /** The logs are shown elsewhere. */
-  readonly withoutLogs?: boolean;
+  /** The servers whose row in the table of logs is under the pointer. */
+  readonly litRow?: readonly number[];
   readonly selectedWall: number;
   readonly hovered: number;
   readonly hoveredWall: number;
@@ -31,6 +29,7 @@ export interface Marks {
 
 const TURN = Math.PI * 2;
 const NAMED_RADIUS_MIN = 12;
+const BESIDE_RADIUS_MIN = 13;
 /** The room for a role's word or a term, in radii. A longer text is condensed. */
 const ROLE_WIDTH = 1.62;
 /** The room for a server's value, in radii. */
@@ -46,18 +45,17 @@ const LEARNER_SIZE = 0.84;
 export function paint(ctx: CanvasRenderingContext2D, scene: Scene, layout: Layout, colours: Colours, marks: Marks): void {
   ctx.fillStyle = colours.stage;
   ctx.fillRect(0, 0, layout.width, layout.height);
-  faultPainters.arrangeLogs?.(scene, layout);
-  faultPainters.placeStrips?.(scene, layout);
+  paintedPlates.set(ctx, []);
   marks.paintGroups?.(ctx);
   ctx.textAlign = 'center';
   ctx.textBaseline = 'middle';
   paintLinks(ctx, scene, layout, colours, marks);
-  faultPainters.paintLinks?.(ctx, scene, layout, colours, marks);
   for (let i = 0; i < scene.walls.count; i += 1) {
     const wall = scene.walls.at(i);
     paintWall(ctx, wall, layout, colours, wall.id === marks.selectedWall || wall.id === marks.hoveredWall);
   }
   faultPainters.paintMessages?.(ctx, scene, layout, colours, marks);
+  faultPainters.paintLinks?.(ctx, scene, layout, colours, marks);
   for (let i = 0; i < scene.servers.count; i += 1) {
     const server = scene.servers.at(i);
     paintHalo(ctx, server, layout, colours, marks);
@@ -102,7 +100,6 @@ function paintServer(ctx: CanvasRenderingContext2D, server: ServerItem, layout: 
     paintPlate(ctx, mark, x, Math.max(layout.termSize, y - above - layout.termSize * 0.85), layout, colours);
   }
   faultPainters.paintFaultBadges?.(ctx, server, r, layout, colours);
-  if (!marks.withoutLogs) faultPainters.paintStrip?.(ctx, server, layout, colours);
   if (server.countsVotes) {
     const votes = !layout.roomy ? `${server.votesCounted}✓` : server.oldNeeded ? WORDS.jointVotes(server.votesCounted, server.oldCounted) : votesText(server);
     // Fault badges have the lower rim.
@@ -120,12 +117,12 @@ function paintHalo(ctx: CanvasRenderingContext2D, server: ServerItem, layout: La
   const { x, y } = server;
   const selected = marks.selected.has(server.id);
   const evidence = marks.evidence.has(server.id);
-  if (!selected && !evidence && marks.hovered !== server.id) return;
+  if (!selected && !evidence && marks.hovered !== server.id && !marks.litRow?.includes(server.id)) return;
   const colour = evidence ? colours.warning : colours.accent;
   if (!colours.forced) {
     ctx.beginPath();
     ctx.arc(x, y, haloOf(layout), 0, TURN);
-    ctx.fillStyle = mixed(colour, selected || evidence ? 0.16 : 0.08);
+    ctx.fillStyle = mixed(colour, 0.16);
     ctx.fill();
   }
   if (selected || evidence) {
@@ -143,6 +140,8 @@ export const ringOf = (r: number, layout: Layout): number => r + (layout.roomy ?
 
 /** The term of a small disc stands outside the ring, away from the middle of the stage. */
 export function termPlace({ x, y }: Point, { width, floor, radius }: Layout): Point {
+  // Few servers have room at their sides, where no crown and no votes stand.
+  if (radius > BESIDE_RADIUS_MIN) return { x: x + (x < width / 2 - 1 ? -1 : 1) * (radius + 13), y: y + (y < floor / 2 ? -6 : 6) };
   const angle = Math.atan2(y - floor / 2, x - width / 2);
   return { x: x + Math.cos(angle) * (radius + 19), y: y + Math.sin(angle) * (radius + 16) };
 }
@@ -156,7 +155,7 @@ function paintTimer(ctx: CanvasRenderingContext2D, server: ServerItem, r: number
   strokePath(ctx, server.timerHeld ? { ...STROKES.timer, dash: [1.5, 7] } : STROKES.timer, colours.ink, layout);
 }
 
-function paintCrown(ctx: CanvasRenderingContext2D, x: number, base: number, { half, height: h }: Crown, colours: Colours): void {
+export function paintCrown(ctx: CanvasRenderingContext2D, x: number, base: number, { half, height: h }: Omit<Crown, 'base'>, colours: Colours): void {
   ctx.beginPath();
   for (const [across, down] of CROWN) ctx.lineTo(x + across * half, base + down * h);
   ctx.closePath();
@@ -191,7 +190,7 @@ function paintName(ctx: CanvasRenderingContext2D, server: ServerItem, r: number,
   ctx.font = `400 ${termSize}px ${FONT}`;
   if (server.up) ctx.fillText(`${WORDS.term} ${term}`, x, lineY(plain ? 1 : 2), r * ROLE_WIDTH);
   if (plain) return '';
-  // As in the log grid: "pre-candidate" is too long.
+  // As in the table of logs: "pre-candidate" is too long.
   const role = !server.up ? WORDS.crashed : server.role === 'pre_candidate' ? WORDS.legend.preVote : WORDS.roles[server.role];
   if (server.paused) {
     paintPause(ctx, x, lineY(1), r * 0.15);

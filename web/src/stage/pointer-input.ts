@@ -170,7 +170,7 @@ export class PointerInput {
       if (wall) this.moveEnd(wall, target.end, drag);
     } else if (target.kind === 'wall' && drag.from) {
       const dx = Math.round(((drag.x - drag.startX) / layout.width) * STAGE_EXTENT);
-      const dy = Math.round(((drag.y - drag.startY) / layout.floor) * STAGE_EXTENT);
+      const dy = Math.round(((drag.y - drag.startY) / (layout.floor - layout.top)) * STAGE_EXTENT);
       this.stage.host.tryDispatch({ kind: 'wall', wall: target.wall, ...shifted(drag.from, dx, dy) });
     }
   }

@@ -2,7 +2,6 @@ import { COMMIT_UNKNOWN, type Frame, TERM_UNKNOWN, VOTE_UNKNOWN } from '../engin
 import { HELD, LAST_INDEX_SHIFT, LETS, LINK, MEMBER, MEMBERS_BIT, MESSAGE, NO_OP_BIT, NO_TIMER, PAUSED, SERVER, WALL } from '../engine/frame-layout';
 import type { Role } from '../engine/types';
 import { type Layout, toPixelX, toPixelY } from './geometry';
-import type { Strip } from './log-columns';
 import { travelledOf } from './message-way';
 
 export const ROLES: readonly Role[] = ['follower', 'candidate', 'leader', 'pre_candidate'];
@@ -37,12 +36,8 @@ const COPIED = [
 const KEEP_RIGHT_PX = 5;
 /** More messages than this travel from centre to centre, which is quicker to compute. */
 const FROM_RIM_MAX = 500;
-/** A narrower entry has no room for its term. */
-const ENTRY_WIDTH_MIN = 11;
 /** How long an ended message stays to be seen, in virtual microseconds. */
 export const AFTERGLOW_US = 40_000;
-
-export const NO_STRIP: Strip = { lead: '', leadWidth: 0, cells: [], note: '', width: 0 };
 
 /** `Scene.build` sets every field. Those that are only declared cost the first script nothing. */
 export class ServerItem {
@@ -98,13 +93,6 @@ export class ServerItem {
   entryMembers = new Uint8Array(12);
   /** Their labels, set by `EntryValues`. */
   readonly entryValues: string[] = [];
-  /** The part of the tail that is shown, and its first index. `arrangeLogs` sets both. */
-  strip = NO_STRIP;
-  shownFirst = 1;
-  /** The left edge of each shown entry, then the right edge of the last one, as last painted. */
-  readonly entryEdges: number[] = [];
-  /** How far the strip has moved out of a wall's way, as last painted. */
-  declare stripShift?: { x: number; y: number } | undefined;
   /** Its value of x, set by `StoreValues`: short for its disc, and longer for screen readers. */
   declare stored?: { readonly disc: string; readonly label: string } | undefined;
 }
@@ -196,12 +184,10 @@ class Pool<T> {
  * nothing is allocated once the lists have grown to the size of the run.
  */
 export class Scene {
-  /** Whether the stage omits the logs and the client, because a guide speaks of the grid. */
-  declare bare?: boolean;
-  /** Whether a lesson or story leads the run. It speaks of whole logs, and of the links between followers. */
+  /** Whether the client is left out, because a guide's sentences mention none. */
+  declare withoutClient?: boolean;
+  /** Whether a lesson or story leads the run. It speaks of the links between followers. */
   declare guided?: boolean;
-  /** Whether the stage has room for every entry, at least with its term. */
-  declare logsFit: boolean;
   timeUs = 0;
   readonly servers = new Pool(() => new ServerItem());
   readonly messages = new Pool(() => new MessageItem());
@@ -220,19 +206,14 @@ export class Scene {
   own = new Uint8Array(0);
 
   /** Fills the lists. With `steps`, messages and timers move in that many jumps instead of smoothly; 0: smoothly. */
-  build(frame: Frame, layout: Layout, steps: number, withoutLogs = false): void {
+  build(frame: Frame, layout: Layout, steps: number): void {
     if (frame.timeUs < this.timeUs) this.seen.snapshot = this.seen.read = false;
     this.timeUs = frame.timeUs;
     this.servers.resize(frame.serverCount);
-    let longest = 1;
-    for (let i = 0; i < frame.serverCount; i += 1) longest = Math.max(longest, frame.server(i, SERVER.lastIndex));
     for (let i = 0; i < frame.serverCount; i += 1) this.fillServer(frame, i, layout, steps);
-    const compacted = this.servers.items.some(({ id, snapshotIndex }) => id <= frame.serverCount && snapshotIndex > 0);
-    this.logsFit = !compacted && longest <= frame.entrySlots && Math.min(layout.slots * layout.slot, layout.logWidth) >= longest * ENTRY_WIDTH_MIN * layout.unit;
     this.fillMembers(frame);
     this.messages.resize(frame.messageCount);
-    const passed = withoutLogs ? { ...layout, slots: 0 } : layout;
-    for (let i = 0; i < frame.messageCount; i += 1) this.fillMessage(frame, i, passed, steps);
+    for (let i = 0; i < frame.messageCount; i += 1) this.fillMessage(frame, i, layout, steps);
     this.walls.resize(frame.wallCount);
     for (let i = 0; i < frame.wallCount; i += 1) fillWall(this.walls.at(i), frame, i, layout);
     this.fillWays(frame);
@@ -379,7 +360,7 @@ export class Scene {
     item.dy = dy / length;
     item.share = t;
     const end = item.state === 1 || item.held ? 1 : Math.max(t, lane(MESSAGE.untilEnd) / whole);
-    item.travelled = item.state === 2 || this.messages.count > FROM_RIM_MAX ? t * length : travelledOf(item, from, to, length, layout, end);
+    item.travelled = item.state === 2 || this.messages.count > FROM_RIM_MAX ? t * length : travelledOf(t, length, layout, end);
     item.x = from.x + item.dx * item.travelled - item.dy * KEEP_RIGHT_PX;
     item.y = from.y + item.dy * item.travelled + item.dx * KEEP_RIGHT_PX;
   }

@@ -1,3 +1,4 @@
+import type { Point } from '../engine-data';
 import type { Frame } from '../engine/frame';
 import type { Session } from '../engine/session';
 import type { Input, MessageRef, UserRequest } from '../engine/types';
@@ -12,7 +13,6 @@ import { messageAt } from './message-at';
 import type { MessageLabels } from './message-labels';
 import { Overlay } from './overlay';
 import { type Marks, paint } from './paint';
-import type { ReplacedEntries } from './replaced-entries';
 import { Scene } from './scene';
 import type { StoreValues } from './store-values';
 
@@ -35,16 +35,19 @@ export interface StageHost {
 
 /** The groups of a partition and the stroke that makes them; see views/partition/. */
 export interface StagePartition {
-  /** Whether the groups have labels. These report the client's writes, in place of its card. */
-  readonly labelled: boolean;
-  readonly labelBoxes: readonly Box[];
   read(): void;
-  painter(colours: Colours, withoutLogs: boolean): Marks['paintGroups'];
+  painter(colours: Colours): Marks['paintGroups'];
   paintAbove(ctx: CanvasRenderingContext2D, colours: Colours): void;
 }
 
-/** A painter that adds labels lists the boxes of its latest ones, so that no button covers them. */
-export type Painter = typeof paint & { readonly labels?: readonly Box[] };
+/** Something that is pointed at or picked, and the name of its colour. */
+export interface Pointed {
+  readonly point: Point;
+  readonly tone: 'pointer' | 'ink' | 'warning' | 'accent';
+}
+
+/** A painter lists the boxes of its latest labels, so that no other covers them, and what the table of logs has to mark. */
+export type Painter = typeof paint & { readonly labels?: readonly Box[]; readonly pointed?: readonly Pointed[] };
 
 /** A moving message stops at so many places on its way when motion is to be reduced. */
 const REDUCED_STEPS = 5;
@@ -61,10 +64,6 @@ export class Stage {
   chosenWall = 0;
   /** The message that has a ring, and the first claim to a label; 0 for none. */
   chosenMessage = 0;
-  /** Whether the last picture left the logs to the grid. */
-  withoutLogs = false;
-  /** Whether a message's card leaves no room for the logs and the client. */
-  isCramped = false;
   /** Whether more messages move than anybody can follow. */
   crowded = false;
   /** A recording replaces it, to draw what is unknown. */
@@ -78,16 +77,16 @@ export class Stage {
   declare paintPlates?: (ctx: CanvasRenderingContext2D, colours: Colours) => void;
   /** Loaded with the first gesture or cut. */
   declare partition?: StagePartition;
-  /** Loaded with `replaced`. */
+  /** Loaded after the first frames. */
   declare labels?: MessageLabels;
   /** Loaded with the user's first request. */
   declare client?: Client;
-  /** Loaded after the first frames. */
-  declare replaced?: ReplacedEntries;
-  /** Loaded with `replaced`. */
+  /** Loaded with `labels`. */
   declare stores?: StoreValues;
   /** What is pointed at elsewhere: a message's number, a server's, or 0. */
   lit = { message: 0, server: 0 };
+  /** The servers whose row in the table of logs is under the pointer. */
+  litRow: readonly number[] = [];
   /** Says what it is, in the language that is spoken. */
   readonly name: () => void;
   private readonly canvas: HTMLCanvasElement;
@@ -126,7 +125,7 @@ export class Stage {
     this.sizes.observe(root);
   }
 
-  /** Replaces the function that sizes the servers, their logs and their texts. */
+  /** Replaces the function that sizes the servers and their texts. */
   useLayout(sizes: typeof layoutFor): void {
     if (sizes === this.layoutFor) return;
     this.layoutFor = sizes;
@@ -145,7 +144,7 @@ export class Stage {
       this.canvas.height = Math.round(this.height * density);
     }
     this.scene.guided = !!this.host.lesson?.ownsRun;
-    this.scene.build(frame, this.layout, this.motion.matches ? REDUCED_STEPS : 0, this.withoutLogs);
+    this.scene.build(frame, this.layout, this.motion.matches ? REDUCED_STEPS : 0);
     this.overlay.place(this.scene, this.layout, this.chosenWall);
   }
 
@@ -159,13 +158,9 @@ export class Stage {
       this.values.fill(this.scene, cluster, version);
       this.stores?.fill(this.scene, cluster, version);
     }
-    this.replaced?.read(this.scene, cluster, generation);
   }
 
-  paint(colours: Colours, playing: boolean, withoutLogs = false): void {
-    // The messages were placed to pass the logs as they were before.
-    if (withoutLogs !== this.withoutLogs) this.host.repaint();
-    this.withoutLogs = withoutLogs;
+  paint(colours: Colours, playing: boolean): void {
     const { ctx } = this;
     if (!ctx) return;
     // The browser decides whether a finger scrolls before the page hears of it.
@@ -177,18 +172,18 @@ export class Stage {
     const [chosen, pointed, all] = [this.chosenMessage, this.hands.hoveredMessage || this.lit.message, !playing && !this.crowded];
     const isLabelled = (id: number): boolean => !!this.labels && (all || id === chosen || id === pointed);
     ctx.setTransform(this.density, 0, 0, this.density, 0, 0);
-    this.paintOn(ctx, colours, withoutLogs, isLabelled, playing);
+    this.paintOn(ctx, colours, isLabelled);
     this.partition?.paintAbove(ctx, colours);
-    const taken = [this.partition?.labelled ? this.partition.labelBoxes : this.isCramped ? [] : this.client?.boxes, this.painter.labels].flatMap((boxes) => boxes ?? []);
-    this.labels?.paint(ctx, this.scene, this.layout, colours, { chosen, pointed, all, withoutLogs, taken });
+    const taken = [this.client?.boxes, this.painter.labels].flatMap((boxes) => boxes ?? []);
+    this.labels?.paint(ctx, this.scene, this.layout, colours, { chosen, pointed, all, lit: this.litRow, taken });
   }
 
   /** As it is seen, on any ground. An export has no labels, and every message in detail. */
-  paintOn(ctx: CanvasRenderingContext2D, colours: Colours, withoutLogs = false, isLabelled?: Marks['isLabelled'], playing = false): void {
+  paintOn(ctx: CanvasRenderingContext2D, colours: Colours, isLabelled?: Marks['isLabelled']): void {
     const { hands } = this;
     const over = hands.hovered;
     const marks: Marks = {
-      withoutLogs,
+      litRow: this.litRow,
       crowded: this.crowded && ctx === this.ctx,
       selected: this.chosen,
       selectedWall: this.chosenWall,
@@ -196,13 +191,19 @@ export class Stage {
       isLabelled,
       hoveredWall: over.kind === 'wall' || over.kind === 'end' ? over.wall : 0,
       draft: hands.gesture?.server === 0,
-      paintGroups: this.partition?.painter(colours, withoutLogs),
+      paintGroups: this.partition?.painter(colours),
       evidence: this.evidence,
     };
     this.painter(ctx, this.scene, this.layout, colours, marks);
-    this.replaced?.paint(ctx, this.scene, this.layout, colours, { moves: playing && !this.motion.matches, withoutLogs });
-    if (!this.partition?.labelled && !this.isCramped) this.client?.paint(ctx, this.scene, this.layout, colours, withoutLogs);
+    this.client?.paint(ctx, this.scene, this.layout, colours);
     this.paintPlates?.(ctx, colours);
+  }
+
+  /** The servers that the pointer means: by their row, their disc, or a message between them. */
+  get litServers(): readonly number[] {
+    const { hovered, hoveredMessage } = this.hands;
+    const message = this.scene.message(hoveredMessage || this.lit.message || this.chosenMessage);
+    return [...this.litRow, hovered.kind === 'server' ? hovered.id : this.lit.server, message?.from ?? 0, message?.to ?? 0];
   }
 
   /** What lies under a pixel of the stage. */
@@ -215,9 +216,9 @@ export class Stage {
     return messageAt(this, x, y, touch);
   }
 
-  /** The user's request whose message or row in the client's card lies under a pixel. */
+  /** The user's request whose message lies under a pixel. */
   requestAt(x: number, y: number): UserRequest | undefined {
-    return this.partition?.labelled || this.isCramped ? undefined : this.client?.requestAt(x, y);
+    return this.client?.requestAt(x, y);
   }
 
   /** Writes the labels of the buttons over the canvas. */

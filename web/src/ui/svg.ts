@@ -4,7 +4,7 @@
 type Known =
   | 'arc' | 'beginPath' | 'clip' | 'closePath' | 'fill' | 'fillRect' | 'fillStyle' | 'fillText' | 'font' | 'globalAlpha' | 'lineCap' | 'lineJoin' | 'lineTo'
   | 'lineWidth' | 'measureText' | 'moveTo' | 'rect' | 'restore' | 'roundRect' | 'save' | 'setLineDash' | 'stroke' | 'strokeRect' | 'strokeStyle' | 'strokeText'
-  | 'textAlign' | 'textBaseline';
+  | 'textAlign' | 'textBaseline' | 'transform';
 type Ground = Pick<CanvasRenderingContext2D, Known>;
 
 /** How wide a text is in a font. */
@@ -97,6 +97,10 @@ export function recording(measure: Measure): Recording {
       const id = `clip-${clips.length + 1}`;
       clips.push(`<clipPath id="${id}">${element('path', { d: path })}</clipPath>`);
       shapes.push(`<g clip-path="url(#${id})">`);
+      groups += 1;
+    },
+    transform(...matrix) {
+      shapes.push(`<g transform="matrix(${matrix.map(short).join(' ')})">`);
       groups += 1;
     },
     fillRect: (x, y, width, height) => put('path', { d: box(x, y, width, height), ...filled() }),

@@ -8,7 +8,6 @@ import { Model } from '../../views/diagram/model';
 import { paint as paintDiagram } from '../../views/diagram/paint';
 import { EventFeed } from '../../engine/event-feed';
 import type { Picture } from '../../ui/images';
-import { LOGS } from '../../i18n/en/logs';
 import { PRINT } from '../../i18n/en/print';
 import { PROPERTIES, type Property } from '../../i18n/en/properties';
 import { adopt } from '../../ui/adopt-styles';
@@ -16,8 +15,7 @@ import type { Session } from '../../engine/session';
 import type { Simulation } from '../../engine/simulation';
 import type { Scene } from '../../stage/scene';
 import styles from '../../styles/print.css';
-import terms from '../../styles/terms.css';
-import { logTable, picture, stageCanvas, text } from './figures';
+import { picture, stageCanvas, text } from './figures';
 import type { UiController } from '../../controller/ui-controller';
 
 const WIDTH = 720;
@@ -37,7 +35,6 @@ export class Print {
     /** What the diagram has in sight, while it is open. */
     private readonly stretch: () => { readonly fromUs: number; readonly toUs: number } | undefined,
   ) {
-    adopt(ui.renderRoot, terms);
     adopt(ui.renderRoot, styles);
     window.addEventListener('beforeprint', this.fill);
     window.addEventListener('afterprint', this.empty);
@@ -82,8 +79,8 @@ export class Print {
   };
 
   private draw(place: Element, live: Printed): void {
-    const { scene, canvas } = stageCanvas(live.cluster, { width: WIDTH, height: STAGE_HEIGHT }, this.ui.stage?.painter, live.violation?.servers);
-    place.replaceChildren(...this.head(live, scene.servers.count), figure('stage', PRINT.stage, canvas), figure('logs', PRINT.logs, ...this.logs(live)), figure('diagram', PRINT.diagram, picture(this.diagram(live, scene))));
+    const { scene, canvas } = stageCanvas(live.cluster, { width: WIDTH, height: STAGE_HEIGHT }, this.ui.stage?.painter, {});
+    place.replaceChildren(...this.head(live, scene.servers.count), figure('stage', PRINT.stage, canvas), figure('diagram', PRINT.diagram, picture(this.diagram(live, scene))));
   }
 
   private head({ cluster, sceneTitle, seed, violation }: Printed, servers: number): HTMLElement[] {
@@ -91,13 +88,6 @@ export class Print {
     const branch = branches.length > 1 ? branchText(branches[cluster.branch]?.name ?? '') : '';
     const head = [text('h1', this.ui.recording?.title ?? sceneTitle ?? WORDS.title), text('p', this.ui.recording ? cluster.timeText(cluster.timeUs) : PRINT.moment(timeText(cluster.timeUs), seed, servers, branch))];
     return violation ? [...head, text('p', PRINT.broken(PROPERTIES.list[violation.property as Property]?.[0] ?? violation.property))] : head;
-  }
-
-  private logs({ cluster }: Printed): HTMLElement[] {
-    const logs = logTable(cluster);
-    if (!logs) return [text('p', this.ui.recording?.refusal('logs') ?? LOGS.empty)];
-    const { table, first, last } = logs;
-    return [table, text('p', `${first > 1 ? PRINT.latest(last - first + 1, last) : ''} ${LOGS.solid} · ${LOGS.dashed} · ${LOGS.colour}`)];
   }
 
   private diagram({ cluster, generation }: Printed, scene: Scene): Picture {

@@ -50,7 +50,6 @@ import { players } from './players';
 import { lessonStore } from '../../storage/progress/lessons';
 import { markLessonAnswer } from '../../storage/progress/lines';
 import { ReadAnswer } from './read-answer';
-import { stepLevel } from './step-level';
 import { type StepListener, StepPlayer } from './step-player';
 import { type LessonSource, shippedLesson, shippedNames } from './storage/library';
 import { type Reserve, Strip } from './strip';
@@ -106,7 +105,6 @@ export class Lessons implements Guide {
   /** Counts requests, so that a slow one cannot replace a later one. */
   private requests = 0;
   private setup = '';
-  private shownLevel: Level = 'stage';
 
   constructor(private readonly ui: UiController) {
     this.clips = new ClipPlayer(ui, prefersStill);
@@ -277,13 +275,11 @@ export class Lessons implements Guide {
   }
 
   level(): Level {
-    const item = this.items[this.position];
-    const logsAreCut = !this.ui.scene.logsFit && this.ui.everyServer.some(({ lastIndex }) => lastIndex > 0);
-    const step = item?.lesson.step(item.step);
-    const level = (this.shownLevel = stepLevel(step, logsAreCut, this.shownLevel));
-    // A phone has little room, so its logs stay on the stage unless the step cannot do without the grid.
-    const needsGrid = this.view === 'logs' || step?.pick?.kind === 'index';
-    return level === 'logs' && !needsGrid && this.ui.isPhone ? 'stage' : level;
+    return this.view && this.view !== 'logs' ? 'view' : 'stage';
+  }
+
+  get isAsking(): boolean {
+    return this.player?.phase === 'question' || Boolean(this.picking);
   }
 
   private get route(): string {
@@ -327,7 +323,6 @@ export class Lessons implements Guide {
     this.reviewing = reviewing;
     this.language = language;
     this.reserve = undefined;
-    this.shownLevel = 'stage';
     ui.activity.enter('lesson', this);
     if (tour !== undefined) lessonStore.update(first.lesson.key, { tour });
     this.isOnTour = !reviewing && lessonStore.get(first.lesson.key).tour;

@@ -1,14 +1,12 @@
 /** Plays a history on the stage, with a caption per term. */
 
 import { html, nothing, type TemplateResult } from 'lit';
-import { hasRoomForFrame, type Level, type Narrator } from '../../controller/guide';
+import type { Level, Narrator } from '../../controller/guide';
 import { leavePlace, showPlace } from '../../controller/navigation';
 import { openPlain } from '../../controller/open-plain';
 import { after, Pacer } from '../../controller/pacer';
 import type { UiController } from '../../controller/ui-controller';
 import type { PlayedRows, TypedRow } from '../../engine-data';
-import { paint } from '../../stage/paint';
-import type { Painter } from '../../stage/stage';
 import { focusPlay } from '../../controller/focus';
 import { guideFrame } from '../../views/guide/frame';
 import { adoptHandsOn, takeOver } from '../../views/guide/hands-on';
@@ -20,9 +18,6 @@ import { SOLVER } from './texts/en';
 
 /** The real time for reading and watching an average term. */
 const TERM_US = 4_000_000;
-
-const paintWithoutLogs: Painter = (ctx, scene, layout, colours, marks) =>
-  paint(ctx, scene, layout, colours, { ...marks, withoutLogs: true });
 
 export type LabelledRun = PlayedRows & { readonly rows: readonly TypedRow[] };
 
@@ -81,12 +76,12 @@ export class Playback implements Narrator {
   }
 
   level(): Level {
-    return 'logs';
+    return 'stage';
   }
 
   frame(): void {
     const { ui, pacer, followed } = this;
-    this.setBare(followed !== undefined && hasRoomForFrame(ui));
+    this.hideClient(followed !== undefined);
     if (!followed) return pacer.release();
     const { endUs, pace } = followed;
     const pause = (): void => ui.pause();
@@ -148,13 +143,11 @@ export class Playback implements Narrator {
     return { text: withBothNames(played.rows, text), detail: ending.onward, us: endUs };
   }
 
-  /** The sentences compare whole logs by index, as only the grid can, and mention no client. */
-  private setBare(bare: boolean): void {
+  /** The sentences mention no client. */
+  private hideClient(isHidden: boolean): void {
     const { stage } = this.ui;
-    if (!stage || Boolean(stage.scene.bare) === bare) return;
-    stage.scene.bare = bare;
-    if (bare) stage.painter = paintWithoutLogs;
-    else if (stage.painter === paintWithoutLogs) stage.painter = paint;
+    if (!stage || Boolean(stage.scene.withoutClient) === isHidden) return;
+    stage.scene.withoutClient = isHidden;
     this.ui.repaint();
   }
 
@@ -175,7 +168,7 @@ export class Playback implements Narrator {
 
   private close(): void {
     this.playing = undefined;
-    this.setBare(false);
+    this.hideClient(false);
     this.pacer.release();
     this.ui.activity.leave('narrator', this);
   }

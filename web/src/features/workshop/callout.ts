@@ -1,13 +1,13 @@
-/** Paints a label on the stage that points at a server, an entry or a message, such as "Committed by your line 118". */
+/** Paints a label on the stage that points at a server or a message, such as "Committed by your line 118". */
 
 import { type Box, clamp, type Layout } from '../../stage/geometry';
-import { haloOf, stripTop } from '../../stage/paint';
-import type { Scene, ServerItem } from '../../stage/scene';
+import { haloOf } from '../../stage/paint';
+import type { Scene } from '../../stage/scene';
 import { type Colours, FONT } from '../../ui/theme';
 
 export interface Callout {
   readonly server: number;
-  /** An entry of the server's log. */
+  /** An entry of the server's log. The table of logs marks it. */
   readonly index?: number | undefined;
   readonly message?: number | undefined;
   readonly text: string;
@@ -18,8 +18,6 @@ const HEIGHT_PX = 28;
 const PADDING_PX = 10;
 const GAP_PX = 16;
 const MESSAGE_RADIUS_PX = 13;
-/** The legend's height. */
-const FOOT_PX = 32;
 
 function overlap(a: Box, b: Box): number {
   const along = (at: 0 | 1, size: 2 | 3): number =>
@@ -29,29 +27,16 @@ function overlap(a: Box, b: Box): number {
 
 const around = ({ x, y }: { x: number; y: number }, half: number): Box => [x - half, y - half, 2 * half, 2 * half];
 
-function slots(server: ServerItem, layout: Layout, first: number, end: number): Box {
-  const [left = 0, right = 0] = [server.entryEdges[first], server.entryEdges[end]];
-  return [left, stripTop(server, layout), right - left, layout.slot];
-}
-
-/** The entry's box, if the stage shows it. */
-function entryBox(server: ServerItem, layout: Layout, index = 0): Box | undefined {
-  const slot = index - server.shownFirst;
-  return index > 0 && slot >= 0 && slot < server.strip.cells.length ? slots(server, layout, slot, slot + 1) : undefined;
-}
-
-/** The place near the target that covers the least of servers and entries. */
+/** The place near the target that covers the least of the servers. */
 function placeNear(target: Box, width: number, scene: Scene, layout: Layout): Box {
-  const taken = scene.servers.items
-    .slice(0, scene.servers.count)
-    .flatMap((server) => [around(server, haloOf(layout)), slots(server, layout, 0, server.strip.cells.length)]);
+  const taken = scene.servers.items.slice(0, scene.servers.count).map((server) => around(server, haloOf(layout)));
   const [x, y, wide, high] = target;
   const lefts = [x + wide + GAP_PX, x - GAP_PX - width, x + (wide - width) / 2];
   const tops = [y - HEIGHT_PX / 2, y + high + GAP_PX, y - GAP_PX - HEIGHT_PX, y + high + 3 * GAP_PX];
   const places = tops.flatMap((top) =>
     lefts.map((left): Box => [
       clamp(left, 4, layout.width - width - 4),
-      clamp(top, 4, layout.height - FOOT_PX - HEIGHT_PX),
+      clamp(top, 4, layout.height - layout.foot - HEIGHT_PX),
       width,
       HEIGHT_PX,
     ]),
@@ -71,8 +56,7 @@ export function paintCallout(
   const server = scene.server(callout.server);
   if (!server) return undefined;
   const message = callout.message ? scene.message(callout.message) : undefined;
-  const entry = entryBox(server, layout, callout.index);
-  const target = entry ?? (message ? around(message, MESSAGE_RADIUS_PX) : around(server, haloOf(layout)));
+  const target = message ? around(message, MESSAGE_RADIUS_PX) : around(server, haloOf(layout));
   ctx.save();
   ctx.font = `600 13px ${FONT}`;
   ctx.strokeStyle = callout.warns ? colours.warning : colours.accent;
@@ -83,8 +67,7 @@ export function paintCallout(
   const share = Math.min(1, target[2] / 2 / (Math.hypot(toX - x, toY - y) || 1));
   ctx.lineWidth = 1.5;
   ctx.beginPath();
-  if (entry) ctx.moveTo(clamp(toX, entry[0], entry[0] + entry[2]), clamp(toY, entry[1], entry[1] + entry[3]));
-  else ctx.moveTo(x + (toX - x) * share, y + (toY - y) * share);
+  ctx.moveTo(x + (toX - x) * share, y + (toY - y) * share);
   ctx.lineTo(toX, toY);
   ctx.stroke();
   ctx.beginPath();
@@ -96,10 +79,10 @@ export function paintCallout(
   ctx.textAlign = 'center';
   ctx.textBaseline = 'middle';
   ctx.fillText(callout.text, left + width / 2, top + HEIGHT_PX / 2 + 0.5);
-  if (entry || message) {
+  if (message) {
     ctx.lineWidth = 2.5;
     ctx.beginPath();
-    ctx.roundRect(...target, entry ? 5 : MESSAGE_RADIUS_PX);
+    ctx.roundRect(...target, MESSAGE_RADIUS_PX);
     ctx.stroke();
   }
   ctx.restore();

@@ -1,14 +1,12 @@
-/** Finds the server, the entry or the message under a click on the stage. */
+/** Finds the server, the entry or the message under a click on the stage or in the table of logs. */
 
 import { spotAt } from '../../commands/hit-test';
 import type { UiController } from '../../controller/ui-controller';
 import { localPoint } from '../../ui/local-point';
-import { entryAt } from '../../views/pointing/paint';
 import type { Subject } from './code-marks';
 
 /** A longer move between press and release is a drag. */
 const DRAG_PX = 6;
-const ENTRY_REACH_PX = 4;
 
 /** Calls `clicked` until the signal aborts. */
 export function watchClicks(ui: UiController, signal: AbortSignal, clicked: (subject?: Subject) => void): void {
@@ -26,16 +24,19 @@ export function watchClicks(ui: UiController, signal: AbortSignal, clicked: (sub
   };
   stage?.addEventListener('pointerdown', pressed, { signal });
   stage?.addEventListener('pointerup', released, { signal });
+  // The table of logs has made its selection when the click arrives here.
+  const selected = ({ target }: Event): void => {
+    const [server] = ui.chosen;
+    if (server && (target as Element).closest('.logs-row')) clicked(ui.entry ?? { server });
+  };
+  ui.renderRoot.addEventListener('click', selected, { signal });
 }
 
-function subjectAt({ stage, everyServer }: UiController, event: PointerEvent): Subject | undefined {
+function subjectAt({ stage }: UiController, event: PointerEvent): Subject | undefined {
   if (!stage) return undefined;
   const { x, y } = localPoint(stage.root, event);
   const spot = spotAt(stage, x, y, event.pointerType !== 'mouse');
   const message = spot.kind === 'message' ? stage.scene.message(spot.id) : undefined;
   if (message) return { server: message.from, message: { id: message.id, to: message.to, reply: message.reply } };
-  return (
-    entryAt(everyServer, stage.layout, x, y, ENTRY_REACH_PX) ??
-    (spot.kind === 'server' ? { server: spot.id } : undefined)
-  );
+  return spot.kind === 'server' ? { server: spot.id } : undefined;
 }

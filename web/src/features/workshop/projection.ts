@@ -5,7 +5,7 @@ import type { UiController } from '../../controller/ui-controller';
 import type { Mark } from '../../programs/interpreters/types';
 import type { Box } from '../../stage/geometry';
 import { paint } from '../../stage/paint';
-import type { Painter } from '../../stage/stage';
+import type { Painter, Pointed } from '../../stage/stage';
 import { recordingPainter } from '../../views/recording/paint';
 import { Timers } from '../../views/recording/timers';
 import { makeRoom, replaceRun } from '../../views/recording/show';
@@ -86,13 +86,18 @@ export class Projection {
     const paintRun = recordingPainter(run);
     const timers = new Timers(run);
     const labels: Box[] = [];
+    const pointed: Pointed[] = [];
     const painter: typeof paint = (ctx, scene, layout, colours, marks) => {
       timers.addTo(scene);
       paintRun(ctx, scene, layout, colours, marks);
       const { callout } = this.marks;
       const box = callout && !this.ui.playing && paintCallout(ctx, scene, layout, colours, callout);
       labels.splice(0, labels.length, ...(box ? [box] : []));
+      pointed.length = 0;
+      if (!box || !callout.index) return;
+      const point = { kind: 'entry', server: callout.server, index: callout.index } as const;
+      pointed.push({ point, tone: callout.warns ? 'warning' : 'accent' });
     };
-    return Object.assign(painter, { labels });
+    return Object.assign(painter, { labels, pointed });
   }
 }

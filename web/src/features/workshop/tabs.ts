@@ -1,4 +1,4 @@
-/** The tabs of the code's column. Logs, events and the diagram are the page's own panels, laid over the editor. */
+/** The tabs of the code's column. Events and the diagram are the page's own panels, laid over the editor. */
 
 import { html, nothing, type TemplateResult } from 'lit';
 import type { LineName } from '../../catalogue/lines';
@@ -13,8 +13,8 @@ import { WORKSHOP } from './texts/en/workshop';
 import type { Shown } from './trial';
 import type { Work } from './work';
 
-const TABS = ['code', 'interface', 'rules', 'logs', 'events', 'diagram', 'output'] as const;
-const PANELS: readonly string[] = ['logs', 'events', 'diagram'];
+const TABS = ['code', 'interface', 'rules', 'events', 'diagram', 'output'] as const;
+const PANELS: readonly string[] = ['events', 'diagram'];
 const OUTPUT_LINES_MAX = 200;
 const PRINT_CALLS: Readonly<Record<Language, string>> = { javascript: 'console.log', python: 'print' };
 

@@ -30,7 +30,6 @@ export const WORDS = spoken('page', {
       `S${id}, ${[state, paused, membership].filter(Boolean).join(', ')}, term ${term}, commit index ${commit}`,
     unset: (key: string) => `no ${key}`,
     /** After a log that is much shorter than the longest. */
-    fewer: (entries: number) => `${entries} fewer`,
     stripes: 'stripes: from term 7 on, the colours repeat',
     none: 'Select a server on the stage to see its state.',
   },

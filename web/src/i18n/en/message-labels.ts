@@ -16,11 +16,7 @@ export const MESSAGE_LABELS = spoken('messageLabels', {
     yes: 'yes',
     no: 'no',
     blocked: 'blocked',
-    noOp: 'empty entry',
   },
-  /** After the words for the empty entry, where there is room. */
-  noOpName: '(no-op)',
-  noOp: 'no-op',
   inTerm: (name: string, term: number) => `${name}, term ${term}`,
   entries: (count: number) => plural(count, 'entry', 'entries'),
   entriesUpTo: (count: number, last: string) => `${count} entries up to ${last}`,

@@ -16,9 +16,6 @@ export const PARTITION = spoken('partition', {
     no_majority: (count: string) => `${count}: no majority`,
   },
   details: {
-    waiting: (write: string) => `${write}: no answer yet`,
-    answered: (write: string) => `${write}: told OK`,
-    unknown: (write: string) => `${write}: no answer`,
     stopped: (count: number) => `${count} not running`,
     withoutVote: (count: number) => `${count} without a vote`,
     noLeader: 'no leader',

@@ -3,11 +3,9 @@
 import { spoken } from '../registry';
 
 export const PRINT = spoken('print', {
-  stage: 'Stage',
-  logs: 'Logs',
+  stage: 'Servers and logs',
   diagram: 'Space-time diagram',
   moment: (time: string, seed: number, servers: number, branch: string) => `At ${time} · seed ${seed} · ${servers} servers${branch ? ` · ${branch}` : ''}`,
   broken: (property: string) => `Here a property of Raft is violated: ${property}.`,
   notLoaded: 'This Raft Playground has not loaded yet. Scroll to it, then print again.',
-  latest: (count: number, last: number) => `The latest ${count} of ${last} indexes.`,
 });

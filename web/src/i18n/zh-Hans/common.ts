@@ -26,7 +26,6 @@ export const page: Catalogue['page'] = {
   server: {
     label: (id, state, paused, membership, term, commit) => `S${id}，${[state, paused, membership].filter(Boolean).join('，')}，任期 ${term}，已提交到索引 ${commit}`,
     unset: (key) => `没有 ${key}`,
-    fewer: (entries) => `少 ${entries} 条`,
     stripes: '条纹：从任期 7 起，颜色重复使用',
     none: '在舞台上选择一台服务器，即可查看它的状态。',
   },

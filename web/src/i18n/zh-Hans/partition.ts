@@ -13,9 +13,6 @@ export const partition: Catalogue['partition'] = {
     no_majority: (count) => `${count}：不过半`,
   },
   details: {
-    waiting: (write) => `${write}：还没有答复`,
-    answered: (write) => `${write}：已确认`,
-    unknown: (write) => `${write}：没有答复`,
     stopped: (count) => `${count} 台没有运行`,
     withoutVote: (count) => `${count} 台没有投票权`,
     noLeader: '没有领导者',

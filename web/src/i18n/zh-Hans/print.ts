@@ -3,11 +3,9 @@
 import type { Catalogue } from '../catalogue';
 
 export const print: Catalogue['print'] = {
-  stage: '舞台',
-  logs: '日志',
+  stage: '服务器和日志',
   diagram: '时空图',
   moment: (time, seed, servers, branch) => `时刻 ${time} · 种子 ${seed} · ${servers} 台服务器${branch ? ` · ${branch}` : ''}`,
   broken: (property) => `此处 Raft 的一条性质被破坏：${property}。`,
   notLoaded: '这个 Raft Playground 尚未加载。请先滚动到它的位置，再重新打印。',
-  latest: (count, last) => `共 ${last} 个索引，此处为最后 ${count} 个。`,
 };

@@ -39,7 +39,8 @@ export class Presenter {
     ui.stage?.useLayout(ui.presenting ? hallLayoutFor : layoutFor);
     if (ui.ownsPage) writeToAddress(ui.presenting);
     const needsLogs = ui.lesson?.view === 'logs';
-    if (needsLogs !== this.stepNeedsLogs) ui.presentsLogs = this.stepNeedsLogs = needsLogs;
+    ui.presentsLogs ||= needsLogs && !this.stepNeedsLogs;
+    this.stepNeedsLogs = needsLogs;
   }
 
   /** Call it in each animation frame. A guide or a recording keeps its own clock. */

@@ -17,16 +17,7 @@ import { focusPlay } from '../../controller/focus';
 import { type FrameButton, guideFrame } from '../../views/guide/frame';
 import { adoptHandsOn, takeOver } from '../../views/guide/hands-on';
 import { backToLearn, relatedLinks } from '../../views/guide/related';
-import {
-  type BuiltInScene,
-  completeAtUs,
-  divergesAtUs,
-  isBasic,
-  paceAt,
-  type Step,
-  stepIndexAt,
-  stepText,
-} from './scene-steps';
+import { type BuiltInScene, completeAtUs, divergesAtUs, paceAt, type Step, stepIndexAt, stepText } from './scene-steps';
 
 interface Library {
   readonly scenes: readonly BuiltInScene[];
@@ -149,11 +140,8 @@ export class SceneGuide implements Narrator {
   level(): Level | undefined {
     const { ui, scene, step } = this;
     if (!scene) return undefined;
-    if (scene.name !== TOUR_SCENE) {
-      // A link or a file may be about any panel.
-      if (!this.requested) return undefined;
-      return isBasic(scene) || ui.isPhone ? 'stage' : 'logs';
-    }
+    // A link or a file may be about any panel.
+    if (scene.name !== TOUR_SCENE) return this.requested ? 'stage' : undefined;
     const narrates = step && step !== scene.steps.at(-1);
     return narrates && ui.targets.length === 0 && ui.wallChosen === 0 ? 'watch' : 'stage';
   }

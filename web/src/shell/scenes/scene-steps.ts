@@ -45,10 +45,6 @@ export function builtInScene(name: SceneName, scenario: Scenario, glue: Pick<Glu
   return { name, scenario, normalised, steps: scenario.page?.bookmarks ?? [] };
 }
 
-/** The other scenes come from the paper and after. */
-export const isBasic = ({ name }: BuiltInScene): boolean =>
-  !name.startsWith('figure-') && name !== 'single-server-change';
-
 export function stepText({ name }: BuiltInScene, step: Step): { text: string; detail: string } {
   const texts: Readonly<Record<string, readonly string[]>> = STORIES[name];
   const [text = '', detail = ''] = texts[step.name] ?? [];

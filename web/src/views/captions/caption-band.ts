@@ -73,7 +73,7 @@ export class CaptionBand {
     const { text, detail, why } = this.caption ?? {};
     return html`<p class="caption-text" ?data-long=${(text?.length ?? 0) > LINE_CHARACTERS}>${text}</p>
       ${notice ? html`<p class="notice ${this.ui.news ? 'news' : ''}">${notice}</p>` : nothing}
-      <p class="caption-more">
+      <p class="caption-more" ?data-reason=${this.showsReason}>
         <span class="caption-detail">${this.showsReason ? why : detail}</span>
         ${why ? html`<button type="button" class="caption-why" @click=${this.toggleReason}>${this.showsReason ? CAPTIONS.back : CAPTIONS.why}</button>` : nothing}
       </p>`;

@@ -1,4 +1,4 @@
-/** One line at the foot of the stage: the violated property, and later the harm that it has done. */
+/** One line below the table of logs: the violated property, and later the harm that it has done. */
 
 import { html, nothing, type TemplateResult } from 'lit';
 import { checkStart } from '../../controller/impossible-start';

@@ -94,7 +94,7 @@ export class BranchComparison {
 
   private async open(live: Session, sides: Sides): Promise<void> {
     const { ui, feet, now, swap } = this;
-    const stage = ui.renderRoot.querySelector<HTMLElement>('.stage');
+    const stage = ui.renderRoot.querySelector<HTMLElement>('.picture');
     if (!stage) return;
     this.names = namesOf(live);
     const around = { stage, name: () => TWIN.branches.name(this.name(this.sides[1])), close: () => this.close(), repaint: () => ui.repaint() };

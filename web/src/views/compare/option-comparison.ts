@@ -106,7 +106,7 @@ export class OptionComparison {
 
   private async open(): Promise<void> {
     const { ui } = this;
-    const stage = ui.renderRoot.querySelector<HTMLElement>('.stage');
+    const stage = ui.renderRoot.querySelector<HTMLElement>('.picture');
     if (!stage) return;
     const { runs } = ui.running();
     const scenario = this.previousScenario();

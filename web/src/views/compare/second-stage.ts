@@ -6,16 +6,9 @@ import { loadEngine } from '../../engine/load';
 import type { Scenario } from '../../engine/types';
 import { TWIN } from '../../i18n/en/compare';
 import { adopt } from '../../ui/adopt-styles';
-import { Client } from '../../stage/client';
-import { EntryValues } from '../../stage/entry-values';
-import { layoutFor } from '../../stage/geometry';
-import { paint } from '../../stage/paint';
-import { ReplacedEntries } from '../../stage/replaced-entries';
-import { Scene } from '../../stage/scene';
-import { Outlines } from '../partition/outlines';
 import { paintPlates } from '../../stage/paint-plates';
-import { StoreValues } from '../../stage/log-extras';
-import { NOTHING_MARKED } from '../../stage/no-marks';
+import type { Scene } from '../../stage/scene';
+import { WholePicture } from '../logs/whole-picture';
 import recordsStyle from '../../styles/event-records.css';
 import styles from '../../styles/compare.css';
 import type { Colours } from '../../ui/theme';
@@ -61,13 +54,8 @@ export class SecondStage {
   private readonly canvas = document.createElement('canvas');
   private readonly button = document.createElement('button');
   private readonly ctx: CanvasRenderingContext2D | null;
-  private readonly outlines = new Outlines();
-  private readonly scene = new Scene();
-  private readonly replaced = new ReplacedEntries();
+  private readonly picture = new WholePicture();
   private readonly sizes: ResizeObserver;
-  private values = new EntryValues();
-  private readonly stores = new StoreValues();
-  private client = new Client();
   private painted = '';
 
   constructor(
@@ -105,13 +93,13 @@ export class SecondStage {
 
   /** As of a moment of the run on the page. `tell` is asked once the second stage stands there. */
   follow(timeUs: number, colours: Colours, tell: (there: Scene, violated: boolean) => Told): void {
-    const { cluster, scene, canvas, ctx, root, heads } = this;
+    const { cluster, picture, canvas, ctx, heads } = this;
+    const { scene } = picture;
     this.liveTo(timeUs);
     const frame = cluster.look();
-    const [width, height, density] = [root.clientWidth, root.clientHeight, devicePixelRatio || 1];
+    const [width, height, density] = [canvas.clientWidth, canvas.clientHeight, devicePixelRatio || 1];
     if (width === 0 || height === 0 || !ctx) return;
-    const layout = layoutFor(width, height, frame.serverCount);
-    scene.build(frame, layout, 0);
+    picture.look(cluster, width, height);
     const look = `${cluster.timeUs} ${frame.events} ${width} ${height} ${density} ${colours.stage} ${colours.ink}`;
     const { captions, plates = new Map<number, string>() } = tell(scene, frame.violated);
     for (const at of [0, 1] as const) write(heads[at], captions[at]);
@@ -119,25 +107,16 @@ export class SecondStage {
     const looks = `${look} ${[...plates].join(' ')}`;
     if (looks === this.painted) return;
     this.painted = looks;
-    this.values.fill(scene, cluster);
-    this.stores.fill(scene, cluster, cluster.branch);
     canvas.width = Math.round(width * density);
     canvas.height = Math.round(height * density);
     ctx.setTransform(density, 0, 0, density, 0, 0);
-    paint(ctx, scene, layout, colours, { ...NOTHING_MARKED(), paintGroups: this.outlines.of(cluster, scene, layout, colours) });
-    this.replaced.read(scene, cluster);
-    this.replaced.paint(ctx, scene, layout, colours);
-    this.client.read(cluster, 0);
-    this.client.paint(ctx, scene, layout, colours);
-    paintPlates(ctx, scene, layout, colours, plates);
+    picture.paint(ctx, cluster, colours);
+    paintPlates(ctx, scene, picture.layout, colours, plates);
   }
 
   /** Another run is lived here from now on. */
   begin(scenario: Scenario): void {
     this.cluster.restart(scenario);
-    this.values = new EntryValues();
-    this.client = new Client();
-    this.replaced.clear();
     this.painted = '';
   }
 

@@ -16,12 +16,8 @@ import { type CardActions, cardView, type Command } from './view';
 
 const texts: FeatureTexts<typeof en> = { en, 'zh-Hans': () => import('./texts/zh-Hans') };
 
-/** In a narrower place, the card lies below the stage. */
-const BESIDE_WIDTH_MIN = 740;
-/** The layout of a phone on its side, from sizes.css. */
-const SIDEWAYS = '(min-width: 561px) and (max-height: 480px)';
-/** On a lower stage, logs and the client would lie on the servers. */
-const ROOMY_HEIGHT_MIN = 280;
+/** A smaller card has a compact form. */
+const ROOMY_MIN = { width: 380, height: 400 } as const;
 
 export async function messageCard(ui: UiController): Promise<MessageCard> {
   await addTexts(texts);
@@ -43,7 +39,7 @@ export class MessageCard implements CardActions {
 
   constructor(private readonly ui: UiController) {
     adopt(ui.renderRoot, termStyles + partStyles + styles);
-    ui.subscribe({ choseNothing: () => this.close(), runReplaced: () => this.close() });
+    ui.subscribe({ choseNothing: () => this.close(), runReplaced: () => this.close(), tabShown: () => this.close() });
   }
 
   get place(): number {
@@ -98,8 +94,8 @@ export class MessageCard implements CardActions {
   }
 
   explain(event: number): void {
-    // On a phone, the card lies where the causes appear.
-    if (this.ui.isPhone) this.close();
+    // The card lies where the causes appear.
+    this.close();
     this.ui.emit('explainEvent', event);
   }
 
@@ -108,7 +104,7 @@ export class MessageCard implements CardActions {
     if (!this.ref) return;
     const hadFocus = this.focused?.closest('.message-card');
     [this.ref, this.content] = [undefined, null];
-    if (ui.stage) [ui.stage.chosenMessage, ui.stage.isCramped] = [0, false];
+    if (ui.stage) ui.stage.chosenMessage = 0;
     if (hadFocus)
       (this.opener?.isConnected
         ? this.opener
@@ -141,16 +137,13 @@ export class MessageCard implements CardActions {
     return this.content ? html`<div class="message-place">${cardView(this.content, this)}</div>` : nothing;
   }
 
-  /** After rendering. The card's place is the stage's cell of the page, whose size only the layout knows. */
+  /** After rendering. The card's place has a size that only the layout knows. */
   settle(root: ParentNode): void {
     const place = root.querySelector<HTMLElement>('.message-place');
     if (!place) return;
-    const { ownsPage, stage } = this.ui;
-    const side =
-      ownsPage && matchMedia(SIDEWAYS).matches ? 'column' : place.clientWidth >= BESIDE_WIDTH_MIN ? 'beside' : 'below';
-    place.dataset['side'] = side;
-    this.coversBars = side !== 'beside';
-    if (stage) stage.isCramped = side === 'below' && stage.root.clientHeight < ROOMY_HEIGHT_MIN;
+    const { ownsPage } = this.ui;
+    place.toggleAttribute('data-small', place.clientWidth < ROOMY_MIN.width || place.clientHeight < ROOMY_MIN.height);
+    this.coversBars = place.matches('[data-tight] > *');
     if (!this.takesFocus) return;
     place.querySelector('h2')?.focus({ preventScroll: true });
     place.querySelector('.message-body')?.scrollTo(0, 0);

@@ -3,7 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { MessageReading } from '../../engine-data';
 import type { EntryState } from '../../raft-playground';
-import { MESSAGE_LABELS } from '../../i18n/en/message-labels';
+import { LOGS } from '../../i18n/en/logs';
 import { entryText } from '../../i18n/format';
 import type { Column, Columns } from './comparison';
 import { entryClasses } from './parts';
@@ -17,7 +17,7 @@ function entryCell(entry: EntryState, isCommitted: boolean): TemplateResult {
   const about = [CARD.table.entry(entry.term, entryText(entry)), ...(isCommitted ? [CARD.table.committed] : [])].join(
     ', ',
   );
-  const text = entry.configuration ? CARD.table.members : (entry.command ?? MESSAGE_LABELS.noOp);
+  const text = entry.configuration ? CARD.table.members : (entry.command ?? LOGS.noOp);
   return cell(entry.term, text, isCommitted ? 'solid' : 'dashed', about);
 }
 

@@ -36,9 +36,8 @@ export function demonstrate(ui: UiController, stage: Stage): void {
     const leader = stage.scene.leader();
     if (!leader) return;
     const { radius, width } = stage.layout;
-    // The loop also holds the log below the disc.
-    const y = leader.y + radius * 0.25;
-    const size = Math.min(radius * 2.3, y - 4, leader.x - 4, width - leader.x - 4);
+    const { y } = leader;
+    const size = Math.min(radius * 1.75, y - 4, leader.x - 4, width - leader.x - 4);
     render(
       html`<svg aria-hidden="true">
         <g transform="translate(${leader.x} ${y})">

@@ -1,21 +1,14 @@
 /** The words of a group's label. Every verdict in them is the engine's. */
 
-import type { Group, UserRequest } from '../../engine-data';
+import type { Group } from '../../engine-data';
 import { PARTITION } from '../../i18n/en/partition';
 import { serverNames } from '../../i18n/format';
-import { shorten } from '../../stage/entry-values';
 import type { Scene } from '../../stage/scene';
 
 const NAMED_SERVERS_MAX = 4;
-const VALUE_LENGTH_MAX = 8;
 
 export const namesOf = (servers: readonly number[]): string =>
   servers.length > NAMED_SERVERS_MAX ? PARTITION.servers(servers.length) : serverNames(servers);
-
-export const shortNamesOf = (servers: readonly number[]): string =>
-  servers.length > NAMED_SERVERS_MAX ? namesOf(servers) : servers.map((id) => `S${id}`).join(' ');
-
-export const isStuck = ({ outlook }: Group): boolean => outlook === 'waits' || outlook === 'no_majority';
 
 /** A narration may be about an entry that a majority holds and cannot commit (P Fig. 8). Beside it, the title only counts. */
 export function titleOf({ voters, old_voters: old, outlook }: Group, isNarrated = false): string {
@@ -26,14 +19,9 @@ export function titleOf({ voters, old_voters: old, outlook }: Group, isNarrated 
   return PARTITION.outlooks[isNarrated && outlook === 'commits' ? 'majority' : outlook](count);
 }
 
-/** The result of the latest write to the group, or else what explains its title. */
-export function detailOf(group: Group, scene: Scene, requests: readonly UserRequest[]): string {
+/** What explains the group's title. */
+export function detailOf(group: Group, scene: Scene): string {
   const words = PARTITION.details;
-  const write = requests.filter(({ reads, server }) => !reads && group.servers.includes(server)).pop();
-  // An OK under any other title was given before the group lost its quorum.
-  if (write && (write.status !== 'answered' || group.outlook === 'commits'))
-    return words[write.status](shorten(write.text, VALUE_LENGTH_MAX));
-
   const members = group.servers.flatMap((id) => scene.server(id) ?? []);
   const stopped = members.filter(({ up, paused }) => !up || paused).length;
   const withoutVote = members.filter(({ membership }) => membership === 'learner' || membership === 'none').length;

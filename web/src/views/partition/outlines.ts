@@ -2,19 +2,19 @@
 
 import type { Group } from '../../engine-data';
 import type { Run } from '../../engine/run';
-import type { Box, Layout, Line, Point } from '../../stage/geometry';
+import type { Layout, Line, Point } from '../../stage/geometry';
 import { rimGap } from '../../stage/message-way';
 import type { Marks } from '../../stage/paint';
-import { stripLeft, stripTop } from '../../stage/strip-origin';
 import type { Gesture } from '../../stage/pointer-input';
 import { type Scene, type ServerItem, Way } from '../../stage/scene';
 import { type Colours, mixed } from '../../ui/theme';
+import { partitionOf, toneOf } from './groups';
 import { type Footprint, type Region, regionsOf } from './regions';
 
 const STYLES = {
-  cutOff: { colour: 'warning', width: 3, line: 1, fill: 0.07 },
-  commits: { colour: 'good', width: 1.5, line: 0.6, fill: 0.04 },
-  plain: { colour: 'soft', width: 1.5, line: 0.5, fill: 0 },
+  warning: { colour: 'warning', width: 1.5, line: 1, fill: 0.06 },
+  good: { colour: 'good', width: 1.5, line: 1, fill: 0.06 },
+  soft: { colour: 'soft', width: 1.5, line: 0.7, fill: 0.04 },
   proposed: { colour: 'warning', width: 1, line: 0.4, fill: 0.18 },
 } as const;
 
@@ -32,48 +32,28 @@ export interface Outline {
   readonly style: keyof typeof STYLES | undefined;
 }
 
-/** The groups of the scene's moment; none while the cluster is connected. */
-export function partitionOf(run: Run, scene: Scene): Group[] {
-  const groups = scene.ways.includes(Way.cut) ? run.groups() : [];
-  return groups.length > 1 ? groups : [];
-}
-
-export const isEveryServerAlone = (groups: readonly Group[]): boolean =>
-  groups.every(({ servers }) => servers.length === 1);
-
-/** Outlines that only show who is cut off. They give away no answer of a lesson. */
-export function outlinesBySize(groups: readonly Group[]): Outline[] {
-  return groups.map(({ servers }) => {
-    const isLargest = groups.every((other) => other.servers === servers || other.servers.length < servers.length);
-    return { servers, style: isLargest || isEveryServerAlone(groups) ? 'plain' : 'cutOff' };
-  });
-}
+/** Each has the colour of its part in the table of logs. */
+export const outlinesOf = (groups: readonly Group[], isJudged: boolean): Outline[] =>
+  groups.map((group) => ({ servers: group.servers, style: toneOf(group, groups, isJudged) }));
 
 export function tracePath(ctx: CanvasRenderingContext2D, points: readonly Point[]): void {
   for (const [at, { x, y }] of points.entries()) ctx[at === 0 ? 'moveTo' : 'lineTo'](x, y);
 }
 
-function logBox(server: Pick<ServerItem, 'x' | 'y' | 'strip' | 'stripShift'>, layout: Layout): Box | undefined {
-  if (server.strip.width === 0) return undefined;
-  // Room for the next few entries keeps outline and label in place when they arrive.
-  const reserved = server.stripShift ? 0 : Math.min(layout.logWidth, 2 * layout.radius * FOOTPRINT_RADIUS);
-  return [stripLeft(server, layout), stripTop(server, layout), Math.max(reserved, server.strip.width), layout.slot];
-}
-
-/** Keeps the regions for as long as the groups, their places and their logs stay the same. */
+/** Keeps the regions for as long as the groups and their places stay the same. */
 export class Outlines {
   /** As last painted, by server number. */
   regions = new Map<number, Region>();
-  footprints: readonly Footprint[] = [];
+  private footprints: readonly Footprint[] = [];
   /** A server whose room stays where it was, so that it can be dragged out of its outline. */
   held: Pick<Gesture, 'server' | 'home'> | null = null;
   private key = '';
   /** The results of `stopOn`. */
   private readonly stops = new Map<number, number>();
 
-  /** The painter for a picture without labels, such as an export. */
-  of(run: Run, scene: Scene, layout: Layout, colours: Colours): Marks['paintGroups'] {
-    const outlines = outlinesBySize(partitionOf(run, scene));
+  /** The painter for a picture without gestures, such as an export. */
+  of(run: Run, scene: Scene, layout: Layout, colours: Colours, isJudged = false): Marks['paintGroups'] {
+    const outlines = outlinesOf(partitionOf(run, scene), isJudged);
     if (outlines.length === 0) return undefined;
     return (ctx) => this.paint(ctx, outlines, scene, layout, colours);
   }
@@ -84,12 +64,10 @@ export class Outlines {
     scene: Scene,
     layout: Layout,
     colours: Colours,
-    withoutLogs = false,
   ): void {
     const footprintOf = (item: ServerItem): Footprint => {
-      const server = item.id === this.held?.server ? { ...item, ...this.held.home } : item;
-      const log = withoutLogs ? undefined : logBox(server, layout);
-      return { x: server.x, y: server.y, radius: layout.radius * FOOTPRINT_RADIUS, log };
+      const { x, y } = item.id === this.held?.server ? this.held.home : item;
+      return { x, y, radius: layout.radius * FOOTPRINT_RADIUS };
     };
     this.arrange(
       outlines,
@@ -109,15 +87,14 @@ export class Outlines {
         ctx.fillStyle = mixed(colours[colour], fill);
         ctx.fill();
       }
-      // Beside a wall, which is the cause, the outline stands back.
-      ctx.lineWidth = (scene.walls.count > 0 ? Math.min(width, 1.5) : width) * layout.unit;
+      ctx.lineWidth = width * layout.unit;
       ctx.strokeStyle = colours.forced ? colours.ink : mixed(colours[colour], line);
       ctx.stroke();
     }
     if (scene.walls.count === 0 && scene.messages.count <= MESSAGES_MAX) this.stopMessages(scene, layout);
   }
 
-  regionOf([first = 0]: readonly number[]): Region | undefined {
+  private regionOf([first = 0]: readonly number[]): Region | undefined {
     return this.regions.get(first);
   }
 
@@ -131,7 +108,7 @@ export class Outlines {
     const groups = outlines.map(({ servers }) => servers).sort((a, b) => a.length - b.length);
     // Whole numbers are much faster to print than fractions.
     let key = `${groups.join(' ')} ${layout.width} ${layout.height} ${JSON.stringify(walls)}`;
-    for (const { x, y, log } of footprints) key += ` ${Math.round(x)} ${Math.round(y)} ${log?.map(Math.round)}`;
+    for (const { x, y } of footprints) key += ` ${Math.round(x)} ${Math.round(y)}`;
     if (key === this.key) return;
     this.key = key;
     this.footprints = footprints;
@@ -153,7 +130,7 @@ export class Outlines {
       // A message beyond the cut had passed it in time, and arrives.
       if (!from || !to || message.share > CUT_AT + 0.01 || scene.way(from.id, to.id) !== Way.cut) continue;
       const stop = this.stopOn(from, to);
-      const start = Math.min(stop, rimGap(from, message.dx, message.dy, layout));
+      const start = Math.min(stop, rimGap(layout));
       const travelled = start + (message.share / CUT_AT) * (stop - start);
       message.x += message.dx * (travelled - message.travelled);
       message.y += message.dy * (travelled - message.travelled);

@@ -1,5 +1,5 @@
 /**
- * Connects the stage with the groups of a partition: previews and applies gestures, and shows outlines and labels.
+ * Connects the stage with the groups of a partition: previews and applies gestures, and shows their outlines.
  *
  * Groups are derived from the links, so they need no input kind and no stored state. The engine reads the strokes
  * and judges the groups (raft-sim/world/src/partition/).
@@ -9,17 +9,16 @@ import type { UiController } from '../../controller/ui-controller';
 import type { Group, Stroke } from '../../engine-data';
 import { LINK } from '../../engine/frame-layout';
 import { PARTITION } from '../../i18n/en/partition';
-import { type Box, clamp, type Point, toStage } from '../../stage/geometry';
+import { clamp, type Point, toStage } from '../../stage/geometry';
 import type { Marks } from '../../stage/paint';
 import type { Gesture } from '../../stage/pointer-input';
 import type { Stage, StagePartition } from '../../stage/stage';
 import styles from '../../styles/partition.css';
 import { adopt } from '../../ui/adopt-styles';
-import type { Colours } from '../../ui/theme';
-import { isStuck } from './label-text';
-import { Labels } from './labels';
-import { isEveryServerAlone, type Outline, Outlines, outlinesBySize, partitionOf, tracePath } from './outlines';
-import { isLoop, type Proposal, proposeDrop, proposeStroke } from './proposal';
+import { type Colours, mixed } from '../../ui/theme';
+import { partitionOf } from './groups';
+import { type Outline, Outlines, outlinesOf, tracePath } from './outlines';
+import { EDGE_ZONE, isLoop, type Proposal, proposeDrop, proposeStroke } from './proposal';
 import { type Grouping, groupOf, isPartialCut, regroupInputs } from './regroup';
 
 /** The engine reads at most about this many points of a stroke, so a long one takes no longer. */
@@ -28,11 +27,9 @@ const POINTS_MAX = 96;
 const TEXT_ABOVE_PX = 64;
 
 export class PartitionView implements StagePartition {
-  labelled = false;
   private readonly outlines = new Outlines();
   /** A stroke's preview has regions of its own, so that the present ones need no new tracing. */
   private readonly tint = new Outlines();
-  private readonly labels: Labels;
   private readonly preview = document.createElement('p');
   private groups: readonly Group[] = [];
   private proposal: Proposal | undefined;
@@ -42,16 +39,9 @@ export class PartitionView implements StagePartition {
     private readonly stage: Stage,
   ) {
     adopt(ui.renderRoot, styles);
-    const labels = document.createElement('div');
-    labels.className = 'group-labels';
     this.preview.className = 'stroke-preview';
-    labels.hidden = this.preview.hidden = true;
-    stage.root.append(labels, this.preview);
-    this.labels = new Labels(labels, ui, stage, this.outlines);
-  }
-
-  get labelBoxes(): Box[] {
-    return this.labelled ? this.labels.boxes.filter((box) => box !== undefined) : [];
+    this.preview.hidden = true;
+    stage.root.append(this.preview);
   }
 
   read(): void {
@@ -61,28 +51,22 @@ export class PartitionView implements StagePartition {
     this.outlines.held = this.tint.held = gesture;
     const proposal = gesture && this.acceptsCuts ? this.propose(gesture) : undefined;
     this.proposal = typeof proposal === 'string' ? undefined : proposal;
-    // A guide has its own words, and may ask what a label would tell. Two stages side by side must look alike.
-    this.labelled = this.groups.length > 0 && !ui.lesson && !ui.renderRoot.querySelector('.beside, .twin');
-    // Tests of somebody's own Raft cut every link to silence the network. Equal labels would add nothing.
-    if (ui.recording && isEveryServerAlone(this.groups)) this.labelled = false;
   }
 
-  painter(colours: Colours, withoutLogs: boolean): Marks['paintGroups'] {
+  painter(colours: Colours): Marks['paintGroups'] {
     const { scene, layout } = this.stage;
     const present = this.shownOutlines();
     const proposed = this.proposedOutlines();
     if (present.length + proposed.length === 0) return undefined;
     return (ctx) => {
-      if (proposed.length > 0) this.tint.paint(ctx, proposed, scene, layout, colours, withoutLogs);
-      if (present.length > 0) this.outlines.paint(ctx, present, scene, layout, colours, withoutLogs);
+      if (proposed.length > 0) this.tint.paint(ctx, proposed, scene, layout, colours);
+      if (present.length > 0) this.outlines.paint(ctx, present, scene, layout, colours);
     };
   }
 
   paintAbove(ctx: CanvasRenderingContext2D, colours: Colours): void {
     const { hands, layout } = this.stage;
     const { gesture } = hands;
-    const isRearranging = this.proposal || (hands.dragging && gesture?.server !== 0);
-    this.labels.show(this.labelled && !isRearranging ? this.groups : []);
     this.showPreview(gesture?.path.at(-1));
     if (!gesture) return;
     if (gesture.server > 0 && !this.proposal?.putsBack) return this.paintDragged(ctx, gesture.server, colours);
@@ -128,11 +112,19 @@ export class PartitionView implements StagePartition {
     else ui.chooseNothing();
   }
 
-  /** Rings a dragged server that would be alone if it were released. */
+  /** Shows the edge that cuts a dragged server off, and rings the server if it would be alone on release. */
   private paintDragged(ctx: CanvasRenderingContext2D, id: number, colours: Colours): void {
     const { scene, layout } = this.stage;
     const server = scene.server(id);
     const after = this.proposal?.after ?? this.grouping;
+    if (this.acceptsCuts && groupOf(this.grouping, id).length > 1) {
+      const width = layout.radius * EDGE_ZONE;
+      ctx.beginPath();
+      ctx.roundRect(width / 2, width / 2, layout.width - width, layout.height - layout.foot - width, width);
+      ctx.lineWidth = width;
+      ctx.strokeStyle = mixed(colours.warning, 0.16);
+      ctx.stroke();
+    }
     if (!server || after.length === 1 || groupOf(after, id).length > 1) return;
     ctx.beginPath();
     ctx.arc(server.x, server.y, layout.radius * 1.3, 0, 2 * Math.PI);
@@ -188,11 +180,7 @@ export class PartitionView implements StagePartition {
 
     const frame = this.ui.running().cluster.look();
     const isCutFrom = (other: number): boolean => (frame.link(server - 1, other - 1) & LINK.byHand) !== 0;
-    return proposeDrop(
-      { server, pointer: path.at(-1) as Point, regions: this.outlines.regions, isCutFrom },
-      grouping,
-      layout,
-    );
+    return proposeDrop({ ...gesture, regions: this.outlines.regions, isCutFrom }, grouping, layout);
   }
 
   private proposeDrawn(gesture: Gesture): Proposal | string {
@@ -234,17 +222,13 @@ export class PartitionView implements StagePartition {
       const hasOutline = (servers: readonly number[]): boolean =>
         this.stage.scene.walls.count === 0 && servers.some((id) => id !== held);
       const joined = groupOf(proposal?.after ?? [], held).filter((id) => id !== held);
-      return outlinesBySize(groups).map(({ servers, style }) => {
+      return outlinesOf(groups, false).map(({ servers, style }) => {
         if (servers.some((id) => joined.includes(id))) return { servers, style: 'proposed' };
         return { servers, style: hasOutline(servers) ? style : undefined };
       });
     }
-    if (proposal?.moved.length) return groups.map(({ servers }) => ({ servers, style: 'plain' }));
-    if (!this.labelled) return outlinesBySize(groups);
-    return groups.map((group) => ({
-      servers: group.servers,
-      style: isStuck(group) ? 'cutOff' : group.outlook === 'commits' ? 'commits' : 'plain',
-    }));
+    if (proposal?.moved.length) return groups.map(({ servers }) => ({ servers, style: 'soft' }));
+    return outlinesOf(groups, !this.ui.lesson);
   }
 
   private showPreview(pointer: Point | undefined): void {

@@ -2,13 +2,17 @@
 
 import type { Stroke } from '../../engine-data';
 import { PARTITION } from '../../i18n/en/partition';
-import type { Layout, Point } from '../../stage/geometry';
+import { EDGE_MARGIN, type Layout, type Point } from '../../stage/geometry';
+import { ringOf } from '../../stage/paint';
+import type { Gesture } from '../../stage/pointer-input';
 import { namesOf } from './label-text';
 import { type Region, turn } from './regions';
 import { divided, gathered, type Grouping, groupOf } from './regroup';
 
-/** A pointer this close to the stage's edge cuts off the server that it drags. */
-const EDGE_PX = 24;
+/** A dragged server whose ring touches this zone along the stage's edge is cut off. In radii. */
+export const EDGE_ZONE = 0.35;
+/** On a small stage, a server stands at the edge already. It has to be dragged this much further. */
+const OUTWARDS_PX_MIN = 16;
 /** Strokes are read in whole pixels. Without this margin, the wall of a line that ends on a link can miss it. */
 const ROUNDING_PX = 2;
 
@@ -59,9 +63,19 @@ export function isLoop(path: readonly Point[], { radius }: Layout): boolean {
   );
 }
 
-export interface Drop {
-  readonly server: number;
-  readonly pointer: Point;
+function reachesEdge({ home, path }: Gesture, layout: Layout): boolean {
+  const { width, height, foot, radius } = layout;
+  const [start, pointer] = [path[0], path.at(-1)] as [Point, Point];
+  const crown = radius * (EDGE_MARGIN.top - EDGE_MARGIN.side);
+  const toEdges = (x: number, y: number): number[] => [x, y - crown, width - x, height - foot - y];
+  const before = toEdges(home.x, home.y);
+  return toEdges(home.x + pointer.x - start.x, home.y + pointer.y - start.y).some(
+    (distance, edge) =>
+      distance < Math.min(ringOf(radius, layout) + EDGE_ZONE * radius, (before[edge] ?? 0) - OUTWARDS_PX_MIN),
+  );
+}
+
+export interface Drop extends Gesture {
   /** The region of each server's group when the drag began. */
   readonly regions: ReadonlyMap<number, Region>;
   /** Whether the link to another server is cut. A wall does not count, because a server changes sides by crossing it. */
@@ -69,11 +83,9 @@ export interface Drop {
 }
 
 /** Returns nothing if the server only moves. */
-export function proposeDrop(
-  { server, pointer: { x, y }, regions, isCutFrom }: Drop,
-  before: Grouping,
-  { width, floor }: Layout,
-): Proposal | undefined {
+export function proposeDrop(drop: Drop, before: Grouping, layout: Layout): Proposal | undefined {
+  const { server, regions, isCutFrom } = drop;
+  const { x, y } = drop.path.at(-1) as Point;
   const own = groupOf(before, server);
   const holdsPointer = (id = 0): boolean => (regions.get(id)?.field(x, y) ?? 1) < 0;
   const moveTo = (group: readonly number[], text: string): Proposal => ({
@@ -82,8 +94,7 @@ export function proposeDrop(
     wall: [],
     text,
   });
-  if (Math.min(x, y, width - x, floor - y) < EDGE_PX)
-    return own.length > 1 ? moveTo([], PARTITION.preview.edge(server)) : undefined;
+  if (reachesEdge(drop, layout)) return own.length > 1 ? moveTo([], PARTITION.preview.edge(server)) : undefined;
 
   const others = before.filter((group) => group !== own && group.every(isCutFrom)).sort((a, b) => b.length - a.length);
   // The open stage belongs to the largest group. A server that is alone takes its outline along.

@@ -1,12 +1,11 @@
 /** Gives each group of servers a rounded region that holds its own servers and no others. */
 
-import { type Box, clamp, distanceToLine, type Layout, type Line, NARROW_PX, type Point } from '../../stage/geometry';
+import { clamp, distanceToLine, type Layout, type Line, type Point } from '../../stage/geometry';
 import { contours, type Field, smoothed, surrounds } from './contours';
 
-/** The room that a server takes: its disc with timer and crown, and its log. */
+/** The room that a server takes: its disc with timer and crown. */
 export interface Footprint extends Point {
   readonly radius: number;
-  readonly log: Box | undefined;
 }
 
 export interface Region {
@@ -16,17 +15,11 @@ export interface Region {
 }
 
 /** A small disc has its term beside it, within this distance. */
-const TERM_BESIDE_PX = 22;
-/** The height of the labels at the foot of a narrow stage. */
-export const LABEL_ROW_PX = 44;
+const TERM_BESIDE_PX = 18;
 const CORNERS_OF_DISC = 24;
 
 /** `Math.hypot` takes several times as long. */
 const length = (x: number, y: number): number => Math.sqrt(x * x + y * y);
-
-/** 0 inside the box. */
-export const distanceToBox = (box: Box, x: number, y: number): number =>
-  length(Math.max(0, box[0] - x, x - box[0] - box[2]), Math.max(0, box[1] - y, y - box[1] - box[3]));
 
 /** Positive if the way from `a` over `b` to `c` turns clockwise on the screen. */
 export const turn = (a: Point, b: Point, c: Point): number => (b.x - a.x) * (c.y - a.y) - (b.y - a.y) * (c.x - a.x);
@@ -39,31 +32,16 @@ export function crosses({ ax, ay, bx, by }: Line, from: Point, to: Point): boole
 
 function distanceToNearest(footprints: readonly Footprint[], x: number, y: number): number {
   let nearest = Number.MAX_SAFE_INTEGER;
-  for (const footprint of footprints) {
+  for (const footprint of footprints)
     nearest = Math.min(nearest, length(x - footprint.x, y - footprint.y) - footprint.radius);
-    if (footprint.log) nearest = Math.min(nearest, distanceToBox(footprint.log, x, y));
-  }
   return nearest;
 }
 
-const circle = (x: number, y: number, radius: number): Point[] =>
+const cornersOf = ({ x, y, radius }: Footprint): Point[] =>
   Array.from({ length: CORNERS_OF_DISC }, (_, at) => {
     const angle = (2 * Math.PI * at) / CORNERS_OF_DISC;
     return { x: x + radius * Math.cos(angle), y: y + radius * Math.sin(angle) };
   });
-
-function cornersOf({ x, y, radius, log }: Footprint): Point[] {
-  if (!log) return circle(x, y, radius);
-  // Two circles stand for the log, which keeps the outline round. Its corners stay within the padding.
-  const [left, top, width, height] = log;
-  const size = Math.min(radius, width / 2);
-  const middle = top < y ? top + size : top + height - size;
-  return [
-    ...circle(x, y, radius),
-    ...circle(left + size * 0.6, middle, size),
-    ...circle(left + width - size * 0.6, middle, size),
-  ];
-}
 
 /** Andrew's monotone chain. The result runs clockwise. */
 function convexHull(points: Point[]): Point[] {
@@ -111,10 +89,9 @@ export function regionsOf(
   { width, height, radius, roomy }: Layout,
   walls: readonly Line[] = [],
 ): Region[] {
-  const padding = roomy ? radius * (width < NARROW_PX ? 0.35 : 0.5) : TERM_BESIDE_PX;
+  const padding = roomy ? radius * 0.22 : TERM_BESIDE_PX;
   const gap = radius * 0.1;
   const rounding = radius * 0.6;
-  const bottom = width < NARROW_PX ? height - LABEL_ROW_PX : height;
   const hulls = groups.map((members): Field => {
     let hull: Field | undefined;
     return (x, y) => (hull ??= hullField(members, padding))(x, y);
@@ -138,7 +115,7 @@ export function regionsOf(
       let blocked = gap - keptByOther;
       for (const taken of earlier) blocked = Math.max(blocked, Math.min(2 * gap - taken(x, y), keptByOwn));
       for (const wall of outerWalls) blocked = Math.max(blocked, padding / 2 - distanceToLine(x, y, wall));
-      const offStage = 2 - Math.min(x, y, width - x, bottom - y);
+      const offStage = 2 - Math.min(x, y, width - x, height - y);
       return intersect(intersect(toHull, blocked, rounding), offStage, padding);
     };
     let borders: Point[][] | undefined;

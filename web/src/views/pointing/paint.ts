@@ -3,11 +3,11 @@
 import type { Point } from '../../engine-data';
 import { POINTING } from '../../i18n/en/pointing';
 import { type Box, clamp, type Layout } from '../../stage/geometry';
-import { haloOf, paint, ringOf, stripTop } from '../../stage/paint';
+import { haloOf, paint, ringOf } from '../../stage/paint';
 import type { Scene, ServerItem } from '../../stage/scene';
 import type { Painter } from '../../stage/stage';
 import { type Colours, FONT } from '../../ui/theme';
-import { indexOf, pointsAt } from './points';
+import { pointsAt } from './points';
 
 const TURN = Math.PI * 2;
 /** A leader's ring is open for this share of a turn on either side of its crown. */
@@ -16,8 +16,6 @@ const CROWN_GAP = 0.06;
 interface Brush {
   readonly ctx: CanvasRenderingContext2D;
   readonly layout: Layout;
-  /** The rows of entries below the servers. Arrows and labels leave them readable. */
-  readonly strips: readonly Box[];
   /** The labels painted so far. */
   readonly labels: Box[];
   readonly colours: Colours;
@@ -32,64 +30,32 @@ export function pointingPainter(
   wrongPicks: readonly Point[] = [],
 ): Painter {
   const labels: Box[] = [];
+  const lists = [
+    [points, 'pointer'],
+    [picks, 'ink'],
+    [wrongPicks, 'warning'],
+  ] as const;
   const painter: typeof paint = (ctx, scene, layout, colours, marks) => {
     paint(ctx, scene, layout, colours, marks);
     labels.length = 0;
     const servers = scene.servers.items.slice(0, scene.servers.count);
-    const strips = servers
-      .filter(({ strip }) => strip.cells.length > 0 && !marks.withoutLogs)
-      .map((server): Box => [
-        edge(server, 0),
-        stripTop(server, layout),
-        edge(server, server.strip.cells.length) - edge(server, 0),
-        layout.slot,
-      ]);
     ctx.save();
     ctx.lineCap = ctx.lineJoin = 'round';
-    for (const [list, colour] of [
-      [points, colours.pointer],
-      [picks, colours.ink],
-      [wrongPicks, colours.warning],
-    ] as const) {
-      const brush = { ctx, layout, strips, labels, colours, picked: list !== points, wrong: list === wrongPicks };
-      ctx.strokeStyle = ctx.fillStyle = colour;
+    for (const [list, tone] of lists) {
+      const brush = { ctx, layout, labels, colours, picked: list !== points, wrong: list === wrongPicks };
+      ctx.strokeStyle = ctx.fillStyle = colours[tone];
       ctx.lineWidth = 3 * layout.unit;
       for (const point of list) if (point.kind === 'link') paintLink(brush, scene, point.from, point.to);
       for (const server of servers) paintServer(brush, server, pointsAt(list, server.id));
     }
     ctx.restore();
   };
-  return Object.assign(painter, { labels });
-}
-
-/** The entry below a server that is nearest to a pixel, if one is within `reach` pixels. */
-export function entryAt(
-  servers: readonly ServerItem[],
-  layout: Layout,
-  x: number,
-  y: number,
-  reach: number,
-): { server: number; index: number } | undefined {
-  let found;
-  let nearest = reach;
-  for (const server of servers) {
-    const top = stripTop(server, layout);
-    for (let slot = 0; slot < server.strip.cells.length; slot += 1) {
-      const distance = Math.hypot(
-        x - clamp(x, edge(server, slot), edge(server, slot + 1)),
-        y - clamp(y, top, top + layout.slot),
-      );
-      if (distance > nearest) continue;
-      nearest = distance;
-      found = { server: server.id, index: server.shownFirst + slot };
-    }
-  }
-  return found;
+  const pointed = lists.flatMap(([list, tone]) => list.map((point) => ({ point, tone })));
+  return Object.assign(painter, { labels, pointed });
 }
 
 const overlap = (a: Box, b: Box): boolean =>
   a[0] < b[0] + b[2] && b[0] < a[0] + a[2] && a[1] < b[1] + b[3] && b[1] < a[1] + a[3];
-const edge = (server: ServerItem, slot: number): number => server.entryEdges[slot] ?? 0;
 
 function paintServer(brush: Brush, server: ServerItem, points: readonly Point[]): void {
   const { ctx, layout } = brush;
@@ -102,13 +68,6 @@ function paintServer(brush: Brush, server: ServerItem, points: readonly Point[])
     if (!server.timerHeld) ring(ctx, server.x, server.y, ringOf(layout.radius, layout), server.timer);
     labels.push(server.timerHeld ? POINTING.timerHeld : POINTING.msLeft(Math.ceil(server.timerLeftUs / 1e3)));
   }
-  // A stage without logs leaves these marks to the grid.
-  const indexes = [...new Set(brush.strips.length > 0 ? points.map(indexOf) : [])]
-    .filter((index) => index > 0 && index <= server.lastIndex)
-    .sort((a, b) => a - b);
-  const elided = indexes.filter((index) => index < server.shownFirst);
-  if (elided.length > 0) labels.push(POINTING.index(elided.join(', ')));
-  for (const index of indexes.slice(elided.length)) paintEntry(brush, server, index - server.shownFirst);
   if (has('server')) {
     const radius = haloOf(layout);
     if (brush.picked) {
@@ -120,22 +79,8 @@ function paintServer(brush: Brush, server: ServerItem, points: readonly Point[])
   if (labels.length > 0) paintLabel(brush, server, labels.join(' · '));
 }
 
-/** The mark is below the entry, because the entry's own outline says whether its server knows of a commit. */
-function paintEntry(brush: Brush, server: ServerItem, slot: number): void {
-  const { ctx, layout } = brush;
-  const [left, right] = [edge(server, slot) + 1, edge(server, slot + 1) - 1];
-  const [bottom, depth] = [stripTop(server, layout) + layout.slot + 2 * layout.unit, 5 * layout.unit];
-  ctx.beginPath();
-  ctx.moveTo(left, bottom);
-  ctx.lineTo(left, bottom + depth);
-  ctx.lineTo(right, bottom + depth);
-  ctx.lineTo(right, bottom);
-  ctx.stroke();
-  if (brush.picked) tick(brush, (left + right) / 2, bottom + 9 * layout.unit, 8 * layout.unit);
-}
-
 /** Frames the link's messages. The arrow runs beside them, so that it covers none. */
-function paintLink({ ctx, layout, strips }: Brush, scene: Scene, fromId: number, toId: number): void {
+function paintLink({ ctx, layout }: Brush, scene: Scene, fromId: number, toId: number): void {
   const [from, to] = [scene.server(fromId), scene.server(toId)];
   if (!from || !to) return;
   const margin = haloOf(layout);
@@ -148,14 +93,9 @@ function paintLink({ ctx, layout, strips }: Brush, scene: Scene, fromId: number,
   if (length < 2 * margin + head) return;
   const [dx, dy, aside] = [(to.x - from.x) / length, (to.y - from.y) / length, 20 * layout.unit];
   const at = (along: number): [number, number] => [from.x + dx * along - dy * aside, from.y + dy * along + dx * aside];
-  const covers = (along: number): boolean =>
-    strips.some((strip) => overlap(strip, [at(along)[0] - head / 2, at(along)[1] - head / 2, head, head]));
-  let [start, end] = [margin, length - margin];
-  while (end - start > 2 * head && (covers(end) || covers(end - head))) end -= 2;
-  while (end - start > 2 * head && (covers(start) || covers(start + head))) start += 2;
   ctx.beginPath();
-  ctx.moveTo(...at(start));
-  const [x, y] = at(end);
+  ctx.moveTo(...at(margin));
+  const [x, y] = at(length - margin);
   ctx.lineTo(x, y);
   // An open head: filled shapes are messages.
   for (const side of [-0.6, 0.6]) {
@@ -165,8 +105,8 @@ function paintLink({ ctx, layout, strips }: Brush, scene: Scene, fromId: number,
   ctx.stroke();
 }
 
-/** A label stands in the first free place: above its server, beside it, or below its entries. */
-function paintLabel({ ctx, layout, strips, labels, colours }: Brush, server: ServerItem, text: string): void {
+/** A label stands in the first free place: above its server, beside it, or below it. */
+function paintLabel({ ctx, layout, labels, colours }: Brush, server: ServerItem, text: string): void {
   const size = Math.round(13 * layout.unit);
   ctx.save();
   ctx.font = `600 ${size}px ${FONT}`;
@@ -175,11 +115,8 @@ function paintLabel({ ctx, layout, strips, labels, colours }: Brush, server: Ser
   const boxAt = (x: number, y: number): Box => [x - half, y - size * 0.8, 2 * half, size * 1.6];
   const middle = clamp(server.x, half + 2, layout.width - half - 2);
   const outward = server.x + (server.x < layout.width * 0.45 ? -1 : 1) * (halo + half + 2);
-  const isFree = (box: Box): boolean =>
-    box[0] >= 0 && box[1] >= 0 && box[0] + box[2] <= layout.width && !strips.some((strip) => overlap(strip, box));
-  const box =
-    [boxAt(middle, above), boxAt(outward, server.y)].find(isFree) ??
-    boxAt(middle, stripTop(server, layout) + layout.slot + size);
+  const isFree = (box: Box): boolean => box[0] >= 0 && box[1] >= 0 && box[0] + box[2] <= layout.width;
+  const box = [boxAt(middle, above), boxAt(outward, server.y)].find(isFree) ?? boxAt(middle, server.y + halo + size);
   // On a small stage, some of the equal labels are enough: the ring shows a held timer too.
   if (text === POINTING.timerHeld && labels.some((other) => overlap(other, box))) return ctx.restore();
   labels.push(box);

@@ -7,14 +7,10 @@ import { POINTING } from '../../i18n/en/pointing';
 import { paint } from '../../stage/paint';
 import styles from '../../styles/pointing.css';
 import { adopt } from '../../ui/adopt-styles';
-import { localPoint } from '../../ui/local-point';
-import { logRules } from './log-rules';
-import { entryAt, pointingPainter } from './paint';
+import { pointingPainter } from './paint';
 import { indexOf, isSamePick, type Pick, pickName, pickOf, serverOf, toggled } from './points';
 
-/** A press counts for an entry on the stage within this distance. A longer move is a drag. */
-const REACH_PX = 12;
-/** The picker has buttons for the latest indexes only. The log grid has all of them. */
+/** The picker has buttons for the latest indexes only. The table of logs has all of them. */
 const BUTTONS_MAX = 24;
 
 interface Picking {
@@ -26,23 +22,17 @@ interface Picking {
 export class Pointing {
   /** The points and the picks together. It is a new array after each change. */
   marked: readonly Point[] = [];
-  /** The cell that the log grid has yet to scroll to. */
-  reveal: { row: number; index: number } | undefined;
+  /** The cell that the table of logs has yet to scroll to. */
+  reveal: { server: number; index: number } | undefined;
   private points: readonly Point[] = [];
   private picked: readonly Point[] = [];
   private wrong: readonly Point[] = [];
   private picking: Picking | undefined;
   /** The server whose entries the picker lists. */
   private listed = 1;
-  private pressed: PointerEvent | undefined;
-  private readonly rules = new CSSStyleSheet();
 
   constructor(private readonly ui: UiController) {
-    const root = ui.renderRoot as ShadowRoot;
-    adopt(root, styles);
-    root.adoptedStyleSheets = [...root.adoptedStyleSheets, this.rules];
-    root.addEventListener('pointerdown', (event) => (this.pressed = event as PointerEvent));
-    root.addEventListener('pointerup', (event) => this.released(event as PointerEvent));
+    adopt(ui.renderRoot, styles);
     ui.pointing = this;
   }
 
@@ -95,7 +85,12 @@ export class Pointing {
     return true;
   }
 
-  /** Buttons for all that can be picked. They also reach entries for which a small stage has no room. */
+  /** Offers a click on the number of an index. */
+  takeIndex(index: number): void {
+    if (this.picking?.kind === 'index') this.take(0, index);
+  }
+
+  /** Buttons for all that can be picked. They also reach entries for which a small table has no room. */
   renderPicker(): TemplateResult | typeof nothing {
     if (!this.picking) return nothing;
     const { kind } = this.picking;
@@ -128,34 +123,12 @@ export class Pointing {
     );
   }
 
-  /** Handles the targets that cannot be selected otherwise: entries on the stage, and the grid's index numbers. */
-  private released({ clientX, clientY, button }: PointerEvent): void {
-    const { pressed, picking, ui } = this;
-    if (
-      !picking ||
-      !pressed ||
-      !ui.stage ||
-      button !== 0 ||
-      Math.hypot(clientX - pressed.clientX, clientY - pressed.clientY) > REACH_PX
-    )
-      return;
-    const target = (ui.renderRoot as ShadowRoot).elementFromPoint(clientX, clientY);
-    const header = target?.closest<HTMLElement>('.logs-index');
-    if (header && picking.kind === 'index') this.take(0, Number(header.dataset['index']));
-    const stage = target?.closest<HTMLElement>('.stage');
-    if (!stage || ui.stage.withoutLogs || target?.closest('[data-control]')) return;
-    const { x, y } = localPoint(stage, { clientX, clientY });
-    const entry = entryAt(ui.everyServer, ui.stage.layout, x, y, REACH_PX);
-    if (entry && !ui.stage.withoutLogs && ui.stage.at(x, y).kind !== 'server') this.take(entry.server, entry.index);
-  }
-
   private update(revealed: Point | undefined): void {
     const { ui, points } = this;
     const wrong = this.picked.filter((pick) => includes(this.wrong, pick));
     const picked = this.picked.filter((pick) => !wrong.includes(pick));
     this.marked = [...points, ...this.picked];
-    this.reveal = revealed ? { row: serverOf(revealed) - 1, index: indexOf(revealed) } : this.reveal;
-    this.rules.replaceSync(logRules(points, 'pointer') + logRules(picked, 'ink') + logRules(wrong, 'warning'));
+    this.reveal = revealed ? { server: serverOf(revealed), index: indexOf(revealed) } : this.reveal;
     // A recording has its own painter, and restores the plain one when it closes.
     if (ui.stage && !ui.recording)
       ui.stage.painter = this.marked.length > 0 ? pointingPainter(points, picked, wrong) : paint;

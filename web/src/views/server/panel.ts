@@ -2,7 +2,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
-import { commitLook, type EntryName, isSame } from '../logs/cells';
+import { commitLook, type EntryName, isSame } from '../logs/entry';
 import { UNKNOWN } from '../../engine/recording/types';
 import { adopt } from '../../ui/adopt-styles';
 import { submitWith } from '../../ui/submit';

@@ -1,4 +1,4 @@
-/** The selected server's variables of Figure 2, in the line at the foot of the stage. */
+/** The selected server's variables of Figure 2, in a line below the table of logs. */
 
 import { html, type TemplateResult } from 'lit';
 import type { UiController } from '../../controller/ui-controller';
@@ -8,7 +8,7 @@ import { adopt } from '../../ui/adopt-styles';
 import { sectionsOf } from './fields';
 import { readState, type StateView } from './server-state';
 
-/** The stage has the log. */
+/** The table has the log. */
 const SHOWN: readonly Term[] = ['currentTerm', 'votedFor', 'commitIndex', 'lastApplied'];
 /** For more followers, only the lowest and the highest value fit. */
 const LISTED_MAX = 8;

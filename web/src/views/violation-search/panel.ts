@@ -327,13 +327,13 @@ export class ViolationSearchPanel implements TabView {
     if (manner === 'pair') void this.openTwin(played, withRaftWhole(scenario, story.property));
     else ui.play();
     ui.tell(manner === 'whole' ? HUNT.story.wholeTells : manner === 'pair' ? HUNT.story.pairTells : story.property === null ? HUNT.story.playingScene : HUNT.story.playing, true);
-    for (const part of ['.stage', '.caption-place']) ui.renderRoot.querySelector(part)?.scrollIntoView({ block: 'nearest' });
+    for (const part of ['.picture', '.caption-place']) ui.renderRoot.querySelector(part)?.scrollIntoView({ block: 'nearest' });
   }
 
   /** The same with Raft whole on a second stage; both begin once it is there. */
   private async openTwin(played: Played, scenario: Scenario): Promise<void> {
     const { ui } = this;
-    const stage = ui.renderRoot.querySelector<HTMLElement>('.stage');
+    const stage = ui.renderRoot.querySelector<HTMLElement>('.picture');
     if (!stage) return;
     try {
       const twin = await SecondStage.open({ stage, name: () => HUNT.twin.name, close: () => this.closeTwin(), repaint: () => ui.repaint() }, scenario);

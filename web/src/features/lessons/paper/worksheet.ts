@@ -6,8 +6,7 @@
 import { html, nothing, render, type TemplateResult } from 'lit';
 import { Simulation } from '../../../engine/simulation';
 import type { Instance } from '../../../engine/types';
-import { logTable, stageCanvas } from '../../../export/print/figures';
-import { LOGS } from '../../../i18n/en/logs';
+import { stageCanvas } from '../../../export/print/figures';
 import { POINTING } from '../../../i18n/en/pointing';
 import { adopt } from '../../../ui/adopt-styles';
 import { pointingPainter } from '../../../views/pointing/paint';
@@ -19,7 +18,7 @@ import { TEACHING } from '../texts/en/teaching';
 import { actionsOf, drawsWall, type Exercise, exercisesOf } from './exercises';
 
 /** Printed as wide as the page, where a pixel is about 0.8 pt. */
-const STAGE = { width: 640, height: 400 } as const;
+const STAGE = { width: 760, height: 360 } as const;
 const WRITING_LINES = 4;
 
 export interface PrintedLesson {
@@ -54,7 +53,6 @@ export function worksheet(
   render(
     html`<div class="worksheet-head"><h1>${outline.title}</h1><p>${TEACHING.sheet.name}</p></div>
       ${paragraph(outline.text)}
-      <p class="worksheet-key">${LOGS.solid} · ${LOGS.dashed} · ${LOGS.colour}</p>
       ${printed.map((step) => sections(step, run))}
       <div class="worksheet-answers">
         <h1>${TEACHING.sheet.answers(outline.title)}</h1>
@@ -93,14 +91,15 @@ function startOf({ plan: { scenario, start }, points }: PrintedStep, run: Simula
   run.restart(scenario);
   run.pass(start.time_us);
   if (run.timeUs === start.time_us && start.events < run.eventsOfNow) run.seek(start.time_us, start.events);
-  return html`<figure>${stageCanvas(run, STAGE, pointingPainter(points), [], true).canvas}${logTable(run)?.table}</figure>`;
+  const table = { labels: 'none', hidesVerdicts: true } as const;
+  return html`<figure>${stageCanvas(run, STAGE, pointingPainter(points), table).canvas}</figure>`;
 }
 
 /** A small picture of the stage just after the task's last wall is drawn. */
 function wallOf({ script, inputs }: Plan, run: Simulation): TemplateResult {
   run.restart(script.scenario);
   run.pass(Math.max(...inputs.map(({ at_us, input }) => (input.kind === 'wall' ? at_us : 0))) + 1);
-  return html`<figure class="worksheet-wall">${stageCanvas(run, STAGE, pointingPainter([]), [], true).canvas}</figure>`;
+  return html`<figure class="worksheet-wall">${stageCanvas(run, STAGE, pointingPainter([])).canvas}</figure>`;
 }
 
 function solution(step: PrintedStep, run: Simulation): unknown {

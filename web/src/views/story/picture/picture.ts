@@ -2,6 +2,7 @@
 
 import { html, render } from 'lit';
 import type { Harm, StoryStep } from '../../../engine-data';
+import { STAGE_EXTENT } from '../../../engine/frame-layout';
 import type { Run } from '../../../engine/run';
 import { spokenVersion } from '../../../i18n/registry';
 import { EntryValues } from '../../../stage/entry-values';
@@ -87,7 +88,7 @@ export class StoryPicture {
     for (const item of [...scene.servers.items, ...scene.messages.items]) item.y += shift;
     // At rest, the remains of messages that earlier steps have lost would seem to belong to this one.
     if (narration.isStepComplete) for (const message of scene.messages.items) message.gone = Math.sign(message.state);
-    painter(ctx, scene, layout, colours, { ...NOTHING_MARKED(), withoutLogs: true });
+    painter(ctx, scene, layout, colours, NOTHING_MARKED());
     const ground = { ctx, scene, layout, colours };
     paintClient(ground, exchangeOf(narration, requests));
     paintUndelivered(ground, narration.steps.at(-1)?.undelivered ?? []);
@@ -97,14 +98,14 @@ export class StoryPicture {
     this.sizes.disconnect();
   }
 
-  /** Builds the scene. The servers spread over the whole height, because no logs and no legend stand between them. */
+  /** Builds the scene. The servers spread over the whole height, because it has no legend. */
   private arrange(): { layout: Layout; shift: number } {
     const { scene, canvas } = this;
     const { clientWidth: width, clientHeight: height } = canvas;
     const frame = this.shown.run.look();
     const usual = layoutFor(width, height, frame.serverCount);
     scene.build(frame, usual, 0);
-    const levels = scene.servers.items.slice(0, scene.servers.count).map(({ y }) => y / usual.floor);
+    const levels = scene.servers.items.slice(0, scene.servers.count).map(({ stageY }) => stageY / STAGE_EXTENT);
     const [highest, lowest] = [Math.min(...levels), Math.max(...levels)];
 
     // A stage of this height gives the discs their words.
@@ -112,7 +113,7 @@ export class StoryPicture {
     const fits = height >= RADIUS_MIN * (frame.serverCount > 5 ? 7 : 5);
     const { radius } = fits ? sized : usual;
     const floor = (height - radius * (MARGIN.top + MARGIN.bottom)) / Math.max(lowest - highest, 0.5);
-    const layout = { ...(fits ? sized : usual), height, floor };
+    const layout = { ...(fits ? sized : usual), height, top: 0, floor };
     scene.build(frame, layout, 0);
     return { layout, shift: radius * MARGIN.top - highest * floor };
   }

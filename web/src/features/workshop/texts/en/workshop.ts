@@ -19,7 +19,6 @@ export const WORKSHOP = translatable({
   tabs: {
     interface: 'Interface',
     rules: 'Rules',
-    logs: 'Logs',
     events: 'Events',
     diagram: 'Diagram',
     output: 'Output',

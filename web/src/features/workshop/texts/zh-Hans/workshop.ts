@@ -16,7 +16,7 @@ export const WORKSHOP: typeof en.WORKSHOP = {
   leave: '退出',
   hint: '点击服务器、条目或消息，查看对应的那一行代码',
   heldHint: '虚线圆环表示定时器被测试暂停。点击任意对象，查看对应的代码行',
-  tabs: { interface: '接口', rules: '规则', logs: '日志', events: '事件', diagram: '时空图', output: '输出' },
+  tabs: { interface: '接口', rules: '规则', events: '事件', diagram: '时空图', output: '输出' },
   output: {
     none: (call) => `到此刻为止没有输出。${call} 打印的内容会显示在这里。`,
     latest: (count) => `最多显示最近 ${count} 行，最新的在前。`,

@@ -1,0 +1,58 @@
+/** The legend of an entry's signs. It names the usual ones, and the rare ones while they are shown. */
+
+import { LOGS } from '../../i18n/en/logs';
+import { WORDS } from '../../i18n/format';
+import type { Sheet } from './sheet';
+import { font } from './sizes';
+import type { Line } from './types';
+
+export type LogSign = keyof typeof LOGS.legend;
+
+export interface LegendItem {
+  readonly sign: LogSign;
+  readonly text: string;
+  /** The left end of the sign, and its middle. */
+  readonly x: number;
+  readonly y: number;
+}
+
+/** The room of a sign before its text, in text sizes. */
+export const SIGN_WIDTH = 1.3;
+
+function signsOf({ logs, options, sizes }: Sheet, lines: readonly Line[], showsProgress: boolean): LogSign[] {
+  if (logs.last === 0 || sizes.legend === 'none') return [];
+  const isLong = sizes.legend === 'long';
+  const signs: LogSign[] = isLong ? ['known', 'unknown'] : ['known'];
+  if (!options.hidesVerdicts) signs.push('committed');
+  if (lines.some(({ kind }) => kind === 'count')) signs.push('dot');
+  signs.push('term');
+  if (showsProgress) signs.push('match', 'next');
+  // On a healthy disk, that state ends before anybody could read of it.
+  if (logs.servers.some(({ ails, durableIndex, lastIndex }) => ails !== 0 && durableIndex < lastIndex))
+    signs.push('unsaved');
+  return signs;
+}
+
+/** The items flow like words, from `top` on. */
+export function placeLegend(sheet: Sheet, lines: readonly Line[], showsProgress: boolean, top: number): LegendItem[] {
+  const { sizes, options } = sheet;
+  const isLong = sizes.legend === 'long';
+  const margin = isLong ? sizes.padding : 0;
+  let x = margin;
+  let y = top + sizes.line / 2;
+  return signsOf(sheet, lines, showsProgress).map((sign) => {
+    const text = LOGS.legend[sign][isLong ? 'long' : 'short'];
+    const width = SIGN_WIDTH * sizes.small + options.measure(text, font(sizes.small));
+    if (x > margin && x + width > options.width) {
+      x = margin;
+      y += sizes.line;
+    }
+    const item = { sign, text, x, y };
+    x += width + sizes.small * (isLong ? 1.2 : 0.55);
+    return item;
+  });
+}
+
+/** For a place that cannot draw the sign. */
+export const legendSentence = (sign: LogSign): string =>
+  LOGS.legend[sign].sign + WORDS.sign.colon + LOGS.legend[sign].long;

@@ -1,0 +1,136 @@
+/** The lines with the servers' logs, and with the entries that they have just lost. */
+
+import type { Point } from '../../engine-data';
+import { LOGS } from '../../i18n/en/logs';
+import { PARTITION } from '../../i18n/en/partition';
+import type { ServerItem } from '../../stage/scene';
+import { isSame } from './entry';
+import { leads, type Progress } from './logs';
+import { joined, NOTHING, pointedTone, type Sheet, words } from './sheet';
+import { font } from './sizes';
+import type { Cell, CellMark, Column, Content, Line } from './types';
+
+/** Servers with equal logs. The first stands for all. */
+type Equals = [ServerItem, ...ServerItem[]];
+
+function roleOf({ up, paused, role, membership }: ServerItem): string {
+  if (!up) return LOGS.row.crashed;
+  if (paused) return LOGS.row.paused;
+  if (role !== 'follower') return LOGS.row.roles[role];
+  return membership === 'learner' || membership === 'none' ? LOGS.row.memberships[membership] : '';
+}
+
+/** Such as "S1–S3, S5", and more briefly "S1–3,5". */
+function rangeTexts(ids: readonly number[]): string[] {
+  const starts = ids.filter((id) => !ids.includes(id - 1));
+  const ends = ids.filter((id) => !ids.includes(id + 1));
+  const ranges = starts.map((start, at) => (start === ends[at] ? [start] : [start, ends[at]]));
+  return [
+    ranges.map((range) => `S${range.join('–S')}`).join(', '),
+    `S${ranges.map((range) => range.join('–')).join()}`,
+  ];
+}
+
+const namesServer = (point: Point, id: number): boolean => 'server' in point && (point.server ?? id) === id;
+
+/** The selected leader, or else the newest. */
+export const watchedLeader = ({ logs, options }: Sheet): ServerItem | undefined =>
+  logs.servers.find((server) => leads(server) && options.selected?.has(server.id)) ?? logs.scene.leader();
+
+/** Servers share a row if everything in it would be the same. One that is singled out keeps its own. */
+function likeness(sheet: Sheet, server: ServerItem): string {
+  const { logs, options, columns } = sheet;
+  const { id, lastIndex, snapshotIndex, entryTerms, tailCount } = server;
+  const isPointed = options.pointed?.some(({ point }) => 'server' in point && point.server === id);
+  const isSingledOut =
+    leads(server) || isPointed || options.selected?.has(id) || options.evidence?.servers.includes(id);
+  if (isSingledOut || !sheet.sizes.mergesRows) return String(id);
+  const entries = columns.flatMap(({ index }) => [logs.entryAt(server, index), logs.lostAt(server, index)]);
+  const looks = entries.map(
+    (entry) => entry && [entry.state.term, entry.state.command, entry.isKnown, entry.isCommitted],
+  );
+  return JSON.stringify([roleOf(server), lastIndex, entryTerms[tailCount - 1], snapshotIndex, looks]);
+}
+
+function marksAt({ logs, options }: Sheet, server: ServerItem, index: number, progress?: Progress): CellMark[] {
+  const { entry: chosen, evidence } = options;
+  const term = logs.entryAt(server, index)?.state.term;
+  const marks: CellMark[] = [];
+  if (index === server.commitIndex) marks.push('at-commit');
+  if (index === server.lastApplied) marks.push('at-applied');
+  if (index === progress?.match) marks.push('at-match');
+  if (index === progress?.next) marks.push('at-next');
+  if (term ? isSame(chosen, index, term) : chosen?.index === index && index <= server.snapshotIndex)
+    marks.push('chosen');
+  if (evidence?.indexes.includes(index) && evidence.servers.includes(server.id)) marks.push('broken');
+  return marks;
+}
+
+function cellsOf(sheet: Sheet, equals: Equals, progress: Progress | undefined): Cell[] {
+  const { logs, options, columns } = sheet;
+  const [server] = equals;
+  const { id, lastIndex, snapshotIndex: upTo } = server;
+  const arriving = lastIndex < logs.last ? equals.map((one) => logs.arrivingAt(one)) : [[]];
+  const isArriving = (index: number): boolean =>
+    arriving.every((ranges) => ranges.some(({ first, last }) => first <= index && index <= last));
+  const contentAt = ({ index, width }: Column): Content => {
+    const entry = logs.entryAt(server, index);
+    if (!entry) return isArriving(index) ? words(sheet, [LOGS.inFlight, '→'], width) : NOTHING;
+    const isUnsaved = equals.every(({ durableIndex }) => durableIndex < index);
+    return { kind: 'entry', entry: { ...entry, isUnsaved, isCommitted: entry.isCommitted && !options.hidesVerdicts } };
+  };
+  const isMeant = (point: Point, index: number): boolean => {
+    if (point.kind === 'commit') return namesServer(point, id) && index === server.commitIndex;
+    return 'index' in point && point.index === index && (point.kind === 'index' || namesServer(point, id));
+  };
+  const cells = columns.map((column): Cell => {
+    const { index } = column;
+    const pointed = pointedTone(sheet, (point) => index <= lastIndex && isMeant(point, index));
+    return { ...column, content: contentAt(column), marks: marksAt(sheet, server, index, progress), pointed };
+  });
+  const snapshot = (width: number): Content => {
+    const text = [LOGS.snapshotUpTo(upTo), LOGS.snapshot].find(
+      (it) => options.measure(it, font(sheet.sizes.small)) + 4 < width,
+    );
+    return { kind: 'snapshot', text: text ?? '…', upTo };
+  };
+  const withSnapshot = joined(cells, ({ index }) => index <= upTo, snapshot);
+  if (lastIndex === 0 || columns.some(({ index }) => index === lastIndex)) return withSnapshot;
+  const ending = (width: number): Content => words(sheet, [LOGS.endsAt(lastIndex), `‹ ${lastIndex}`], width);
+  return joined(withSnapshot, ({ index }) => index > lastIndex, ending);
+}
+
+function linesOfEquals(sheet: Sheet, equals: Equals): Line[] {
+  const { logs, sizes, options, columns } = sheet;
+  const [server] = equals;
+  const servers = equals.map(({ id }) => id);
+  const progress = equals.length === 1 ? logs.progressOf(server, watchedLeader(sheet)) : undefined;
+  const fits = (text: string): boolean => options.measure(text, font(sizes.text, 700)) < sizes.names - sizes.gap;
+  const log: Line = {
+    kind: 'log',
+    servers,
+    name: rangeTexts(servers).find(fits) ?? PARTITION.servers(servers.length),
+    role: roleOf(server),
+    leads: leads(server),
+    progress,
+    pointed: pointedTone(sheet, (point) => point.kind === 'server' && namesServer(point, server.id)),
+    cells: cellsOf(sheet, equals, progress),
+  };
+  const lost = columns.map((column): Cell => {
+    const entry = logs.lostAt(server, column.index);
+    return { ...column, content: entry ? { kind: 'lost', entry } : NOTHING };
+  });
+  const hasLost = lost.some(({ content }) => content !== NOTHING);
+  return hasLost ? [log, { kind: 'lost', servers, name: LOGS.lost, cells: lost }] : [log];
+}
+
+export function logLines(sheet: Sheet, servers: readonly ServerItem[]): Line[] {
+  const rows = new Map<string, Equals>();
+  for (const server of servers) {
+    const key = likeness(sheet, server);
+    const equals = rows.get(key);
+    if (equals) equals.push(server);
+    else rows.set(key, [server]);
+  }
+  return [...rows.values()].flatMap((equals) => linesOfEquals(sheet, equals));
+}
