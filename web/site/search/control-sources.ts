@@ -55,7 +55,7 @@ function controls(texts: PageTexts, language: SearchLanguage): Source[] {
   ];
 }
 
-/** A clause such as "three dots: a configuration" starts with a look, by which readers ask for it. */
+/** A clause such as "hollow: crashed" starts with a look, by which readers ask for it. */
 const looksIn = (clauses: readonly string[]): string[] =>
   clauses.flatMap((clause) => /^(.+?)[:：]/.exec(clause)?.[1] ?? []);
 

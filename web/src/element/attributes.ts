@@ -45,7 +45,7 @@ export interface Attributes {
   readonly: boolean;
 
   /**
-   * `full` shows all panels, and `none` only the stage. The default, `auto`, shows one bar if the element is
+   * `full` shows all panels, and `none` only the stage and the logs. The default, `auto`, shows one bar if the element is
    * lower than 480 px, or lower than 900 px at a width of at most 760 px.
    */
   controls: 'auto' | 'full' | 'none';

@@ -11,7 +11,7 @@ import { writeForm } from './write-form';
 export function selectionBar(ui: UiController): TemplateResult {
   const answer = ui.lastRead.latest;
   const offered = ui.lesson?.actions?.();
-  // The client's card on the stage shows the answer to a read, so here it is only for screen readers.
+  // The table of logs shows the answer to a read, so here it is only for screen readers.
   if (offered) return html`<div class="deck offered" part="deck" role="group" aria-label=${WORDS.deck.nobody}>${offered.map((it) => stepButton(ui, it))}${writeForm(ui, nothing)}<span class="unseen">${answer ? answerText(answer) : nothing}</span></div>`;
   const [first] = ui.targets;
   const one = ui.targets.length === 1 ? first : undefined;

@@ -16,7 +16,7 @@ export function shorten(text: string, lengthMax: number): string {
   return characters.length > lengthMax ? `${characters.slice(0, lengthMax - 1).join('')}…` : text;
 }
 
-/** The short label of an entry. No-ops and configurations have a symbol instead. */
+/** The short label of an entry. It is empty for no-ops and configurations. */
 export const entryLabel = (entry: EntryState | undefined): string => shorten(entry?.command ?? '', LABEL_LENGTH_MAX);
 
 /** Adds the values of entries to a scene. Frames hold only numbers, so each value is read from the engine once and cached. */

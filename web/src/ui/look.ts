@@ -1,4 +1,4 @@
-/** The signs that the stage, the figures, the log grid and the solver share. Their colours are in `theme.ts`. */
+/** The signs that the stage, the figures, the table of logs and the solver share. Colours are in `theme.ts`. */
 
 import type { Role } from '../engine/types';
 

@@ -20,6 +20,7 @@ export const SIGN_SUBJECTS: Readonly<Record<string, Subject>> = {
   Cross: 'message',
   Timeline: 'timeline',
   Boxes: 'log',
+  Dots: 'log',
 };
 
 const inQuotes = (path: readonly string[]): string => path.map((label) => `“${label}”`).join(' › ');
@@ -44,7 +45,7 @@ const en = {
   },
   steps: (openMenu: string, path: readonly string[]): string => `${openMenu}, and choose ${inQuotes(path)}.`,
   cutOneWay: 'Cut one direction',
-  logMarks: 'Marks in the grid',
+  logMarks: 'Marks in the table',
   serverCount: {
     title: 'Number of servers',
     steps: (setup: string): string => `Press “${setup}”, and choose a number.`,

@@ -313,7 +313,7 @@ export class Screen implements ShownRecording {
     if (!work.borrowed) ui.emitDomEvent('stagedone', { stage, name: stageOf(stage).name, language: code.language });
   }
 
-  /** Follows a selection by key, or in the log grid. */
+  /** Follows a selection by key, or in the table of logs. */
   private followChoice(): void {
     const { choice, entry, chosen } = this.ui;
     if (choice === this.choice) return;

@@ -238,7 +238,7 @@ export class Verdicts {
   private goTo({ moment, event, indexes: [index = 0], servers: [server = 1] }: RecordedViolation): void {
     if (!moment) return this.readAgain?.({ around: event });
     this.ui.paused().seek(moment.time_us, moment.events);
-    // Selecting the entry scrolls the log grid to it.
+    // Selecting the entry scrolls the table of logs to it.
     this.ui.chooseEntry(index > 0 ? { index, term: 0, server } : null);
   }
 }
