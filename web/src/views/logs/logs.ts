@@ -29,6 +29,13 @@ const isGivenByTerms = ({ tailCount, entryTerms, entryNoOps, entryMembers }: Ser
     (term, slot) => slot < tailCount && entryNoOps[slot] && !entryMembers[slot] && term === entryTerms[slot - 1],
   );
 
+/** The engine's record of commits ends at a violation. From then on, an entry is committed if any copy of it is. */
+function markedLikeCopies(entry: ShownEntry, column: readonly (ShownEntry | undefined)[]): ShownEntry {
+  const { term, command } = entry.state;
+  const copies = column.filter((other) => other?.state.term === term && other.state.command === command);
+  return { ...entry, isCommitted: copies.some((copy) => copy?.isCommitted) };
+}
+
 export class Logs {
   readonly servers: readonly ServerItem[];
   /** The largest comes first. */
@@ -120,7 +127,7 @@ export class Logs {
   private readColumn(index: number): (ShownEntry | undefined)[] {
     const lanes = this.run.cells(index, 1, 1, this.servers.length);
     const states = new Map<number, EntryState | undefined>();
-    return this.servers.map(({ id, commitIndex, durableIndex }, at) => {
+    const column = this.servers.map(({ id, commitIndex, durableIndex }, at) => {
       const lane = lanes[at];
       if (!lane) return undefined;
       if (this.isViolated || !states.has(lane)) states.set(lane, this.run.entries(id, index, 1)[0]);
@@ -128,6 +135,7 @@ export class Logs {
       const committedUpTo = this.facts[at]?.committed_up_to ?? 0;
       return state && shownEntry(state, { commitIndex, committedUpTo, durableIndex }, this.hasOnlyTerms);
     });
+    return this.isViolated ? column.map((entry) => entry && markedLikeCopies(entry, column)) : column;
   }
 
   private readProgress(leader: number): Map<number, Progress> {

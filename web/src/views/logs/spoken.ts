@@ -72,7 +72,7 @@ export function lineLabel({ run, scene }: Logs, { kind, name, role, servers, pro
     server.snapshotIndex > 0 && words.snapshot(server.snapshotIndex),
     progress && words.known(progress.leader, progress.match, progress.next),
   ]);
-  return who + WORDS.sign.comma + state;
+  return (server.up ? who : serverNames(servers)) + WORDS.sign.comma + state;
 }
 
 /** Who holds an entry, and who knows that it is committed. Without a term, the entry is the one in the log of `server`. */
@@ -83,7 +83,8 @@ export function entryReport(logs: Logs, name: EntryName & { server: number }): {
   const ownFirst = [...servers.filter(({ id }) => id === name.server), ...servers];
   const shown = ownFirst.map((one) => logs.entryAt(one, index)).find((it) => it && isSame(name, index, it.state.term));
   const holding = servers.filter((server) => shown && logs.entryAt(server, index)?.state.term === shown.state.term);
-  const within = servers.filter(({ snapshotIndex }) => snapshotIndex >= index);
+  // A snapshot holds only committed entries.
+  const within = shown?.isCommitted === false ? [] : servers.filter(({ snapshotIndex }) => snapshotIndex >= index);
   const knowing = holding.filter(({ up, commitIndex }) => up && commitIndex >= index);
   const unsaved = holding.filter(({ durableIndex }) => durableIndex < index);
   const about = (list: readonly ServerItem[], sentence: (names: string) => string): string =>
