@@ -10,7 +10,7 @@ import { PARTITION } from '../src/i18n/en/partition';
 import { votesText, WORDS } from '../src/i18n/format';
 import { harmText } from '../src/i18n/harm-text';
 import { detailOf, titleOf } from '../src/views/partition/label-text';
-import { partitionOf } from '../src/views/partition/outlines';
+import { partitionOf } from '../src/views/partition/groups';
 import { STORIES } from '../src/views/story/library';
 import { dice, engine, historyOf, randomRun, start } from './caption-runs';
 import { CaptionedPage, imitateBrowser, type Shown } from './shown-captions';
@@ -170,7 +170,7 @@ class Reader {
     const labels = partitionOf(simulation, ui.scene).flatMap((group) => {
       const title = titleOf(group);
       const count = produced.get(title)?.values[0] ?? '';
-      return check(group.servers[0] ?? 0, title, detailOf(group, ui.scene, simulation.userRequests()), String(count));
+      return check(group.servers[0] ?? 0, title, detailOf(group, ui.scene), String(count));
     });
     const tallies = ui.everyServer.filter((it) => it.countsVotes).flatMap((it) => check(it.id, votesText(it)));
     return [...check(Number(/S(\d+)/.exec(text)?.[1] ?? 1), text, detail, why), ...labels, ...tallies];

@@ -5,7 +5,7 @@ import { layoutFor, type Point } from '../src/stage/geometry';
 import { LIGHT } from '../src/ui/theme';
 import { Headless } from './headless';
 
-/** The places of a text in the client's picture: its row on the card, and then its message if that is drawn. */
+/** The places of a text in the client's picture. */
 function placesOf(wanted: string, { ui }: Headless): Point[] {
   const places: Point[] = [];
   const known: Record<string | symbol, unknown> = {
@@ -25,8 +25,9 @@ test('a direct write and its answer have arrived by the time that their effects 
   const leader = page.ui.scene.server(id) ?? assert.fail();
   const distance = (a: Point, b: Point): number => Math.hypot(a.x - b.x, a.y - b.y);
   const shareOfWay = (text: string): number => {
-    const [row = assert.fail(), message = assert.fail()] = placesOf(text, page);
-    return distance(row, message) / distance(row, leader);
+    const [client = assert.fail()] = placesOf('Client', page);
+    const [message = assert.fail()] = placesOf(text, page);
+    return distance(client, message) / distance(client, leader);
   };
 
   page.ui.propose('x=1', id);

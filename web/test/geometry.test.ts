@@ -19,7 +19,6 @@ test('on every size text stays at 11 pixels or more', () => {
     for (const servers of [1, 3, 5, 9, 12, 25, 50]) {
       const layout = layoutFor(width, height, servers);
       assert.ok(layout.nameSize >= 11 && layout.termSize >= 11, `${width} ${servers}`);
-      assert.ok(layout.slots === 0 || layout.slot >= 18);
     }
   }
 });

@@ -9,6 +9,7 @@ import { readFragment, toBytes } from '../src/storage/parse-link';
 import { showHarm } from '../src/views/checks/show-harm';
 import { LOST_WRITE } from './harm-samples';
 import { Headless } from './headless';
+import { listedAnswers, ROOMS, tableOf } from './tables';
 
 const GONE = 'The client was told that x=1 is stored. A later leader applied another entry in its place.';
 
@@ -25,10 +26,10 @@ function sentence({ ui }: Headless): string | undefined {
   return harm ? harmText(harm) : undefined;
 }
 
-function rows({ ui }: Headless, count = 4): string[] {
+function rows({ ui }: Headless): string[] {
   const { simulation } = ui.running();
-  const all = clientRows(simulation.userRequests(), simulation.harm, count);
-  return all.map(({ request, result, lost }) => `${lost ? `~${request}~` : request} ${result}`);
+  const all = clientRows(simulation.userRequests(), simulation.harm);
+  return all.map(({ request, result, tone }) => `${tone === 'warning' ? `~${request}~` : request} ${result}`);
 }
 
 test('a run that plays on takes inputs, reports its violation once, and loses the write', () => {
@@ -63,7 +64,9 @@ test('the lost write stays in view after later requests', () => {
   page.advance(200);
   for (const value of ['a=1', 'b=1', 'c=1', 'd=1']) page.ui.propose(value, 3);
   page.advance(200);
-  assert.deepEqual(rows(page, 2), ['~x=1~ told OK, lost', 'd=1 OK']);
+  assert.equal(rows(page).at(-1), 'd=1 OK');
+  for (const room of Object.values(ROOMS))
+    assert.ok(listedAnswers(tableOf(page.ui.running().cluster, room)).flat().includes('x=1: told OK, lost'));
 });
 
 test('"Show what goes wrong" goes to the moment of the harm, and its link opens there', async () => {

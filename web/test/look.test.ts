@@ -4,17 +4,17 @@ import { test } from 'node:test';
 import type { Scenario } from '../src/engine/types';
 import type { Attributes, FigureGlue } from '../src/figure/data';
 import { stillOf } from '../src/figure/pictures';
-import { EntryValues } from '../src/stage/entry-values';
 import { layoutFor } from '../src/stage/geometry';
 import '../src/stage/log-extras';
 import { NOTHING_MARKED } from '../src/stage/no-marks';
-import { type Marks, paint, stripTop } from '../src/stage/paint';
+import { type Marks, paint } from '../src/stage/paint';
 import { Scene } from '../src/stage/scene';
 import { DARK, LIGHT } from '../src/ui/theme';
 import { instantiate } from './engine-package';
 import { frameOf, type Sketch } from './frames';
 import { Headless } from './headless';
 import { painted, type Shape, shapesOf, textsOf } from './painted';
+import { paintedTable, tableOf } from './tables';
 
 const { glue } = await instantiate<FigureGlue>('raft_wasm_figure');
 const WARNING = '#B23A1E';
@@ -25,18 +25,16 @@ function figure(attributes: Attributes): Shape[] {
   return shapesOf(result.svg);
 }
 
-function stage(scenario: object, layout = layoutFor(700, 600, 5), scene = new Scene()): Shape[] {
+/** The table is narrow, so that its lines have their nominal width. */
+function stage(scenario: object): Shape[] {
   const page = new Headless();
   page.ui.reset(scenario as Scenario);
   page.advance(0.001);
-  const { cluster } = page.ui.running();
-  scene.build(cluster.look(), layout, 0);
-  new EntryValues().fill(scene, cluster);
-  return painted((ctx) => paint(ctx, scene, layout, LIGHT, NOTHING_MARKED()));
+  return paintedTable(tableOf(page.ui.running().cluster, { width: 360 }));
 }
 
 function sketched(sketch: Sketch, marks: Partial<Marks> = {}): Shape[] {
-  const [scene, layout] = [new Scene(), layoutFor(700, 600, sketch.servers.length)];
+  const [scene, layout] = [new Scene(), layoutFor(580, 500, sketch.servers.length)];
   scene.build(frameOf(sketch), layout, 0);
   return painted((ctx) => paint(ctx, scene, layout, LIGHT, { ...NOTHING_MARKED(), ...marks }));
 }
@@ -82,8 +80,7 @@ test('stage and figures show values, terms, and only committed entries solid', (
   const shown = stage({
     initial: { servers: [1, 2, 3].map((server) => ({ server, log: [[1, 'x=1', 'x=2']], commit_index: 1 })) },
   });
-  // The stage names a term where it begins. A figure names it in each entry, because paper may have no colour.
-  assert.match(textsOf(shown).join(), /x=1,1,x=2,\D/);
+  assert.match(textsOf(shown).join(), /S1,1,x=1,1,x=2,S2/);
   assert.match(textsOf(drawn).join(), /x=1,1,x=2,1,\D/);
   for (const shapes of [drawn, shown]) {
     assert.deepEqual([fillBehind(shapes, 'x=1'), fillBehind(shapes, 'x=2')], ['#56B4E9 1', '#56B4E9 0.32']);
@@ -155,53 +152,6 @@ test('the halo of a violation has a key', () => {
   const hasKey = (...ids: number[]): boolean =>
     textsOf(sketched({ servers: followers(3) }, { evidence: new Set(ids) })).includes('in the violation');
   assert.deepEqual([hasKey(), hasKey(2)], [false, true]);
-});
-
-test('a phone shows all values of a short log, and the newest of a long one', () => {
-  for (const height of [340, 400, 480]) {
-    const texts = (log: unknown[]): string => textsOf(stage(withLog(log), layoutFor(375, height, 5))).join();
-    assert.match(
-      texts([
-        [1, 1, 'x=1'],
-        [2, 1, 'x=3'],
-      ]),
-      /,–,1,x=1,–,2,x=3,/,
-      `${height} px`,
-    );
-    assert.match(
-      texts([[1, 1, ...[1, 2, 3, 4, 5, 6, 7].map((value) => `x=${value}`)]]),
-      /,\+5,x=5,1,x=6,x=7,/,
-      `${height} px`,
-    );
-  }
-});
-
-test('a log that is given by its terms shows them', () => {
-  assert.match(textsOf(stage(withLog([1, 1, 4]))).join(), /,1,1,4,S2/);
-});
-
-test('on a phone, no wall of the lesson on Figure 8 crosses a log', () => {
-  const { inputs = [] } = JSON.parse(readFileSync('../lessons/figure-8/figure-8.json', 'utf8')) as Scenario;
-  const walls = inputs.filter(({ input }) => input.kind === 'wall');
-  assert.equal(walls.length, 3);
-  const servers = [1, 2, 3, 4, 5].map((server) => ({
-    server,
-    log: [
-      [1, 'x=1'],
-      [2, 'x=2'],
-    ],
-  }));
-  for (const { input } of walls) {
-    const [scene, layout] = [new Scene(), { ...layoutFor(375, 308, 5), floor: 250, radius: 26 }];
-    stage({ initial: { servers }, inputs: [{ at_us: 0, input }] }, layout, scene);
-    const { ax, ay, bx, by } = scene.walls.at(0);
-    for (const server of scene.servers.items)
-      for (let part = 0; part <= 1; part += 0.005) {
-        const [x, y] = [ax + (bx - ax) * part, ay + (by - ay) * part - stripTop(server, layout)];
-        const [left = NaN, , right = NaN] = server.entryEdges;
-        assert.ok(x < left || x > right || y < 0 || y > layout.slot, `S${server.id}, ${JSON.stringify(input)}`);
-      }
-  }
 });
 
 test("the style sheets of static pages use only the theme's colours", () => {

@@ -4,20 +4,18 @@ import { HELD, LAST_INDEX_SHIFT, NO_OP_BIT } from '../src/engine/frame-layout';
 import { MESSAGE_FLAG } from '../src/engine/recording/types';
 import { RecentSigns } from '../src/shell/recent-signs';
 import { type Box, crownOf, type Layout, layoutFor } from '../src/stage/geometry';
-import { arrangeLogs } from '../src/stage/log-columns';
 import { messageAt } from '../src/stage/message-at';
 import { type Labelling, MessageLabels } from '../src/stage/message-labels';
 import { messageTexts } from '../src/stage/message-texts';
 import { ringOf } from '../src/stage/paint';
 import { Scene } from '../src/stage/scene';
-import { stripLeft, stripTop } from '../src/stage/strip-origin';
 import { LIGHT } from '../src/ui/theme';
 import { frameOf, RING, type Sketch } from './frames';
 
 type Message = NonNullable<Sketch['messages']>[number];
 
 const LAPTOP = layoutFor(1280, 540, 5);
-const PAUSED: Labelling = { chosen: 0, pointed: 0, all: true, withoutLogs: false, taken: [] };
+const PAUSED: Labelling = { chosen: 0, pointed: 0, all: true, lit: [], taken: [] };
 const STAGES = [
   [1280, 540],
   [860, 420],
@@ -39,7 +37,6 @@ const BLIND = {
 function sceneOf(sketch: Sketch, layout = LAPTOP): Scene {
   const scene = new Scene();
   scene.build(frameOf(sketch), layout, 0);
-  arrangeLogs(scene, layout);
   return scene;
 }
 
@@ -113,9 +110,7 @@ test('labels cover no label, server or card, stay on the stage, and the chosen m
       );
       for (const server of scene.servers.items) {
         const { base, half, height: crown } = crownOf(layout);
-        const log: Box = [stripLeft(server, layout), stripTop(server, layout), server.strip.width, layout.slot];
         assert.ok(distanceTo(box, server.x, server.y) > ringOf(layout.radius, layout), `${where}: on a ring`);
-        assert.ok(log[2] === 0 || !overlap(box, log), `${where}: on a log`);
         assert.ok(
           server.role !== 'leader' || !overlap(box, [server.x - half, server.y - base - crown, 2 * half, crown]),
           `${where}: on a crown`,
@@ -148,7 +143,7 @@ test('during playback, only the chosen message and the one pointed at have label
   assert.deepEqual([...labelled(scene, LAPTOP, { ...PAUSED, all: false, chosen: 4, pointed: 2 }).boxes.keys()], [4, 2]);
 });
 
-test('a message that has just left or is about to arrive is found beside the discs and their logs', () => {
+test('a message that has just left or is about to arrive is found beside the discs', () => {
   const servers = RING.map((server) => ({ ...server, tail: [1, 1, 1] }));
   for (const layout of [LAPTOP, layoutFor(375, 390, 5)])
     for (let pair = 0; pair < 25; pair += 1)
@@ -162,13 +157,6 @@ test('a message that has just left or is about to arrive is found beside the dis
         const { x, y } = scene.messages.at(0);
         const where = `${layout.width} px, S${from} to S${to}, at ${sinceSent} %`;
         assert.equal(messageAt({ scene, layout }, x, y, false), 7, where);
-        // On a phone, a log fills the whole way to the server below it.
-        for (const server of layout === LAPTOP ? scene.servers.items : [])
-          assert.ok(
-            distanceTo([stripLeft(server, layout), stripTop(server, layout), server.strip.width, layout.slot], x, y) >
-              0,
-            where,
-          );
       }
 });
 

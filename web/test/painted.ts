@@ -14,10 +14,11 @@ export function shapesOf(svg: string): Shape[] {
 }
 
 /** Texts are as wide as "x=1" and a dash in DejaVu Sans, the widest of the system fonts. */
+export const measure = (text: string, font: string): number =>
+  text.length * (text === '–' ? 0.5 : 0.69) * Number(/([\d.]+)px/.exec(font)?.[1]);
+
 export function painted(paint: (ctx: CanvasRenderingContext2D) => void): Shape[] {
-  const picture = recording(
-    (text, font) => text.length * (text === '–' ? 0.5 : 0.69) * Number(/([\d.]+)px/.exec(font)?.[1]),
-  );
+  const picture = recording(measure);
   picture.ctx.textBaseline = 'middle';
   paint(picture.ctx);
   return shapesOf(picture.svg(1, 1, ''));

@@ -3,8 +3,10 @@ import { test } from 'node:test';
 import { clientRoute, pointsOf } from '../src/stage/client-route';
 import { freePlace } from '../src/stage/free-place';
 import { layoutFor, type Point } from '../src/stage/geometry';
-import { placeLabels } from '../src/views/partition/label-places';
+import { ringOf } from '../src/stage/paint';
+import { Scene } from '../src/stage/scene';
 import { detailOf, titleOf } from '../src/views/partition/label-text';
+import { proposeDrop } from '../src/views/partition/proposal';
 import { type Region, regionsOf } from '../src/views/partition/regions';
 import { gathered, type Grouping, regroupInputs } from '../src/views/partition/regroup';
 import { Headless } from './headless';
@@ -76,8 +78,7 @@ test('a loop is one partition, unless that would mend a link elsewhere', () => {
   assert.deepEqual(cutsOf(page), ['1>2', '1>3', '2>3', '3>1', '3>2']);
 });
 
-test('moved servers stay apart, each outline holds exactly its servers, and labels cover none', () => {
-  let labels = 0;
+test('moved servers stay apart, and each outline holds exactly its servers', () => {
   for (let seed = 0; seed < 98; seed += 1) {
     const below = seeded(seed);
     const { ui } = new Headless({ servers: String(2 + (seed % 49)) });
@@ -96,7 +97,6 @@ test('moved servers stay apart, each outline holds exactly its servers, and labe
       x,
       y,
       radius: layout.radius * 1.4,
-      log: undefined,
       group: id < 3 ? id : below(3),
     }));
     const groups = [0, 1, 2]
@@ -109,30 +109,17 @@ test('moved servers stay apart, each outline holds exactly its servers, and labe
         groups[at],
         `seed ${seed}`,
       );
-
-    const obstacles = servers.map(({ x, y }) => [x - 8, y - 8, 16, 16] as const);
-    const boxes = placeLabels({ regions, obstacles, layout }, 120, 60).filter((box) => box !== undefined);
-    labels += boxes.length;
-    for (const [left, top] of boxes) {
-      assert.ok(!servers.some(({ x, y }) => x > left && x < left + 120 && y > top && y < top + 60), `seed ${seed}`);
-      assert.equal(
-        boxes.filter(([x, y]) => Math.abs(x - left) < 120 && Math.abs(y - top) < 60).length,
-        1,
-        `seed ${seed}`,
-      );
-    }
   }
-  assert.ok(labels > 250, `only ${labels} labels found a place`);
 });
 
 test('an outline stays on its side of a wall', () => {
-  const server = { x: 400, y: 300, radius: 50, log: undefined };
+  const server = { x: 400, y: 300, radius: 50 };
   const [region] = regionsOf([[server]], layoutFor(800, 600, 5), [{ ax: 450, ay: 0, bx: 450, by: 600 }]);
   assert.ok(region && isFilled(region, server));
   assert.ok(region.borders.flat().every(({ x }) => x < 450));
 });
 
-test('a label counts both sets of a joint configuration, and repeats no OK from before the cut', () => {
+test('a label counts both sets of a joint configuration', () => {
   const page = new Headless();
   const { ui } = page;
   assert.equal(page.elect().id, 4);
@@ -143,7 +130,7 @@ test('a label counts both sets of a joint configuration, and repeats no OK from 
   circle(page, [4, 5]);
   const { simulation } = ui.running();
   assert.deepEqual(
-    simulation.groups().map((group) => [titleOf(group), detailOf(group, ui.scene, simulation.userRequests())]),
+    simulation.groups().map((group) => [titleOf(group), detailOf(group, ui.scene)]),
     [
       ['3 of 5 old, 1 of 3 new: waits', 'no leader'],
       ['2 of 5 old, 2 of 3 new: waits', 'S4 still leads'],
@@ -160,4 +147,75 @@ test('the client’s line goes round a server that stands in its way', () => {
   const points = pointsOf(clientRoute({ x: 100, y: 40 }, target, [inTheWay, target], layout));
   assert.ok(points.every((point) => distance(point, inTheWay) > layout.radius));
   assert.ok(distance(points.at(-1) as Point, target) < 2 * layout.radius);
+});
+
+/** The ring's region on phones, in a column, on a laptop and on a large screen. */
+const RINGS = [
+  [360, 150],
+  [375, 215],
+  [300, 330],
+  [601, 520],
+  [845, 830],
+] as const;
+
+test('a wall is drawn across exactly the links that it cuts, at every size', () => {
+  const side = (a: Point, b: Point, c: Point) => Math.sign((b.x - a.x) * (c.y - a.y) - (b.y - a.y) * (c.x - a.x));
+  let cuts = 0;
+  for (let seed = 0; seed < 35; seed += 1) {
+    const below = seeded(seed);
+    const page = new Headless({ servers: String(3 + (seed % 7)) });
+    page.ui.dispatch({
+      kind: 'wall',
+      wall: 1,
+      ax: below(10_000),
+      ay: below(10_000),
+      bx: below(10_000),
+      by: below(10_000),
+    });
+    cuts += cutsOf(page).length;
+    for (const [width, height] of RINGS) {
+      const scene = new Scene();
+      scene.build(page.ui.running().cluster.look(), layoutFor(width, height, page.ui.serverCount), 0);
+      const { ax, ay, bx, by } = scene.walls.at(0);
+      const a = { x: ax, y: ay };
+      const b = { x: bx, y: by };
+      const crosses = (p: Point, q: Point) => side(p, q, a) !== side(p, q, b) && side(a, b, p) !== side(a, b, q);
+      const { items } = scene.servers;
+      const crossed = items.flatMap((from) =>
+        items.filter((to) => crosses(from, to)).map((to) => `${from.id}>${to.id}`),
+      );
+      assert.deepEqual(crossed, cutsOf(page), `seed ${seed}, ${width}x${height}`);
+    }
+  }
+  assert.ok(cuts > 100, `only ${cuts} links were cut`);
+});
+
+test('a disc is cut off at any edge, wherever it is held, but not by a nudge', () => {
+  for (const [width, height] of RINGS)
+    for (const count of [3, 5, 9]) {
+      const page = new Headless({ servers: String(count) });
+      const [scene, layout] = [new Scene(), layoutFor(width, height, count)];
+      scene.build(page.ui.running().cluster.look(), layout, 0);
+      const ring = ringOf(layout.radius, layout);
+      for (const { id, x, y } of scene.servers.items)
+        for (const grip of [-0.7 * layout.radius, 0, 0.7 * layout.radius]) {
+          const cutOffBy = (dx: number, dy: number) => {
+            const path = [0, 1].map((share) => ({ x: x + grip + share * dx, y: y + grip + share * dy }));
+            const drop = { server: id, home: { x, y }, path, regions: new Map(), isCutFrom: () => false };
+            return proposeDrop(drop, groupingOf(page), layout)?.after.find(({ length }) => length === 1);
+          };
+          const where = `S${id} of ${count}, ${width}x${height}`;
+          for (const [dx, dy, toEdge] of [
+            [-1, 0, x],
+            [1, 0, width - x],
+            [0, -1, y],
+            [0, 1, height - y],
+          ] as const) {
+            const untilItTouches = Math.max(20, toEdge - ring);
+            assert.deepEqual(cutOffBy(dx * untilItTouches, dy * untilItTouches), [id], where);
+            assert.equal(cutOffBy(dx * 12, dy * 12), undefined, where);
+          }
+          assert.equal(cutOffBy(width / 2 - x, height / 2 - y), undefined, where);
+        }
+    }
 });

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Role } from '../src/engine/types';
 import { layoutFor } from '../src/stage/geometry';
-import { paint, ringOf, stripTop } from '../src/stage/paint';
+import { paint } from '../src/stage/paint';
 import { Scene } from '../src/stage/scene';
 import { NOTHING_MARKED } from '../src/stage/no-marks';
 import { recording } from '../src/ui/svg';
@@ -32,11 +32,4 @@ test('a role is written inside its server, on small stages too', () => {
   assert.deepEqual(roleWord('candidate', 390, 300), { word: 'candidate', inside: true });
   assert.deepEqual(roleWord('candidate', 1_920, 800), { word: 'candidate', inside: true });
   assert.deepEqual(roleWord('pre_candidate', 390, 300), { word: 'pre-vote', inside: true });
-});
-
-test('with nine servers on a laptop, a log ends above the ring of the server below', () => {
-  const layout = layoutFor(858, 440, 9);
-  const yOf = (place: number): number => -Math.cos((place / 9) * 2 * Math.PI) * 0.34 * layout.floor;
-  assert.ok(layout.roomy && layout.slots > 0);
-  assert.ok(stripTop({ x: 0, y: yOf(2) }, layout) + layout.slot <= yOf(3) - ringOf(layout.radius, layout));
 });

@@ -7,7 +7,7 @@ import { shifted, targetAt } from '../src/stage/pointer-input';
 import { AFTERGLOW_US, asksForVotes, inSteps, Scene, Way } from '../src/stage/scene';
 import { frameOf, RING, type Sketch } from './frames';
 
-const layout = layoutFor(1000, 840, 5);
+const layout = { ...layoutFor(1000, 840, 5), radius: 60 };
 const sceneOf = (sketch: Sketch, steps = 0): Scene => {
   const scene = new Scene();
   scene.build(frameOf(sketch), layout, steps);

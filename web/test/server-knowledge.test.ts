@@ -1,4 +1,4 @@
-/** What the stage paints in and below each server. */
+/** What the stage paints in each server and in its log. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -8,20 +8,21 @@ import { EntryValues } from '../src/stage/entry-values';
 import { type Layout, layoutFor } from '../src/stage/geometry';
 import { StoreValues } from '../src/stage/log-extras';
 import { NOTHING_MARKED } from '../src/stage/no-marks';
-import { paint, stripTop } from '../src/stage/paint';
+import { paint } from '../src/stage/paint';
 import { Scene, type ServerItem } from '../src/stage/scene';
 import { LIGHT } from '../src/ui/theme';
 import { frameOf, RING } from './frames';
 import { Headless } from './headless';
 import { painted, type Shape, textsOf } from './painted';
+import { paintedTable, tableOf } from './tables';
 
 const LAPTOP = layoutFor(1280, 560, 5);
 const PHONE = layoutFor(375, 390, 5);
 const IDS = [1, 2, 3, 4, 5];
 
 /** The shapes that are painted for one server, from its name on. */
-function shapesOfServer(scene: Scene, layout: Layout, id: number, colours = LIGHT): Shape[] {
-  const shapes = painted((ctx) => paint(ctx, scene, layout, colours, NOTHING_MARKED()));
+function shapesOfServer(scene: Scene, layout: Layout, id: number): Shape[] {
+  const shapes = painted((ctx) => paint(ctx, scene, layout, LIGHT, NOTHING_MARKED()));
   const [from, to] = [id, id + 1].map((it) => shapes.findIndex(({ text }) => text === `S${it}`));
   return shapes.slice(from, to === -1 ? undefined : to);
 }
@@ -68,15 +69,14 @@ class Page extends Headless {
     return textsOf(shapes.filter((shape) => Number(shape['y']) < y + this.layout.radius));
   }
 
-  /** The texts of a server's log, without the small terms. `x` counts from the log's left edge. */
-  log(id: number): { text: string; x: number; isSolid: boolean }[] {
-    const top = stripTop(this.item(id), this.layout);
-    const shapes = shapesOfServer(this.scene, this.layout, id);
-    const left = this.scene.servers.at(id - 1).entryEdges[0]! - this.scene.servers.at(id - 1).strip.leadWidth;
-    return shapes.flatMap(({ text, x, y, 'font-weight': weight }, at) => {
-      if (!text || Number(y) < top || weight !== '500') return [];
-      const isSolid = shapes[at - 1]?.['fill'] === '#56B4E9' && (shapes[at - 1]?.['fill-opacity'] ?? '1') === '1';
-      return { text, x: Math.round(Number(x) - left), isSolid };
+  /** The values in a server's row of the table. Each is painted after its fill and its term. */
+  log(id: number): { text: string; isSolid: boolean }[] {
+    const shapes = paintedTable(tableOf(this.ui.running().cluster));
+    const y = shapes.find(({ text }) => text === `S${id}`)?.['y'];
+    return shapes.flatMap((shape, at) => {
+      if (shape['y'] !== y || shape['font-weight'] !== '600') return [];
+      const { fill, 'fill-opacity': opacity = '1' } = shapes[at - 2] ?? {};
+      return { text: shape['text'] ?? '', isSolid: fill === '#56B4E9' && opacity === '1' };
     });
   }
 
@@ -87,8 +87,6 @@ class Page extends Headless {
   }
 }
 
-const writes = (count: number): string[] => Array.from({ length: count }, (_, at) => `x=${at + 1}`);
-
 test('when the leader commits, only its own copy is solid and only it has x', () => {
   const page = new Page();
   const leader = page.leader?.id ?? 0;
@@ -97,7 +95,7 @@ test('when the leader commits, only its own copy is solid and only it has x', ()
   assert.equal(page.disc(leader)[1], 'no x');
   while (page.server(leader).commit_index < 2) page.ui.running().cluster.step();
   const solid = (): number[] => IDS.filter((id) => page.log(id).some((it) => it.text === 'x=1' && it.isSolid));
-  assert.ok(IDS.filter((id) => page.texts(id) === '– x=1').length >= 3);
+  assert.ok(IDS.filter((id) => page.texts(id) === 'no-op x=1').length >= 3);
   assert.deepEqual(solid(), [leader]);
   assert.deepEqual(
     IDS.map((id) => page.disc(id)[1]),
@@ -178,76 +176,3 @@ test('a recording shows no value, and no commit index that it lacks', () => {
   new StoreValues().fill(scene, { isRecorded: true, server: () => null });
   assert.match(serverLabel(scene.servers.at(0)), /commit index \?$/);
 });
-
-test('a log does not move as it grows', () => {
-  for (const layout of [LAPTOP, PHONE]) {
-    const page = new Page(layout);
-    const starts = (): unknown[] => IDS.map((id) => (page.log(id), page.scene.server(id)?.entryEdges.slice(0, 2)));
-    const before = starts();
-    assert.deepEqual((page.write('x=1', 'x=2'), starts()), before);
-  }
-});
-
-test('long logs show the same latest values in the same places, and count the others', () => {
-  for (const [layout, count, shown, behind] of [
-    [LAPTOP, 16, '+13 x=13 x=14 x=15 x=16', '+2 x=2 14 fewer'],
-    [PHONE, 16, '+15 x=15 x=16', '+2 x=2 14 fewer'],
-    [PHONE, 160, '+159 x=159 x=160', '+2 x=2 158 fewer'],
-  ] as const) {
-    const page = new Page(layout).write(...writes(2));
-    const [far, near, whole] = IDS.filter((id) => id !== page.leader?.id) as [number, number, number];
-    page.ui.dispatch({ kind: 'crash', server: far });
-    page.write(...writes(count).slice(2, -1));
-    page.ui.dispatch({ kind: 'crash', server: near });
-    page.write(`x=${count}`);
-    assert.deepEqual([page.texts(whole), page.texts(far)], [shown, behind]);
-    const places = (id: number): string[] => page.log(id).map(({ text, x }) => `${text} ${x}`);
-    assert.deepEqual(places(near), places(whole).slice(0, -1));
-    const [left, right] = [page.item(4), page.item(3)].map(({ entryEdges }) => entryEdges);
-    assert.ok(left!.at(-1)! < right![0]! - page.item(3).strip.leadWidth, 'the lowest two logs do not meet');
-  }
-});
-
-test('a snapshot takes the place of the entries that it covers', () => {
-  const page = new Page().write('x=1', 'x=2');
-  page.ui.dispatch({ kind: 'compact', server: 1 });
-  page.write('x=3');
-  assert.deepEqual([page.texts(1), page.texts(2)], ['…3 x=3', '– x=1 x=2 x=3']);
-  page.log(1);
-  const ends = [1, 2].map((id) => page.scene.servers.at(id - 1).strip.width);
-  assert.equal(ends[0]?.toFixed(1), ends[1]?.toFixed(1));
-});
-
-test('logs that are given by their terms are whole while they fit, as in Figure 7', () => {
-  const servers = [10, 9, 4, 11, 12, 7, 11].map((length) => ({ tail: Array<number>(length).fill(1) }));
-  const firsts = (width: number, height: number): number[] => {
-    const [scene, layout] = [new Scene(), layoutFor(width, height, servers.length)];
-    scene.build(frameOf({ servers }), layout, 0);
-    shapesOfServer(scene, layout, 1);
-    return scene.servers.items.map(({ shownFirst }) => shownFirst);
-  };
-  assert.deepEqual(firsts(858, 347), [1, 1, 1, 1, 1, 1, 1]);
-  assert.deepEqual(firsts(390, 400), [10, 9, 4, 10, 10, 7, 10]);
-});
-
-test('neighbouring terms differ by their numbers, and within three cycles of colours by fill or stripes too', () => {
-  const scene = new Scene();
-  for (let older = 1; older <= 20; older += 1)
-    for (let newer = older + 1; newer <= 26; newer += 1)
-      for (const forced of [false, true]) {
-        scene.build(frameOf({ servers: [{ ...RING[0], tail: [older, newer], commitIndex: 2 }] }), LAPTOP, 0);
-        scene.servers.at(0).entryValues.fill('x=1');
-        const shapes = shapesOfServer(scene, LAPTOP, 1, { ...LIGHT, forced }).slice(2);
-        assert.deepEqual(textsOf(shapes), ['x=1', `${older}`, 'x=1', `${newer}`]);
-        if (forced || newer - older === 18) continue;
-        const second = shapes.findIndex(({ text }) => text === `${older}`) + 1;
-        assert.notEqual(lookOf(shapes.slice(0, second)), lookOf(shapes.slice(second)), `${older} and ${newer}`);
-      }
-});
-
-/** An entry's fills, and the directions of its stripes. */
-function lookOf(shapes: readonly Shape[]): string {
-  const lines = shapes.flatMap(({ d = '', stroke }) => (stroke ? [...d.matchAll(/M\S+ (\S+)L\S+ ([\d.]+)/g)] : []));
-  const directions = new Set(lines.map(([, from, to]) => Number(from) < Number(to)));
-  return [...shapes.flatMap(({ tag, fill }) => (tag === 'path' && fill) || []), ...[...directions].sort()].join();
-}

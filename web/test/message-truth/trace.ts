@@ -22,7 +22,7 @@ interface TraceLine {
   [field: string]: unknown;
 }
 
-function linesOf(run: Simulation): TraceLine[] {
+export function linesOf(run: Simulation): TraceLine[] {
   const trace = new glue.Trace(run.encode({}), run.timeUs, run.eventsOfNow);
   let text = '';
   for (let part = trace.lines(10_000); part !== undefined; part = trace.lines(10_000)) text += part;

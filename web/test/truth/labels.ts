@@ -3,7 +3,6 @@
 import type { ServerState } from '../../src/engine/types';
 import type { PARTITION } from '../../src/i18n/en/partition';
 import { type Conditions, type Context } from './captions';
-import { isNamed } from './moment';
 
 const members = ({ now, subject }: Context): ServerState[] =>
   (now.parts().find((part) => part.includes(subject)) ?? []).map((id) => now.server(id));
@@ -22,20 +21,6 @@ const reaches = (it: Context, set: 'voters' | 'old_voters', have: number, of: nu
     const reached = ({ id }: ServerState): number => peersOf(it, id).filter((peer) => voters.includes(peer.id)).length;
     return voters.length === of && members(it).some((server) => reached(server) === have);
   });
-
-const isCommitted = ({ now }: Context, write: string): boolean => now.entries(write).some((it) => it.isCommitted);
-
-/** A leader answers a direct write when it applies it. A client's write is answered later. */
-const isUnanswered = ({ now }: Context, write: string): boolean => {
-  const request = now.past.findLast((it) => it.kind === 'client_requested' && it.value === write);
-  if (request?.kind === 'client_requested')
-    return !now.past.some(
-      (it) => it.kind === 'client_answered' && it.client === request.client && it.sequence === request.sequence,
-    );
-  return !now.leaders.some(({ log, last_applied, current_term }) =>
-    log.some((entry) => isNamed(entry, write) && entry.term === current_term && entry.index <= last_applied),
-  );
-};
 
 export type LabelTexts = Pick<typeof PARTITION, 'count' | 'joint' | 'noVoters' | 'outlooks' | 'details'>;
 
@@ -57,9 +42,6 @@ export const LABEL_CONDITIONS: Conditions<LabelTexts> = {
     no_majority: (it) => !anyQuorum(it),
   },
   details: {
-    waiting: isUnanswered,
-    answered: isCommitted,
-    unknown: isUnanswered,
     stopped: (it, count) => members(it).filter((server) => !isAwake(server)).length === count,
     withoutVote: (it, count) =>
       it.now.servers.some(({ configuration }) => {
