@@ -32,6 +32,9 @@ function randomInputs(run: Simulation, random: Chance, round: number): Input[] {
     ]),
   ];
   if (leaders.length === 0 && random.happens(0.7)) return repairs;
+  // That rule matters only while a leader removes itself.
+  if (run.options().rules_off?.join() === 'removed_leader_counts_not' && random.happens(0.3))
+    return [{ kind: 'set_members', voters: ids.filter((id) => !leaders.includes(id)), catch_up: false }];
   const faults = random.pick<Input[]>([
     repairs,
     repairs,
