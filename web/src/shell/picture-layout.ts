@@ -5,10 +5,10 @@ import { regionsFor } from '../stage/regions';
 
 const SIDES = ['left', 'top', 'width', 'height'];
 
-function layOut(picture: HTMLElement): void {
+function layOut(picture: HTMLElement, servers: number): void {
   const page = picture.parentElement;
   if (!page || picture.clientWidth === 0) return;
-  const { isUpright, ring, table, panel, rest } = regionsFor(picture.clientWidth, picture.clientHeight);
+  const { isUpright, ring, table, panel, rest } = regionsFor(picture.clientWidth, picture.clientHeight, servers);
   const boxes: Record<string, Box> = { ring, table, panel, rest: rest ?? table };
   for (const [name, box] of Object.entries(boxes))
     SIDES.forEach((side, at) => page.style.setProperty(`--${name}-${side}`, `${box[at]}px`));
@@ -16,10 +16,21 @@ function layOut(picture: HTMLElement): void {
   page.toggleAttribute('data-tight', !rest);
 }
 
-/** Lays the picture out now and whenever its size changes, until the observer is disconnected. */
-export function watchPicture(picture: HTMLElement): ResizeObserver {
-  const sizes = new ResizeObserver(() => layOut(picture));
-  sizes.observe(picture);
-  layOut(picture);
-  return sizes;
+/** Lays the picture out whenever its size or the number of servers changes. */
+export class PictureLayout {
+  private servers = -1;
+  private readonly sizes = new ResizeObserver(() => layOut(this.picture, this.servers));
+
+  constructor(private readonly picture: HTMLElement) {
+    this.sizes.observe(picture);
+  }
+
+  update(servers: number): void {
+    if (servers !== this.servers) layOut(this.picture, servers);
+    this.servers = servers;
+  }
+
+  dispose(): void {
+    this.sizes.disconnect();
+  }
 }

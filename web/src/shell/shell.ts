@@ -22,7 +22,7 @@ import { hasSiteHeader } from '../ui/site';
 import { Dialogs } from './dialogs';
 import { CaptionSection } from '../views/captions/section';
 import type { LogTable } from '../views/logs/log-table';
-import { watchPicture } from './picture-layout';
+import { PictureLayout } from './picture-layout';
 import type { MessageLegend } from './message-legend';
 import type { PartitionView } from '../views/partition/partition-view';
 import { TimelineSection } from '../views/timeline/section';
@@ -64,7 +64,7 @@ export class Shell {
   readonly paper: Lazy<Print>;
   private readonly bars: Lazy<typeof import('./compact-controls')>;
   private logs: LogTable | undefined;
-  private pictureSizes: ResizeObserver | undefined;
+  private layout: PictureLayout | undefined;
   private signs: MessageLegend | undefined;
   private readonly presenter: Lazy<Presenter>;
   /** Until then, the classic script draws a scene's cut links without outlines, leaves out the client, and spares its second file. */
@@ -200,7 +200,7 @@ export class Shell {
     // This render may have added or removed a part with a layout of its own.
     if (this.calm !== this.isCalm || this.twinned !== this.hasTwin) this.ui.invalidate();
     const picture = root.querySelector<HTMLElement>('.picture');
-    if (picture) this.pictureSizes ??= watchPicture(picture);
+    if (picture) (this.layout ??= new PictureLayout(picture)).update(this.ui.serverCount);
     this.logs?.mount(root.querySelector('.logs-place'));
     markSection(this.ui);
     this.card.part?.settle(root);
@@ -239,7 +239,7 @@ export class Shell {
     this.pair.part?.close();
     this.setup.part?.comparison.close();
     this.side.dispose();
-    this.pictureSizes?.disconnect();
+    this.layout?.dispose();
   }
 
   render(): TemplateResult {

@@ -63,7 +63,7 @@ function radiusFor(width: number, span: number, servers: number): number {
   let closest = Infinity;
   for (let angle = step / 2; angle < Math.PI + step / 2; angle += step)
     closest = Math.min(closest, 2 * RING * Math.sin(step / 2) * Math.hypot(width * Math.cos(angle), span * Math.sin(angle)));
-  const wanted = Math.max(Math.min(width * 0.072, span * 0.098), Math.min(26, width * 0.095, span * 0.17));
+  const wanted = Math.max(Math.min(width * 0.082, span * 0.098), Math.min(26, width * 0.095, span * 0.145));
   const spacious = Math.max(closest * 0.28, Math.min(closest / 3, 26));
   return clamp(Math.min(wanted, spacious), clamp(closest / 2, CROWDED_RADIUS_MIN, RADIUS_MIN), RADIUS_MAX);
 }

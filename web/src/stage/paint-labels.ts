@@ -29,7 +29,8 @@ export function stageObstacles(ctx: CanvasRenderingContext2D, { servers, walls }
   const obstacles: Obstacle[] = (paintedPlates.get(ctx) ?? []).map((box) => ({ box, margin: 3 }));
   const { half, base, height } = crownOf(layout);
   for (const server of servers.items.slice(0, servers.count)) {
-    obstacles.push(disc(server.x, server.y, haloOf(layout)));
+    // A sign on the ring may be tied across the ring, but not across the disc.
+    obstacles.push(disc(server.x, server.y, haloOf(layout)), disc(server.x, server.y, layout.radius));
     const term = termPlace(server, layout);
     if (!layout.roomy) obstacles.push(disc(term.x, term.y, layout.termSize * 0.7));
     if (server.up && server.role === 'leader')

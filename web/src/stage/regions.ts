@@ -3,13 +3,20 @@
 import { type Box, clamp } from './geometry';
 
 /** The least room in which each is of use, in pixels. */
-const RING_MIN = { width: 230, height: 150 } as const;
+const RING_MIN = { width: 230, height: 130 } as const;
 const TABLE_MIN = { width: 310, height: 150 } as const;
 const PANEL_MIN = { width: 390, height: 250 } as const;
 /** The ring's share of a wide picture, and of an upright one. */
 const RING_SHARE = { beside: 0.44, above: 0.5 } as const;
 /** The table's share of its region while a panel is open. */
 const TABLE_SHARE = 0.44;
+/** A ring of this height leaves room for a wall between any two of five servers. */
+const RING_AMPLE_PX = 200;
+/** Its height over its width, with the legend. */
+const RING_ASPECT_MAX = 1.25;
+/** The smallest row of a log, and the lines above and below the logs. */
+const TABLE_ROW_PX = 21;
+const TABLE_FRAME_PX = 38;
 
 export interface Regions {
   readonly isUpright: boolean;
@@ -32,13 +39,22 @@ function withPanel(table: Box): Pick<Regions, 'table' | 'panel' | 'rest'> {
   return { table, rest: [x, y, width, kept], panel: [x, y + kept, width, height - kept] };
 }
 
-export function regionsFor(width: number, height: number): Regions {
+/** In a low picture, the ring gets what a row for each server leaves. */
+function ringHeight(height: number, servers: number): number {
+  const table = TABLE_FRAME_PX + servers * TABLE_ROW_PX;
+  const shared = height * RING_SHARE.above;
+  if (shared >= RING_AMPLE_PX) return shared;
+  return clamp(height - table, Math.min(RING_MIN.height, shared), RING_AMPLE_PX);
+}
+
+export function regionsFor(width: number, height: number, servers = 5): Regions {
   const hasWidth = width >= RING_MIN.width + TABLE_MIN.width;
   const isUpright = width < height * (hasWidth ? 1.25 : 1.8);
   if (isUpright) {
-    const ring = Math.round(clamp(RING_MIN.height, height * RING_SHARE.above, height * 0.6));
+    const ring = Math.round(ringHeight(height, servers));
     return { isUpright, ring: [0, 0, width, ring], ...withPanel([0, ring, width, height - ring]) };
   }
   const ring = Math.round(width * RING_SHARE.beside);
-  return { isUpright, ring: [0, 0, ring, height], ...withPanel([ring, 0, width - ring, height]) };
+  const round = Math.min(height, Math.round(ring * RING_ASPECT_MAX));
+  return { isUpright, ring: [0, 0, ring, round], ...withPanel([ring, 0, width - ring, height]) };
 }

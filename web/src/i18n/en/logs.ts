@@ -66,9 +66,9 @@ export const LOGS = spoken('logs', {
   },
   legend: {
     known: { sign: 'solid', long: 'this server knows it is committed', short: 'knows of commit' },
-    unknown: { sign: 'dashed', long: 'it does not', short: 'does not' },
+    unknown: { sign: 'dashed', long: 'it does not know', short: 'does not' },
     committed: { sign: 'underlined', long: 'committed in the cluster', short: 'committed' },
-    dot: { sign: 'dot', long: 'a confirmation; the leader must fill all dots', short: 'confirmed' },
+    dot: { sign: 'dot', long: 'one server confirmed it; all dots make a quorum', short: 'confirmed' },
     term: { sign: 'number and colour', long: 'term', short: 'term' },
     match: { sign: 'bar', long: 'matchIndex', short: 'matchIndex' },
     next: { sign: 'arrowhead', long: 'nextIndex', short: 'nextIndex' },

@@ -67,7 +67,7 @@ export const logs: Catalogue['logs'] = {
     known: { sign: '实色', long: '这台服务器知道它已提交', short: '知道已提交' },
     unknown: { sign: '虚线', long: '还不知道', short: '还不知道' },
     committed: { sign: '下划线', long: '已在集群中提交', short: '已提交' },
-    dot: { sign: '圆点', long: '一个确认；领导者需要填满所有圆点', short: '已确认' },
+    dot: { sign: '圆点', long: '一台服务器已确认；填满即达到多数派', short: '已确认' },
     term: { sign: '数字和颜色', long: '任期', short: '任期' },
     match: { sign: '竖线', long: 'matchIndex', short: 'matchIndex' },
     next: { sign: '箭头', long: 'nextIndex', short: 'nextIndex' },

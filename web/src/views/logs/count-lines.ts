@@ -3,6 +3,7 @@
 import type { Tally } from '../../engine-data';
 import { LOGS } from '../../i18n/en/logs';
 import type { ServerItem } from '../../stage/scene';
+import { isStuck } from '../partition/groups';
 import { leads } from './logs';
 import { fitting, joined, NOTHING, type Sheet, words } from './sheet';
 import type { Cell, Line } from './types';
@@ -11,8 +12,10 @@ const isReached = ({ voters, old = voters }: Tally): boolean => voters.have >= v
 
 function tallyAt({ logs }: Sheet, leader: ServerItem, index: number): Tally | undefined {
   const tally = index > leader.snapshotIndex ? logs.run.confirmations(leader.id, index) : null;
-  // An earlier configuration may have committed the entry. Nobody waits for the present one's quorum then.
-  return tally && (index > leader.commitIndex || isReached(tally)) ? tally : undefined;
+  if (!tally || index > leader.commitIndex) return tally ?? undefined;
+  // The dots of a committed entry would puzzle if they stem from before a cut, or from another configuration.
+  const isCutOff = logs.parts.some(({ group, servers }) => group && isStuck(group) && servers.includes(leader));
+  return isReached(tally) && !isCutOff ? tally : undefined;
 }
 
 function linesOfLeader(sheet: Sheet, leader: ServerItem, isAlone: boolean): Line[] {

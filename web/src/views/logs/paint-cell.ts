@@ -15,6 +15,7 @@ import type { Cell, PlacedLine, Tone } from './types';
 const DOTS_MAX = 5;
 /** The text size at which lines have their nominal width. */
 const UNIT_TEXT_PX = 12;
+const SOLID = { isKnown: true, isUnsaved: false };
 
 export interface Brush {
   readonly ctx: CanvasRenderingContext2D;
@@ -95,7 +96,7 @@ function paintDots(brush: Brush, box: Box, { have, needed }: Majority): void {
   const [x, y, width, height] = box;
   const { small } = brush.sizes;
   const tone = have >= needed ? 'good' : 'soft';
-  const pitch = Math.min(small * 1.05, (width - 3) / needed);
+  const pitch = Math.min(small * 1.05, (width * 0.8) / needed);
   if (needed > DOTS_MAX || pitch < small / 2)
     return write(brush, `${Math.min(have, needed)}/${needed}`, box, font(small), brush.colours[tone]);
   for (let at = 0; at < needed; at += 1)
@@ -159,8 +160,8 @@ export function paintSample(brush: Brush, sign: LogSign, x: number, middle: numb
   const box: Box = [x + 1, middle - size / 2 + 0.5, size - 1, size - 1];
   if (sign === 'committed') paintCommitMark(brush, x, middle, size);
   else if (sign === 'dot') paintDot(brush, x + size / 2, middle, size / 3, 'soft', true);
-  else if (sign === 'term')
-    write(brush, '1', [x + size / 4, middle - size * 0.6, size, size], font(size), brush.colours.ink);
+  else if (sign === 'term') write(brush, '1', box, font(size), paintFill(brush, box, 1, SOLID));
   else if (sign === 'match' || sign === 'next') paintProgress(brush, [x + 2, box[1], size / 2, size - 1], sign);
-  else paintFill(brush, box, 1, { isKnown: sign === 'known', isUnsaved: sign === 'unsaved' });
+  // Term 0 is grey, so nobody takes a colour for the sign.
+  else paintFill(brush, box, 0, { isKnown: sign === 'known', isUnsaved: sign === 'unsaved' });
 }

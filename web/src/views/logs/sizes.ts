@@ -50,7 +50,7 @@ function generous(text: number, textMin: number, width: number): Sizes {
 
 export function formsFor(width: number, textMin: number = TEXT_PX.min): Sizes[] {
   const smallest = Math.max(textMin, TEXT_PX.min);
-  const largest = clamp(Math.round(9 + width / 110), smallest, Math.max(smallest, TEXT_PX.max));
+  const largest = clamp(Math.round(Math.min(width / 35, 11 + width / 130)), smallest, Math.max(smallest, TEXT_PX.max));
   const forms: Sizes[] = [];
   for (let text = largest; text >= smallest; text -= 1) forms.push(generous(text, smallest, width));
   const usual = generous(smallest, smallest, width);

@@ -51,8 +51,8 @@ export class WholePicture {
 
   /** Builds the scene of the run's present moment. */
   look(run: Run, width: number, height: number, withTable = run.hasLogs): void {
-    const { ring, table } = regionsFor(width, height);
     const frame = run.look();
+    const { ring, table } = regionsFor(width, height, frame.serverCount);
     this.table = withTable ? table : undefined;
     this.layout = withTable
       ? layoutFor(ring[2], ring[3], frame.serverCount)
@@ -67,6 +67,9 @@ export class WholePicture {
     new EntryValues().fill(scene, run);
     this.stores.fill(scene, run, run.eventCount);
     const paintGroups = this.outlines.of(run, scene, layout, colours, options.labels !== 'none');
+    // The ring may be lower than the table beside it.
+    ctx.fillStyle = colours.stage;
+    if (table) ctx.fillRect(0, 0, table[0], table[3]);
     this.painter(ctx, scene, layout, colours, {
       ...NOTHING_MARKED(),
       evidence: new Set(evidence?.servers),
