@@ -1,9 +1,9 @@
 // What the parts of the benchmark share: a page to measure on, what its main thread did, and rows to print.
 import { execFileSync } from 'node:child_process';
 import { loadavg } from 'node:os';
+import { traceEvents } from './frame-costs.mjs';
 
 /** @typedef {import('../../web/src/raft-playground').RaftPlayground} RaftPlayground */
-/** @typedef {{ name: string; ph: string; tid: number; pid: number; dur?: number; tdur?: number; args?: { data?: { type?: string } } }} TraceEvent */
 
 /** @param {readonly number[]} numbers @param {number} share */
 export function quantile(numbers, share) {
@@ -39,28 +39,18 @@ export async function openPage(browser, address, density = 1, processors) {
 
 /**
  * What the page's main thread does meanwhile, in milliseconds of its own time: how long each animation frame's script takes,
- * how long each scroll event, and how long each task. Other programs on the machine do not count.
+ * and how long each task. Other programs on the machine do not count.
  * @param {import('@playwright/test').CDPSession} cdp
  * @param {() => Promise<unknown>} work
  */
 export async function traced(cdp, work) {
-  /** @type {TraceEvent[]} */
-  const events = [];
-  const collect = (/** @type {{ value: object[] }} */ { value }) => void events.push(.../** @type {TraceEvent[]} */ (value));
-  cdp.on('Tracing.dataCollected', collect);
-  await cdp.send('Tracing.start', { transferMode: 'ReportEvents', traceConfig: { includedCategories: ['devtools.timeline', 'toplevel'] } });
-  await work();
-  const complete = new Promise((done) => cdp.once('Tracing.tracingComplete', done));
-  await cdp.send('Tracing.end');
-  await complete;
-  cdp.off('Tracing.dataCollected', collect);
-  const own = (/** @type {TraceEvent} */ { tdur = 0 }) => tdur / 1000;
+  const events = await traceEvents(cdp, ['devtools.timeline', 'toplevel'], work);
+  const own = (/** @type {{ tdur?: number }} */ { tdur = 0 }) => tdur / 1000;
   const frames = events.filter(({ name }) => name === 'FireAnimationFrame');
   const threads = new Set(frames.map(({ pid, tid }) => `${pid} ${tid}`));
   const tasks = events.filter(({ name, pid, tid }) => name === 'ThreadControllerImpl::RunTask' && threads.has(`${pid} ${tid}`)).map(own);
   return {
     frames: frames.map(own),
-    scrolls: events.filter(({ name, args }) => name === 'EventDispatch' && args?.data?.type === 'scroll').map(own),
     tasks,
     long: tasks.filter((time) => time > LONG_MS).length,
   };

@@ -1,5 +1,5 @@
 // Seeking, 100x speed, rest and memory.
-import { begin, sceneOf } from './bench-frames.mjs';
+import { begin, sceneOf } from './bench-scenes.mjs';
 import { heapBytes, ms, openPage, quantile, row, table, traced, wasmBytes } from './bench-measure.mjs';
 
 /** @typedef {import('../../web/src/raft-playground').RaftPlayground} RaftPlayground */
@@ -47,7 +47,7 @@ export async function seek(browser, address) {
 /** @param {Browser} browser @param {string} address @param {number} seconds */
 export async function fast(browser, address, seconds) {
   console.log(`\nAt 100 times the speed of time, over ${seconds} s: animation frames beside those of the same page at rest, and what it says of its speed:\n`);
-  table([['servers/messages', ''], ['frames', 'right'], ['at rest', 'right'], ['script p95', 'right'], ['longest task', 'right'], ['virtual s a second', 'right'], ['says', '']]);
+  table([['servers/messages', ''], ['frames', 'right'], ['at rest', 'right'], ['longest task', 'right'], ['virtual s a second', 'right'], ['says', '']]);
   let over = 0;
   for (const name of ['9/200', '50/2,000']) {
     const { context, page, host, cdp } = await openPage(browser, address);
@@ -61,7 +61,7 @@ export async function fast(browser, address, seconds) {
     const resting = await count();
     const before = await host.evaluate((element) => (/** @type {RaftPlayground} */ (element).play(), /** @type {RaftPlayground} */ (element).time));
     let playing = 0;
-    const { frames, tasks, long } = await traced(cdp, async () => (playing = await count()));
+    const { tasks, long } = await traced(cdp, async () => (playing = await count()));
     const after = await host.evaluate((element) => /** @type {RaftPlayground} */ (element).time);
     const slowed = host.locator('.slowed');
     const says = (await slowed.count()) > 0 ? ((await slowed.textContent()) ?? '').trim() : 'nothing';
@@ -70,8 +70,7 @@ export async function fast(browser, address, seconds) {
     // Where time falls behind, it has to say so.
     const kept = long === 0 && (reached > 95 || says !== 'nothing');
     if (!kept) over += 1;
-    // Two scripts run in each frame: the page's and the one that counts.
-    row([name, playing, resting, ms(quantile(frames.filter((time) => time > 0.05), 0.95)), ms(Math.max(...tasks)), reached.toFixed(2), `${says}: ${kept ? 'kept' : 'over'}`]);
+    row([name, playing, resting, ms(Math.max(...tasks)), reached.toFixed(2), `${says}: ${kept ? 'kept' : 'over'}`]);
   }
   return over;
 }
@@ -104,7 +103,7 @@ export async function rest(browser, address, seconds) {
   return over;
 }
 
-/** Beside what the run itself takes, which grows with it and is thinned out at 64 MiB. */
+/** Once the checkpoints have filled their budget, only the run's logs grow. */
 const GROWTH_MAX = 0.05;
 
 /** @param {Browser} browser @param {string} address @param {number} minutes */

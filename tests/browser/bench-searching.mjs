@@ -1,7 +1,7 @@
-// Script per animation frame while a search goes on in the panel, beside the same with the panel open and no search.
+// The main thread's longest task while a search goes on in the panel, beside the same with the panel open and no search.
 import { availableParallelism } from 'node:os';
-import { begin, sceneOf } from './bench-frames.mjs';
-import { ms, openPage, quantile, row, table, traced } from './bench-measure.mjs';
+import { begin, sceneOf } from './bench-scenes.mjs';
+import { LONG_MS, ms, openPage, row, table, traced } from './bench-measure.mjs';
 
 /** @typedef {import('../../web/src/raft-playground').RaftPlayground} RaftPlayground */
 /** @typedef {{ name: string; fields?: Readonly<Record<string, string>>; everything?: boolean; processors?: number }} Kind */
@@ -34,8 +34,8 @@ async function search(page, host, { fields, everything }) {
 
 /** @param {import('@playwright/test').Browser} browser @param {string} address @param {number} seconds */
 export async function searching(browser, address, seconds) {
-  console.log(`\nScript per animation frame over ${seconds} s of play with the panel of searches open, in ms of the page's main thread:\n`);
-  table([['servers/messages', ''], ['search', ''], ['workers', 'right'], ['frames', 'right'], ['p50', 'right'], ['p95', 'right'], ['max', 'right'], ['longest task', 'right'], ['main thread', 'right'], ['budget', '']]);
+  console.log(`\nTasks over ${seconds} s of play with the panel of searches open, in ms of the page's main thread:\n`);
+  table([['servers/messages', ''], ['search', ''], ['workers', 'right'], ['frames', 'right'], ['longest task', 'right'], ['main thread', 'right'], ['budget', '']]);
   let over = 0;
   for (const scene of ['9/200', '50/2,000'].map(sceneOf)) {
     for (const kind of KINDS) {
@@ -49,12 +49,11 @@ export async function searching(browser, address, seconds) {
       const goesOn = page.workers().length === workers;
       await context.close();
       if (!goesOn) throw new Error(`the search ${kind.name} ended while it was measured`);
-      const p95 = quantile(found.frames, 0.95);
       const share = found.tasks.reduce((sum, time) => sum + time, 0) / (seconds * 10);
-      const kept = p95 <= scene.p95MsMax && found.long === 0;
+      const kept = found.long === 0;
       const judged = workers < availableParallelism();
       if (judged && !kept) over += 1;
-      row([scene.name, kind.name, workers, found.frames.length, ms(quantile(found.frames, 0.5)), ms(p95), ms(Math.max(...found.frames)), ms(Math.max(...found.tasks)), `${share.toFixed(1)} %`, judged ? `p95 <= ${scene.p95MsMax}: ${kept ? 'kept' : 'over'}` : 'more workers than processors: not judged']);
+      row([scene.name, kind.name, workers, found.frames.length, ms(Math.max(...found.tasks)), `${share.toFixed(1)} %`, judged ? `${LONG_MS} ms: ${kept ? 'kept' : 'over'}` : 'more workers than processors: not judged']);
     }
   }
   return over;

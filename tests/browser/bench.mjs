@@ -1,11 +1,9 @@
-// What the page costs, held against its budgets. Times are those of the page's main thread itself where that can be had, so other
-// programs on the machine matter little; frame intervals are not judged, as without a graphics processor they tell of the rasteriser.
+// Measures the page against its budgets. tests/bench/README.md describes the method.
 //   node bench.mjs [--check] [--only PART,...] [--seconds N] [--minutes N] [--rounds N] [--against DIR]
 // Parts:
-//   frames   script per animation frame with each view open: 5/20, 9/200 and 50/2,000 (servers/messages)
-//   drawing  the same while a loop is drawn, and while a server of a partitioned cluster is dragged
-//   searching  the same while a search goes on in its panel, by chance and through everything, beside the panel at rest
-//   logs     script per scroll event in the logs of 50 servers with thousands of entries
+//   frames   processor time of all browser processes per frame, as a multiple of a plain canvas's (--rounds, 3 if left out)
+//   searching  the longest task while a search goes on in its panel, by chance and through everything, beside the panel at rest
+//   long     a step back and advancing after 90 virtual minutes, as multiples of their cost after five
 //   seek     going anywhere in a run of ten minutes
 //   fast     100 times the speed of time: whether the page keeps drawing and says that it is slowed
 //   rest     paused, and playing while nobody sees it: no animation frame, no processor
@@ -20,8 +18,8 @@
 // With --check a figure over its budget ends in failure.
 import { edit } from './bench-edit.mjs';
 import { figures } from './bench-figures.mjs';
-import { drawing } from './bench-drawing.mjs';
-import { frames, logs } from './bench-frames.mjs';
+import { frames } from './bench-frames.mjs';
+import { longRun } from './bench-long-run.mjs';
 import { machine } from './bench-measure.mjs';
 import { recording } from './bench-recording.mjs';
 import { fast, memory, rest, seek } from './bench-run.mjs';
@@ -44,10 +42,9 @@ const against = option('against', '');
 
 /** @type {Record<string, (browser: import('@playwright/test').Browser, address: string) => Promise<number>>} */
 const PARTS = {
-  drawing: (browser, address) => drawing(browser, address, seconds),
-  frames: (browser, address) => frames(browser, address, seconds),
+  frames: (browser, address) => frames(browser, address, seconds, Number(option('rounds', '3'))),
   searching: (browser, address) => searching(browser, address, seconds),
-  logs,
+  long: longRun,
   seek,
   fast: (browser, address) => fast(browser, address, seconds),
   rest: (browser, address) => rest(browser, address, seconds),
