@@ -2,6 +2,7 @@
 
 import type {
   ClientOperation,
+  EntryState,
   EventRecord,
   Input,
   JumpKind,

@@ -4,8 +4,8 @@ import { type Box, clamp } from './geometry';
 
 /** The least room in which each is of use, in pixels. */
 const RING_MIN = { width: 230, height: 130 } as const;
-const TABLE_MIN = { width: 310, height: 150 } as const;
-const PANEL_MIN = { width: 390, height: 250 } as const;
+const TABLE_MIN = { width: 310, height: 206 } as const;
+const PANEL_MIN = { width: 390, height: 220 } as const;
 /** The ring's share of a wide picture, and of an upright one. */
 const RING_SHARE = { beside: 0.44, above: 0.5 } as const;
 /** The table's share of its region while a panel is open. */
@@ -35,7 +35,7 @@ function withPanel(table: Box): Pick<Regions, 'table' | 'panel' | 'rest'> {
     return { table, rest: [x, y, kept, height], panel: [x + kept, y, width - kept, height] };
   }
   if (height < TABLE_MIN.height + PANEL_MIN.height) return { table, panel: table, rest: undefined };
-  const kept = Math.round(Math.min(height * TABLE_SHARE, height - PANEL_MIN.height));
+  const kept = Math.round(Math.max(height * TABLE_SHARE, TABLE_MIN.height));
   return { table, rest: [x, y, width, kept], panel: [x, y + kept, width, height - kept] };
 }
 

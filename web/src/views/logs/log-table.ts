@@ -89,7 +89,7 @@ export class LogTable {
     const { table } = this.arrange(session);
     const wasMoving = slide.isMoving;
     slide.follow(before, table, timestamp);
-    const version = [versions.table, colours.stage, colours.ink, devicePixelRatio].join();
+    const version = [versions.table, this.room.height, colours.stage, colours.ink, devicePixelRatio].join();
     if (wasMoving || version !== versions.painted) this.paint(table, colours);
     versions.painted = version;
     if (slide.isMoving) queueMicrotask(() => ui.repaint());
