@@ -6,7 +6,7 @@ import { expect, type Playground } from './page';
 interface Room {
   /** The distinct heights of the strip. */
   readonly heights: number[];
-  /** The steps whose stage has less than 60 % of the window's width (40 % beside a panel) or half of its height. */
+  /** The steps whose picture has less than 60 % of the window's width or half of its height. */
   readonly smallStages: string[];
 }
 
@@ -58,15 +58,14 @@ export class LessonStrip {
         '[data-answer]',
         ...['show', 'watch', 'skip', 'accept', 'next'].map((name) => `[data-part="lesson-${name}"]`),
       ].join();
-      const stage = (strip.getRootNode() as ShadowRoot).querySelector('.stage') as HTMLElement;
+      const picture = (strip.getRootNode() as ShadowRoot).querySelector('.picture') as HTMLElement;
       const heights = new Set<number>();
       const smallStages = new Set<string>();
       const position = (): string => `step ${strip.dataset['step']}, ${strip.dataset['phase']}`;
       const measureStage = (): void => {
-        const { clientWidth, clientHeight } = stage;
-        const share = stage.parentElement?.querySelector('.side')?.checkVisibility() ? 0.4 : 0.6;
+        const { clientWidth, clientHeight } = picture;
         // The laboratory replaces the stage.
-        if (clientWidth > 0 && (clientWidth < share * innerWidth || clientHeight < 0.5 * innerHeight))
+        if (clientWidth > 0 && (clientWidth < 0.6 * innerWidth || clientHeight < 0.5 * innerHeight))
           smallStages.add(`${strip.ariaLabel}, ${position()}: ${clientWidth} x ${clientHeight}`);
       };
 

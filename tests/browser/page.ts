@@ -320,7 +320,7 @@ export class Playground {
   }
 
   logRow(id: number): Locator {
-    return this.host.locator(`.logs-row[data-server="${id}"]`);
+    return this.host.locator(`.logs-row[data-servers~="${id}"]`);
   }
 
   /** The cell of an index in a server's row, which is there while it is in sight. */

@@ -15,7 +15,7 @@ const LESSON = '.lesson-now';
 const WORKSHOP = '.workshop-title';
 
 export const PLACES = {
-  play: { address: '', section: 'Play', screen: '.page:not(:has(.guide, .workshop-title)) > .stage' },
+  play: { address: '', section: 'Play', screen: '.page:not(:has(.guide, .workshop-title)) > .picture' },
   learn: { address: '?learn', section: 'Learn', screen: '[data-page="learn"]' },
   practise: { address: '?practise', section: 'Practise', screen: '[data-page="practise"]' },
   code: { address: '?code', section: 'Code', screen: '[data-page="code"]' },

@@ -48,12 +48,11 @@ export async function pressAtRandom(lesson: HTMLElement, { seed, rounds, announc
     reported.add(where);
   };
 
-  /** The stage keeps 60 % of the window's width, or 40 % beside a panel, and half of its height. */
+  /** The picture keeps 60 % of the window's width and half of its height. */
   const checkStage = (): void => {
-    const { clientWidth = 0, clientHeight = 0 } = visible('.stage')[0] ?? {};
-    const share = visible('.side').length > 0 ? 0.4 : 0.6;
+    const { clientWidth = 0, clientHeight = 0 } = visible('.picture')[0] ?? {};
     // The laboratory replaces the stage.
-    if (clientWidth > 0 && (clientWidth < share * innerWidth || clientHeight < 0.5 * innerHeight))
+    if (clientWidth > 0 && (clientWidth < 0.6 * innerWidth || clientHeight < 0.5 * innerHeight))
       report(`a stage of ${clientWidth} x ${clientHeight}`);
   };
 

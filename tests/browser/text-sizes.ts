@@ -11,10 +11,13 @@ export function textsBelow(page: Page, minPx: number): Promise<string[]> {
       sizes.push([`canvas ${text}`, Number(/([\d.]+)px/.exec(this.font)?.[1])]);
       fillText.call(this, text, ...place);
     };
-    // Pausing paints the stage again.
+    // Pausing paints the ring again. The table of logs also needs a change, such as one of the density.
+    const density = Object.getOwnPropertyDescriptor(window, 'devicePixelRatio') as PropertyDescriptor;
+    window.devicePixelRatio += 1e-6;
     (host as HTMLElement & { pause(): void }).pause();
     await new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)));
     prototype.fillText = fillText;
+    Object.defineProperty(window, 'devicePixelRatio', density);
     if (sizes.length === 0) throw new Error('the stage was not painted');
 
     for (const element of host.shadowRoot?.querySelectorAll('*') ?? []) {
