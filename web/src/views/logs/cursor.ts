@@ -1,6 +1,7 @@
 /** The keyboard's place in the table. */
 
 import { clamp } from '../../stage/geometry';
+import type { Line } from './types';
 
 export interface Cursor {
   /** The position among the table's lines. */
@@ -15,6 +16,14 @@ export interface Extent {
   readonly last: number;
   /** The number of indexes in view. */
   readonly page: number;
+}
+
+/** Rows move, join and go. The cursor stays with its server, or else as near as it can. */
+export function carried({ line, index }: Cursor, before: readonly Line[], after: readonly Line[]): Cursor {
+  const { kind, servers: [server = 0] = [] } = before[line] ?? {};
+  const isSame = (other?: Line): boolean => other?.kind === kind && Boolean(other?.servers.includes(server));
+  const found = isSame(after[line]) ? line : after.findIndex(isSame);
+  return { line: found >= 0 ? found : clamp(line, 0, after.length - 1), index };
 }
 
 /** Where a key leads; undefined if the table has no use for it. */

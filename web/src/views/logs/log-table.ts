@@ -10,6 +10,7 @@ import styles from '../../styles/logs.css';
 import { adopt } from '../../ui/adopt-styles';
 import type { Colours } from '../../ui/theme';
 import { arrangeTable } from './arrange';
+import { carried } from './cursor';
 import { Logs } from './logs';
 import { gridRows, gridSurroundings } from './overlay';
 import { pageOptions } from './page-options';
@@ -103,6 +104,8 @@ export class LogTable {
     const { ui, drawn, grid, latest, versions, input } = this;
     if (!drawn || this.room.width <= 0) return;
     const { logs, table, options } = drawn;
+    if (input.cursor && this.described)
+      input.cursor = carried(input.cursor, linesOf(this.described.table), linesOf(table));
     const lit = ui.stage?.litServers ?? [];
     const version = JSON.stringify([versions.arranged, input.cursor, lit]);
     if (version === versions.described) return;
