@@ -205,7 +205,7 @@ export class Shell {
     markSection(this.ui);
     this.card.part?.settle(root);
     this.side.mount(root);
-    this.timeline.adoptStyles(root);
+    this.timeline.afterRender(root);
   }
 
   /** With each frame: what is drawn as smoothly as the stage. */

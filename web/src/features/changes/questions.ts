@@ -1,5 +1,6 @@
 /** The questions: the engine's cases with their words, and any three numbers of quorums. */
 
+import { majorityOf } from '../../i18n/majority';
 import { type Case, CASES, type Expected } from '../../programs/whatif/cases';
 import { quorumEdits } from '../../programs/whatif/edits';
 import type { Quorums } from '../../programs/whatif/types';
@@ -19,8 +20,6 @@ export const SERVERS = { least: 3, most: 7 } as const;
 export const QUORUM_LEAST = 2;
 
 export const QUESTIONS: readonly Question[] = ROWS.flatMap(({ name }) => CASES.filter(({ id }) => id === name));
-
-const majorityOf = (servers: number): number => Math.floor(servers / 2) + 1;
 
 /** Safety needs every election to overlap every election and every commit. */
 function reasoning({ servers, votes, copies }: Quorums): readonly [Expected, why: string] {

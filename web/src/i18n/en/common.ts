@@ -1,9 +1,8 @@
 /** The texts of what is there at first sight, in one place; each late part has a file of its own beside this one. */
 
+import { majorityOf } from '../majority';
 import { spoken } from '../registry';
 import { listed, plural } from './grammar';
-
-const majority = (voters: number): number => Math.floor(voters / 2) + 1;
 
 export const WORDS = spoken('page', {
   title: 'Raft Playground',
@@ -68,7 +67,7 @@ export const WORDS = spoken('page', {
   /** Over a server on the stage that is no plain voter. */
   marks: { voter: '', old_voter: 'leaving', learner: 'learner', none: 'not a member' },
   twoMajorities: (old: number, now: number) =>
-    `joint consensus: ${majority(old)} of ${old} old and ${majority(now)} of ${now} new voters needed`,
+    `joint consensus: ${majorityOf(old)} of ${old} old and ${majorityOf(now)} of ${now} new voters needed`,
   panels: {
     logs: 'Logs',
     events: 'Events',

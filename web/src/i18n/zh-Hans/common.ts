@@ -1,9 +1,8 @@
 /** 首屏的文字。 */
 
+import { majorityOf } from '../majority';
 import type { Catalogue } from '../catalogue';
 import { sceneText, sceneTitle } from './scenes';
-
-const majority = (voters: number): number => Math.floor(voters / 2) + 1;
 
 /** "S3"，"S1 和 S2"，"S1、S2 和 S4"。 */
 export const listed = (names: readonly string[]): string => (names.length < 2 ? (names[0] ?? '') : `${names.slice(0, -1).join('、')} 和 ${names[names.length - 1]}`);
@@ -57,7 +56,7 @@ export const page: Catalogue['page'] = {
   roles: { follower: '跟随者', pre_candidate: '预候选人', candidate: '候选人', leader: '领导者' },
   memberships: { voter: '投票成员', old_voter: '即将离开（旧投票成员）', learner: '学习者', none: '非成员' },
   marks: { voter: '', old_voter: '即将离开', learner: '学习者', none: '非成员' },
-  twoMajorities: (old, now) => `联合共识：需要 ${old} 个旧投票成员中的 ${majority(old)} 个，以及 ${now} 个新投票成员中的 ${majority(now)} 个`,
+  twoMajorities: (old, now) => `联合共识：需要 ${old} 个旧投票成员中的 ${majorityOf(old)} 个，以及 ${now} 个新投票成员中的 ${majorityOf(now)} 个`,
   panels: {
     logs: '日志',
     events: '事件',

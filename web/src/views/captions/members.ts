@@ -2,6 +2,7 @@
 
 import { CAPTIONS } from '../../i18n/en/captions';
 import { type EntryId, n } from '../../i18n/event-fields';
+import { majorityOf } from '../../i18n/majority';
 import type { Members } from '../../raft-playground';
 import type { ServerItem } from '../../stage/scene';
 import { cutOffText } from './connectivity';
@@ -11,8 +12,6 @@ import type { Situation } from './situation';
 
 /** A change is out of date once the log has grown by this many entries. */
 const LATER_ENTRIES_MAX = 16;
-
-const majorityOf = (voters: readonly number[]): number => Math.floor(voters.length / 2) + 1;
 
 /** The configuration of the newest leader, if it comes from an entry between these indexes. */
 function membersSetIn(first: number, last: number, now: Situation, leader: ServerItem): Members | undefined {
@@ -30,10 +29,14 @@ function membersCaption({ voters, old_voters, learners }: Members, usual: string
   const words = CAPTIONS.members;
   const { why } = words;
   if (old_voters)
-    return { text: words.joint, detail: words.bothMajorities(majorityOf(old_voters), majorityOf(voters)), why };
+    return {
+      text: words.joint,
+      detail: words.bothMajorities(majorityOf(old_voters.length), majorityOf(voters.length)),
+      why,
+    };
   const newcomer = now.events.filter(({ kind }) => kind === 'server_appeared').pop()?.server ?? 0;
   const text = learners.includes(newcomer) ? words.learns(newcomer) : usual;
-  return { text, detail: words.voters(voters.length, majorityOf(voters)), why };
+  return { text, detail: words.voters(voters.length, majorityOf(voters.length)), why };
 }
 
 export function membersAppended({ fields }: KeyEvent, now: Situation, leader: ServerItem): Caption | undefined {

@@ -3,6 +3,7 @@
 import { propertyName } from '../../engine/properties';
 import { CAPTIONS } from '../../i18n/en/captions';
 import { because, type DecisionOf, type EntryId, type Fields, n, rounded, tally } from '../../i18n/event-fields';
+import { majorityOf } from '../../i18n/majority';
 import { serverNames, WORDS } from '../../i18n/format';
 import { harmText } from '../../i18n/harm-text';
 import { shorten } from '../../stage/entry-values';
@@ -150,7 +151,7 @@ function candidate(event: KeyEvent, now: Situation, server: ServerItem): Caption
 /** The size of the event's quorum, if it is a plain majority of the current cluster. */
 function plainQuorum(counted: unknown, now: Situation): number | undefined {
   const { voters, old } = tally(counted);
-  return now.allVote && !old && voters.needed === Math.floor(now.scene.voters / 2) + 1 ? voters.needed : undefined;
+  return now.allVote && !old && voters.needed === majorityOf(now.scene.voters) ? voters.needed : undefined;
 }
 
 function elected(event: KeyEvent, now: Situation, server: ServerItem): Caption | undefined {

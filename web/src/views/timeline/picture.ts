@@ -4,6 +4,7 @@ import { html, nothing, svg, type TemplateResult } from 'lit';
 import type { Bookmark } from '../../engine/bookmarks';
 import type { Mark } from '../../engine/timeline-marks';
 import { PAST } from '../../i18n/en/timeline';
+import { measure } from '../../stage/text-width';
 import { FONT, termColour } from '../../ui/theme';
 import { type Label, layOutLabels, TICK_GAP_PX } from './action-labels';
 import { type Name, RANK } from './action-names';
@@ -17,16 +18,8 @@ const BASELINE_PX = 11;
 const TICK_PX = 3;
 const TEXT_PX = 12;
 
-let ruler: CanvasRenderingContext2D | null = null;
-
-/** Measures on a canvas, which needs no layout. It assumes the boldest text of the timeline. */
-function textWidth(text: string): number {
-  if (!ruler) {
-    ruler = document.createElement('canvas').getContext('2d');
-    if (ruler) ruler.font = `600 ${TEXT_PX}px ${FONT}`;
-  }
-  return ruler?.measureText(text).width ?? Infinity;
-}
+/** It assumes the boldest text of the timeline. */
+const textWidth = (text: string): number => measure(text, `600 ${TEXT_PX}px ${FONT}`);
 
 const strokes = (places: readonly number[], top: number, bottom: number): string =>
   places.map((x) => `M${x} ${top}V${bottom}`).join('');

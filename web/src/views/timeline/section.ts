@@ -43,8 +43,8 @@ export class TimelineSection {
     return this.timeLine?.branches(this.view);
   }
 
-  /** After rendering. */
-  adoptStyles(root: ParentNode): void {
+  /** Adopts the styles, and starts measuring the track. */
+  afterRender(root: ParentNode): void {
     if (this.timeLine) this.parts.unasked(this.past)?.adoptStyles(root);
     this.timeLine?.observeTrack(root);
   }
