@@ -199,3 +199,16 @@ test('an explained sign keeps its place, stays for a while, and then leaves', ()
   assert.equal(lineAt(380, KIND.appendReply), 'heartbeat,,yes,');
   assert.equal(lineAt(0), ',,,');
 });
+
+test('signs at one place move apart along their link, and then stay', () => {
+  const halfway = { from: 1, to: 3, kind: KIND.vote, term: 2, sinceSent: 50, wholeWay: 100, untilEnd: 100 };
+  const scene = sceneOf({ servers: RING, messages: [1, 2].map((id) => ({ ...halfway, id })) });
+  const [first, second] = [scene.messages.at(0), scene.messages.at(1)];
+  const { x, y, dx, dy } = first;
+  const spread = () => new MessageLabels().spread(BLIND, scene, LAPTOP, []);
+  assert.equal(spread(), true);
+  assert.deepEqual([first.x, first.y], [x, y]);
+  const [along, across] = [(second.x - x) * dx + (second.y - y) * dy, (second.x - x) * dy - (second.y - y) * dx];
+  assert.ok(Math.abs(along) > 20 && Math.abs(along) < 40 && Math.abs(across) < 0.1, `${along}, ${across}`);
+  assert.equal(spread(), false);
+});

@@ -5,6 +5,7 @@ import type { ServerState } from '../src/engine/types';
 import { ServerItem } from '../src/stage/scene';
 import { sectionsOf } from '../src/views/server/fields';
 import { ofFrame, type StateView } from '../src/views/server/server-state';
+import { variablesOf } from '../src/views/server/variables';
 import { DEFINITIONS, STATE } from '../src/i18n/en/state';
 import { frameOf } from './frames';
 
@@ -105,4 +106,15 @@ test('a leader’s lease is shown by the leader’s own clock; other servers hav
   assert.equal(lease(undefined), undefined);
   assert.equal(lease(null), STATE.lease.none);
   assert.equal(lease(20_000), 'until 20.0 ms by its own clock: 7.5 ms from now');
+});
+
+test('a leader lists few followers one by one, and many in ranges', () => {
+  const matchIndex = (...matches: number[]) => {
+    // S3 leads.
+    const followers = matches.map((match, at) => ({ id: at < 2 ? at + 1 : at + 2, match }));
+    return Object.fromEntries(variablesOf(view({ id: 3 }, { followers: followers as never })))['matchIndex'];
+  };
+  assert.equal(matchIndex(4, 4, 4, 2), 'S1:4 S2:4 S4:4 S5:2');
+  assert.equal(matchIndex(4, 4, 4, 2, 2, 2), 'S1–2:4 S4:4 S5–7:2');
+  assert.equal(matchIndex(1, 2, 3, 4, 5, 6, 7, 8, 9), '1–9');
 });

@@ -156,8 +156,11 @@ test('ring and table divide the picture, and a panel takes room only from the ta
     [a, b].every((box) => holds(whole, box) && area(box) > 0) && !overlap(a, b) && area(a) + area(b) === area(whole);
   for (let width = 280; width <= 2_600; width += 37)
     for (let height = 160; height <= 1_400; height += 41) {
-      const { ring, table, panel, rest } = regionsFor(width, height);
-      assert.ok(divide([0, 0, width, height], ring, table), `${width}x${height}`);
+      const { isUpright, ring, table, panel, rest } = regionsFor(width, height);
+      // Beside the table, a narrow ring does not take its whole column.
+      const share: Box = isUpright ? ring : [0, 0, ring[2], height];
+      assert.ok(holds(share, ring) && ring[3] >= Math.min(share[3], ring[2]), `${width}x${height}`);
+      assert.ok(divide([0, 0, width, height], share, table), `${width}x${height}`);
       if (rest) assert.ok(divide(table, rest, panel), `${width}x${height}`);
       else assert.deepEqual(panel, table);
     }

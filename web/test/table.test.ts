@@ -56,7 +56,7 @@ test('a cut splits the table, and each part has its label, count, answers and bu
       '2 of 5: waits',
       'S1: [no-op]_ [x=1]_ x=2 .',
       'S2: [no-op]_ [x=1]_ x=2 .',
-      'counted: 5/3 5/3 2/3 .',
+      'counted: . . 2/3 .',
       'client: . OK waits .',
     ],
   ]);

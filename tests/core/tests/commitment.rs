@@ -86,6 +86,25 @@ fn figure_8_without_the_rule_a_committed_entry_is_replaced() {
 }
 
 #[test]
+fn figure_8_c_a_leader_counts_only_the_entry_of_its_own_term() {
+    let counted = |cluster: &Cluster, id, index| {
+        let tally = cluster.server(id).confirmations(Index(index))?;
+        Some((tally.voters.have, tally.voters.needed))
+    };
+    let mut cluster = up_to_c(&as_in_the_figures());
+    assert_eq!(counted(&cluster, 1, 2), None, "of an older term");
+    assert_eq!(counted(&cluster, 1, 3), Some((1, 3)));
+    assert_eq!(counted(&cluster, 1, 4), None, "past the end");
+    cluster.wake(1);
+    cluster.deliver_among(&[1, 2]);
+    assert_eq!(counted(&cluster, 1, 3), Some((2, 3)));
+    assert_eq!(counted(&cluster, 2, 3), None, "a follower");
+
+    let careless = up_to_c(&without(Rule::CommitOnlyOwnTermByCount, as_in_the_figures()));
+    assert_eq!(counted(&careless, 1, 2), Some((3, 3)));
+}
+
+#[test]
 fn a_deposed_leader_completes_a_commitment_safely() {
     // S1 leads term 1 behind a wall with S2 and S3's acknowledgements on their way; S4 wins term 2 meanwhile.
     let mut cluster = Cluster::with_logs(0, &[&[], &[], &[], &[], &[]], &as_in_the_figures()).unwrap();

@@ -50,7 +50,7 @@ const GRID_STEPS = 24;
 
 export const disc = (x: number, y: number, radius: number): Obstacle => ({ box: [x, y, 0, 0], margin: radius });
 
-function clears(label: Box, { box, margin }: Obstacle): boolean {
+export function clears(label: Box, { box, margin }: Obstacle): boolean {
   const across = Math.max(0, box[0] - label[0] - label[2], label[0] - box[0] - box[2]);
   const down = Math.max(0, box[1] - label[1] - label[3], label[1] - box[1] - box[3]);
   return across * across + down * down > margin * margin;

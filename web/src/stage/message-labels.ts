@@ -14,12 +14,16 @@ import {
   setLabelFont,
   stageObstacles,
   traceLabel,
+  writtenOnStage,
 } from './paint-labels';
 import { hueOf, paintMessage, signSize } from './paint-messages';
 import type { MessageItem, Scene } from './scene';
+import { spreadSigns } from './sign-places';
 
 /** More labels than this cannot be read, and their placement would overrun a frame. */
 const LABELS_MAX = 24;
+/** More signs than this find no places near their links. */
+const SPREAD_MAX = 40;
 /** The room of a sign, in its own units. */
 const SIGN_RADIUS = 10;
 /** As a share of the way. */
@@ -64,6 +68,13 @@ export class MessageLabels {
   boxes: ReadonlyMap<number, Box> = new Map();
   /** The latest placements by their inputs. A picture needs at most two. */
   private readonly placements = new Map<boolean, { inputs: string; labels: Label[] }>();
+
+  /** Moves signs apart, and off what has just been painted. Returns whether any has moved. */
+  spread(ctx: CanvasRenderingContext2D, scene: Scene, layout: Layout, taken: readonly Box[]): boolean {
+    if (scene.messages.count > SPREAD_MAX) return false;
+    const others = taken.map((box) => ({ box, margin: 0 }));
+    return spreadSigns(scene, layout, [...writtenOnStage(ctx, scene, layout), ...others]);
+  }
 
   paint(ctx: CanvasRenderingContext2D, scene: Scene, layout: Layout, colours: Colours, labelling: Labelling): void {
     const labels = this.arrange(ctx, scene, layout, labelling);

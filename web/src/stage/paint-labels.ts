@@ -24,18 +24,26 @@ export function labelWidths(ctx: CanvasRenderingContext2D, texts: readonly strin
   return texts.map((text) => Math.ceil(textWidth(ctx, text, ctx.font) + size * 1.3));
 }
 
-/** Servers with their crowns, the plates as last painted, and the handles of walls. */
-export function stageObstacles(ctx: CanvasRenderingContext2D, { servers, walls }: Scene, layout: Layout): Obstacle[] {
+/** What has to stay readable: servers with their crowns and terms, and the plates as last painted. */
+export function writtenOnStage(ctx: CanvasRenderingContext2D, { servers }: Scene, layout: Layout): Obstacle[] {
   const obstacles: Obstacle[] = (paintedPlates.get(ctx) ?? []).map((box) => ({ box, margin: 3 }));
   const { half, base, height } = crownOf(layout);
   for (const server of servers.items.slice(0, servers.count)) {
-    // A sign on the ring may be tied across the ring, but not across the disc.
-    obstacles.push(disc(server.x, server.y, haloOf(layout)), disc(server.x, server.y, layout.radius));
+    obstacles.push(disc(server.x, server.y, layout.radius));
     const term = termPlace(server, layout);
     if (!layout.roomy) obstacles.push(disc(term.x, term.y, layout.termSize * 0.7));
     if (server.up && server.role === 'leader')
       obstacles.push({ box: [server.x - half, server.y - base - height, 2 * half, height], margin: 4 });
   }
+  return obstacles;
+}
+
+/** Labels also keep clear of the servers' rings, and of the handles of walls. */
+export function stageObstacles(ctx: CanvasRenderingContext2D, scene: Scene, layout: Layout): Obstacle[] {
+  const { servers, walls } = scene;
+  const obstacles = writtenOnStage(ctx, scene, layout);
+  // A sign on the ring may be tied across the ring, but not across the disc. So each is an obstacle of its own.
+  for (const { x, y } of servers.items.slice(0, servers.count)) obstacles.push(disc(x, y, haloOf(layout)));
   for (const { ax, ay, bx, by } of walls.items.slice(0, walls.count))
     obstacles.push(disc(ax, ay, WALL_END_PX), disc(bx, by, WALL_END_PX));
   return obstacles;

@@ -36,6 +36,8 @@ const ROLE_WIDTH = 1.62;
 const VALUE_WIDTH = 1.4;
 /** In a smaller disc, a role's word takes the place of the value. */
 const FOUR_LINES_RADIUS_MIN = 34;
+/** In a smaller disc, "candidate" cannot be read. The plate with its votes shows the role. */
+const CANDIDATE_RADIUS_MIN = 26;
 /** The heights of two, three and four lines above and below a disc's centre, in radii. */
 const LINES = [[-0.18, 0.3], [-0.44, 0.04, 0.47], [-0.58, -0.19, 0.16, 0.52]];
 /** A learner's disc, beside a voter's. */
@@ -180,8 +182,9 @@ function paintName(ctx: CanvasRenderingContext2D, server: ServerItem, r: number,
     return '';
   }
   // The fill and the crown show a follower and a leader. Any other state takes a line.
-  const plain = server.up && !server.paused && !asksForVotes(server);
-  const value = plain || r >= Math.max(FOUR_LINES_RADIUS_MIN, 2.8 * layout.textMin) ? server.stored?.disc : undefined;
+  const votesSuffice = server.role === 'candidate' && server.countsVotes && r < CANDIDATE_RADIUS_MIN;
+  const plain = server.up && !server.paused && (votesSuffice || !asksForVotes(server));
+  const value = (plain && !votesSuffice) || r >= Math.max(FOUR_LINES_RADIUS_MIN, 2.8 * layout.textMin) ? server.stored?.disc : undefined;
   const lines = LINES[Number(!plain) + Number(!!value)] as number[];
   const lineY = (line: number): number => y + r * (lines.at(line) as number);
   ctx.fillText(`S${server.id}`, x, lineY(0));

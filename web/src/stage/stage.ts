@@ -173,9 +173,21 @@ export class Stage {
     const isLabelled = (id: number): boolean => !!this.labels && (all || id === chosen || id === pointed);
     ctx.setTransform(this.density, 0, 0, this.density, 0, 0);
     this.paintOn(ctx, colours, isLabelled);
+    const fixed = [...(this.client?.boxes ?? []), ...(all ? this.buttonBoxes() : [])];
+    // The plates are known only once they are painted, and marks on a message have to follow its sign.
+    if (all && this.labels?.spread(ctx, this.scene, this.layout, fixed)) this.paintOn(ctx, colours, isLabelled);
     this.partition?.paintAbove(ctx, colours);
-    const taken = [this.client?.boxes, this.painter.labels].flatMap((boxes) => boxes ?? []);
+    const taken = [...fixed, ...(this.painter.labels ?? [])];
     this.labels?.paint(ctx, this.scene, this.layout, colours, { chosen, pointed, all, lit: this.litRow, taken });
+  }
+
+  /** The buttons that an element without a deck has in the ring's corner. */
+  private buttonBoxes(): Box[] {
+    return [...(this.root.closest('.page')?.querySelectorAll(':scope > :is(.lone-more, .lone-play)') ?? [])].map((button) => {
+      const [stage, { x, y, width, height }] = [this.root.getBoundingClientRect(), button.getBoundingClientRect()];
+      const scale = this.width / stage.width;
+      return [(x - stage.x) * scale, (y - stage.y) * scale, width * scale, height * scale];
+    });
   }
 
   /** As it is seen, on any ground. An export has no labels, and every message in detail. */

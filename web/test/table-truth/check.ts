@@ -94,9 +94,10 @@ class RunCheck {
       const [rows, counts] = [own('log'), own('count')];
       this.same(`the number of rows of S${server.id}`, rows.length, 1);
       if (!leads(server)) this.same(`the count of S${server.id}`, counts, []);
+      const isStuck = table.parts.some(({ tone, group }) => tone === 'warning' && group?.servers.includes(server.id));
       for (const { index } of table.head.cells) {
         this.checkEntry(server, index, rows[0] as Line);
-        if (leads(server)) this.checkDots(server, index, counts);
+        if (leads(server)) this.checkDots(server, index, counts, isStuck);
       }
     }
     if (!this.state.violation) this.checkAnswers(table);
@@ -146,15 +147,15 @@ class RunCheck {
     this.reach('merged rows', sharers.length > 1);
   }
 
-  private checkDots(leader: ServerState, index: number, lines: readonly Line[]): void {
+  private checkDots(leader: ServerState, index: number, lines: readonly Line[], isStuck: boolean): void {
     const where = `index ${index} of S${leader.id}`;
     const contents = lines.map((line) => contentAt(line, index));
     const dots = contents.flatMap((it) => (it.kind === 'dots' ? { have: it.have, needed: it.needed } : []));
     const counts = countsOf(leader, index, this.rulesOff);
     const entry = entryAt(leader, index);
     const isOpen = index > leader.commit_index;
-    // An entry that an earlier configuration has committed waits for nobody.
-    this.same(`the count at ${where}`, dots, isOpen || areFull(counts) ? counts : []);
+    // An entry that was committed before a cut, or by an earlier configuration, waits for nobody.
+    this.same(`the count at ${where}`, dots, isOpen || (areFull(counts) && !isStuck) ? counts : []);
     const isSkipped = entry !== undefined && isOpen && counts.length === 0;
     this.same(
       `"not counted" at ${where}`,
@@ -162,7 +163,7 @@ class RunCheck {
       isSkipped,
     );
     if (!entry) return;
-    this.checkCommit(leader, index, areFull(dots));
+    this.checkCommit(leader, index, areFull(counts));
     if (!isOpen) return;
 
     const hasConfirmed = (id: number): boolean => (leader.match_index?.[id] ?? 0) >= index;

@@ -40,7 +40,7 @@ function arrangeAs(logs: Logs, options: TableOptions, sizes: Sizes): Table {
 }
 
 /** The most generous form that fits, or else the smallest. */
-export function arrangeTable(logs: Logs, options: TableOptions): Table {
+function arrangeToFit(logs: Logs, options: TableOptions): Table {
   const mayFit = ({ mergesRows, row }: Sizes): boolean => mergesRows || logs.servers.length * row < options.height;
   const forms = formsFor(options.width, options.textMin).filter(mayFit);
   const smallest = forms.pop() as Sizes;
@@ -49,4 +49,13 @@ export function arrangeTable(logs: Logs, options: TableOptions): Table {
     if (table.height <= options.height) return table;
   }
   return arrangeAs(logs, options, smallest);
+}
+
+/** Where the variables of a selected server take the table's space, buttons, answers and labels go before any log does. */
+export function arrangeTable(logs: Logs, options: TableOptions): Table {
+  const whole = arrangeToFit(logs, options);
+  if (whole.height <= options.height || options.selected?.size !== 1) return whole;
+  const plain: TableOptions = { ...options, write: '', hidesClient: true };
+  const smaller = [arrangeToFit(logs, plain), arrangeToFit(logs, { ...plain, labels: 'none' })];
+  return smaller.find(({ height }) => height <= options.height) ?? whole;
 }

@@ -88,9 +88,9 @@ export function placePart(sheet: Sheet, part: Part, top: number): PlacedPart {
   const button = label.title ? writeButton(sheet, bottom) : undefined;
   if (label.title) {
     const right = button ? button.box[0] - gap : options.width - padding;
-    const room: Box = [padding, bottom, right - padding, Math.max(TARGET_PX, sizes.heading - gap)];
+    const room: Box = [padding, bottom, right - padding, button?.box[3] ?? sizes.line];
     notes.push(...headingNotes(sheet, label, sizes.alignsAnswers ? [] : answers.listed, room));
-    bottom += sizes.heading;
+    bottom += button ? sizes.heading : sizes.line + gap;
   }
 
   const besideNames = (height: number): Box => [padding + names, bottom, options.width - 2 * padding - names, height];

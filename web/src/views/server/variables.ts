@@ -10,16 +10,27 @@ import { readState, type StateView } from './server-state';
 
 /** The table has the log. */
 const SHOWN: readonly Term[] = ['currentTerm', 'votedFor', 'commitIndex', 'lastApplied'];
-/** For more followers, only the lowest and the highest value fit. */
+/** For more followers, neighbours with the same value are listed together. */
+const SINGLE_MAX = 4;
+/** For more items, only the lowest and the highest value fit. */
 const LISTED_MAX = 8;
 
 type Variable = readonly [name: Term, value: string];
 
+const range = (low: number, high: number): string => (low === high ? `${low}` : `${low}–${high}`);
+
+/** Such as "S1:4 S3:2", "S1–3:4 S5–9:2" or "2–4". */
 function ofFollowers({ followers }: StateView, which: 'next' | 'match'): string {
-  if (followers.length <= LISTED_MAX)
-    return followers.map((follower) => `S${follower.id}:${follower[which]}`).join(' ');
+  const items: { first: number; last: number; value: number }[] = [];
+  for (const { id, [which]: value } of followers) {
+    const before = items.at(-1);
+    if (followers.length > SINGLE_MAX && before?.last === id - 1 && before.value === value) before.last = id;
+    else items.push({ first: id, last: id, value });
+  }
+  if (items.length <= LISTED_MAX)
+    return items.map(({ first, last, value }) => `S${range(first, last)}:${value}`).join(' ');
   const values = followers.map((follower) => follower[which]);
-  return [...new Set([Math.min(...values), Math.max(...values)])].join('–');
+  return range(Math.min(...values), Math.max(...values));
 }
 
 /** A crashed server has only what is on its disk, and only a leader has the two lists. */
