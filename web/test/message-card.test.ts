@@ -244,3 +244,20 @@ test('an outdated TimeoutNow says why it is ignored', () => {
   run.apply({ kind: 'time_out', server: 2 });
   assert.deepEqual(linesOf(readNext(run, 'TimeoutNow')), ['S2 ignores it: term 2 is lower than its own term 3.']);
 });
+
+test('a reply to a chunk of a snapshot says what the leader learns', () => {
+  const options = { snapshot_every: 2, snapshot_chunk_bytes: 4 };
+  const run = start({ version: 3, servers: 3, options, initial: { servers: [LEADER] } });
+  run.apply({ kind: 'crash', server: 3 });
+  for (const value of ['a=1', 'b=2', 'c=3', 'd=4']) run.apply({ kind: 'propose', server: 1, value });
+  run.pass(500_000);
+  run.apply({ kind: 'restart', server: 3 });
+  const lines = new Set<string>();
+  for (let step = 0; step < 100; step += 1) {
+    run.pass(4_000);
+    const replies = run.state().messages_in_flight.filter(({ name }) => name === 'InstallSnapshot reply');
+    for (const { id } of replies) linesOf(read(run, { by: 'message', number: id })).forEach((line) => lines.add(line));
+  }
+  assert.ok(lines.has('S1 learns how much of the snapshot S3 has.'), [...lines].join('\n'));
+  assert.ok(!lines.has('S1 decides nothing.'));
+});

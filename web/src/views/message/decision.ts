@@ -193,7 +193,7 @@ function sendLines({ from }: MessageReading, { sends, saves_first }: Reception):
 }
 
 /** The reason for a reception without any step. The service around raft-core records none. */
-function idleText({ from, to: me, status, fields }: MessageReading, { before, sends }: Reception): string {
+function idleText({ name, from, to: me, status, fields }: MessageReading, { before, sends }: Reception): string {
   if (!before) return CARD.steps.outdated;
   if (!before.up) return CARD.steps.crashed(me);
   const isHeldUp = before.paused || before.step_ms > 0 || before.backlog > 0;
@@ -201,7 +201,9 @@ function idleText({ from, to: me, status, fields }: MessageReading, { before, se
   if (from === 0 && before.role !== 'leader' && sends.length > 0) return CARD.steps.notLeader(me);
   if (sends.length > 0) return '';
   const term = Number(fields['term']);
-  return term < before.current_term ? CARD.steps.oldTerm(me, term, before.current_term) : CARD.steps.idle(me);
+  if (term < before.current_term) return CARD.steps.oldTerm(me, term, before.current_term);
+  const isSnapshotReply = name === 'InstallSnapshot reply' && before.role === 'leader';
+  return isSnapshotReply ? CARD.steps.snapshotProgress(me, from) : CARD.steps.idle(me);
 }
 
 /** In the past tense for a message that has ended. */

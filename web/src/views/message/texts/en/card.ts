@@ -72,6 +72,7 @@ export const CARD = translatable({
     notLeader: (me: number) => `S${me} is not the leader, so it refuses.`,
     crashed: (me: number) => `S${me} has crashed, so the message is lost.`,
     queued: (me: number) => `S${me} is paused or slow, so the message waits in its queue.`,
+    snapshotProgress: (me: number, from: number) => `S${me} learns how much of the snapshot S${from} has.`,
     idle: (me: number) => `S${me} decides nothing.`,
     oldTerm: (me: number, term: number, own: number) =>
       `S${me} ignores it: term ${term} is lower than its own term ${own}.`,

@@ -63,6 +63,7 @@ export const CARD: typeof en.CARD = {
     notLeader: (me) => `S${me} 不是领导者，因此拒绝。`,
     crashed: (me) => `S${me} 已崩溃，消息丢失。`,
     queued: (me) => `S${me} 已暂停或处理缓慢，消息进入队列等待。`,
+    snapshotProgress: (me, from) => `S${me} 得知 S${from} 已收到多少快照。`,
     idle: (me) => `S${me} 没有作出任何决定。`,
     oldTerm: (me, term, own) => `S${me} 忽略这条消息：任期 ${term} 低于自己的任期 ${own}。`,
     outdated: '客户端已不再等待这条回复。',
