@@ -23,8 +23,9 @@ export function paintMessages(ctx: CanvasRenderingContext2D, scene: Scene, layou
     else {
       const isLabelled = message.state === 0 && marks.isLabelled?.(message.id);
       if (message.state === 2) ctx.globalAlpha = Math.max(0, 0.55 - 3 * message.gone);
-      else if (scene.servers.count <= READABLE.serversMax && !isLabelled) paintValue(ctx, message, lastEntryOf(message, scene), layout, colours);
-      if (!isLabelled) paintMessage(ctx, message, layout, colours);
+      const value = message.state === 0 && scene.servers.count <= READABLE.serversMax ? lastEntryOf(message, scene) : '';
+      if (!isLabelled && value) paintValue(ctx, message, value, layout, colours);
+      else if (!isLabelled) paintMessage(ctx, message, layout, colours);
       ctx.globalAlpha = 1;
       if (message.held) paintHeld(ctx, message, unit, colours);
       if (message.state === 2) paintCross(ctx, message, unit, colours);
@@ -96,17 +97,20 @@ function paintHeld(ctx: CanvasRenderingContext2D, message: MessageItem, unit: nu
   paintPause(ctx, message.x + 14 * unit, message.y - 14 * unit, 5 * unit);
 }
 
-/** A pill behind an append's sign, with its last value. */
-function paintValue(ctx: CanvasRenderingContext2D, message: MessageItem, value: string, { unit, textMin }: Layout, colours: Colours): void {
-  if (!value) return;
+/** A pill with an append's last value. Its sign sticks out ahead, so that no server hides the value. */
+function paintValue(ctx: CanvasRenderingContext2D, message: MessageItem, value: string, layout: Layout, colours: Colours): void {
+  const { unit, textMin } = layout;
+  const { x, y, dx, dy } = message;
   const size = Math.max(textMin, Math.round(12 * unit));
   const text = message.entries > 1 ? `… ${value}` : value;
   const width = textWidth(ctx, text, `700 ${size}px ${FONT}`) + size;
-  const [x, y] = [message.x - message.dx * (width / 2 + size * 0.7), message.y - message.dy * size * 1.7];
+  const toEdge = Math.min((size * 0.85) / Math.abs(dy), width / 2);
+  paintSign(ctx, { x: x + dx * toEdge, y: y + dy * toEdge, dx, dy }, SIGNS.append, hueOf(message, colours), layout, colours);
   ctx.beginPath();
   ctx.roundRect(x - width / 2, y - size * 0.85, width, size * 1.7, size);
   ctx.fillStyle = hueOf(message, colours);
   ctx.fill();
+  ctx.stroke();
   label(ctx, text, x, y, size, colours.forced ? colours.stage : ON_TERM);
 }
 
