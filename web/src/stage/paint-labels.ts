@@ -10,7 +10,8 @@ import { textWidth } from './text-width';
 
 const WALL_END_PX = 12;
 
-const fontSize = ({ unit, width }: Layout): number => Math.round((width < NARROW_PX ? 12 : 13) * unit);
+const fontSize = ({ unit, width, textMin }: Layout): number =>
+  Math.max(textMin, Math.round((width < NARROW_PX ? 12 : 13) * unit));
 export const labelHeight = (layout: Layout): number => Math.round(fontSize(layout) * 1.75);
 
 export function setLabelFont(ctx: CanvasRenderingContext2D, layout: Layout): void {
