@@ -1,5 +1,6 @@
 import { html, nothing, render, type TemplateResult } from 'lit';
 import { toStage } from '../stage/geometry';
+import { haloOf } from '../stage/paint';
 import { Panicked } from '../engine/simulation';
 import { readSettings } from '../engine/read-faults';
 import { adopt } from '../ui/adopt-styles';
@@ -19,8 +20,6 @@ import { later } from '../engine/scheduler';
 const LONG_PRESS_MS = 480;
 /** Browsers that know long presses tell of them too, a little later. */
 const SAME_PRESS_MS = 1_000;
-/** A server's timer and the ring of its selection reach this many radii from its centre. */
-const SERVER_REACH = 1.4;
 
 interface Opened {
   /** The pages gone through, the latest last, each with the item that the next was opened by. */
@@ -150,7 +149,7 @@ export class Menus {
     const server = spot.kind === 'server' && stage?.scene.server(spot.id);
     if (!stage || !server) return { x: pressed.clientX, y: pressed.clientY, radius: 0 };
     const { clientX, clientY } = clientPoint(stage.root, server);
-    return { x: clientX, y: clientY, radius: stage.layout.radius * SERVER_REACH * placementOf(stage.root).scale };
+    return { x: clientX, y: clientY, radius: haloOf(stage.layout) * placementOf(stage.root).scale };
   }
 
   private close(goOn = true): void {
