@@ -82,7 +82,7 @@ test('they change places, what is done on the left begins a third, and another r
   await expect(twin(playground).locator('.twin-now')).toContainText('runs in one only');
   await playground.call((element) => element.reset());
   await expect(playground.host.locator('.twin, .twin-caption')).toHaveCount(0);
-  await expect(playground.stage).not.toHaveClass(/twinned/);
+  await expect(playground.host.locator('.picture')).not.toHaveClass(/twinned/);
   await playground.settled();
   expect(await playground.notice.count(), 'nothing went wrong').toBe(0);
 });

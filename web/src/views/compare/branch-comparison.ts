@@ -17,6 +17,7 @@ import { branchText } from '../../i18n/branch-text';
 import { timeText } from '../../i18n/format';
 import { sceneDiff, type Aspect, serversText } from './scene-diff';
 import { type Caption, leads, SecondStage } from './second-stage';
+import { pageOptions } from '../logs/page-options';
 import type { UiController } from '../../controller/ui-controller';
 
 /** Of two logs that end alike, so many of the last entries are held against each other. */
@@ -97,7 +98,7 @@ export class BranchComparison {
     const stage = ui.renderRoot.querySelector<HTMLElement>('.picture');
     if (!stage) return;
     this.names = namesOf(live);
-    const around = { stage, name: () => TWIN.branches.name(this.name(this.sides[1])), close: () => this.close(), repaint: () => ui.repaint() };
+    const around = { stage, tableOptions: () => pageOptions(ui), name: () => TWIN.branches.name(this.name(this.sides[1])), close: () => this.close(), repaint: () => ui.repaint() };
     try {
       const { runs } = live;
       const twin = await SecondStage.open(around, scenarioOf(live, sides[1]));

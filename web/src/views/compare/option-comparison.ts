@@ -13,6 +13,7 @@ import { arrive } from '../../storage/open-link';
 import type { Colours } from '../../ui/theme';
 import { optionDiff } from './option-diff';
 import { type Caption, leads, SecondStage } from './second-stage';
+import { pageOptions } from '../logs/page-options';
 
 /** New inputs restart the second run, so they are copied at most this often. A drag makes one in every frame. */
 const SYNC_MS = 250;
@@ -111,7 +112,13 @@ export class OptionComparison {
     const { runs } = ui.running();
     const scenario = this.previousScenario();
     const twin = await SecondStage.open(
-      { stage, name: () => TWIN.options.name, close: () => this.close(), repaint: () => ui.repaint() },
+      {
+        stage,
+        tableOptions: () => pageOptions(ui),
+        name: () => TWIN.options.name,
+        close: () => this.close(),
+        repaint: () => ui.repaint(),
+      },
       scenario,
     );
     if (ui.live?.runs !== runs) return twin.dispose();

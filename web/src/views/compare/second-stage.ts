@@ -5,9 +5,11 @@ import { FLAG } from '../../engine/frame-layout';
 import { loadEngine } from '../../engine/load';
 import type { Scenario } from '../../engine/types';
 import { TWIN } from '../../i18n/en/compare';
+import { spokenVersion } from '../../i18n/registry';
 import { adopt } from '../../ui/adopt-styles';
 import { paintPlates } from '../../stage/paint-plates';
 import type { Scene } from '../../stage/scene';
+import type { PageOptions } from '../logs/page-options';
 import { WholePicture } from '../logs/whole-picture';
 import recordsStyle from '../../styles/event-records.css';
 import styles from '../../styles/compare.css';
@@ -33,6 +35,8 @@ export interface Told {
 export interface Surroundings {
   /** The page's own stage. */
   readonly stage: HTMLElement;
+  /** The options of the page's own table of logs. */
+  tableOptions(): PageOptions;
   /** What the second stage is called for those who do not see it. */
   name(): string;
   /** Somebody has had enough of it, or another second stage takes its place. */
@@ -104,13 +108,14 @@ export class SecondStage {
     const { captions, plates = new Map<number, string>() } = tell(scene, frame.violated);
     for (const at of [0, 1] as const) write(heads[at], captions[at]);
     this.name();
-    const looks = `${look} ${[...plates].join(' ')}`;
+    const { prefersWhole = false, textMin = 0 } = this.around.tableOptions();
+    const looks = `${look} ${spokenVersion()} ${prefersWhole} ${textMin} ${[...plates].join(' ')}`;
     if (looks === this.painted) return;
     this.painted = looks;
     canvas.width = Math.round(width * density);
     canvas.height = Math.round(height * density);
     ctx.setTransform(density, 0, 0, density, 0, 0);
-    picture.paint(ctx, cluster, colours);
+    picture.paint(ctx, cluster, colours, { prefersWhole, textMin });
     paintPlates(ctx, scene, picture.layout, colours, plates);
   }
 

@@ -26,6 +26,7 @@ import type { Story } from './worker-messages';
 import { type Asked, progressOf, progressOfAll, statusOf, statusOfAll } from './progress';
 import { rulesText, type ResultActions, stepAt, type StoryKind, resultList } from './results';
 import { leads, SecondStage } from '../compare/second-stage';
+import { pageOptions } from '../logs/page-options';
 import { type StartAny, workerCount, workersReady } from './worker-pool';
 import { boundsOf, initialExhaustiveFormState } from './exhaustive-bounds';
 import { askOf, initialFormState, type FormState, withRulesOff } from './form-state';
@@ -336,7 +337,7 @@ export class ViolationSearchPanel implements TabView {
     const stage = ui.renderRoot.querySelector<HTMLElement>('.picture');
     if (!stage) return;
     try {
-      const twin = await SecondStage.open({ stage, name: () => HUNT.twin.name, close: () => this.closeTwin(), repaint: () => ui.repaint() }, scenario);
+      const twin = await SecondStage.open({ stage, tableOptions: () => pageOptions(ui), name: () => HUNT.twin.name, close: () => this.closeTwin(), repaint: () => ui.repaint() }, scenario);
       if (this.played !== played || !this.isPlayed) return twin.dispose();
       this.twin = twin;
       ui.play();
