@@ -25,13 +25,43 @@ const pixel = (playground: Playground, selector: string, x: number, y: number): 
     return [...(canvas.getContext('2d')?.getImageData(Math.round(canvas.width * (x as number)), Math.round(canvas.height * (y as number)), 1, 1).data ?? [])].slice(0, 3);
   }, [x, y]);
 
+/** Starts to record what is painted for paper. The result returns the table's texts; one in a dashed box ends with "?". */
+async function watchTable({ page }: Playground): Promise<() => Promise<string>> {
+  const painted = await page.evaluateHandle(() => {
+    const { prototype } = CanvasRenderingContext2D;
+    const { fillText, roundRect, stroke } = prototype;
+    const texts: [HTMLCanvasElement, string][] = [];
+    let box = new DOMRect();
+    let isDashed = false;
+    prototype.roundRect = function (x, y, width, height, radius): void {
+      [box, isDashed] = [new DOMRect(x, y, width, height), false];
+      Reflect.apply(roundRect, this, [x, y, width, height, radius]);
+    };
+    prototype.stroke = function (...path: Path2D[]): void {
+      isDashed = this.getLineDash().length > 0;
+      Reflect.apply(stroke, this, path);
+    };
+    prototype.fillText = function (text, x, y, room): void {
+      const isInBox = x > box.left && x < box.right && y > box.top && y < box.bottom;
+      texts.push([this.canvas, isDashed && isInBox ? `${text}?` : text]);
+      fillText.call(this, text, x, y, room);
+    };
+    return texts;
+  });
+  return async () => {
+    const texts = await painted.evaluate((all) => all.filter(([canvas]) => canvas.matches('.print .print-stage *')).map(([, text]) => text));
+    return texts.slice(texts.indexOf('index')).join(' ');
+  };
+}
+
 for (const colorScheme of ['light', 'dark'] as const) {
   test.describe(`a page in the ${colorScheme}`, () => {
     test.use({ colorScheme });
 
-    test('is printed as stage, logs and diagram of its moment, black on white, with nothing to press', async ({ playground, page }) => {
+    test('is printed as stage, logs and diagram of its moment, black on white, with nothing to press', FRESH, async ({ playground, page }) => {
       const leader = await lived(playground);
       await prepared(playground);
+      const table = await watchTable(playground);
       const { host } = playground;
       const paper = host.locator('.print');
       await expect(paper).toBeHidden();
@@ -42,7 +72,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
       const ms = await playground.time();
       await expect(paper.locator('h1')).toHaveText('Raft Playground');
       await expect(paper).toContainText(`At ${ms.toFixed(1)} ms · seed 1 · 5 servers`);
-      expect(await paper.locator('figcaption').allTextContents()).toEqual(['Stage', 'Logs', 'Space-time diagram']);
+      expect(await paper.locator('figcaption').allTextContents()).toEqual(['Servers and logs', 'Space-time diagram']);
       for (const name of ['.print-stage canvas', '.print-diagram canvas']) {
         await expect(host.locator(name)).toBeVisible();
         expect(await pixel(playground, name, 0.01, 0.985), `${name} is white`).toEqual([255, 255, 255]);
@@ -51,11 +81,12 @@ for (const colorScheme of ['light', 'dark'] as const) {
       expect(await paper.evaluate((it) => getComputedStyle(it).color)).toBe('rgb(0, 0, 0)');
       // The table is that of the logs: an entry is solid once its own server knows that it is committed.
       const { servers } = await playground.state();
-      const rows = await paper.locator('tbody tr').evaluateAll((list) => list.map((row) => [row.querySelector('th')?.textContent, [...row.querySelectorAll('td b')].map((cell) => `${cell.textContent}${cell.className.includes('solid') ? '!' : ''}`).join(' ')]));
       const down = leader === 1 ? 2 : 1;
-      expect(rows.map(([name]) => name?.trim())).toEqual(servers.map(({ id }) => (id === leader ? `S${id} leader` : id === down ? `S${id} crashed` : `S${id}`)));
-      expect(rows.map(([, cells]) => cells)).toEqual(servers.map(({ log, commit_index }) => log.map(({ index, term }) => `${term}${index <= commit_index ? '!' : ''}`).join(' ')));
-      expect(new Set(rows.map(([, cells]) => cells)).size, 'they differ').toBeGreaterThan(1);
+      const names = servers.map(({ id }) => (id === leader ? `S${id} leader` : id === down ? `S${id} down` : `S${id}`));
+      const values = ['no-op', 'x=1', 'x=2'];
+      const logs = servers.map(({ log, commit_index }) => log.map(({ index, term }) => (index <= commit_index ? `${term} ${values[index - 1]}` : `${term}? ${values[index - 1]}?`)).join(' '));
+      expect((await table()).replaceAll(' in flight', '')).toContain(`index 1 2 3 ${names.map((name, at) => `${name} ${logs[at]}`).join(' ')} counted`);
+      expect(new Set(logs).size, 'they differ').toBeGreaterThan(1);
       // Of the next moment, what is so then.
       await page.emulateMedia({ media: 'screen', colorScheme });
       await expect(paper.locator('canvas')).toHaveCount(0);
@@ -74,34 +105,35 @@ test('a browser that prints at once finds everything laid out, on one sheet of A
     const seen = window as Window & { seen?: number[] };
     seen.seen = [];
     // After the element's own listener.
-    addEventListener('beforeprint', () => seen.seen?.push(document.querySelector('raft-playground')?.shadowRoot?.querySelectorAll('.print canvas, .print table').length ?? -1));
+    addEventListener('beforeprint', () => seen.seen?.push(document.querySelector('raft-playground')?.shadowRoot?.querySelectorAll('.print canvas').length ?? -1));
   });
   for (const format of ['A4', 'Letter'] as const) {
     const pdf = await page.pdf({ format });
     expect(pdf.subarray(0, 5).toString()).toBe('%PDF-');
     expect(pdf.toString('latin1').match(/\/Type\s*\/Page\b(?!s)/g), format).toHaveLength(1);
   }
-  expect(await page.evaluate(() => (window as Window & { seen?: number[] }).seen)).toEqual([3, 3]);
+  expect(await page.evaluate(() => (window as Window & { seen?: number[] }).seen)).toEqual([2, 2]);
   await expect(playground.host.locator('.print canvas'), 'and nothing stays').toHaveCount(0);
   await expect(playground.host.locator('.page')).toBeVisible();
 });
 
-test('of fifty servers with long logs all rows are printed, and the last indexes', async ({ playground, page }) => {
+test('of fifty servers with long logs all rows are printed, and the last indexes', FRESH, async ({ playground, page }) => {
   await playground.call((element) => {
     element.reset({ servers: 50, seed: 2, options: { clients: 6 } });
     element.advance(4_000);
   });
   await prepared(playground);
+  const table = await watchTable(playground);
   await page.emulateMedia({ media: 'print' });
   const paper = playground.host.locator('.print');
-  await expect(paper.locator('tbody tr')).toHaveCount(50);
+  await expect(paper.locator('.print-stage canvas')).toHaveCount(2);
   const { servers } = await playground.state();
   const last = Math.max(...servers.map(({ log }) => log.at(-1)?.index ?? 0));
   expect(last).toBeGreaterThan(24);
-  const indexes = await paper.locator('thead th').allTextContents();
-  expect(indexes.slice(1)).toEqual(Array.from({ length: 24 }, (_, at) => String(last - 23 + at)));
-  await expect(paper).toContainText(`The latest 24 of ${last} indexes.`);
-  const overflow = await paper.locator('table').evaluate((table) => table.getBoundingClientRect().right - document.documentElement.clientWidth);
+  const printed = await table();
+  expect(printed.match(/(?<!by )S\d+/g)).toEqual(servers.map(({ id }) => `S${id}`));
+  expect(printed).toContain(` ${Array.from({ length: 8 }, (_, at) => last - 7 + at).join(' ')} S1 `);
+  const overflow = await paper.locator('.print-stage canvas').last().evaluate((table) => table.getBoundingClientRect().right - document.documentElement.clientWidth);
   expect(overflow).toBeLessThanOrEqual(0);
 });
 
@@ -120,9 +152,9 @@ test('Share has a button that prints, and so has Ctrl P: what lies open is close
   await playground.press('o');
   await playground.host.locator('dialog.share [data-page="more"]').click();
   await playground.host.locator('dialog.share [data-part="print"]').click();
-  await expect.poll(printed).toEqual(['0 open, 3 figures']);
+  await expect.poll(printed).toEqual(['0 open, 2 figures']);
   await playground.press('Control+p');
-  await expect.poll(printed).toEqual(['0 open, 3 figures', '0 open, 3 figures']);
+  await expect.poll(printed).toEqual(['0 open, 2 figures', '0 open, 2 figures']);
 });
 
 test('markup in a title or a branch name is printed as text', async ({ playground, page }) => {

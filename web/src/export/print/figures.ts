@@ -5,8 +5,9 @@ import type { paint } from '../../stage/paint';
 import type { Scene } from '../../stage/scene';
 import { painted, type Picture } from '../../ui/images';
 import { type Colours, LIGHT } from '../../ui/theme';
+import { Logs } from '../../views/logs/logs';
 import type { PageOptions } from '../../views/logs/page-options';
-import { WholePicture } from '../../views/logs/whole-picture';
+import { paintTableIn, WholePicture } from '../../views/logs/whole-picture';
 
 /** Black on white. */
 const ON_PAPER: Colours = {
@@ -19,6 +20,10 @@ const ON_PAPER: Colours = {
 };
 /** Dots for each of the page's pixels: about 300 to the inch. */
 const DENSITY = 3;
+/** The largest table that is complete beside the ring. */
+const BESIDE_MAX = { servers: 9, indexes: 10 } as const;
+/** Heights in a table of its own: of a log, of a part's other lines, and of the indexes and the legend. */
+const TABLE_PX = { row: 21, part: 70, frame: 50 } as const;
 
 export const picture = (of: Picture): HTMLCanvasElement => painted(of, ON_PAPER, DENSITY);
 
@@ -36,6 +41,32 @@ export function stageCanvas(
   whole.look(run, width, height, run.hasLogs && table !== undefined);
   const canvas = picture({ width, height, paint: (ctx, colours) => whole.paint(ctx, run, colours, options) });
   return { canvas, scene: whole.scene };
+}
+
+/** Nobody can scroll on paper, so a large table gets the full width below the ring, and a row for each server. */
+export function momentCanvases(
+  run: Run,
+  size: Omit<Picture, 'paint'>,
+  painter: typeof paint | undefined,
+): { canvases: HTMLCanvasElement[]; scene: Scene } {
+  const whole = new WholePicture(painter);
+  const { scene } = whole;
+  whole.look(run, size.width, size.height);
+  const logs = new Logs(run, scene);
+  const isLarge = logs.servers.length > BESIDE_MAX.servers || logs.last - logs.first >= BESIDE_MAX.indexes;
+  if (isLarge) whole.look(run, size.width, size.height, false);
+  const ring = picture({ ...size, paint: (ctx, colours) => whole.paint(ctx, run, colours, { prefersWhole: true }) });
+  return { canvases: isLarge && run.hasLogs ? [ring, tableCanvas(logs, size.width)] : [ring], scene };
+}
+
+function tableCanvas(logs: Logs, width: number): HTMLCanvasElement {
+  const height = TABLE_PX.frame + logs.parts.length * TABLE_PX.part + logs.servers.length * TABLE_PX.row;
+  const options = { prefersWhole: true, evidence: logs.run.standing().violation };
+  return picture({
+    width,
+    height,
+    paint: (ctx, colours) => paintTableIn(ctx, logs, [0, 0, width, height], colours, options),
+  });
 }
 
 export function text(name: string, content: string): HTMLElement {

@@ -15,7 +15,7 @@ import type { Session } from '../../engine/session';
 import type { Simulation } from '../../engine/simulation';
 import type { Scene } from '../../stage/scene';
 import styles from '../../styles/print.css';
-import { picture, stageCanvas, text } from './figures';
+import { momentCanvases, picture, text } from './figures';
 import type { UiController } from '../../controller/ui-controller';
 
 const WIDTH = 720;
@@ -79,8 +79,8 @@ export class Print {
   };
 
   private draw(place: Element, live: Printed): void {
-    const { scene, canvas } = stageCanvas(live.cluster, { width: WIDTH, height: STAGE_HEIGHT }, this.ui.stage?.painter, {});
-    place.replaceChildren(...this.head(live, scene.servers.count), figure('stage', PRINT.stage, canvas), figure('diagram', PRINT.diagram, picture(this.diagram(live, scene))));
+    const { scene, canvases } = momentCanvases(live.cluster, { width: WIDTH, height: STAGE_HEIGHT }, this.ui.stage?.painter);
+    place.replaceChildren(...this.head(live, scene.servers.count), figure('stage', PRINT.stage, ...canvases), figure('diagram', PRINT.diagram, picture(this.diagram(live, scene))));
   }
 
   private head({ cluster, sceneTitle, seed, violation }: Printed, servers: number): HTMLElement[] {
