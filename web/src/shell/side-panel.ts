@@ -146,6 +146,7 @@ export class SidePanel {
     const { ui } = this;
     const [server] = ui.targets;
     return html`<div class="side" part="side">
+      <h2 class="unseen">${WORDS.controls.details}</h2>
       <div class="story-place">${story}</div>
       ${logs}
       <section class="panel" aria-label=${WORDS.panels.events}>
