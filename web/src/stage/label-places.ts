@@ -13,7 +13,7 @@ export interface Anchor {
 export interface Wish extends Anchor {
   /** The widths of its texts, the best first. */
   readonly widths: readonly number[];
-  /** An urgent label may stand far away, and cover other signs. */
+  /** An urgent label may stand far away. If all else is taken, it covers other signs. */
   readonly urgent: boolean;
 }
 
@@ -135,6 +135,7 @@ export function placeLabels(wishes: readonly Wish[], room: Room): (Place | undef
     const isGood = (box: Box): boolean =>
       clearsAll(box, all) && tiePoints(box, wish).every((point) => clearsAll(point.box, untouched));
     let place = firstFree(nearPlaces(wish, room), room, isGood);
+    if (wish.urgent) place ??= firstFree(farPlaces(wish, room), room, (box) => clearsAll(box, all));
     for (const wide of wish.urgent ? [room, { ...room, height: room.height + (room.foot ?? 0) }] : [])
       place ??= firstFree(farPlaces(wish, wide), wide, (box) => clearsAll(box, hard));
     if (place) {
