@@ -42,7 +42,8 @@ test('stage and diagram are saved as pictures, named by seed and moment', async 
   await playground.advance(33.5);
   const ms = await playground.time();
   const canvas = await openDiagram(playground);
-  const sizes = { stage: await playground.stage.locator('canvas').evaluate((it) => [it.clientWidth * 2, it.clientHeight * 2]), diagram: await canvas.evaluate((it) => [it.clientWidth * 2, it.clientHeight * 2]) };
+  // The ring, the table of logs beside it, and the margins.
+  const sizes = { stage: await playground.stage.locator('canvas').evaluate((it) => [(it.clientWidth + Math.max(600, it.clientWidth) + 32) * 2, (it.clientHeight + 16) * 2]), diagram: await canvas.evaluate((it) => [it.clientWidth * 2, it.clientHeight * 2]) };
   for (const what of ['stage', 'diagram'] as const) {
     const { name, bytes } = await saved(playground, `${what === 'stage' ? 'Stage' : 'Diagram'} as PNG`);
     expect(name).toBe(`raft-seed-1-at-${ms}ms-${what}.png`);
@@ -61,9 +62,9 @@ test('stage and diagram are saved as pictures, named by seed and moment', async 
     }, bytes.toString('utf8'));
     await blank.close();
     expect(read).toMatchObject({ root: 'svg', broken: 0 });
-    expect(read.texts).toEqual(expect.arrayContaining(['S1', 'S5']));
+    expect(read.texts).toEqual(expect.arrayContaining(what === 'stage' ? ['S1', 'S5', 'term 1', 'index', 'no-op'] : ['S1', 'S5']));
     expect(read.title).toContain('Raft, seed 1');
-    expect(read.kinds).toEqual(what === 'stage' ? ['path', 'svg', 'text', 'title'] : ['clipPath', 'defs', 'g', 'path', 'svg', 'text', 'title']);
+    expect(read.kinds).toEqual(what === 'stage' ? ['g', 'path', 'svg', 'text', 'title'] : ['clipPath', 'defs', 'g', 'path', 'svg', 'text', 'title']);
   }
 });
 
@@ -224,7 +225,7 @@ test.describe('a film', () => {
   }
 
   /** Where S1 stands in a film, beside what is written on it. */
-  const S1 = [480, 118] as const;
+  const S1 = [183, 110] as const;
 
   test('of a stretch shows what happened in it, moment by moment, and is the same each time', async ({ playground }) => {
     const { id } = await playground.elect();

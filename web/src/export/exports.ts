@@ -30,6 +30,8 @@ type Kind = 'png' | 'svg';
 const RECORDS_MAX = 20_000;
 const RECORDS_AT_ONCE = 1_000;
 const TABLE_WIDTH_MIN = 600;
+/** Above and beside a picture of the stage. The ring has its own room below. */
+const MARGIN_PX = 16;
 
 export class Exports {
   /** Whether a trace is being written. */
@@ -79,11 +81,17 @@ export class Exports {
     const { cluster } = live;
     // The table stands beside the ring, whatever covers or narrows it on the screen.
     const table: Box = [width, 0, cluster.hasLogs ? Math.max(TABLE_WIDTH_MIN, width) : 0, height];
+    const size = { width: width + table[2] + 2 * MARGIN_PX, height: height + MARGIN_PX };
     const paint: Picture['paint'] = (ctx, colours) => {
+      ctx.fillStyle = colours.stage;
+      ctx.fillRect(0, 0, size.width, size.height);
+      ctx.save();
+      ctx.transform(1, 0, 0, 1, MARGIN_PX, MARGIN_PX);
       stage.paintOn(ctx, colours);
       if (cluster.hasLogs) paintTableIn(ctx, new Logs(cluster, stage.scene), table, colours, pageOptions(this.ui));
+      ctx.restore();
     };
-    this.savePicture({ width: width + table[2], height, paint }, kind, 'stage', EXPORTS.stageAt(seed, live.cluster.timeUs));
+    this.savePicture({ ...size, paint }, kind, 'stage', EXPORTS.stageAt(seed, live.cluster.timeUs));
   }
 
   private saveDiagram(kind: Kind): void {

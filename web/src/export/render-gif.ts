@@ -20,6 +20,7 @@ const BYTES_MAX = 25_000_000;
 const SAMPLES = 16;
 const LIVED_AT_ONCE_US = 50_000;
 const CAPTION_PX = 16;
+const TOP_MARGIN_PX = 40;
 /** So long the page waits at most. */
 const STRETCH_MS = 24;
 
@@ -124,8 +125,11 @@ class Camera {
     const { width, height } = GIF_FORMAT;
     ctx.fillStyle = colours.stage;
     ctx.fillRect(0, 0, width, height);
-    whole.look(cluster, width, height - 2.5 * CAPTION_PX);
+    whole.look(cluster, width, height - TOP_MARGIN_PX - 2.5 * CAPTION_PX);
+    ctx.save();
+    ctx.translate(0, TOP_MARGIN_PX);
     whole.paint(ctx, cluster, colours);
+    ctx.restore();
     ctx.font = `600 ${CAPTION_PX}px ${FONT}`;
     ctx.textBaseline = 'middle';
     ctx.fillStyle = colours.soft;
