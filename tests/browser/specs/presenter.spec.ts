@@ -19,7 +19,8 @@ async function marked(playground: Playground): Promise<number[]> {
 
 test('the stage is shown large with few controls, and one key goes from bookmark to bookmark', async ({ playground }) => {
   const [first, second] = await marked(playground);
-  const before = await playground.stage.boundingBox();
+  const before = await playground.host.locator('.logs-place').boundingBox();
+  const ring = await playground.stage.boundingBox();
   await playground.press('P');
   await expect(playground.host.locator('header')).toHaveCount(0);
   await expect(playground.host.getByRole('tablist')).toHaveCount(0);
@@ -27,7 +28,10 @@ test('the stage is shown large with few controls, and one key goes from bookmark
   await expect(controls(playground).getByRole('button')).toHaveCount(5);
   await expect(controls(playground).locator('[data-action="play"]')).toBeFocused();
   await expect(playground.notice).toContainText('move between steps or bookmarks');
-  await expect.poll(async () => (await playground.stage.boundingBox())?.width).toBeGreaterThan((before?.width ?? 0) * 1.3);
+  await expect.poll(async () => (await playground.host.locator('.logs-place').boundingBox())?.width).toBeGreaterThan((before?.width ?? 0) * 1.3);
+  await controls(playground).getByRole('button', { name: 'Logs', pressed: true }).click();
+  await expect(playground.host.getByRole('grid')).toHaveCount(0);
+  await expect.poll(async () => (await playground.stage.boundingBox())?.width).toBeGreaterThan((ring?.width ?? 0) * 1.3);
   await expect(shown(playground)).toHaveText('2 / 2');
   await playground.press('PageUp');
   expect(await playground.time()).toBe(first);

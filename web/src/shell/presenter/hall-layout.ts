@@ -9,14 +9,14 @@ const RADIUS = { min: 1.8, max: 2.6 } as const;
 /** The text size for which `Layout.unit` is 1. */
 const UNIT_TEXT_PX = 13;
 const SERVERS_MAX = 7;
-/** A narrower ring is a phone's. */
-const WIDTH_MIN = 440;
+/** Only this share of the width counts, so that the outlines of two groups fit between neighbours. */
+const WIDTH_SHARE = 0.75;
 
-/** A phone, and a cluster whose discs have no room for such text, keep the usual sizes. */
+/** A cluster whose discs have no room for such text keeps the usual sizes. */
 export function hallLayoutFor(width: number, height: number, servers: number): Layout {
   const usual = layoutFor(width, height, servers);
-  const room = Math.min(usual.floor, width) * Math.min(0.11, 0.6 / servers);
-  if (width < WIDTH_MIN || servers > SERVERS_MAX || room < TEXT_PX.min) return usual;
+  const room = Math.min(usual.floor, width * WIDTH_SHARE) * Math.min(0.11, 0.6 / servers);
+  if (servers > SERVERS_MAX || room < TEXT_PX.min) return usual;
   const textMin = Math.round(clamp(Math.min(width / 30, room / RADIUS.max), TEXT_PX.min, TEXT_PX.max));
   const radius = Math.max(usual.radius, clamp(room, RADIUS.min * textMin, RADIUS.max * textMin));
   return {

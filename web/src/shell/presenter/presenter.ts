@@ -14,6 +14,9 @@ import { controlBar, icon } from '../controls';
 import { bookmarkBeforeDetour, handleClicker, turn } from './clicker';
 import { hallLayoutFor } from './hall-layout';
 
+/** As in presenter.css, a narrower element keeps the usual sizes. */
+const HALL_WIDTH_MIN = 761;
+
 export class Presenter {
   private readonly pacer: Pacer;
   private stepNeedsLogs = false;
@@ -36,7 +39,7 @@ export class Presenter {
     const { ui } = this;
     // These places have no stage to present, and need the header.
     if (ui.fullPage || ui.recording?.refusal('present')) ui.presenting = false;
-    ui.stage?.useLayout(ui.presenting ? hallLayoutFor : layoutFor);
+    ui.stage?.useLayout(ui.presenting && ui.size.width >= HALL_WIDTH_MIN ? hallLayoutFor : layoutFor);
     if (ui.ownsPage) writeToAddress(ui.presenting);
     const needsLogs = ui.lesson?.view === 'logs';
     ui.presentsLogs ||= needsLogs && !this.stepNeedsLogs;
