@@ -61,12 +61,22 @@ export function formsFor(width: number, textMin: number = TEXT_PX.min): Sizes[] 
     heading: smallest + 13,
     gap: 2,
   };
+  // With a hall's large text, the tight form is far lower than the usual one.
+  const medium: Sizes = {
+    ...usual,
+    row: Math.round(smallest * 1.9),
+    line: Math.round(smallest * 1.35),
+    heading: smallest * 2,
+    gap: usual.gap - 1,
+    legend: 'short',
+  };
   const short: Sizes = { ...tight, legend: 'short' };
   const listed: Sizes = { ...short, alignsAnswers: false };
   const names = smallest * (usual.isWide ? 9 : 5.5);
   const merged = (form: Sizes): Sizes => ({ ...form, mergesRows: true, names });
   return [
     ...forms,
+    ...(smallest > TEXT_PX.min ? [medium] : []),
     tight,
     short,
     listed,
