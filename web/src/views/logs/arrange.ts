@@ -51,11 +51,12 @@ function arrangeToFit(logs: Logs, options: TableOptions): Table {
   return arrangeAs(logs, options, smallest);
 }
 
-/** Where the variables of a selected server take the table's space, buttons, answers and labels go before any log does. */
+/** Where a guide's text or a server's variables take the table's space, buttons, answers and labels go before any log does. */
 export function arrangeTable(logs: Logs, options: TableOptions): Table {
   const whole = arrangeToFit(logs, options);
-  if (whole.height <= options.height || options.selected?.size !== 1) return whole;
+  const putsLogsFirst = options.prefersWhole || options.selected?.size === 1;
+  if (whole.height <= options.height || !putsLogsFirst) return whole;
   const plain: TableOptions = { ...options, write: '', hidesClient: true };
-  const smaller = [arrangeToFit(logs, plain), arrangeToFit(logs, { ...plain, labels: 'none' })];
-  return smaller.find(({ height }) => height <= options.height) ?? whole;
+  const smaller = [{ ...options, write: '' }, plain, { ...plain, labels: 'none' as const }];
+  return smaller.map((reduced) => arrangeToFit(logs, reduced)).find(({ height }) => height <= options.height) ?? whole;
 }
