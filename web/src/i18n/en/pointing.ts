@@ -13,7 +13,7 @@ export const POINTING = spoken('pointing', {
   entry: (server: number, index: number) => `S${server}, index ${index}`,
   picker: 'Your selection',
   server: 'Server',
-  how: 'Select here, on the stage or in the logs.',
+  how: 'Select here or in the picture.',
   picked: (name: string) => `Selected: ${name}`,
   removed: (name: string) => `Deselected: ${name}`,
 });

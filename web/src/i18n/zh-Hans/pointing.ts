@@ -13,7 +13,7 @@ export const pointing: Catalogue['pointing'] = {
   entry: (server, index) => `S${server}，索引 ${index}`,
   picker: '你的选择',
   server: '服务器',
-  how: '可以在这里、舞台上或日志中选择。',
+  how: '可以在这里或图中选择。',
   picked: (name) => `已选择：${name}`,
   removed: (name) => `已取消：${name}`,
 };

@@ -4,6 +4,7 @@ import type { Point } from '../../engine-data';
 import { POINTING } from '../../i18n/en/pointing';
 import { type Box, clamp, type Layout } from '../../stage/geometry';
 import { haloOf, paint, ringOf } from '../../stage/paint';
+import { paintedPlates } from '../../stage/paint-signs';
 import type { Scene, ServerItem } from '../../stage/scene';
 import type { Painter } from '../../stage/stage';
 import { type Colours, FONT } from '../../ui/theme';
@@ -18,6 +19,7 @@ interface Brush {
   readonly layout: Layout;
   /** The labels painted so far. */
   readonly labels: Box[];
+  readonly discs: readonly Box[];
   readonly colours: Colours;
   readonly picked: boolean;
   readonly wrong: boolean;
@@ -39,10 +41,11 @@ export function pointingPainter(
     paint(ctx, scene, layout, colours, marks);
     labels.length = 0;
     const servers = scene.servers.items.slice(0, scene.servers.count);
+    const discs = servers.map(({ x, y }) => square(x, y, layout.radius));
     ctx.save();
     ctx.lineCap = ctx.lineJoin = 'round';
     for (const [list, tone] of lists) {
-      const brush = { ctx, layout, labels, colours, picked: list !== points, wrong: list === wrongPicks };
+      const brush = { ctx, layout, labels, discs, colours, picked: list !== points, wrong: list === wrongPicks };
       ctx.strokeStyle = ctx.fillStyle = colours[tone];
       ctx.lineWidth = 3 * layout.unit;
       for (const point of list) if (point.kind === 'link') paintLink(brush, scene, point.from, point.to);
@@ -56,6 +59,10 @@ export function pointingPainter(
 
 const overlap = (a: Box, b: Box): boolean =>
   a[0] < b[0] + b[2] && b[0] < a[0] + a[2] && a[1] < b[1] + b[3] && b[1] < a[1] + a[3];
+
+const square = (x: number, y: number, half: number): Box => [x - half, y - half, 2 * half, 2 * half];
+
+const platesOf = (ctx: CanvasRenderingContext2D): readonly Box[] => paintedPlates.get(ctx) ?? [];
 
 function paintServer(brush: Brush, server: ServerItem, points: readonly Point[]): void {
   const { ctx, layout } = brush;
@@ -106,7 +113,7 @@ function paintLink({ ctx, layout }: Brush, scene: Scene, fromId: number, toId: n
 }
 
 /** A label stands in the first free place: above its server, beside it, or below it. */
-function paintLabel({ ctx, layout, labels, colours }: Brush, server: ServerItem, text: string): void {
+function paintLabel({ ctx, layout, labels, discs, colours }: Brush, server: ServerItem, text: string): void {
   const size = Math.round(13 * layout.unit);
   ctx.save();
   ctx.font = `600 ${size}px ${FONT}`;
@@ -114,11 +121,17 @@ function paintLabel({ ctx, layout, labels, colours }: Brush, server: ServerItem,
   const above = server.y - halo - size * (server.role === 'leader' ? 1.5 : 0.9);
   const boxAt = (x: number, y: number): Box => [x - half, y - size * 0.8, 2 * half, size * 1.6];
   const middle = clamp(server.x, half + 2, layout.width - half - 2);
-  const outward = server.x + (server.x < layout.width * 0.45 ? -1 : 1) * (halo + half + 2);
-  const isFree = (box: Box): boolean => box[0] >= 0 && box[1] >= 0 && box[0] + box[2] <= layout.width;
-  const box = [boxAt(middle, above), boxAt(outward, server.y)].find(isFree) ?? boxAt(middle, server.y + halo + size);
+  const outward = (server.x < layout.width * 0.45 ? -1 : 1) * (halo + half + 2);
+  const below = boxAt(middle, server.y + halo + size);
+  const isInside = ([left, top, width, height]: Box): boolean =>
+    left >= 0 && top >= 0 && left + width <= layout.width && top + height <= layout.height;
+  const [outside, inside] = [boxAt(server.x + outward, server.y), boxAt(server.x - outward, server.y)];
+  const places = [boxAt(middle, above), outside, below, inside].filter(isInside);
+  const taken = [...labels, ...discs, ...platesOf(ctx)];
+  const free = places.find((place) => !taken.some((other) => overlap(other, place)));
   // On a small stage, some of the equal labels are enough: the ring shows a held timer too.
-  if (text === POINTING.timerHeld && labels.some((other) => overlap(other, box))) return ctx.restore();
+  if (text === POINTING.timerHeld && !free && labels.length > 0) return ctx.restore();
+  const box = free ?? places[0] ?? below;
   labels.push(box);
   ctx.fillRect(...box);
   ctx.fillStyle = colours.stage;
@@ -133,11 +146,13 @@ function ring(ctx: CanvasRenderingContext2D, x: number, y: number, radius: numbe
   ctx.stroke();
 }
 
-/** The four corners of a square around (x, y). Selections and timers are round. */
+/** The corners of a square around (x, y), except those that would cross a plate. Selections and timers are round. */
 function corners(ctx: CanvasRenderingContext2D, x: number, y: number, half: number): void {
   ctx.beginPath();
   for (const right of [-half, half]) {
     for (const down of [-half, half]) {
+      const corner = square(x + right * 0.8, y + down * 0.8, half * 0.25);
+      if (platesOf(ctx).some((plate) => overlap(plate, corner))) continue;
       ctx.moveTo(x + right * 0.55, y + down);
       ctx.lineTo(x + right, y + down);
       ctx.lineTo(x + right, y + down * 0.55);
