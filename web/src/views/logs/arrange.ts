@@ -10,6 +10,15 @@ import { pointedTone, type Sheet, words } from './sheet';
 import { formsFor, type Sizes } from './sizes';
 import { type Cell, linesOf, type PlacedLine, type PlacedPart, type Table, type TableOptions } from './types';
 
+/** What a table can do without, the least important first. */
+const OMISSIONS: readonly Partial<TableOptions>[] = [
+  { write: '' },
+  { hidesClient: true },
+  { labels: 'none' },
+  { hidesLost: true },
+  { hidesCounts: true },
+];
+
 function indexLine(sheet: Sheet): PlacedLine {
   const cells = sheet.columns.map((column): Cell => {
     const { index, width } = column;
@@ -51,12 +60,16 @@ function arrangeToFit(logs: Logs, options: TableOptions): Table {
   return arrangeAs(logs, options, smallest);
 }
 
-/** Where a guide's text or a server's variables take the table's space, buttons, answers and labels go before any log does. */
+/** Where a guide's text or a server's variables take the table's space, everything else goes before any log does. */
 export function arrangeTable(logs: Logs, options: TableOptions): Table {
   const whole = arrangeToFit(logs, options);
   const putsLogsFirst = options.prefersWhole || options.selected?.size === 1;
   if (whole.height <= options.height || !putsLogsFirst) return whole;
-  const plain: TableOptions = { ...options, write: '', hidesClient: true };
-  const smaller = [{ ...options, write: '' }, plain, { ...plain, labels: 'none' as const }];
-  return smaller.map((reduced) => arrangeToFit(logs, reduced)).find(({ height }) => height <= options.height) ?? whole;
+  let reduced = options;
+  for (const omission of OMISSIONS) {
+    reduced = { ...reduced, ...omission };
+    const table = arrangeToFit(logs, reduced);
+    if (table.height <= options.height) return table;
+  }
+  return whole;
 }

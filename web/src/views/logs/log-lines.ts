@@ -120,7 +120,7 @@ function linesOfEquals(sheet: Sheet, equals: Equals): Line[] {
     const entry = logs.lostAt(server, column.index);
     return { ...column, content: entry ? { kind: 'lost', entry } : NOTHING };
   });
-  const hasLost = lost.some(({ content }) => content !== NOTHING);
+  const hasLost = !options.hidesLost && lost.some(({ content }) => content !== NOTHING);
   return hasLost ? [log, { kind: 'lost', servers, name: LOGS.lost, cells: lost }] : [log];
 }
 

@@ -101,7 +101,8 @@ export function placePart(sheet: Sheet, part: Part, top: number): PlacedPart {
   }
 
   const lines: PlacedLine[] = [];
-  for (const line of [...logLines(sheet, part.servers), ...countLines(sheet, part.servers), ...answers.lines]) {
+  const counts = options.hidesCounts ? [] : countLines(sheet, part.servers);
+  for (const line of [...logLines(sheet, part.servers), ...counts, ...answers.lines]) {
     const height = line.kind === 'log' || line.kind === 'lost' ? sizes.row : sizes.line;
     lines.push({ ...line, top: bottom, height });
     bottom += height;
