@@ -91,7 +91,7 @@ test('a snapshot is named at once, and so is each step of adding a server', () =
   assert.match(run.play(2, ...add), /^S6 is a learner.* With 5 voters, a majority is 3\.$/);
   assert.match(
     run.play(600),
-    /S6 installed a snapshot from S4[^]*change of members is committed\. With 6 voters, a majority is 4\.$/,
+    /S6 installed a snapshot from S4[^]*change of members is committed\. S1, S2, S3, S4, S5 and S6 vote now\. A majority is 4\.$/,
   );
 });
 
@@ -144,7 +144,7 @@ test('each write is named at once, and a heal names the lost value and the kept 
   run.play(500);
   assert.match(
     run.play(200, { kind: 'propose', value: 'x=2', server: run.scene.leader()?.id ?? 0 }),
-    /x=2 is committed: a majority confirmed it\. It takes 3 servers/,
+    /x=2 is committed: a majority confirmed it\. It takes 3 servers to commit a new entry\./,
   );
   assert.match(run.play(120, { kind: 'heal' }), /x=1 is lost, and x=2 is kept\..*$/);
 });
@@ -217,6 +217,52 @@ test('a leader that steps down after a heal is given the one cause', () => {
   const { text, why = '' } = new CaptionPicker(run.simulation, true).pick(run.scene, 0, 0);
   assert.equal(text, 'S4 is no longer the leader.');
   assert.match(why, /^A newer term/);
+});
+
+test('a leader that steps down by itself is given its reason', () => {
+  assert.match(
+    withLeader().play(200, { kind: 'set_members', voters: [1, 2, 3, 5] }),
+    /S4 stepped down: it was removed from the voters\. S1, S2, S3 and S5 vote now\. A majority is 3\./,
+  );
+  assert.match(
+    withLeader({ options: { check_quorum: true } }).play(900, { kind: 'partition', groups: [[4]] }),
+    /S4 stepped down: no majority answered it in time\./,
+  );
+});
+
+test('all servers are said to be down until one restarts', () => {
+  const run = withLeader();
+  assert.match(
+    run.play(2, ...[1, 2, 3, 4, 5].map((server): Input => ({ kind: 'crash', server }))),
+    /^All servers are down/,
+  );
+  assert.match(run.play(2, { kind: 'restart', server: 1 }), /^No majority/);
+});
+
+test('while the new leader waits, the values that only the old leader has are named', () => {
+  const run = withLeader();
+  run.simulation.apply({ kind: 'propose', value: 'x=1', server: 4 });
+  while (run.scene.servers.items.some(({ lastIndex }) => lastIndex < 2)) run.simulation.step();
+  run.play(600, { kind: 'partition', groups: [[4, 5]] });
+  assert.equal(run.scene.server(4)?.commitIndex, 1);
+  const server = run.scene.leader()?.id ?? 0;
+  assert.match(run.play(2, { kind: 'propose', value: 'x=2', server }), /confirm x=2\. It is committed if/);
+  for (const value of ['x=3', 'x=4']) run.play(50, { kind: 'propose', value, server: 4 });
+  assert.match(
+    run.play(2, { kind: 'propose', value: 'x=5', server }),
+    /confirm x=5\. The old leader, S4, is cut off and cannot commit x=3 and x=4\.$/,
+  );
+});
+
+test('in joint consensus, the missing majority is named', () => {
+  const cutAfter = (ms: number, group: number[]): string => {
+    const run = withLeader();
+    run.play(ms, { kind: 'set_members', voters: [1, 2, 4], learners: [], stays_joint: true });
+    return run.play(2, { kind: 'partition', groups: [group] });
+  };
+  assert.match(cutAfter(200, [1, 4]), /^No majority: the new voters reach too few old voters\./);
+  assert.match(cutAfter(200, [3, 4, 5]), /^No majority: the old voters reach too few new voters\./);
+  assert.match(cutAfter(0, [1, 4]), /The leader, S4, lacks a majority of the old voters\./);
 });
 
 test('a value is not said to be committed again by the next leader', () => {
@@ -314,8 +360,8 @@ test('entries and appends carry their values, which are read from the engine onl
   values.fill(run.scene, run.simulation);
   const { scene } = run;
   values.fill(scene, { entries: () => assert.fail('the values are cached') });
-  assert.deepEqual(scene.server(4)?.entryValues, ['', 'greetin…']);
-  assert.deepEqual(scene.messages.items.map(({ value }) => value).filter(Boolean), Array(4).fill('greetin…'));
+  assert.deepEqual(scene.server(4)?.entryValues, ['', 'gree…llo']);
+  assert.deepEqual(scene.messages.items.map(({ value }) => value).filter(Boolean), Array(4).fill('gree…llo'));
 });
 
 test('the event list folds what four followers do alike, and stresses the election and the commit', () => {

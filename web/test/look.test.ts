@@ -34,7 +34,7 @@ function stage(scenario: object): Shape[] {
 }
 
 function sketched(sketch: Sketch, marks: Partial<Marks> = {}): Shape[] {
-  const [scene, layout] = [new Scene(), layoutFor(580, 500, sketch.servers.length)];
+  const [scene, layout] = [new Scene(), layoutFor(500, 500, sketch.servers.length)];
   scene.build(frameOf(sketch), layout, 0);
   return painted((ctx) => paint(ctx, scene, layout, LIGHT, { ...NOTHING_MARKED(), ...marks }));
 }

@@ -212,3 +212,15 @@ test('signs at one place move apart along their link, and then stay', () => {
   assert.ok(Math.abs(along) > 20 && Math.abs(along) < 40 && Math.abs(across) < 0.1, `${along}, ${across}`);
   assert.equal(spread(), false);
 });
+
+test('one heartbeat has a label for all, and only a chosen one names its term', () => {
+  const halfway = { from: 1, kind: KIND.append, term: 2, sinceSent: 50, wholeWay: 100, untilEnd: 100 };
+  const scene = sceneOf({ servers: RING, messages: [2, 3, 4].map((to) => ({ ...halfway, id: to, to })) });
+  const written = (labelling: Labelling): string[] => {
+    const texts: string[] = [];
+    new MessageLabels().paint({ ...BLIND, fillText: (text) => texts.push(text) }, scene, LAPTOP, LIGHT, labelling);
+    return texts;
+  };
+  assert.deepEqual(written(PAUSED), ['heartbeat']);
+  assert.equal(written({ ...PAUSED, chosen: 2 })[0], 'heartbeat, term 2');
+});

@@ -217,8 +217,8 @@ test('snapshots and members are written in words, and a joint configuration has 
   run.pass(200_000);
   const table = tableOf(run);
   assert.deepEqual(rowsOf(table, 'log').slice(0, 2), [
-    'S1: snapshot up to 3 [members]_',
-    'S2: [no-op]_ [x=1]_ [x=2]_ [members]_',
+    'S1: snapshot up to 3 [old + new]_',
+    'S2: [no-op]_ [x=1]_ [x=2]_ [old + new]_',
   ]);
   assert.deepEqual(rowsOf(table, 'count'), ['old voters: . . . 5/3', 'new voters: . . . 3/2']);
 });
@@ -231,6 +231,9 @@ test('an answer is listed if it has no entry of its own, or no room below it', (
   );
   healed(run).apply({ kind: 'read', key: 'x', server: 3 });
   run.pass(100_000);
+  assert.deepEqual(rowsOf(tableOf(run), 'client'), [], 'no answer stands below a lost entry');
+  assert.deepEqual(listedAnswers(tableOf(run)), [['x=1: OK', 'x=2: no answer', 'x=3: OK', 'read x: 3']]);
+  run.pass(600_000);
   assert.deepEqual(rowsOf(tableOf(run), 'client'), ['client: . OK . OK']);
   assert.deepEqual(listedAnswers(tableOf(run)), [['x=2: no answer', 'read x: 3']]);
 });
@@ -303,4 +306,33 @@ test('the note on an entry says who holds it, and who knows that it is committed
   run.apply({ kind: 'propose', server: 3, value: 'y=1' });
   assert.match(report(5, 2).text, /Not on the disk of S3 yet/);
   assert.match(report(9, 3).text, /no log holds it/);
+});
+
+test('a part without a majority shows the dots with which a disabled rule commits', () => {
+  const run = start({ servers: 4, options: { rules_off: ['quorum_is_more_than_half'] } });
+  run.apply({ kind: 'time_out', server: 1 });
+  run.pass(200_000);
+  run.apply({ kind: 'partition', groups: [[1, 2]] });
+  write(run, 1, 'x=1');
+  assert.deepEqual(rowsOf(tableOf(run), 'count'), ['counted: 4/2 2/2']);
+});
+
+test('a row has the progress that the leader of its own part knows, or the selected one', () => {
+  const knownBy = (...selected: number[]): unknown[] =>
+    linesOf(tableOf(splitBrain(), { selected: new Set(selected) })).flatMap(({ name, progress }) =>
+      progress ? `${name} by S${progress.leader}` : [],
+    );
+  assert.deepEqual(knownBy(), ['S4 by S3', 'S5 by S3', 'S2 by S1']);
+  assert.deepEqual(knownBy(1), ['S3 by S1', 'S4 by S1', 'S5 by S1', 'S2 by S1']);
+});
+
+test('long values keep their ends, and an entry of members says what it sets', () => {
+  const run = led(3);
+  write(run, 1, 'balance=1000', 'balance=1001');
+  run.apply({ kind: 'set_members', voters: [1, 2], learners: [3] });
+  run.pass(200_000);
+  run.apply({ kind: 'set_members', voters: [1, 2], learners: [] });
+  run.pass(200_000);
+  const [row = ''] = rowsOf(tableOf(run, { width: 2_000 }), 'log');
+  assert.match(row, /\[bala…000\]_ \[bala…001\]_ .*\[S3 learns\]_ \[voters: 2\]_$/);
 });

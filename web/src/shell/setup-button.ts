@@ -9,7 +9,7 @@ const NAMES_MAX = 2;
 /** Extensions and choices that a run may have. */
 export const OFF_BY_DEFAULT = ['pre_vote', 'check_quorum', 'lease_reads', 'eager_commit'] as const;
 
-/** Opens Setup from the stage's corner. It names the number of servers, disabled rules and enabled options. */
+/** Opens Setup. It names the number of servers, disabled rules and enabled options. */
 export function setupButton(options: Options, servers: number): TemplateResult {
   const words = WORDS.rules;
   const on = OFF_BY_DEFAULT.filter((option) => options[option] === true).map((option) => words.names[option]);

@@ -4,6 +4,7 @@ import type { Scene } from './scene';
 /** With more servers, or at a higher speed, values cannot be read and are left out. */
 export const READABLE = { serversMax: 9, speedMax: 0.25 } as const;
 const LABEL_LENGTH_MAX = 8;
+const LABEL_END_LENGTH = 3;
 const CACHED_MAX = 500;
 
 interface Logs {
@@ -16,8 +17,12 @@ export function shorten(text: string, lengthMax: number): string {
   return characters.length > lengthMax ? `${characters.slice(0, lengthMax - 1).join('')}…` : text;
 }
 
-/** The short label of an entry. It is empty for no-ops and configurations. */
-export const entryLabel = (entry: EntryState | undefined): string => shorten(entry?.command ?? '', LABEL_LENGTH_MAX);
+/** The short label of an entry. It keeps the end, where values of one key differ. It is empty for no-ops and configurations. */
+export function entryLabel(entry: EntryState | undefined): string {
+  const characters = [...(entry?.command ?? '')];
+  const end = characters.splice(-LABEL_END_LENGTH);
+  return shorten(characters.join(''), LABEL_LENGTH_MAX - LABEL_END_LENGTH) + end.join('');
+}
 
 /** Adds the values of entries to a scene. Frames hold only numbers, so each value is read from the engine once and cached. */
 export class EntryValues {

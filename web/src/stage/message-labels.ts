@@ -3,7 +3,7 @@
 import { MESSAGE_FLAG } from '../engine/recording/types';
 import { type Colours, ON_TERM } from '../ui/theme';
 import type { Box, Layout } from './geometry';
-import { disc, type Place, placeLabels, type Room, type Wish } from './label-places';
+import { disc, placeLabels, type Room, type Wish } from './label-places';
 import { signOf, SIGNS } from './message-signs';
 import { messageTexts } from './message-texts';
 import {
@@ -40,17 +40,25 @@ export interface Labelling {
   readonly taken: readonly Box[];
 }
 
-interface Label extends Place {
+interface Label {
   readonly id: number;
+  readonly box: Box;
+  readonly text: string;
 }
 
-type MessageWish = Wish & { readonly id: number };
+type MessageWish = Wish & { readonly id: number; readonly texts: readonly string[] };
 
 /** Heartbeats and their replies are the first to go without a label. */
 const isRoutine = (message: MessageItem): boolean =>
   message.kind === 'append' && ['heartbeat', 'yes'].includes(signOf(message));
 
-/** In a large cluster, dozens of messages say the same. The one that is furthest from both its servers speaks for them. */
+/** Most messages are appends, so only the chosen one has its whole text. */
+function usualTexts(message: MessageItem, scene: Scene): string[] {
+  const texts = messageTexts(message, scene);
+  return message.kind === 'append' && !message.reply ? texts.slice(-1) : texts;
+}
+
+/** Heartbeats all say the same, as do dozens of messages in a large cluster. The one that is furthest from both its servers speaks for them. */
 function onePerText(messages: readonly MessageItem[], scene: Scene): MessageItem[] {
   const freedom = ({ travelled, share }: MessageItem): number => travelled * (1 - share);
   const freestLast = [...messages].sort((a, b) => freedom(a) - freedom(b));
@@ -85,8 +93,7 @@ export class MessageLabels {
       const hue = hueOf(message, colours);
       const isHollow = 'hollow' in SIGNS[signOf(message)];
       const ink = isHollow ? colours.ink : colours.forced ? colours.stage : ON_TERM;
-      const texts = messageTexts(message, scene);
-      paintLabel(ctx, box, texts[text] ?? '', { fill: isHollow ? colours.panel : hue, edge: hue, ink });
+      paintLabel(ctx, box, text, { fill: isHollow ? colours.panel : hue, edge: hue, ink });
     };
     // The signs lie above their ties.
     const signs = scene.messages.items
@@ -130,7 +137,8 @@ export class MessageLabels {
       const { id, x, y, share } = message;
       // Messages that have just left one server crowd around it, and the room is ahead of them.
       const [dx, dy] = share < JUST_SENT ? [-message.dx, -message.dy] : [message.dx, message.dy];
-      return { id, x, y, dx, dy, urgent: isUrgent, widths: labelWidths(ctx, messageTexts(message, scene), layout) };
+      const texts = isUrgent ? messageTexts(message, scene) : usualTexts(message, scene);
+      return { id, x, y, dx, dy, texts, urgent: isUrgent, widths: labelWidths(ctx, texts, layout) };
     };
     const room: Room = {
       width: layout.width,
@@ -140,14 +148,18 @@ export class MessageLabels {
       obstacles: [...stageObstacles(ctx, scene, layout), ...taken.map((box) => ({ box, margin: 4 }))],
       signs: inFlight.map(({ x, y }) => disc(x, y, SIGN_RADIUS * signSize(layout))),
     };
-    inFlight.sort((a, b) => Number(isRoutine(a)) - Number(isRoutine(b)) || a.id - b.id);
-    const wanted = layout.roomy ? inFlight : onePerText(inFlight, scene);
+    inFlight.sort((a, b) => a.id - b.id);
+    const news = inFlight.filter((message) => !isRoutine(message));
+    const wanted = [
+      ...(layout.roomy ? news : onePerText(news, scene)),
+      ...onePerText(inFlight.filter(isRoutine), scene),
+    ];
     const others = wanted.slice(0, LABELS_MAX).map((message) => wishOf(message, false));
 
     // No label moves away from under the pointer, unless the chosen or pointed message needs its room.
     const usual = this.place(others, room, false);
-    const isServed = ({ id }: MessageItem): boolean =>
-      usual.some((label) => label.id === id && (id !== chosen || label.text === 0));
+    const isServed = (message: MessageItem): boolean =>
+      usual.some(({ id, text }) => id === message.id && (id !== chosen || text === messageTexts(message, scene)[0]));
     if (urgent.every(isServed)) return usual;
     const rest = others.filter(({ id }) => id !== chosen && id !== pointed);
     return this.place([...urgent.map((message) => wishOf(message, true)), ...rest], room, true);
@@ -158,7 +170,10 @@ export class MessageLabels {
     const known = this.placements.get(hasUrgent);
     if (known?.inputs === inputs) return known.labels;
     const places = placeLabels(wishes, room);
-    const labels = wishes.flatMap(({ id }, at) => (places[at] ? [{ id, ...places[at] }] : []));
+    const labels = wishes.flatMap(({ id, texts }, at) => {
+      const place = places[at];
+      return place ? { id, box: place.box, text: texts[place.text] ?? '' } : [];
+    });
     this.placements.set(hasUrgent, { inputs, labels });
     return labels;
   }

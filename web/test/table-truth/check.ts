@@ -94,10 +94,10 @@ class RunCheck {
       const [rows, counts] = [own('log'), own('count')];
       this.same(`the number of rows of S${server.id}`, rows.length, 1);
       if (!leads(server)) this.same(`the count of S${server.id}`, counts, []);
-      const isStuck = table.parts.some(({ tone, group }) => tone === 'warning' && group?.servers.includes(server.id));
+      const group = table.parts.find((part) => part.group?.servers.includes(server.id))?.group ?? this.state;
       for (const { index } of table.head.cells) {
         this.checkEntry(server, index, rows[0] as Line);
-        if (leads(server)) this.checkDots(server, index, counts, isStuck);
+        if (leads(server)) this.checkDots(server, index, counts, group.servers.length);
       }
     }
     if (!this.state.violation) this.checkAnswers(table);
@@ -147,15 +147,16 @@ class RunCheck {
     this.reach('merged rows', sharers.length > 1);
   }
 
-  private checkDots(leader: ServerState, index: number, lines: readonly Line[], isStuck: boolean): void {
+  private checkDots(leader: ServerState, index: number, lines: readonly Line[], groupSize: number): void {
     const where = `index ${index} of S${leader.id}`;
     const contents = lines.map((line) => contentAt(line, index));
     const dots = contents.flatMap((it) => (it.kind === 'dots' ? { have: it.have, needed: it.needed } : []));
     const counts = countsOf(leader, index, this.rulesOff);
     const entry = entryAt(leader, index);
     const isOpen = index > leader.commit_index;
+    const isCutOff = groupSize < (counts.at(-1)?.needed ?? 0);
     // An entry that was committed before a cut, or by an earlier configuration, waits for nobody.
-    this.same(`the count at ${where}`, dots, isOpen || (areFull(counts) && !isStuck) ? counts : []);
+    this.same(`the count at ${where}`, dots, isOpen || (areFull(counts) && !isCutOff) ? counts : []);
     const isSkipped = entry !== undefined && isOpen && counts.length === 0;
     this.same(
       `"not counted" at ${where}`,

@@ -33,7 +33,9 @@ export function answersOf(sheet: Sheet, part: Part): Answers {
   const all = clientRows(logs.requests, logs.run.harm);
   const isOwn = ({ source }: ClientRow): boolean =>
     source ? part.servers.some(({ id }) => id === source.server) : part === logs.parts[0];
-  const aligned = all.filter((row) => isOwn(row) && hasColumn(sheet, part, row));
+  // An "OK" below a lost entry would look like a broken promise.
+  const hasLost = part.servers.some((server) => columns.some(({ index }) => logs.lostAt(server, index)));
+  const aligned = hasLost ? [] : all.filter((row) => isOwn(row) && hasColumn(sheet, part, row));
   const cells = columns.map((column): Cell => {
     const row = aligned.find(({ source }) => source?.entry?.index === column.index);
     if (!row) return { ...column, content: NOTHING };

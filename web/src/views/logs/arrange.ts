@@ -3,7 +3,7 @@
 import { LOGS } from '../../i18n/en/logs';
 import { columnsOf } from './index-columns';
 import { placeLegend } from './legend';
-import { watchedLeader } from './log-lines';
+import { selectedLeader } from './log-lines';
 import type { Logs } from './logs';
 import { placePart } from './part';
 import { pointedTone, type Sheet, words } from './sheet';
@@ -14,7 +14,7 @@ import { type Cell, linesOf, type PlacedLine, type PlacedPart, type Table, type 
 const OMISSIONS: readonly Partial<TableOptions>[] = [
   { write: '' },
   { hidesClient: true },
-  { labels: 'none' },
+  { hidesLabels: true },
   { hidesLost: true },
   { hidesCounts: true },
 ];
@@ -41,8 +41,7 @@ function arrangeAs(logs: Logs, options: TableOptions, sizes: Sizes): Table {
     top += placed.box[3] + between;
   }
   const lines = linesOf({ parts });
-  const isWatched = options.selected?.has(watchedLeader(sheet)?.id ?? 0) ?? false;
-  const showsProgress = isWatched && lines.some(({ progress }) => progress);
+  const showsProgress = selectedLeader(sheet) !== undefined && lines.some(({ progress }) => progress);
   const legend = placeLegend(sheet, lines, showsProgress, top - sizes.gap);
   const height = Math.max(top - between, ...legend.map(({ y }) => y + sizes.line / 2));
   return { width: options.width, height: Math.ceil(height), sizes, head, parts, legend, showsProgress };

@@ -3,7 +3,6 @@
 import type { Tally } from '../../engine-data';
 import { LOGS } from '../../i18n/en/logs';
 import type { ServerItem } from '../../stage/scene';
-import { isStuck } from '../partition/groups';
 import { leads } from './logs';
 import { fitting, joined, NOTHING, type Sheet, words } from './sheet';
 import type { Cell, Line } from './types';
@@ -14,7 +13,7 @@ function tallyAt({ logs }: Sheet, leader: ServerItem, index: number): Tally | un
   const tally = index > leader.snapshotIndex ? logs.run.confirmations(leader.id, index) : null;
   if (!tally || index > leader.commitIndex) return tally ?? undefined;
   // The dots of a committed entry would puzzle if they stem from before a cut, or from another configuration.
-  const isCutOff = logs.parts.some(({ group, servers }) => group && isStuck(group) && servers.includes(leader));
+  const isCutOff = logs.parts.some(({ servers }) => servers.includes(leader) && servers.length < tally.voters.needed);
   return isReached(tally) && !isCutOff ? tally : undefined;
 }
 

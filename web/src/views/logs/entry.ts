@@ -2,6 +2,7 @@
 
 import type { EntryState } from '../../engine/types';
 import { LOGS } from '../../i18n/en/logs';
+import type { Members } from '../../raft-playground';
 import { entryLabel } from '../../stage/entry-values';
 
 export interface ShownEntry {
@@ -23,13 +24,21 @@ export interface LogBounds {
   readonly durableIndex: number;
 }
 
+/** What a configuration says by itself. The one before it may be gone from the log. */
+function membersText({ voters, old_voters, learners }: Members): string {
+  const words = LOGS.configuration;
+  const [learner, ...more] = learners;
+  if (old_voters) return words.joint;
+  return learner && more.length === 0 ? words.learns(learner) : words.voters(voters.length);
+}
+
 /** With `hasOnlyTerms`, an entry without a command is no leader's no-op: the logs were given by their terms. */
 export function shownEntry(state: EntryState, bounds: LogBounds, hasOnlyTerms = false): ShownEntry {
   const withoutCommand = hasOnlyTerms ? '' : LOGS.noOp;
   const value = state.command === null ? withoutCommand : entryLabel(state);
   return {
     state,
-    text: state.configuration ? LOGS.members : value,
+    text: state.configuration ? membersText(state.configuration) : value,
     isKnown: state.index <= bounds.commitIndex,
     isCommitted: state.index <= bounds.committedUpTo,
     isUnsaved: state.index > bounds.durableIndex,

@@ -3,7 +3,7 @@
 import { LOGS } from '../../i18n/en/logs';
 import { WORDS } from '../../i18n/format';
 import type { Sheet } from './sheet';
-import { font } from './sizes';
+import { font, type Sizes } from './sizes';
 import type { Line } from './types';
 
 export type LogSign = keyof typeof LOGS.legend;
@@ -16,8 +16,8 @@ export interface LegendItem {
   readonly y: number;
 }
 
-/** The room of a sign before its text, in text sizes. */
-export const SIGN_WIDTH = 1.3;
+/** The width of a sign, with the gap before its text. */
+export const signWidth = ({ small, legend }: Sizes): number => small * (legend === 'long' ? 1.9 : 1.3);
 
 function signsOf({ logs, options, sizes }: Sheet, lines: readonly Line[], showsProgress: boolean): LogSign[] {
   if (logs.last === 0 || sizes.legend === 'none') return [];
@@ -42,7 +42,7 @@ export function placeLegend(sheet: Sheet, lines: readonly Line[], showsProgress:
   let y = top + sizes.line / 2;
   return signsOf(sheet, lines, showsProgress).map((sign) => {
     const text = LOGS.legend[sign][isLong ? 'long' : 'short'];
-    const width = SIGN_WIDTH * sizes.small + options.measure(text, font(sizes.small));
+    const width = signWidth(sizes) + options.measure(text, font(sizes.small));
     if (x > margin && x + width > options.width) {
       x = margin;
       y += sizes.line;

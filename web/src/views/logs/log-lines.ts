@@ -13,7 +13,7 @@ import type { Cell, CellMark, Column, Content, Line } from './types';
 /** Servers with equal logs. The first stands for all. */
 type Equals = [ServerItem, ...ServerItem[]];
 
-function roleOf({ up, paused, role, membership }: ServerItem): string {
+function roleOf({ up, paused, role, membership }: Pick<ServerItem, 'up' | 'paused' | 'role' | 'membership'>): string {
   if (!up) return LOGS.row.crashed;
   if (paused) return LOGS.row.paused;
   if (role !== 'follower') return LOGS.row.roles[role];
@@ -33,9 +33,18 @@ function rangeTexts(ids: readonly number[]): string[] {
 
 const namesServer = (point: Point, id: number): boolean => 'server' in point && (point.server ?? id) === id;
 
-/** The selected leader, or else the newest. */
-export const watchedLeader = ({ logs, options }: Sheet): ServerItem | undefined =>
-  logs.servers.find((server) => leads(server) && options.selected?.has(server.id)) ?? logs.scene.leader();
+export const selectedLeader = ({ logs, options }: Sheet): ServerItem | undefined =>
+  logs.servers.find((server) => leads(server) && options.selected?.has(server.id));
+
+/** What the selected leader knows of all these servers alike, or else the newest leader of their part. */
+function sharedProgress(sheet: Sheet, equals: Equals): Progress | undefined {
+  const { logs } = sheet;
+  const neighbours = logs.parts.find(({ servers }) => servers.includes(equals[0]))?.servers ?? [];
+  const [newest] = neighbours.filter(leads).sort((a, b) => b.term - a.term);
+  const leader = selectedLeader(sheet) ?? newest ?? logs.scene.leader();
+  const [first, ...others] = equals.map((server) => logs.progressOf(server, leader));
+  return others.every((other) => other?.match === first?.match && other?.next === first?.next) ? first : undefined;
+}
 
 /** Servers share a row if everything in it would be the same. One that is singled out keeps its own. */
 function likeness(sheet: Sheet, server: ServerItem): string {
@@ -49,7 +58,9 @@ function likeness(sheet: Sheet, server: ServerItem): string {
   const looks = entries.map(
     (entry) => entry && [entry.state.term, entry.state.command, entry.isKnown, entry.isCommitted],
   );
-  return JSON.stringify([roleOf(server), lastIndex, entryTerms[tailCount - 1], snapshotIndex, looks]);
+  // A narrow table has no space for the word "candidate".
+  const role = roleOf(sheet.sizes.isWide ? server : { ...server, role: 'follower' });
+  return JSON.stringify([role, lastIndex, entryTerms[tailCount - 1], snapshotIndex, looks]);
 }
 
 function marksAt({ logs, options }: Sheet, server: ServerItem, index: number, progress?: Progress): CellMark[] {
@@ -104,13 +115,13 @@ function linesOfEquals(sheet: Sheet, equals: Equals): Line[] {
   const { logs, sizes, options, columns } = sheet;
   const [server] = equals;
   const servers = equals.map(({ id }) => id);
-  const progress = equals.length === 1 ? logs.progressOf(server, watchedLeader(sheet)) : undefined;
+  const progress = sharedProgress(sheet, equals);
   const fits = (text: string): boolean => options.measure(text, font(sizes.text, 700)) < sizes.names - sizes.gap;
   const log: Line = {
     kind: 'log',
     servers,
     name: rangeTexts(servers).find(fits) ?? PARTITION.servers(servers.length),
-    role: roleOf(server),
+    role: equals.every((other) => roleOf(other) === roleOf(server)) ? roleOf(server) : '',
     leads: leads(server),
     progress,
     pointed: pointedTone(sheet, (point) => point.kind === 'server' && namesServer(point, server.id)),

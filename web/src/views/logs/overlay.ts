@@ -50,10 +50,11 @@ function row({ logs, table, cursor, selected, lit }: Shown, line: PlacedLine, po
       .style=${placeOf([one.left, 0, one.width, height])}><span class="unseen">${label}</span></div>`;
   };
   const name = lineLabel(logs, line);
+  const partTitle = table.parts.find(({ lines }) => lines.includes(line))?.title;
   return html`<div role="row" class="${isLog ? 'logs-row' : 'logs-line'}${isLit ? ' lit' : ''}" data-line=${position}
     data-servers=${servers.join(' ')} .style=${placeOf([0, top, table.width, height])}>
     <div role=${kind === 'index' ? 'columnheader' : 'rowheader'} class="logs-name" id=${cursorIndex === 0 ? 'log-place' : nothing}
-      aria-colindex="1" aria-selected=${isSelected ? 'true' : nothing} title=${name} data-pointed=${line.pointed ?? nothing}
+      aria-colindex="1" aria-selected=${isSelected ? 'true' : nothing} aria-description=${partTitle || nothing} title=${name} data-pointed=${line.pointed ?? nothing}
       .style=${placeOf([0, 0, table.sizes.padding + table.sizes.names, height])}><span class="unseen">${name}</span></div>
     ${line.cells.map(cell)}
   </div>`;

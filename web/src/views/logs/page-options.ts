@@ -18,7 +18,7 @@ export function pageOptions(ui: UiController): PageOptions {
     labels: lesson ? 'none' : labels,
     hidesVerdicts: lesson?.isAsking ?? false,
     hidesClient: ui.scene.withoutClient ?? false,
-    write: ui.anyCut && !isFixed && !presenting ? nextWrite(ui) : '',
+    write: ui.anyCut && !isFixed && !presenting && !ui.ended ? nextWrite(ui) : '',
     selected: ui.chosen,
     entry: ui.entry,
     evidence: ui.violation && { servers: ui.violation.servers, indexes: ui.violation.indexes },

@@ -7,7 +7,7 @@ import { paintStripes } from '../../stage/paint-stripes';
 import { ENTRY_RADIUS, STROKES, TINT } from '../../ui/look';
 import { type Colours, ON_TERM } from '../../ui/theme';
 import type { ShownEntry } from './entry';
-import type { LogSign } from './legend';
+import { type LogSign, signWidth } from './legend';
 import { font, type Sizes } from './sizes';
 import type { Cell, PlacedLine, Tone } from './types';
 
@@ -36,7 +36,8 @@ export function innerBox(brush: Brush, { left, width }: Pick<Cell, 'left' | 'wid
 
 function trace(brush: Brush, box: Box): void {
   brush.ctx.beginPath();
-  brush.ctx.roundRect(...box, ENTRY_RADIUS * unitOf(brush));
+  // The legend's small entries must not turn into dots.
+  brush.ctx.roundRect(...box, box[3] < brush.sizes.small ? 2 : ENTRY_RADIUS * unitOf(brush));
 }
 
 export function outline(brush: Brush, box: Box, tone: Tone, width: number, dash: number[] = []): void {
@@ -74,7 +75,7 @@ function writeEntry(brush: Brush, box: Box, { state, text }: ShownEntry, showsVa
   ctx.font = font(sizes.small);
   const corner = ctx.measureText(term).width + 2 * sizes.gap - 1;
   write(brush, term, [x, y, corner, sizes.small + sizes.gap - 1], font(sizes.small), ink);
-  write(brush, text, [x + corner - 2, y, width - corner, height], font(sizes.text, 600), ink);
+  write(brush, text, [x + corner, y, width - corner - 3, height], font(sizes.text, 600), ink);
 }
 
 /** The marks of neighbours join, and underline the committed beginning of a log. */
@@ -116,6 +117,17 @@ export function paintProgress(brush: Brush, [x, y, width, height]: Box, which: '
   ctx.fill();
 }
 
+/** A diagonal with a gap in its middle. Across the value, it would turn "=" into "≠". */
+function strikeOut({ ctx }: Brush, [x, y, width, height]: Box): void {
+  const at = (share: number): [number, number] => [x + width * share, y + height * (1 - share)];
+  ctx.beginPath();
+  ctx.moveTo(...at(0.04));
+  ctx.lineTo(...at(0.42));
+  ctx.moveTo(...at(0.68));
+  ctx.lineTo(...at(0.96));
+  ctx.stroke();
+}
+
 export function paintContent(brush: Brush, { content, showsValues, left, width }: Cell, box: Box): void {
   const { ctx, colours, sizes } = brush;
   const [x, top, innerWidth, height] = box;
@@ -128,11 +140,7 @@ export function paintContent(brush: Brush, { content, showsValues, left, width }
     }
     case 'lost':
       outline(brush, box, 'warning', 1);
-      // A level line would hide the "=" of a value.
-      ctx.beginPath();
-      ctx.moveTo(x + 2, top + height - 2);
-      ctx.lineTo(x + innerWidth - 2, top + 2);
-      ctx.stroke();
+      strikeOut(brush, box);
       return writeEntry(brush, box, content.entry, showsValues, colours.ink);
     case 'snapshot':
       trace(brush, box);
@@ -154,14 +162,16 @@ export function paintContent(brush: Brush, { content, showsValues, left, width }
   }
 }
 
-/** A sample of a sign, in a square of the small text's size. */
+/** A sample of a sign, as high as the small text. */
 export function paintSample(brush: Brush, sign: LogSign, x: number, middle: number): void {
   const size = brush.sizes.small;
-  const box: Box = [x + 1, middle - size / 2 + 0.5, size - 1, size - 1];
-  if (sign === 'committed') paintCommitMark(brush, x, middle, size);
-  else if (sign === 'dot') paintDot(brush, x + size / 2, middle, size / 3, 'soft', true);
+  const width = signWidth(brush.sizes) - 0.3 * size;
+  const box: Box = [x + 1, middle - size / 2 + 0.5, width - 1, size - 1];
+  if (sign === 'committed') paintCommitMark(brush, x, middle, width);
+  else if (sign === 'dot') paintDot(brush, x + width - size / 2, middle, size / 3, 'soft', true);
   else if (sign === 'term') write(brush, '1', box, font(size), paintFill(brush, box, 1, SOLID));
-  else if (sign === 'match' || sign === 'next') paintProgress(brush, [x + 2, box[1], size / 2, size - 1], sign);
+  else if (sign === 'match' || sign === 'next')
+    paintProgress(brush, [x + width - size + 2, box[1], size / 2, size - 1], sign);
   // Term 0 is grey, so nobody takes a colour for the sign.
   else paintFill(brush, box, 0, { isKnown: sign === 'known', isUnsaved: sign === 'unsaved' });
 }

@@ -3,7 +3,7 @@
 import type { Box } from '../../stage/geometry';
 import { paintCrown } from '../../stage/paint';
 import { type Colours, mixed } from '../../ui/theme';
-import { SIGN_WIDTH } from './legend';
+import { signWidth } from './legend';
 import { type Brush, innerBox, outline, paintContent, paintProgress, paintSample, write } from './paint-cell';
 import { font } from './sizes';
 import { type Cell, linesOf, type PlacedLine, type PlacedPart, type Table } from './types';
@@ -96,7 +96,7 @@ export function paintTable(
   if (table.head.cells.length > 0) paintLine(brush, table.head, false);
   for (const line of linesOf(table)) paintLine(brush, { ...line, top: topOf(line) }, table.showsProgress);
   for (const { sign, text, x, y } of table.legend) {
-    const left = x + SIGN_WIDTH * sizes.small;
+    const left = x + signWidth(sizes);
     paintSample(brush, sign, x, y);
     writeFrom(brush, text, [left, y, table.width - left, 0], font(sizes.small), colours.soft);
   }

@@ -72,7 +72,7 @@ function labelOf({ logs, options }: Sheet, { group }: Part): Label {
   if (!group) return { title: '', detail: '', tone: 'soft' };
   const groups = logs.parts.flatMap((part) => part.group ?? []);
   const tone = toneOf(group, groups, options.labels !== 'none');
-  if (options.labels === 'none') return { title: '', detail: '', tone };
+  if (options.labels === 'none' || options.hidesLabels) return { title: '', detail: '', tone };
   return { title: titleOf(group, options.labels === 'counts'), detail: detailOf(group, logs.scene), tone };
 }
 
@@ -85,7 +85,9 @@ export function placePart(sheet: Sheet, part: Part, top: number): PlacedPart {
   const notes: Note[] = [];
   let bottom = top + inset;
 
-  const button = label.title ? writeButton(sheet, bottom) : undefined;
+  // In the smallest forms, a part that cannot get a leader does without its disabled button.
+  const savesSpace = sizes.legend === 'none' && label.tone === 'warning' && part.group?.leader === null;
+  const button = label.title && !savesSpace ? writeButton(sheet, bottom) : undefined;
   if (label.title) {
     const right = button ? button.box[0] - gap : options.width - padding;
     const room: Box = [padding, bottom, right - padding, button?.box[3] ?? sizes.line];

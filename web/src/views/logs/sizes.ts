@@ -83,5 +83,6 @@ export function formsFor(width: number, textMin: number = TEXT_PX.min): Sizes[] 
     ...[usual, short, listed].map(merged),
     { ...listed, legend: 'none' },
     merged({ ...listed, legend: 'none' }),
+    merged({ ...listed, legend: 'none', row: smallest + 6, line: smallest + 1 }),
   ];
 }

@@ -29,6 +29,8 @@ export interface TableOptions {
   /** Leaves out the dots and the mark of a commit, which could answer an open question. */
   readonly hidesVerdicts?: boolean;
   readonly hidesClient?: boolean;
+  /** Unlike `labels`, it leaves the parts their colours. */
+  readonly hidesLabels?: boolean;
   readonly hidesLost?: boolean;
   readonly hidesCounts?: boolean;
   /** The value that each part's button writes. Without it there are no buttons. */
