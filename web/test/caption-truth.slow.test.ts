@@ -263,6 +263,23 @@ test('captions are true during joint consensus', () => {
   assertNone(complaints('joint consensus', simulation.scenario(), simulation.timeUs + 500_000, 1));
 });
 
+test('captions are true when one majority of a joint configuration is missing, and then all servers crash', () => {
+  for (const group of [
+    [1, 4],
+    [3, 4, 5],
+  ])
+    for (const isCopied of [false, true]) {
+      const simulation = start({ version: 1, seed: 1, servers: 5 });
+      simulation.pass(400_000);
+      simulation.apply({ kind: 'set_members', voters: [1, 2, 4], learners: [], stays_joint: true });
+      if (isCopied) simulation.pass(100_000);
+      simulation.apply({ kind: 'partition', groups: [group] });
+      simulation.pass(400_000);
+      for (const server of [1, 2, 3, 4, 5]) simulation.apply({ kind: 'crash', server });
+      assertNone(complaints('one majority', simulation.scenario(), simulation.timeUs + 50_000, 1));
+    }
+});
+
 test('captions are true when a new server gets a snapshot, or cannot catch up', () => {
   for (const isDown of [false, true]) {
     const simulation = start({ version: 1, seed: 1, servers: 5 });

@@ -138,3 +138,14 @@ test('actions that are close together share a label, and a fault is named before
   assert.deepEqual(texts(900), ['cut', 'x=2,x=3', 'crash S2']);
   assert.deepEqual(texts(100), ['cut', 'crash S2']);
 });
+
+test('the same action on several servers has one name', () => {
+  const on = (kind: 'crash' | 'restart', ...servers: number[]): Mark[] =>
+    servers.map((server) => action(1_000, { kind, server }));
+  const texts = (marks: Mark[], widthPx: number): string[] =>
+    layOutLabels(marks, axisOf(1_000, widthPx)).flatMap(({ names }) => names.map(({ text }) => text));
+  const marks = [...on('crash', 1, 2, 3, 4, 5), ...on('restart', 1, 2, 1)];
+  assert.deepEqual(texts(marks, 900), ['5 crashes', '2 restarts']);
+  assert.deepEqual(texts(marks, 100), ['5 crashes']);
+  assert.deepEqual(texts(on('crash', 2, 2), 900), ['crash S2']);
+});

@@ -152,6 +152,31 @@ function lacksMajority({ now }: Context): boolean {
   });
 }
 
+/** Whether a server in joint consensus exchanges messages with one majority, but not with the other. */
+function lacksOnly(now: Moment, id: number, lacksOld: boolean): boolean {
+  const { voters = [], old_voters } = now.server(id).configuration ?? {};
+  const reaches = (ids: number[]): boolean =>
+    now.answering(id).filter((peer) => ids.includes(peer.id)).length >= majorityOf(ids);
+  return !!old_voters && reaches(voters) === lacksOld && reaches(old_voters) !== lacksOld;
+}
+
+const lacksOneMajority = (it: Context, lacksOld: boolean): boolean =>
+  lacksMajority(it) && it.now.servers.some(({ id, up }) => up && lacksOnly(it.now, id, lacksOld));
+
+/** The voters according to the newest leader, or else to the subject. There are none during joint consensus. */
+function plainVoters({ now, subject }: Context): number[] {
+  const { voters = [], old_voters } = (newestLeader(now) ?? now.server(subject)).configuration ?? {};
+  return old_voters ? [] : voters;
+}
+
+/** Whether a majority of a server's voters has reached a term. In joint consensus, either majority blocks a commit. */
+function isOutvoted(now: Moment, id: number, term: number): boolean {
+  const { voters = [], old_voters } = now.server(id).configuration ?? {};
+  return [voters, old_voters ?? voters].some(
+    (ids) => now.servers.filter((it) => ids.includes(it.id) && it.current_term >= term).length >= majorityOf(ids),
+  );
+}
+
 const cutLinks = ({ state }: Moment): number =>
   new Set(state.links_cut.map(({ from, to }) => [from, to].sort().join())).size;
 
@@ -232,17 +257,13 @@ export const CONDITIONS: Conditions<typeof CAPTIONS> = {
   twoLeaders: {
     text: ({ now }, id, old) => now.leaders.length === 2 && isNewest(now, id) && id !== old && now.leads(old),
     many: ({ now }, leaders, id) => now.leaders.length === leaders && isNewest(now, id),
-    detail: ({ now }, old, term) =>
-      now.leads(old) &&
-      now.server(old).current_term < term &&
-      now.isMajority(
-        old,
-        now.servers.filter(({ current_term }) => current_term >= term),
-      ),
+    detail: ({ now }, old, term) => now.leads(old) && now.server(old).current_term < term && isOutvoted(now, old, term),
     why: ({ now }) => new Set(now.leaders.map(({ current_term }) => current_term)).size === now.leaders.length,
   },
   steppedDown: {
     text: ({ now }, id) => !now.leads(id) && now.decided('became_follower', id).some(({ from }) => from === 'leader'),
+    removed: (it, id) => !it.now.leads(id) && steppedDownFor('removed')(it),
+    noQuorum: (it, id) => !it.now.leads(id) && steppedDownFor('no_quorum')(it),
     newerTerm: (it, term) =>
       steppedDownFor('higher_term')(it) && it.now.decided('term_adopted', it.subject).some(({ to }) => to === term),
     why: {
@@ -251,7 +272,22 @@ export const CONDITIONS: Conditions<typeof CAPTIONS> = {
       removed: steppedDownFor('removed'),
     },
   },
-  sent: { text: ({ now }, id, value) => awaits(now, id, value), detail: GENERAL, why: GENERAL },
+  sent: {
+    text: ({ now }, id, value) => awaits(now, id, value),
+    detail: GENERAL,
+    oldLeader: ({ now, subject }, old, values) =>
+      now.server(old).current_term < now.server(subject).current_term &&
+      !now.isMajority(old, now.answering(old)) &&
+      each(
+        valuesIn(values),
+        (value) =>
+          awaits(now, old, value) &&
+          now
+            .entries(value)
+            .some((entry) => !entry.isCommitted && has(now.server(old), entry) && !has(now.server(subject), entry)),
+      ),
+    why: GENERAL,
+  },
   stuck: {
     text: ({ now }, id, value) => awaits(now, id, value) && !now.isMajority(id, now.answering(id)),
     reaches: (it, have, voters, needed) =>
@@ -259,6 +295,7 @@ export const CONDITIONS: Conditions<typeof CAPTIONS> = {
     answers: (it, have, voters, needed) =>
       it.now.servers.length === voters && fallsShort(it, it.now.answering(it.subject), have, needed),
     unanswered: ({ now }, id) => now.leads(id) && !now.isMajority(id, now.answering(id)),
+    joint: ({ now }, id, lacksOld) => now.leads(id) && lacksOnly(now, id, lacksOld),
     cutOff: ({ now }, id) => now.leads(id) && !now.isMajority(id, now.reachedBy(id)),
   },
   committed: {
@@ -268,12 +305,13 @@ export const CONDITIONS: Conditions<typeof CAPTIONS> = {
       ),
     servers: GENERAL,
     joint: GENERAL,
-    detail: (it, quorum, id, term) => {
-      const named = committedAs(it.now, it.value).filter(({ index }) =>
-        commitsUpTo(it.now, index).some((commit) => needs(commit, quorum)),
-      );
-      return isSound(it) && named.some(({ index }) => isOfOwnTerm(it.now, index, id, term));
-    },
+    detail: (it, quorum) =>
+      isSound(it) &&
+      committedAs(it.now, it.value).some(({ index, term }) =>
+        commitsUpTo(it.now, index).some(
+          (commit) => needs(commit, quorum) && isOfOwnTerm(it.now, index, commit.server, term),
+        ),
+      ),
     along: ({ now }, value, index) =>
       committedAs(now, value).some(
         (entry) => entry.index < index && commitsUpTo(now, index).some(({ from }) => from < entry.index),
@@ -337,9 +375,10 @@ export const CONDITIONS: Conditions<typeof CAPTIONS> = {
     learns: isLearner,
     abandoned: (it, id) =>
       isLearner(it, id) && it.now.decided('catch_up_abandoned').some(({ learner }) => learner === id),
-    voters: ({ now }, count, needed) => {
-      const { voters, old_voters } = membersAt(now);
-      return !old_voters && voters?.length === count && needed === majorityOf(voters);
+    voters: (it, count, needed) => plainVoters(it).length === count && needed === majorityOf(plainVoters(it)),
+    named: (it, names, count, needed) => {
+      const voters = plainVoters(it);
+      return sameSet(idsIn(names), voters) && voters.length === count && needed === majorityOf(voters);
     },
     bothMajorities: ({ now }, old, needed) => {
       const { voters = [], old_voters } = membersAt(now);
@@ -387,11 +426,14 @@ export const CONDITIONS: Conditions<typeof CAPTIONS> = {
     healedDetail: ({ now }) => cutLinks(now) === 0,
     healedWhy: GENERAL,
   },
+  allDown: { text: ({ now }) => !now.servers.some(({ up }) => up), detail: GENERAL, why: GENERAL },
   noMajority: {
     text: ({ now }, have) =>
       have < majorityOf(now.servers) && have === Math.max(...circles(now).map(({ peers }) => peers.length)),
     needed: ({ now }, needed) => needed === majorityOf(now.servers),
     voters: lacksMajority,
+    lacksOld: (it) => lacksOneMajority(it, true),
+    lacksNew: (it) => lacksOneMajority(it, false),
     detail: lacksMajority,
     why: GENERAL,
   },

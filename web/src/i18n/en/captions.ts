@@ -62,6 +62,8 @@ export const CAPTIONS = spoken('captions', {
   },
   steppedDown: {
     text: (id: number) => `S${id} is no longer the leader.`,
+    removed: (id: number) => `S${id} stepped down: it was removed from the voters.`,
+    noQuorum: (id: number) => `S${id} stepped down: no majority answered it in time.`,
     newerTerm: (term: number) => `It learned of the newer term ${term} and became a follower.`,
     why: {
       higher_term: 'A newer term may have another leader, so a leader that hears of one steps down.',
@@ -72,6 +74,7 @@ export const CAPTIONS = spoken('captions', {
   sent: {
     text: (id: number, value: string) => `S${id} waits for others to confirm ${value}.`,
     detail: 'It is committed if a majority confirms it in this term.',
+    oldLeader: (old: number, values: string) => `The old leader, S${old}, is cut off and cannot commit ${values}.`,
     why: 'A value on one server would be lost with that server, so the leader copies it first.',
   },
   stuck: {
@@ -81,14 +84,15 @@ export const CAPTIONS = spoken('captions', {
     answers: (have: number, voters: number, needed: number) =>
       `Only ${have} of ${voters} servers can answer, counting itself. It needs ${needed}.`,
     unanswered: (id: number) => `No majority can answer the leader, S${id}.`,
+    joint: (id: number, lacksOld: boolean) =>
+      `The leader, S${id}, lacks a majority of the ${lacksOld ? 'old' : 'new'} voters.`,
     cutOff: (id: number) => `The leader, S${id}, cannot reach a majority.`,
   },
   committed: {
     text: (value: string) => `${value} is committed: a majority confirmed it.`,
     servers: (count: number) => plural(count, 'server', 'servers'),
     joint: (old: number, count: number) => `${old} old and ${count} new voters`,
-    detail: (quorum: string, id: number, term: number) =>
-      `It takes ${quorum}, for an entry of S${id}’s own term ${term}. Older entries commit with it.`,
+    detail: (quorum: string) => `It takes ${quorum} to commit a new entry. Older entries commit with it.`,
     along: (value: string, index: number) => `${value} is committed together with entry ${index}.`,
     alongDetail: (index: number, id: number, term: number) =>
       `A majority confirmed entry ${index}, which is of S${id}’s own term ${term}.`,
@@ -132,6 +136,8 @@ export const CAPTIONS = spoken('captions', {
     learns: (id: number) => `S${id} is a learner: it gets the log, but has no vote.`,
     abandoned: (id: number) => `S${id} did not catch up in time, so it stays a learner.`,
     voters: (count: number, needed: number) => `With ${plural(count, 'voter', 'voters')}, a majority is ${needed}.`,
+    named: (names: string, count: number, needed: number) =>
+      `${names} ${count === 1 ? 'votes' : 'vote'} now. A majority is ${needed}.`,
     bothMajorities: (old: number, needed: number) => `It takes ${old} of the old voters, and ${needed} of the new.`,
     why: 'The members are an entry in the log, which is copied and committed like a value.',
   },
@@ -169,10 +175,17 @@ export const CAPTIONS = spoken('captions', {
     healedDetail: 'No link is cut.',
     healedWhy: 'Each message carries a term, so servers that are behind find out and catch up.',
   },
+  allDown: {
+    text: 'All servers are down.',
+    detail: 'Restart a majority of the voters to elect a leader.',
+    why: 'A crashed server does nothing until it restarts from its disk.',
+  },
   noMajority: {
     text: (have: number) => `No majority: only ${have} servers can reach each other.`,
     needed: (needed: number) => `A majority is ${needed}.`,
     voters: 'No majority: too few voters can reach each other.',
+    lacksOld: 'No majority: the new voters reach too few old voters.',
+    lacksNew: 'No majority: the old voters reach too few new voters.',
     detail: 'No new leader and no new value can get a majority.',
     why: 'Any two majorities share a server, so they cannot decide different things.',
   },

@@ -55,6 +55,8 @@ export const captions: Catalogue['captions'] = {
   },
   steppedDown: {
     text: (id) => `S${id} 不再是领导者。`,
+    removed: (id) => `S${id} 已下台：它被移出了投票成员。`,
+    noQuorum: (id) => `S${id} 已下台：没能及时收到多数派的回复。`,
     newerTerm: (term) => `它得知了更新的任期 ${term}，成为跟随者。`,
     why: {
       higher_term: '更新的任期里可能另有领导者，所以领导者一得知就会下台。',
@@ -65,6 +67,7 @@ export const captions: Catalogue['captions'] = {
   sent: {
     text: (id, value) => `S${id} 等待其他服务器确认 ${value}。`,
     detail: '多数派在本任期内确认后，它才会提交。',
+    oldLeader: (old, values) => `旧领导者 S${old} 与多数派失联，无法提交 ${values}。`,
     why: '只存在一台服务器上的值会随故障丢失，所以领导者要先复制。',
   },
   stuck: {
@@ -72,13 +75,14 @@ export const captions: Catalogue['captions'] = {
     reaches: (have, voters, needed) => `算上自己，它只能联系到 ${voters} 台中的 ${have} 台，需要 ${needed} 台。`,
     answers: (have, voters, needed) => `算上自己，${voters} 台中只有 ${have} 台能回复，需要 ${needed} 台。`,
     unanswered: (id) => `领导者 S${id} 收不到多数派的回复。`,
+    joint: (id, lacksOld) => `领导者 S${id} 缺少${lacksOld ? '旧' : '新'}投票成员的多数派。`,
     cutOff: (id) => `领导者 S${id} 联系不到多数派。`,
   },
   committed: {
     text: (value) => `${value} 已提交：多数派已确认。`,
     servers: (count) => `${count} 台`,
     joint: (old, count) => `${old} 个旧成员和 ${count} 个新成员`,
-    detail: (quorum, id, term) => `确认需达到 ${quorum}，且条目属于 S${id} 自己的任期 ${term}；更早的条目随之提交。`,
+    detail: (quorum) => `新条目的确认需达到 ${quorum}；更早的条目随之提交。`,
     along: (value, index) => `${value} 随条目 ${index} 一同提交。`,
     alongDetail: (index, id, term) => `条目 ${index} 属于 S${id} 自己的任期 ${term}，多数派已确认。`,
     unproven: (id, value, count) => `S${id} 数到 ${count} 个确认，提交了 ${value}。`,
@@ -118,6 +122,7 @@ export const captions: Catalogue['captions'] = {
     learns: (id) => `S${id} 是学习者：接收日志，但没有投票权。`,
     abandoned: (id) => `S${id} 没能及时赶上，仍是学习者。`,
     voters: (count, needed) => `共有 ${count} 个投票成员，多数派需要 ${needed} 个。`,
+    named: (names, _count, needed) => `现在的投票成员是 ${names}，多数派需要 ${needed} 个。`,
     bothMajorities: (old, needed) => `需要 ${old} 个旧投票成员和 ${needed} 个新投票成员。`,
     why: '成员配置是日志中的条目，和普通的值一样要复制并提交。',
   },
@@ -154,10 +159,17 @@ export const captions: Catalogue['captions'] = {
     healedDetail: '没有被切断的链路。',
     healedWhy: '每条消息都带有任期，落后的服务器会由此发现并赶上。',
   },
+  allDown: {
+    text: '所有服务器都崩溃了。',
+    detail: '重启过半的投票成员，才能选出领导者。',
+    why: '崩溃的服务器会停止工作，直到重启并从磁盘恢复。',
+  },
   noMajority: {
     text: (have) => `没有多数派：只有 ${have} 台服务器能互相联系。`,
     needed: (needed) => `多数派需要 ${needed} 台。`,
     voters: '没有多数派：能互相联系的投票成员太少。',
+    lacksOld: '没有多数派：新成员能联系到的旧成员太少。',
+    lacksNew: '没有多数派：旧成员能联系到的新成员太少。',
     detail: '选不出新的领导者，也无法提交新的值。',
     why: '任意两个多数派必有交集，所以不会作出互相矛盾的决定。',
   },

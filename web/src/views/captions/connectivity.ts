@@ -5,8 +5,21 @@ import type { ServerItem } from '../../stage/scene';
 import type { Situation } from './situation';
 
 /** The sentence for a leader that exchanges messages with no majority. */
-export const cutOffText = (now: Situation, leader: ServerItem): string =>
-  now.missesAnswers(leader) ? CAPTIONS.stuck.unanswered(leader.id) : CAPTIONS.stuck.cutOff(leader.id);
+export function cutOffText(now: Situation, leader: ServerItem): string {
+  const missing = now.missingMajority(leader);
+  if (missing) return CAPTIONS.stuck.joint(leader.id, missing === 'old');
+  return now.missesAnswers(leader) ? CAPTIONS.stuck.unanswered(leader.id) : CAPTIONS.stuck.cutOff(leader.id);
+}
+
+/** The sentence for a cluster without a quorum. In joint consensus it names the missing majority, the leader's first. */
+export function tooFewVotersText(now: Situation): string {
+  const words = CAPTIONS.noMajority;
+  for (const server of [...now.leaders, ...now.servers]) {
+    const missing = server.up && now.missingMajority(server);
+    if (missing) return missing === 'old' ? words.lacksOld : words.lacksNew;
+  }
+  return words.voters;
+}
 
 /** Whether the newest leader has a majority. Empty without a leader, or if counting servers cannot decide it. */
 export function leaderLinksText(now: Situation): string {

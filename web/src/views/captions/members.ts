@@ -2,6 +2,7 @@
 
 import { CAPTIONS } from '../../i18n/en/captions';
 import { type EntryId, n } from '../../i18n/event-fields';
+import { serverNames } from '../../i18n/format';
 import { majorityOf } from '../../i18n/majority';
 import type { Members } from '../../raft-playground';
 import type { ServerItem } from '../../stage/scene';
@@ -12,6 +13,15 @@ import type { Situation } from './situation';
 
 /** A change is out of date once the log has grown by this many entries. */
 const LATER_ENTRIES_MAX = 16;
+const NAMED_VOTERS_MAX = 7;
+
+/** Names the voters, or counts them if they are many. */
+export function votersText(voters: readonly number[]): string {
+  const words = CAPTIONS.members;
+  const count = voters.length;
+  const needed = majorityOf(count);
+  return count > NAMED_VOTERS_MAX ? words.voters(count, needed) : words.named(serverNames(voters), count, needed);
+}
 
 /** The configuration of the newest leader, if it comes from an entry between these indexes. */
 function membersSetIn(first: number, last: number, now: Situation, leader: ServerItem): Members | undefined {
@@ -50,7 +60,9 @@ export function membersAppended({ fields }: KeyEvent, now: Situation, leader: Se
 export function membersCommitted({ fields }: KeyEvent, now: Situation, leader: ServerItem): Caption | undefined {
   const last = Math.min(n(fields['to']), leader.commitIndex);
   const members = membersSetIn(n(fields['from']) + 1, last, now, leader);
-  return members && membersCaption(members, CAPTIONS.members.changed, now);
+  if (!members) return undefined;
+  const caption = membersCaption(members, CAPTIONS.members.changed, now);
+  return members.old_voters ? caption : { ...caption, detail: votersText(members.voters) };
 }
 
 export function serverAppeared(event: KeyEvent, now: Situation, { id, membership }: ServerItem): Caption | undefined {

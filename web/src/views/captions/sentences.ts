@@ -8,8 +8,8 @@ import { serverNames, WORDS } from '../../i18n/format';
 import { harmText } from '../../i18n/harm-text';
 import { shorten } from '../../stage/entry-values';
 import type { ServerItem } from '../../stage/scene';
-import { cutLinksText, cutOffText, leaderLinksText, lossyWallText } from './connectivity';
-import { catchUpAbandoned, membersAppended, membersCommitted, serverAppeared } from './members';
+import { cutLinksText, cutOffText, leaderLinksText, lossyWallText, tooFewVotersText } from './connectivity';
+import { catchUpAbandoned, membersAppended, membersCommitted, serverAppeared, votersText } from './members';
 import type { KeyEvent } from './recent-events';
 import type { Situation } from './situation';
 import { snapshotInstalled, snapshotTaken } from './snapshots';
@@ -40,6 +40,7 @@ export function blockingCaption(now: Situation): Caption | undefined {
   if (harm) return { text: harmText(harm) };
   const violation = !playsOn && now.simulation.look().violated && now.simulation.standing().violation;
   if (violation) return { ...CAPTIONS.violated, text: CAPTIONS.violated.text(propertyName(violation.property)) };
+  if (now.servers.every(({ up }) => !up)) return CAPTIONS.allDown;
   // The engine's search tries every server, which is too slow to repeat in each frame of a large, healthy cluster.
   if (now.leaderHasMajority) return undefined;
   const { voters, old } = now.simulation.connectedVoters() ?? { voters: { have: 0, needed: 1 } };
@@ -50,7 +51,7 @@ export function blockingCaption(now: Situation): Caption | undefined {
   const hasCount = countsServers && voters.have > 1;
   const lead = parts > 1 ? CAPTIONS.network.parts(parts) : hasCount && words.needed(voters.needed);
   return {
-    text: hasCount ? words.text(voters.have) : words.voters,
+    text: hasCount ? words.text(voters.have) : tooFewVotersText(now),
     detail: lead ? `${lead}${WORDS.sign.gap}${words.detail}` : words.detail,
     why: words.why,
   };
@@ -117,7 +118,7 @@ function candidate(event: KeyEvent, now: Situation, server: ServerItem): Caption
         : voter.term > term || peers.includes(voter),
     ).length;
   };
-  if (now.isCutOff(server) && votesInReach(server) < votesNeeded) {
+  if (now.hasTooFewPeers(server) && votesInReach(server) < votesNeeded) {
     const ownVoters = now.votersOf(server);
     const voters = now.peers(server).filter((peer) => ownVoters.includes(peer.id)).length;
     return {
@@ -183,15 +184,35 @@ function elected(event: KeyEvent, now: Situation, server: ServerItem): Caption |
   };
 }
 
-function steppedDown({ fields }: KeyEvent, _now: Situation, server: ServerItem): Caption | undefined {
+function steppedDown({ fields }: KeyEvent, now: Situation, server: ServerItem): Caption | undefined {
   const words = CAPTIONS.steppedDown;
   if (server.role === 'leader') return undefined;
   const cause = because(fields).because;
+  if (cause === 'no_quorum') return { text: words.noQuorum(server.id), why: words.why.no_quorum };
+  if (cause === 'removed') {
+    // A leader of a later term may have changed the voters again.
+    const knowsVoters =
+      server.up && now.leaders.length === 0 && now.servers.every(({ term }) => term <= n(fields['term']));
+    const detail = knowsVoters ? votersText(now.votersOf(server)) : '';
+    return { text: words.removed(server.id), detail, why: words.why.removed };
+  }
   return {
     text: words.text(server.id),
     detail: cause === 'higher_term' ? words.newerTerm(n(fields['term'])) : '',
-    why: words.why[cause === 'no_quorum' || cause === 'removed' ? cause : 'higher_term'],
+    why: words.why.higher_term,
   };
+}
+
+/** Names the values of a cut-off old leader that `leader` lacks. By Leader Completeness, the old one cannot commit them. */
+function oldLeaderText(now: Situation, leader: ServerItem): string | undefined {
+  const old = now.leaders.find((other) => other.term < leader.term && now.isCutOff(other));
+  if (!old || !now.sound) return undefined;
+  const known = Math.max(old.commitIndex, leader.snapshotIndex);
+  const values = now.simulation
+    .entries(old.id, known + 1, SEARCHED_ENTRIES_MAX)
+    .filter(({ index, term }) => now.entry(leader.id, index)?.term !== term)
+    .flatMap(({ command }) => (command ? shorten(command, VALUE_LENGTH_MAX) : []));
+  return values.length > 0 ? CAPTIONS.sent.oldLeader(old.id, valueList(values)) : undefined;
 }
 
 function appended({ fields }: KeyEvent, now: Situation, server: ServerItem): Caption | undefined {
@@ -212,7 +233,9 @@ function appended({ fields }: KeyEvent, now: Situation, server: ServerItem): Cap
         : cutOffText(now, server),
       why: CAPTIONS.noMajority.why,
     };
-  return { ...CAPTIONS.sent, text: CAPTIONS.sent.text(server.id, value), opening: true };
+  const words = CAPTIONS.sent;
+  const detail = oldLeaderText(now, server) ?? words.detail;
+  return { text: words.text(server.id, value), detail, why: words.why, opening: true };
 }
 
 function committed(event: KeyEvent, now: Situation, server: ServerItem): Caption | undefined {
@@ -235,7 +258,7 @@ function committed(event: KeyEvent, now: Situation, server: ServerItem): Caption
   const term = now.entry(server.id, to)?.term ?? 0;
   const quorum = old ? words.joint(old.needed, voters.needed) : words.servers(voters.needed);
   return index === to
-    ? { text: words.text(value), detail: words.detail(quorum, server.id, term), why: words.why }
+    ? { text: words.text(value), detail: words.detail(quorum), why: words.why }
     : { text: words.along(value, to), detail: words.alongDetail(to, server.id, term), why: words.why };
 }
 

@@ -1,6 +1,7 @@
 import { AILS } from '../../engine/frame-layout';
 import type { Simulation } from '../../engine/simulation';
 import type { EntryState } from '../../engine/types';
+import { majorityOf } from '../../i18n/majority';
 import type { Scene, ServerItem } from '../../stage/scene';
 import type { KeyEvent } from './recent-events';
 
@@ -69,8 +70,24 @@ export class Situation {
     );
   }
 
-  isCutOff(server: ServerItem): boolean {
+  /** In joint consensus, the majority that a server's peers lack, if they have the other one. */
+  missingMajority(server: ServerItem): 'old' | 'new' | undefined {
+    const members = server.oldNeeded > 0 ? this.simulation.server(server.id)?.configuration : undefined;
+    if (!members?.old_voters) return undefined;
+    const peers = this.peers(server);
+    const [hasOld, hasNew] = [members.old_voters, members.voters].map(
+      (voters) => peers.filter(({ id }) => voters.includes(id)).length >= majorityOf(voters.length),
+    );
+    if (hasOld === hasNew) return undefined;
+    return hasOld ? 'new' : 'old';
+  }
+
+  hasTooFewPeers(server: ServerItem): boolean {
     return this.peers(server).length < server.votesNeeded;
+  }
+
+  isCutOff(server: ServerItem): boolean {
+    return this.hasTooFewPeers(server) || this.missingMajority(server) !== undefined;
   }
 
   /** Whether a running server gets this one's messages, but cannot answer. "Reaches" would then count too few. */

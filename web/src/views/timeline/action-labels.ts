@@ -2,7 +2,7 @@
 
 import type { Mark } from '../../engine/timeline-marks';
 import { PAST } from '../../i18n/en/timeline';
-import { type Name, nameOf } from './action-names';
+import { type Name, nameOf, sharedName } from './action-names';
 import { type Axis, xOf } from './timeline-layout';
 
 /** Actions within this distance share a label. */
@@ -25,6 +25,15 @@ export interface Label extends Group {
   readonly right: number;
 }
 
+function addName(group: Group, name: Name): void {
+  const last = group.names.at(-1);
+  const shared = last && sharedName(last, name);
+  if (shared) group.names.pop();
+  const added = shared ?? name;
+  group.names.push(added);
+  if (added.rank >= group.main.rank) group.main = added;
+}
+
 function groupsOf(marks: readonly Mark[], axis: Axis): Group[] {
   const groups: Group[] = [];
   for (const mark of marks) {
@@ -34,10 +43,8 @@ function groupsOf(marks: readonly Mark[], axis: Axis): Group[] {
     const group = groups.at(-1);
     if (!group || Math.abs(x - group.x) > GROUP_PX) {
       groups.push({ x, names: [name], main: name });
-    } else if (name.text !== group.names.at(-1)?.text) {
-      // One action can consist of equal inputs, such as a cut for each link.
-      group.names.push(name);
-      if (name.rank >= group.main.rank) group.main = name;
+    } else {
+      addName(group, name);
     }
   }
   return groups;
