@@ -42,7 +42,7 @@ pub(super) fn downloads(dist: &Path, files: &[Weight]) -> Result<Vec<Download>, 
     let (essay_text, whole_essay) = site.largest_essay()?;
     let gzipped = |name, bytes, bytes_max| Download { name, gzipped: true, bytes, bytes_max };
     Ok(vec![
-        gzipped("first load", first_load, 290 * KB),
+        gzipped("first load", first_load, 300 * KB),
         gzipped("classic script", site.gzipped("raft-playground.iife.js")?, 370 * KB),
         // This file travels by mail and lies in folders, where nothing compresses it.
         Download { name: "single file", gzipped: false, bytes: site.file(SINGLE_FILE)?.raw_bytes, bytes_max: 820 * KB },

@@ -130,7 +130,7 @@ function strikeOut({ ctx }: Brush, [x, y, width, height]: Box): void {
 
 export function paintContent(brush: Brush, { content, showsValues, left, width }: Cell, box: Box): void {
   const { ctx, colours, sizes } = brush;
-  const [x, top, innerWidth, height] = box;
+  const [, top, , height] = box;
   switch (content.kind) {
     case 'entry': {
       const { entry } = content;
