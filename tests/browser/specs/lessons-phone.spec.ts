@@ -1,4 +1,4 @@
-/** On a short phone, each step of each lesson shows its question, all its answers and its buttons. */
+/** On a short phone, each step of each lesson shows all logs, its question, all its answers and its buttons. */
 import { readFileSync } from 'node:fs';
 import { jumpFromLearn } from '../learn';
 import { expect, test } from '../page';
@@ -49,6 +49,13 @@ async function walk(strip: HTMLElement): Promise<Findings> {
     }
   };
 
+  const expectWholeLogs = async (): Promise<void> => {
+    const cutOff = (): number => Math.max(0, ...all('.logs-scroll').map((it) => it.scrollHeight - it.clientHeight));
+    // The table learns of a new size only in a frame of the browser.
+    for (let frame = 0; frame < 3 && cutOff() > 0; frame += 1) await new Promise(request).then(draw);
+    if (cutOff() > 0) hidden.add(`${position()}: ${cutOff()} px of the logs are cut off`);
+  };
+
   /** Returns whether it has pressed one of the step's own buttons. */
   const followTask = async (): Promise<boolean> => {
     const help = all('.lesson-help')[0]?.innerText ?? '';
@@ -80,6 +87,7 @@ async function walk(strip: HTMLElement): Promise<Findings> {
   try {
     await new Promise(request).then(draw);
     for (let pressed: HTMLElement | undefined, actions = 0; strip.dataset['phase'] !== 'end';) {
+      await expectWholeLogs();
       const before = position();
       if (strip.dataset['phase'] === 'question')
         for (const part of all('.lesson-now .lesson-prompt, [data-answer]')) expectInView(part);
@@ -107,7 +115,7 @@ for (const [title, names] of [
   ...chapters.map(({ title, lessons }) => [title.en, lessons] as const),
   ['Questions', questions] as const,
 ]) {
-  test(`questions, answers and buttons are in view: ${title}`, async ({ playground }) => {
+  test(`logs, questions, answers and buttons are in view: ${title}`, async ({ playground }) => {
     const { host } = playground;
     for (const name of names) {
       await jumpFromLearn(playground, `${title === 'Questions' ? 'answer' : 'lesson'}:${name}`);
