@@ -32,7 +32,9 @@ function placeNear(target: Box, width: number, scene: Scene, layout: Layout): Bo
   const taken = scene.servers.items.slice(0, scene.servers.count).map((server) => around(server, haloOf(layout)));
   const [x, y, wide, high] = target;
   const lefts = [x + wide + GAP_PX, x - GAP_PX - width, x + (wide - width) / 2];
-  const tops = [y - HEIGHT_PX / 2, y + high + GAP_PX, y - GAP_PX - HEIGHT_PX, y + high + 3 * GAP_PX];
+  // A narrow ring has room only between two levels of servers.
+  const belowServers = taken.map(([, top, , height]) => top + height);
+  const tops = [y - HEIGHT_PX / 2, y + high + GAP_PX, y - GAP_PX - HEIGHT_PX, y + high + 3 * GAP_PX, ...belowServers];
   const places = tops.flatMap((top) =>
     lefts.map((left): Box => [
       clamp(left, 4, layout.width - width - 4),
