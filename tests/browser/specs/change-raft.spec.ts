@@ -161,7 +161,7 @@ test('a question is embedded in Chinese, and a wrong name is reported', async ({
   await expect(page.locator('.change h2')).toHaveText('选举超时全都相同');
   expect(await axeViolations(page)).toEqual([]);
   await page.goto('embed.html?change=nothing');
-  await expect(page.locator('.stage')).toContainText('change is "nothing"; expected the name of a question');
+  await expect(page.locator('.picture')).toContainText('change is "nothing"; expected the name of a question');
 });
 
 test('a question in a host page leaves its address alone, and follows the attribute', async ({ page }) => {

@@ -131,7 +131,7 @@ test('walls, crashes and changes of members act on real processes', FRESH, async
     }).toPass();
     await expect.poll(() => holders(playground, 'x=7')).toEqual(others);
     const row = playground.logRow(others[0] as number);
-    await expect(row.locator('.cell[aria-label*="x=7"]').first()).toBeAttached();
+    await expect(row.locator('.cell', { hasText: 'x=7' }).first()).toBeAttached();
     expect(await axeViolations(page, '.cluster-bar')).toEqual([]);
   });
 

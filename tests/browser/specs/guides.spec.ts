@@ -54,11 +54,11 @@ async function open(page: Page, { address, clicks = [] }: Guided): Promise<Playg
 
 type Box = Record<'left' | 'top' | 'right' | 'bottom', number>;
 
-/** The boxes of the stage and of the frame's parts by their first class, in one round trip. */
+/** The boxes of the picture and of the frame's parts by their first class, in one round trip. */
 const boxesOf = (playground: Playground): Promise<Record<string, Box>> =>
   playground.call(({ shadowRoot }) => {
     const boxes: Record<string, Box> = {};
-    for (const part of shadowRoot?.querySelectorAll('.stage, [class^="guide-"]') ?? []) {
+    for (const part of shadowRoot?.querySelectorAll('.picture, [class^="guide-"]') ?? []) {
       const { left, top, right, bottom } = part.getBoundingClientRect();
       boxes[part.classList[0] ?? ''] = {
         left: Math.round(left),
@@ -98,9 +98,9 @@ test('title, text, Back, Next and the ways out have the same places in all guide
         expect.soft(box.bottom, `${name}: ${key}`).toBeLessThanOrEqual(size.height);
       }
       const text = boxes['guide-text'] as Box;
-      const stage = boxes['stage'] as Box;
-      if (size === LAPTOP) expect(text.right, name).toBeLessThanOrEqual(stage.left);
-      else if (hasRun) expect(text.top, name).toBeGreaterThan(stage.top + 200);
+      const picture = boxes['picture'] as Box;
+      if (size === LAPTOP) expect(text.right, name).toBeLessThanOrEqual(picture.left);
+      else if (hasRun) expect(text.top, name).toBeGreaterThan(picture.top + 200);
     }
     if (hasRun) await expectTakeOver(playground, name);
   }
@@ -201,6 +201,26 @@ test('a link to a moment of a lesson leaves the address alone, and only a lesson
     await page.getByRole('combobox', { name: 'Search' }).fill('worksheet');
     await expect(page.getByRole('option', { name: /^Print a worksheet/i })).toBeEnabled({
       enabled: name === 'a lesson',
+    });
+  }
+});
+
+test.describe('on a short phone', () => {
+  test.use({ viewport: PHONE, hasTouch: true, isMobile: true });
+
+  for (const scene of ['figure-7', 'figure-8', 'figure-8-without-rule', 'single-server-change']) {
+    test(`every step of ${scene} shows all logs and its sentence`, async ({ page }) => {
+      const playground = await open(page, { address: `?scene=${scene}` });
+      const steps = await page.locator('.scene-steps button').all();
+      expect(steps.length).toBeGreaterThan(3);
+      const cutOff = (): Promise<number> =>
+        page.locator('.logs-scroll').evaluate((logs) => logs.scrollHeight - logs.clientHeight);
+      for (const [at, step] of steps.entries()) {
+        await step.dispatchEvent('click');
+        await playground.settled();
+        await expect.poll(cutOff, `step ${at + 1}`).toBe(0);
+        await expect(page.locator('.caption')).toBeInViewport({ ratio: 1 });
+      }
     });
   }
 });

@@ -22,7 +22,7 @@ test('the first step offers its two writes and nothing else, and Play does not e
   const [playground, strip] = await open(page, 'one-order');
   await playground.server(2).click();
   await playground.wall(1).click();
-  await expect(playground.host.locator(':is(.deck, .stage) :is(button, input):not(.hit):visible')).toHaveText([
+  await expect(playground.host.locator(':is(.deck, .picture) :is(button, input):not(.hit):visible')).toHaveText([
     'Write x=1 to S1',
     'Write x=2 to S2',
   ]);
@@ -71,7 +71,7 @@ test('a wrong wall is answered with the link that it leaves open', async ({ page
 
 test('a wrong pick is marked as wrong, with the reason', async ({ page }) => {
   const [playground, strip] = await open(page, 'longer-is-not-newer');
-  const cell = playground.host.locator('.logs-row[data-server="2"] .cell[data-index="1"]');
+  const cell = playground.logCell(2, 1);
   await cell.click();
   await expect(strip.note).toHaveText(
     'S2, index 1 does not fit: the log of S2 ends at entry 2. Select it again to remove it.',

@@ -196,7 +196,7 @@ test('bad files leave the run unchanged, and any text opens by a regular express
   await expect(bar(playground)).toContainText('Nothing was checked');
   await playground.call((element) => element.seek(element.livedMs));
   await expect(await tab(playground, 'events')).toContainText(/S2: bye.*b\.log:1.*S1: <b>hello<\/b>/s);
-  await expect(playground.host.locator('.panel.top')).toContainText('The logs are unknown');
+  await expect(playground.host.locator('.side > .recording-absent')).toContainText('The logs are unknown');
 
   await (await tab(playground, 'file')).locator('summary').first().click();
   await click(playground, 'Read as another format');
@@ -258,7 +258,7 @@ test('raft-sim open serves a trace that can be exported and printed, and its pag
     const [download] = await Promise.all([page.waitForEvent('download'), click(playground, 'Save as Mermaid')]);
     expect(readFileSync(await download.path(), 'utf8')).toMatch(/sequenceDiagram.*47/s);
     await page.emulateMedia({ media: 'print' });
-    await expect(playground.host.locator('.print figcaption')).toHaveText(['Stage', 'Logs', 'Space-time diagram']);
+    await expect(playground.host.locator('.print figcaption')).toHaveText(['Servers and logs', 'Space-time diagram']);
 
     const [, recipe] = /```js\n(.*?)```/s.exec(read('docs/trace-formats.md')) ?? [];
     const [popup] = await Promise.all([

@@ -132,7 +132,7 @@ test('a term’s sentence is in view with the whole logs, also on a phone', asyn
   expect((await logs(playground))[2]).toBe('1 1 1 4');
   for (const width of [1280, 375]) {
     await page.setViewportSize({ width, height: 667 });
-    const indexes = ['1', '11'].map((index) => page.locator('.logs-head').getByText(index, { exact: true }));
+    const indexes = ['1', '11'].map((index) => page.getByRole('columnheader', { name: index, exact: true }));
     for (const shown of [...indexes, page.locator('.logs-name', { hasText: 'S7' }), caption(page)])
       await expect(shown).toBeInViewport({ ratio: 0.99 });
   }

@@ -131,7 +131,7 @@ test('a stale read is found with the rule off that prevents it, and plays beside
   // What is done to one makes it another run.
   await playground.call((element) => element.crash(3));
   await expect(playground.host.locator('.twin')).toHaveCount(0);
-  await expect(playground.stage).not.toHaveClass(/twinned/);
+  await expect(playground.host.locator('.picture')).not.toHaveClass(/twinned/);
   await panel.part('play-pair').first().click();
   await expect(playground.host.locator('.twin')).toHaveCount(1);
   await playground.host.locator('[data-part="close-twin"]').click();

@@ -132,9 +132,7 @@ test('a failure shows its cause and violation, the line, and help in steps', FRE
 
   await workshop.server(3).click();
   await expect(workshop.note).toContainText(`Vote set by your line ${lineOf(written(8), 'this.votedFor = from')}`);
-  await workshop.host.getByRole('tab', { name: 'Logs' }).click();
   await workshop.logCell(3, 2).click();
-  await workshop.host.getByRole('tab', { name: 'raft.js' }).click();
   await expect(workshop.note).toContainText(`Appended by your line ${lineOf(written(8), 'this.log.push(entry)')}`);
 
   await workshop.write(written(9));
@@ -210,7 +208,7 @@ test('a laptop shows 17 lines, none under the key hint, and a phone shows the ta
   await page.evaluate(() => scrollTo(0, 0));
   await expect(workshop.host.locator('.workshop-task')).toBeInViewport({ ratio: 1 });
   await page.evaluate(() => scrollTo(0, 10_000));
-  for (const part of [workshop.headline, workshop.host.locator('.stage')])
+  for (const part of [workshop.headline, workshop.host.locator('.picture')])
     await expect(part).toBeInViewport({ ratio: 1 });
 });
 
@@ -298,7 +296,7 @@ test('the attribute build embeds a stage, and an event reports its pass', FRESH,
   await workshop.write(written(2));
   await expect(page).toHaveTitle('{"stage":2,"name":"win","language":"javascript"}', TESTED);
   await workshop.call((element) => void (element.build = '13'));
-  await expect(workshop.stage).toContainText('build is "13"; expected a stage from 1 to 12');
+  await expect(workshop.host.locator('.picture')).toContainText('build is "13"; expected a stage from 1 to 12');
   await workshop.call((element) => void (element.build = '3'));
   await expect(workshop.host.locator('.workshop-title')).toContainText('Stay leader');
   await workshop.call((element) => void (element.build = ''));
