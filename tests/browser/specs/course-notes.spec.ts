@@ -143,7 +143,7 @@ test('an empty or undefined value is the same as no attribute', async ({ page })
   await expect.poll(() => playground.time()).toBeGreaterThan(300);
   await playground.call((element) => element.setAttribute('range', ''));
   await playground.settled();
-  await expect(playground.stage).not.toContainText('could not start');
+  await expect(playground.host.locator('.picture')).not.toContainText('could not start');
 });
 
 test('a scenario that is assigned while the engine loads is opened', async ({ page }) => {
@@ -191,9 +191,9 @@ test('a stage that is far down or failed to start has the colour of a running on
       element('id="eager" loading="eager"'),
   );
   await new Playground(page, '#running').ready();
-  await expect(page.locator('#failed .stage')).toContainText('could not start');
+  await expect(page.locator('#failed .picture')).toContainText('could not start');
   const corner = async (id: string): Promise<string> => {
-    const { x = 0, y = 0 } = (await page.locator(`#${id} .stage`).boundingBox()) ?? {};
+    const { x = 0, y = 0 } = (await page.locator(`#${id} .picture`).boundingBox()) ?? {};
     return (await page.screenshot({ fullPage: true, clip: { x: x + 3, y: y + 3, width: 2, height: 2 } })).toString(
       'base64',
     );
@@ -201,11 +201,6 @@ test('a stage that is far down or failed to start has the colour of a running on
   await expect(page.locator('#far .loading')).toBeVisible();
   const running = await corner('running');
   for (const id of ['failed', 'far', 'eager']) expect(await corner(id), id).toBe(running);
-  await page.locator('#failed').evaluate((failed: RaftPlayground) => (failed.controls = 'full'));
-  await expect(page.locator('#failed .logs-empty'), 'without rows, it would overlap the legend').toHaveCSS(
-    'visibility',
-    'hidden',
-  );
 });
 
 for (const [build, script] of Object.entries({ module: MODULE, 'classic script': CLASSIC })) {

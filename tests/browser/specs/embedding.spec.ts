@@ -94,6 +94,9 @@ test.describe('where it is narrow', () => {
     await openHostPage(page, `<script type="module" src="raft-playground.js"></script><raft-playground controls="full" style="height: 30rem"></raft-playground><p id="after">Notes below.</p>`);
     const playground = new Playground(page);
     await playground.ready();
+    // Its events fill the panel.
+    await playground.elect();
+    await playground.settled();
     const box = await playground.host.boundingBox();
     expect(box?.height).toBe(480);
     const after = page.locator('#after');

@@ -59,7 +59,8 @@ for (const sandbox of ['', 'sandbox="allow-scripts"']) {
 
 test('a frame says how large it is, and again when that changes, so that its page can make room', async ({ page }) => {
   await openHostPage(page, frame('embed.html?controls=full'));
-  await ask(page, 'get', 'time');
+  // The events of an election fill the panel.
+  await ask(page, 'advance', 1_000);
   const height = async (): Promise<number> => Number((await told(page, 'resize')).at(-1)?.['height']);
   // One below the other, panels take more than the frame has.
   await expect.poll(height).toBeGreaterThan(800);

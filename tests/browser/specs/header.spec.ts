@@ -99,6 +99,9 @@ test.describe('on a touch screen', () => {
 
   test('in notes a swipe scrolls with Play and Step in sight; a vertical wall takes "Cut the network" or two fingers', async ({ page }) => {
     const playground = await openTallElement(page);
+    // The events of an election make the element taller than this window.
+    await playground.elect();
+    await playground.settled();
     const walls = async (): Promise<number> => (await playground.state()).walls.length;
     const { x, y } = await playground.centre(playground.stage);
     await playground.dragByTouch({ x, y }, { x, y: y - 150 });
@@ -112,7 +115,8 @@ test.describe('on a touch screen', () => {
     await cut.tap();
     await expect(cut).toHaveAttribute('aria-pressed', 'true');
     await playground.settled();
-    await playground.dragByTouch({ x, y }, { x, y: y - 80 });
+    // It passes S1, which stands above the centre.
+    await playground.dragByTouch({ x: x - 40, y }, { x: x - 40, y: y - 80 });
     expect(await walls()).toBe(1);
     await expect(cut).toHaveAttribute('aria-pressed', 'false');
     const left = { x: 20, y: y - 10 };

@@ -199,7 +199,7 @@ test.describe('under a finger', () => {
     const walls = async (): Promise<number> => (await playground.state()).walls.length;
     const box = await playground.stage.boundingBox();
     if (!box) throw new Error('no stage');
-    const [x, top, bottom] = [box.x + box.width / 2 - 40, box.y + 150, box.y + box.height - 60];
+    const [x, top, bottom] = [box.x + box.width / 2 - 12, box.y + 100, box.y + box.height - 10];
     await playground.dragByTouch({ x, y: bottom }, { x, y: top });
     await expect.poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(40);
     expect(await walls()).toBe(0);
