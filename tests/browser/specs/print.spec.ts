@@ -117,6 +117,18 @@ test('a browser that prints at once finds everything laid out, on one sheet of A
   await expect(playground.host.locator('.page')).toBeVisible();
 });
 
+test('five long logs are printed below the ring, still on one sheet', FRESH, async ({ playground, page }) => {
+  await playground.call((element) => {
+    element.reset({ options: { clients: 6 } });
+    element.advance(1_500);
+  });
+  await prepared(playground);
+  await page.emulateMedia({ media: 'print' });
+  await expect(playground.host.locator('.print-stage canvas')).toHaveCount(2);
+  const pdf = await page.pdf({ format: 'Letter' });
+  expect(pdf.toString('latin1').match(/\/Type\s*\/Page\b(?!s)/g)).toHaveLength(1);
+});
+
 test('of fifty servers with long logs all rows are printed, and the last indexes', FRESH, async ({ playground, page }) => {
   await playground.call((element) => {
     element.reset({ servers: 50, seed: 2, options: { clients: 6 } });

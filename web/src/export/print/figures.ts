@@ -22,6 +22,8 @@ const ON_PAPER: Colours = {
 const DENSITY = 3;
 /** The largest table that is complete beside the ring. */
 const BESIDE_MAX = { servers: 9, indexes: 10 } as const;
+/** With it, the ring, five long logs and the diagram fit one sheet. */
+const LOW_RING_PX = 290;
 /** Heights in a table of its own: of a log, of a part's other lines, and of the indexes and the legend. */
 const TABLE_PX = { row: 21, part: 70, frame: 50 } as const;
 
@@ -53,9 +55,15 @@ export function momentCanvases(
   const { scene } = whole;
   whole.look(run, size.width, size.height);
   const logs = new Logs(run, scene);
-  const isLarge = logs.servers.length > BESIDE_MAX.servers || logs.last - logs.first >= BESIDE_MAX.indexes;
-  if (isLarge) whole.look(run, size.width, size.height, false);
-  const ring = picture({ ...size, paint: (ctx, colours) => whole.paint(ctx, run, colours, { prefersWhole: true }) });
+  const isCrowded = logs.servers.length > BESIDE_MAX.servers;
+  const isLarge = isCrowded || logs.last - logs.first >= BESIDE_MAX.indexes;
+  const height = isLarge && !isCrowded ? LOW_RING_PX : size.height;
+  if (isLarge) whole.look(run, size.width, height, false);
+  const ring = picture({
+    width: size.width,
+    height,
+    paint: (ctx, colours) => whole.paint(ctx, run, colours, { prefersWhole: true }),
+  });
   return { canvases: isLarge && run.hasLogs ? [ring, tableCanvas(logs, size.width)] : [ring], scene };
 }
 
