@@ -71,6 +71,7 @@ export function paint(ctx: CanvasRenderingContext2D, scene: Scene, layout: Layou
 function paintEvidenceKey(ctx: CanvasRenderingContext2D, { width, termSize, unit }: Layout, colours: Colours): void {
   ctx.font = `400 ${termSize}px ${FONT}`;
   const length = ctx.measureText(WORDS.legend.evidence).width;
+  paintedPlates.get(ctx)?.push([width - 2.5 * termSize - length, termSize / 2, length + 1.5 * termSize, termSize]);
   ctx.fillStyle = ctx.strokeStyle = colours.warning;
   ctx.fillText(WORDS.legend.evidence, width - termSize - length / 2, termSize);
   disc(ctx, width - 2 * termSize - length, termSize, termSize / 2);

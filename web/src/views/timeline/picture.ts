@@ -54,6 +54,15 @@ function drawLabel({ x, left, names, main }: Label): TemplateResult {
     <text x=${x + gap} y=${BASELINE_PX - 1} text-anchor=${anchor}>${parts}</text>`;
 }
 
+/** A bookmark hangs in the second row of bars. Above a name there, it is only a tip. */
+function drawRibbon(x: number, bars: readonly Bar[]): TemplateResult {
+  const isOnName = bars.some(
+    ({ lane, body, name }) => lane > 0 && name && x > body.x && x - 5 < body.x + NAME_INSET_PX + textWidth(name),
+  );
+  const outline = isOnName ? `${2 * ROW_PX - TICK_PX}h10l-5 7z` : `${2 * ROW_PX}h10v14l-5-4-5 4z`;
+  return svg`<path class="ribbon" d=${`M${x - 5} ${outline}`} />`;
+}
+
 export function timelinePicture(view: TimelineState, bookmarks: readonly Bookmark[], widthPx: number): TemplateResult {
   const { firstUs, nowUs, livedUs, marks, leaderships, branches, present } = view;
   const axis: Axis = { firstUs, livedUs, widthPx, textWidth };
@@ -61,11 +70,9 @@ export function timelinePicture(view: TimelineState, bookmarks: readonly Bookmar
   const ticks = (kind: Mark['kind']): number[] => ticksOf(marks, kind, axis);
   const acrossBars = (name: string, x: number): TemplateResult =>
     svg`<path class=${name} d=${strokes([x], ROW_PX, BOTTOM_PX)} />`;
-  const ribbon = ({ timeUs }: Bookmark): TemplateResult =>
-    svg`<path class="ribbon" d=${`M${xOf(timeUs, axis) - 5} ${2 * ROW_PX}h10v14l-5-4-5 4z`} />`;
-  const bars = leaderships
-    ? drawBars(layOutBars(leaderships, axis))
-    : svg`<rect class="rail" y="20" width="100%" height="4" />`;
+  const placed = leaderships && layOutBars(leaderships, axis);
+  const bars = placed ? drawBars(placed) : svg`<rect class="rail" y="20" width="100%" height="4" />`;
+  const ribbon = ({ timeUs }: Bookmark): TemplateResult => drawRibbon(xOf(timeUs, axis), placed ?? []);
   // The view box keeps the picture inside a track that has shrunk since it was measured.
   return html`<svg class="ticks" viewBox=${`0 0 ${widthPx} ${BOTTOM_PX}`} preserveAspectRatio="xMinYMid"
       font-family=${FONT} font-size=${TEXT_PX} aria-hidden="true">
