@@ -5,6 +5,8 @@ import { because, type Fields, n } from '../../i18n/event-fields';
 
 export interface Weight {
   readonly decisive?: boolean;
+  /** The colour of its bar in the list. */
+  readonly tone?: 'good' | 'warning';
   /** Each movement of a dragged wall is an event. Of a row of events with the same number here, only the last is listed. */
   readonly dragged?: number;
   /** Events with the same kind and key are echoes of each other. */
@@ -13,11 +15,8 @@ export interface Weight {
 
 const DECISIVE = new Set([
   'became_leader',
-  'entries_removed',
   'commit_withheld',
-  'crashed',
   'restarted',
-  'violated',
   'partition',
   'heal',
   'remove_wall',
@@ -29,7 +28,7 @@ export function weightOf(record: EventRecord): Weight {
   switch (event['kind']) {
     case 'committed':
       return because(event).because === 'quorum_holds'
-        ? { decisive: true }
+        ? { decisive: true, tone: 'good' }
         : { echo: { kind: 'learn', key: key('from', 'to') } };
     case 'append_accepted':
       return { echo: { kind: 'copy', key: key('leader', 'appended', 'match_index') } };
@@ -37,6 +36,12 @@ export function weightOf(record: EventRecord): Weight {
       return { echo: { kind: 'refuse', key: `${key('leader')} ${JSON.stringify(because(event))}` } };
     case 'vote_granted':
       return { echo: { kind: 'vote', key: key('candidate') } };
+    case 'election_timed_out':
+      return { tone: 'warning' };
+    case 'entries_removed':
+    case 'crashed':
+    case 'violated':
+      return { decisive: true, tone: 'warning' };
     case 'wall':
       return { decisive: true, dragged: n(event['wall']) };
     default:

@@ -85,6 +85,7 @@ export function stop(item: HTMLLIElement, here: boolean): HTMLLIElement {
 function rowLine({ told, count, open, toggle }: Row, time: (us: number) => string): HTMLLIElement {
   const item = (told.line ??= line(told, time));
   item.classList.toggle('decisive', told.decisive === true);
+  if (told.tone) item.classList.toggle(`tone-${told.tone}`, true);
   if (!told.echo) return item;
   let echoes = item.querySelector<HTMLButtonElement>('.echoes');
   if (count === 1) echoes?.remove();
