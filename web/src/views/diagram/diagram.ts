@@ -130,6 +130,8 @@ export class Diagram implements DiagramPointerTarget, TabView {
     this.measure(servers.count);
     if (this.generation !== live.generation) {
       this.generation = live.generation;
+      // A new run may end before the stretch in sight.
+      this.follows ||= live.cluster.livedUs < this.view.startUs;
       this.spot = null;
       this.walked = false;
     }
