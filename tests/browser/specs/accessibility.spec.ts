@@ -34,6 +34,19 @@ async function membersAndSnapshot(playground: Playground): Promise<void> {
   await playground.press(String(id));
 }
 
+/** Two leaders, each with a write, and a read that waits. */
+async function splitBrain(playground: Playground): Promise<void> {
+  const { id } = await playground.elect();
+  await playground.call((element, inside) => element.partition([inside]), [id, neighbourOf(id)]);
+  await playground.advance(1_000);
+  await playground.call((element, old) => {
+    for (const { id, role } of element.state().servers) if (role === 'leader') element.propose(`x=${id}`, id);
+    element.read('x', old);
+    element.advance(100);
+  }, id);
+  await expect(playground.host.locator('.group-label b')).toHaveText(['3 of 5: commits', '2 of 5: waits']);
+}
+
 /** Two branches, and a moment in the past of the present one. */
 async function inABranch(playground: Playground): Promise<void> {
   await twoBranches(playground);
@@ -55,7 +68,7 @@ test('axe finds nothing at rest, with a leader behind a wall, and with the help 
 
 test('axe finds nothing with learners, strangers, two majorities and a snapshot, nor in the sheets that hang from buttons (light and dark)', async ({ playground, page }) => {
   await membersAndSnapshot(playground);
-  await expect(playground.host.locator('.legend .joint')).toBeVisible();
+  await expect(playground.host.locator('.notes .joint')).toBeVisible();
   await expect(playground.host.locator('.cell.snapshot:visible').first()).toBeVisible();
   expect(await axeViolationsInBothSchemes(page), 'with members of all kinds').toEqual([]);
   await playground.host.locator('[data-part="more"]').click();
@@ -108,6 +121,24 @@ test('axe finds nothing when a property is broken or an action refused (light an
   expect(await axeViolationsInBothSchemes(page), 'with all checks').toEqual([]);
 });
 
+for (const [device, options] of [['laptop', {}], ['phone', { hasTouch: true, isMobile: true, viewport: { width: 375, height: 667 } }]] as const) {
+  test.describe(`the table on a ${device}`, () => {
+    test.use(options);
+
+    test('axe finds nothing with a cut, a selected entry and lost entries (light and dark)', async ({ playground, page }) => {
+      await splitBrain(playground);
+      expect(await axeViolationsInBothSchemes(page), 'with a cut').toEqual([]);
+      await playground.host.getByRole('grid').press('Enter');
+      await expect(playground.host.locator('.logs-told')).toBeVisible();
+      expect(await axeViolationsInBothSchemes(page), 'with a selected entry').toEqual([]);
+      await playground.press('h');
+      await playground.advanceUntil(({ servers }) => new Set(servers.map(({ log }) => log.length)).size === 1, 1_000);
+      await expect(playground.host.getByRole('gridcell', { name: /just replaced/ }).first()).toBeVisible();
+      expect(await axeViolations(page), 'with lost entries').toEqual([]);
+    });
+  });
+}
+
 test.describe('on a phone', () => {
   test.use({ hasTouch: true, isMobile: true, viewport: { width: 390, height: 844 } });
 
@@ -152,11 +183,11 @@ test('Tab goes through everything that can be pressed, and the focus is always s
   await page.locator('body').click({ position: { x: 2, y: 2 }, force: true });
   await page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
   for (let i = 0; i < 60; i += 1) {
-    await page.keyboard.press('Tab');
+    await playground.press('Tab');
     const focused = await playground.host.evaluate((element) => {
       const active = element.shadowRoot?.activeElement ?? element.querySelector(':focus');
       if (!active) return null;
-      const style = getComputedStyle(active);
+      const style = getComputedStyle(active.ariaActiveDescendantElement ?? active);
       const box = active.getBoundingClientRect();
       return {
         name: active.getAttribute('aria-label') ?? active.getAttribute('name') ?? active.textContent?.replace(/\s+/g, ' ').trim() ?? '',
@@ -170,7 +201,7 @@ test('Tab goes through everything that can be pressed, and the focus is always s
     seen.push(focused.name);
     things.add(focused.thing);
   }
-  for (const name of ['Skip to the controls', 'Setup 5 servers', '1/50 × · Go to', 'S1, follower, term 0, commit index 0', 'S5, follower, term 0, commit index 0', 'Write x=1', 'Events', 'Play']) {
+  for (const name of ['Skip to the controls', 'Setup 5 servers', '1/50 × · Go to', 'S1, follower, term 0, commit index 0', 'S5, follower, term 0, commit index 0', 'Logs', 'Write x=1', 'Events', 'Play']) {
     expect(seen, 'reached by Tab').toContain(name);
   }
   expect(things.size, 'no trap, nothing twice').toBe(seen.length);
@@ -511,7 +542,7 @@ for (const [width, height] of [[320, 640], [390, 844], [640, 400], [768, 1_024],
     await membersAndSnapshot(playground);
     await playground.openDetails();
     await playground.press('Escape');
-    await expect(playground.host.locator('.legend ul')).toContainText(/snapshot.*read/s);
+    await expect(playground.host.locator('.legend li svg').first()).toBeAttached();
     const over = await page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth);
     expect(over, 'the page scrolls sideways').toBe(0);
     const outside = () => playground.host.locator('button:visible, input:visible, select:visible, output:visible, .track, .legend li, .variables span').evaluateAll((things, width) =>
@@ -524,6 +555,8 @@ for (const [width, height] of [[320, 640], [390, 844], [640, 400], [768, 1_024],
     );
     expect(await outside()).toEqual([]);
     await playground.press('1');
+    // In a small picture, Details has the place of the table and its notes.
+    if (await playground.host.locator('.page[data-tight]').count()) await playground.host.locator('[data-part="details"]').click();
     await expect(playground.host.locator('.variables')).toBeVisible();
     expect(await outside(), 'with a selected server').toEqual([]);
     await playground.call((element) => void element.wall({ ax: 500, ay: 5_000, bx: 9_500, by: 5_000 }));
@@ -550,11 +583,8 @@ test.describe('at 200 %', () => {
     }
     await playground.choose('next-election');
     expect(leaderOf(await playground.state())).toBeDefined();
-    const sharp = await playground.host.evaluate((element) => {
-      const canvas = element.shadowRoot?.querySelector('canvas');
-      return canvas ? canvas.width / canvas.clientWidth : 0;
-    });
-    expect(sharp, 'the canvas has two pixels for one').toBeCloseTo(2, 1);
+    const sharp = await playground.host.locator('.picture canvas').evaluateAll((all: HTMLCanvasElement[]) => all.map((canvas) => canvas.width / canvas.clientWidth));
+    expect(sharp, 'each canvas has two pixels for one').toEqual([expect.closeTo(2, 1), expect.closeTo(2, 1)]);
   });
 });
 

@@ -1,6 +1,7 @@
 // The free playground shows little, and opens the rest on request.
 import type { Locator } from '@playwright/test';
 import { expect, Playground, test } from '../page';
+import { paintedTexts } from '../painted-texts';
 
 const CONTROLS_MAX = 22;
 const DEVICES = {
@@ -33,19 +34,8 @@ function controls(playground: Playground): Promise<string[]> {
   });
 }
 
-/** Counts how often a text is painted on the stage in its next picture. */
-async function timesPainted(playground: Playground, text: string): Promise<number> {
-  await playground.settled();
-  return playground.call(async (element, text) => {
-    const ctx = element.shadowRoot?.querySelector<HTMLCanvasElement>('.stage canvas')?.getContext('2d');
-    if (!ctx) throw new Error('the stage has no canvas');
-    const painted: string[] = [];
-    ctx.fillText = (text): void => void painted.push(text);
-    element.advance(0);
-    await new Promise(requestAnimationFrame);
-    Reflect.deleteProperty(ctx, 'fillText');
-    return painted.filter((it) => it === text).length;
-  }, text);
+async function timesPainted(playground: Playground, region: '.stage' | '.logs', text: string): Promise<number> {
+  return (await paintedTexts(playground, region)).filter((it) => it === text).length;
 }
 
 test.use({ visited: false });
@@ -61,34 +51,31 @@ for (const [name, device] of Object.entries(DEVICES)) {
       await expect(playground.host.getByRole('slider')).toBeVisible();
       const shown = await controls(playground);
       expect(shown.filter((control) => /^S\d/.test(control))).toHaveLength(5);
-      // Step is there only because this test has paused the run.
-      expect(shown.filter((control) => control !== 'Step').length, shown.join(' | ')).toBeLessThanOrEqual(CONTROLS_MAX);
+      // Step is there only because this test has paused the run. The table of logs is one stop for Tab.
+      expect(
+        shown.filter((control) => !['Step', 'Logs'].includes(control)).length,
+        shown.join(' | '),
+      ).toBeLessThanOrEqual(CONTROLS_MAX);
     });
   });
 }
 
-test('Details moves the logs to the grid, shows all tabs, and is remembered', async ({ playground, page }) => {
+test('Details keeps the logs in view, shows all tabs, and is remembered', async ({ playground, page }) => {
   const { host } = playground;
   const leader = await pauseWithLeader(playground);
   await expect(host.locator('.legend')).toContainText('Circle servers');
   await playground.call((element, id) => element.propose('x=1', id), leader);
   await playground.advance(200);
-  expect(await timesPainted(playground, 'x=1'), 'in five logs, and at the client').toBe(6);
-  expect(await timesPainted(playground, 'no-op')).toBe(0);
-  await expect(host.locator('.recent-signs')).toContainText('empty entry');
+  expect(await timesPainted(playground, '.logs', 'x=1')).toBe(5);
+  expect(await timesPainted(playground, '.stage', 'x=1')).toBe(0);
 
   await part(playground, 'details').click();
-  expect(await timesPainted(playground, 'x=1'), 'only at the client').toBe(1);
   await expect(tabs(playground)).toHaveText(TABS);
-  await expect(host.locator('.legend ul')).toContainText('blocked');
-  const ring = (): Promise<string> =>
-    host
-      .locator('.at-next')
-      .first()
-      .evaluate((cell) => getComputedStyle(cell, '::before').display);
-  expect(await ring()).toBe('none');
+  expect(await timesPainted(playground, '.logs', 'x=1')).toBe(5);
+  await playground.logCell(5, 2).click({ trial: true });
+  expect(await timesPainted(playground, '.logs', 'nextIndex')).toBe(0);
   await playground.press(String(leader));
-  expect(await ring()).toBe('block');
+  expect(await timesPainted(playground, '.logs', 'nextIndex')).toBe(1);
   await playground.press('w');
   await expect(host.locator('.legend')).not.toContainText('Circle servers');
   await page.reload();
@@ -103,7 +90,10 @@ test('a paused message has a label, and the pointer is a hand over it', async ({
   await expect(playground.host.locator('.recent-signs')).toContainText('vote request');
 
   await playground.advance((sent_ms + arrives_ms) / 2 - time_ms);
-  expect(await timesPainted(playground, 'RequestVote, term 1')).toBe(4);
+  // At the edge of the stage, a label has its short form.
+  const labels = (await paintedTexts(playground, '.stage')).filter((text) => text.startsWith('RequestVote'));
+  expect(labels).toHaveLength(4);
+  expect(labels).toContain('RequestVote, term 1');
   const [a, b] = [await playground.serverCentre(from), await playground.serverCentre(to)];
   await page.mouse.move((a.x + b.x) / 2, (a.y + b.y) / 2);
   await expect(playground.stage).toHaveCSS('cursor', 'pointer');
@@ -160,16 +150,15 @@ test('Details changes no control, and its tabs do not resize the stage', async (
     playground.host.locator('.controls button, .track, .deck button').evaluateAll((all) =>
       all.map((it) => {
         const { x, y, width, height } = it.getBoundingClientRect();
-        // The selection bar is centred below the stage.
-        return [it.textContent.trim(), it.closest('.deck') ? 0 : x, y, width, height];
+        return [it.textContent.trim(), x, y, width, height];
       }),
     );
   await pauseWithLeader(playground);
   const closed = await bars();
+  const stage = await playground.stage.boundingBox();
   await part(playground, 'details').click();
   await playground.settled();
   expect(await bars()).toEqual(closed);
-  const stage = await playground.stage.boundingBox();
   for (const name of TABS) {
     await playground.host.getByRole('tab', { name }).click();
     await playground.settled();
@@ -182,11 +171,11 @@ test.describe('on a phone', () => {
 
   test('Details is a sheet with all its tabs in one row, and the stage stays in view', async ({ playground, page }) => {
     await pauseWithLeader(playground);
-    await part(playground, 'details').tap();
     await expect(playground.logCell(1, 1)).toBeInViewport();
     const stage = await playground.stage.boundingBox();
+    await part(playground, 'details').tap();
     const tops = new Set<number | undefined>();
-    for (const name of [...TABS, 'Logs']) {
+    for (const name of TABS) {
       const tab = playground.host.getByRole('tab', { name });
       await tab.tap();
       await playground.settled();

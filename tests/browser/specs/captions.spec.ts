@@ -27,9 +27,10 @@ test('captions, logs and events name an election, a value and a partition, and t
   await playground.advance(300);
   await expect(caption).toHaveText('x=1 is committed: a majority confirmed it.');
   await expect(host.locator('[aria-live=polite]')).toContainText('x=1 is committed');
-  await expect(host.locator('.cell [data-value="x=1"]:visible')).toHaveCount(5);
-  await expect(host.locator('.cell.no-op [data-value]:visible')).toHaveCount(0);
-  await expect(host.getByRole('gridcell')).toHaveCount(10);
+  await expect(host.locator('.cell.solid', { hasText: 'x=1' })).toHaveCount(5);
+  await expect(host.locator('.cell.solid', { hasText: 'no-op' })).toHaveCount(5);
+  await expect(host.locator('.cell')).toHaveCount(10);
+  await expect(host.locator('.logs .key')).toContainText('this server knows it is committed');
   await expect(host.locator('.events .decisive').first()).toContainText('S4 commits entry 2');
   const echoes = host.locator('.events li', { hasText: 'learns that entry 2' });
   await expect(echoes).toHaveCount(1);
@@ -44,7 +45,7 @@ test('captions, logs and events name an election, a value and a partition, and t
   expect(await playground.stage.boundingBox()).toEqual(stage);
   await host.evaluate((element: RaftPlayground) => (element.lang = 'zh-Hans'));
   await expect(caption).toContainText('S4 成为新的领导者');
-  await expect(host.locator('.cell.no-op').first()).toHaveAccessibleName(/空操作/);
+  await expect(playground.logCell(4, 1)).toHaveAccessibleName(/空操作/);
   await host.evaluate((element: RaftPlayground) => (element.captions = 'off'));
   await expect(host.locator('.caption')).toHaveCount(0);
 });
@@ -86,7 +87,7 @@ test('an embedded element has captions only on request, and keeps its size', asy
   await expect(host.locator('.controls')).toBeInViewport({ ratio: 0.99 });
 });
 
-test('a presenter splits the vote and opens the logs, in type for the last row', async ({ playground, page }) => {
+test('a presenter splits the vote and hides the logs, in type for the last row', async ({ playground, page }) => {
   const { host } = playground;
   await page.setViewportSize({ width: 1920, height: 1080 });
   await playground.elect();
@@ -116,8 +117,8 @@ test('a presenter splits the vote and opens the logs, in type for the last row',
       selector,
     ).toBeGreaterThanOrEqual(px);
   }
-  await expect(host.getByRole('grid')).toHaveCount(0);
-  await host.getByRole('button', { name: 'Logs', exact: true }).click();
   await expect(host.getByRole('grid')).toBeVisible();
+  await host.getByRole('button', { name: 'Logs', exact: true }).click();
+  await expect(host.getByRole('grid')).toHaveCount(0);
   await playground.expectReplayable();
 });

@@ -15,13 +15,15 @@ const toggle = (playground: Playground): Locator => playground.host.locator('[da
 function shownParts(playground: Playground): Promise<string[]> {
   return playground.call(({ shadowRoot }) =>
     Object.entries({
-      logs: '.panel.top',
+      logs: '.logs',
       tabs: '.tabs',
       view: '#tab-panel',
       deck: '.deck button',
     })
       .filter(([, selector]) =>
-        [...(shadowRoot?.querySelectorAll(selector) ?? [])].some((it) => it.checkVisibility({ opacityProperty: true })),
+        [...(shadowRoot?.querySelectorAll(selector) ?? [])].some((it) =>
+          it.checkVisibility({ opacityProperty: true, visibilityProperty: true }),
+        ),
       )
       .map(([name]) => name),
   );
@@ -34,22 +36,22 @@ async function openTour(playground: Playground): Promise<void> {
   await openPausedScene(playground, 'introduction');
 }
 
-test('the tour shows stage, caption and Play, and adds what the user asks for', async ({ playground, page }) => {
+test('the tour shows the picture, caption and Play, and adds what the user asks for', async ({ playground, page }) => {
   await openTour(playground);
-  await expectParts(playground, []);
+  await expectParts(playground, ['logs']);
   await playground.host.locator('[data-part="next-step"]').click();
   await expect(playground.host.locator('.caption')).toContainText('A term is a numbered period');
   expect(await axeViolations(page)).toEqual([]);
   await playground.host.locator('[data-part="next-step"]').click();
   const stage = await playground.stage.boundingBox();
   await playground.server(2).click();
-  await expectParts(playground, ['deck']);
+  await expectParts(playground, ['logs', 'deck']);
   expect(await playground.stage.boundingBox()).toEqual(stage);
 
   await playground.host.locator('.caption-why').click();
   await expectParts(playground, EVERYTHING);
   await playground.host.locator('.caption-why').click();
-  await expectParts(playground, ['deck']);
+  await expectParts(playground, ['logs', 'deck']);
 
   await playground.section('play').click();
   await expectParts(playground, EVERYTHING);
@@ -65,7 +67,7 @@ test('Details is one click, and holds for later lessons and visits', async ({ pl
   await toggle(playground).click();
   await page.reload();
   await expect(toggle(playground)).toHaveAttribute('aria-expanded', 'false');
-  await expectParts(playground, ['deck']);
+  await expectParts(playground, ['logs', 'deck']);
 });
 
 /** Opens a lesson of these steps, in which the leader has a log of this length. */
@@ -79,25 +81,25 @@ async function openLesson(page: Page, steps: readonly string[], entries: number)
   return new Playground(page);
 }
 
-test('an entry that the stage has no room for appears in the logs', async ({ page }) => {
+test('an entry that a step points at comes into view', async ({ page }) => {
   const playground = await openLesson(page, ['', 'point: S1.14'], 40);
-  await expectParts(playground, []);
+  await expectParts(playground, ['logs']);
   await new LessonStrip(playground).button('next').click();
   await expect(playground.logCell(1, 14)).toBeInViewport({ ratio: 1 });
 });
 
-test('a lesson shows the view that its step names, the logs for an index, and a panel on request', async ({ page }) => {
+test('a lesson shows the view that its step names, and a panel on request, beside the logs', async ({ page }) => {
   const steps = ['point: S1.2', 'view: clients', '', 'point: index 2', '', 'view: stage', 'then: See index 1.'];
   const playground = await openLesson(page, steps, 2);
   const strip = new LessonStrip(playground);
-  await expectParts(playground, []);
+  await expectParts(playground, ['logs']);
   await playground.press('Shift+F');
   await expectParts(playground, ['logs', 'tabs', 'view']);
   await expect(playground.host.locator('.side :focus')).toBeVisible();
-  for (const parts of [['view'], [], ['logs'], ['logs'], [], ['logs']]) {
+  for (const parts of [['view'], [], [], [], [], []]) {
     await strip.button('next').click();
     await playground.settled();
-    await expectParts(playground, parts);
+    await expectParts(playground, ['logs', ...parts]);
   }
   await playground.press('Control+k');
   await playground.host.getByRole('combobox', { name: 'Search' }).fill('diagram view');

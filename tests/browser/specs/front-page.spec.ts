@@ -252,7 +252,9 @@ for (const [name, device] of Object.entries(DEVICES)) {
           await edges(part(playground, 'propose')),
           await edges(playground.action('crash-leader')),
         ];
-        expect(Math.abs(write.left - deck.left - (deck.right - crash.right)), 'centred').toBeLessThan(10);
+        // A phone centres the buttons beside the 72 px that it keeps for Setup.
+        const right = deck.right - (name === 'laptop' ? 0 : 72);
+        expect(Math.abs(write.left - deck.left - (right - crash.right)), 'centred').toBeLessThan(10);
         expect((await edges(playground.host.locator('.title'))).height, 'one line').toBeLessThan(24);
 
         await playground.action('play').click();
@@ -272,7 +274,8 @@ for (const [name, device] of Object.entries(DEVICES)) {
 
         await playground.press('h');
         const [notice, stage] = [await edges(playground.notice), await edges(playground.stage)];
-        expect(notice.bottom <= stage.top || notice.right <= stage.left, 'a notice is off the stage').toBe(true);
+        const isOff = notice.bottom <= stage.top || notice.top >= stage.bottom || notice.left >= stage.right;
+        expect(isOff, 'a notice is off the stage').toBe(true);
         await expectInPlace(frame);
       });
 
@@ -324,7 +327,7 @@ test.describe('on a phone', () => {
   });
 });
 
-test('the cluster moves before the hidden panel is built, and the log grid is built with Details', async ({ page }) => {
+test('the cluster moves before the hidden panel is built, and the logs follow without Details', async ({ page }) => {
   const playground = new Playground(page);
   await page.addInitScript(() => {
     const watch = (): void => {
@@ -338,7 +341,7 @@ test('the cluster moves before the hidden panel is built, and the log grid is bu
   await expect(page.locator('body')).toHaveAttribute('data-had-moved', 'true');
   await expect(card(playground)).toBeVisible();
   await playground.settled();
-  await expect(playground.host.locator('.logs')).toHaveCount(0);
+  await expect(playground.logRow(5)).toBeVisible();
   await part(playground, 'details').click();
   await expect(playground.host.locator('.logs-place')).toContainText('S5');
   await expect(playground.host.locator('.logs')).toHaveCount(1);

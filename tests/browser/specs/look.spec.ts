@@ -1,6 +1,7 @@
-/** The signs that need a browser: the solver's and the grid's styles, and the lazily loaded replaced entry. */
+/** The signs that need a browser: the solver's styles, and the texts on the table's canvas. */
 import type { Locator } from '@playwright/test';
 import { expect, type Scenario, test } from '../page';
+import { paintedTexts } from '../painted-texts';
 
 const TERM_1 = 'rgb(86, 180, 233)';
 
@@ -16,14 +17,13 @@ test('in the solver, a crown means leader and solid means committed', async ({ p
   await expect(cell(2, 2)).not.toHaveCSS('background-color', TERM_1);
 });
 
-test('the grid shows a no-op as a dash', async ({ playground }) => {
+test('the table names a no-op', async ({ playground }) => {
   const { id } = await playground.elect();
   await playground.call((element, id) => element.propose('x=1', id), id);
-  const term = playground.logCell(id, 1).locator('b');
-  await expect.poll(() => term.evaluate((it) => getComputedStyle(it, '::after').content)).toBe('"–"');
+  expect(await paintedTexts(playground, '.logs')).toEqual(expect.arrayContaining(['no-op', 'x=1']));
 });
 
-test('the stage still shows an entry just after a leader has replaced it', async ({ playground }) => {
+test('the table still shows an entry just after a leader has replaced it', async ({ playground }) => {
   const log = [[2, 'x=3']] as const;
   const servers = [
     { server: 1, role: 'leader', term: 2, log },
@@ -34,22 +34,9 @@ test('the stage still shows an entry just after a leader has replaced it', async
     servers: 3,
     initial: { servers },
   } as Scenario);
-  const paintedTexts = async (): Promise<string[]> => {
-    await playground.settled();
-    return playground.call(async (element) => {
-      const ctx = element.shadowRoot?.querySelector<HTMLCanvasElement>('.stage canvas')?.getContext('2d');
-      if (!ctx) throw new Error('the stage has no canvas');
-      const texts: string[] = [];
-      ctx.fillText = (text): void => void texts.push(text);
-      element.advance(0);
-      await new Promise(requestAnimationFrame);
-      Reflect.deleteProperty(ctx, 'fillText');
-      return texts;
-    });
-  };
-  expect(await paintedTexts()).toContain('S3');
+  expect(await paintedTexts(playground, '.logs')).toContain('S3');
   await playground.advanceUntil(({ servers }) => servers[2]?.log[0]?.command === 'x=3', 500);
-  expect(await paintedTexts()).toContain('x=2');
-  await playground.advance(300);
-  expect(await paintedTexts()).not.toContain('x=2');
+  expect(await paintedTexts(playground, '.logs')).toContain('x=2');
+  await playground.advance(600);
+  expect(await paintedTexts(playground, '.logs')).not.toContain('x=2');
 });

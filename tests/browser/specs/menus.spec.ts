@@ -263,7 +263,7 @@ test('joint consensus is entered and left by the menus', async ({ playground }) 
   await expect(menuOf(playground)).toHaveAccessibleName(`S${one} and S${two}`);
   await choose(playground, 'members', 'leave-joining');
   await playground.advance(500);
-  await expect(playground.host.locator('.legend .joint')).toBeVisible();
+  await expect(playground.host.locator('.notes .joint')).toBeVisible();
   await openAt(playground, await playground.serverCentre(id));
   await choose(playground, 'members', 'leave-joint');
   await playground.advance(500);

@@ -29,7 +29,10 @@ async function open(page: Page, steps: readonly string[]): Promise<Playground> {
 }
 
 const cell = (page: Page, server: number, index: number): Locator =>
-  page.locator(`.logs-row[data-server="${server}"] .cell[data-index="${index}"]`);
+  page.locator(`.logs-row[data-servers~="${server}"] .cell[data-index="${index}"]`);
+/** Until then, the table shows the index that is pointed at, and the end of the logs. */
+const scrollToStart = (page: Page): Promise<void> =>
+  page.locator('.logs-scroll').evaluate((scroller) => scroller.scrollTo(0, 0));
 const next = (page: Page): Locator => page.locator('[data-part="lesson-next"]');
 const picked = (page: Page): Locator => page.locator('.picker [aria-pressed="true"]');
 
@@ -50,12 +53,13 @@ test('each kind of point marks the stage and the diagram, and entries are scroll
   const changed = async (): Promise<boolean[]> => (await pictures()).map((picture, at) => picture !== plain[at]);
   for (const point of points) {
     await next(page).click();
-    // Beside the grid, the stage has no entries to mark.
+    // The ring has no entries to mark.
     await expect.poll(changed, point).toEqual([point !== 'S2.2', true]);
     if (point !== 'S2.2') continue;
     await expect(cell(page, 2, 2)).toBeInViewport({ ratio: 1 });
-    await expect(cell(page, 2, 2), 'it still looks uncommitted').toHaveCSS('outline-style', 'dashed');
-    await expect(cell(page, 1, 2)).toHaveCSS('outline-style', 'none');
+    await expect(cell(page, 2, 2), 'it still looks uncommitted').toHaveClass(/dashed/);
+    await expect(cell(page, 2, 2)).toHaveAttribute('data-pointed', 'pointer');
+    await expect(cell(page, 1, 2)).not.toHaveAttribute('data-pointed');
   }
   await next(page).click();
   await expect.poll(changed).toEqual([false, false]);
@@ -71,28 +75,20 @@ for (const press of ['click', 'tap'] as const) {
       await playground.server(2)[press]();
       await expect(picked(page)).toHaveText(['S1', 'S2']);
       await picked(page).first()[press]();
-      // A laptop has the logs in the grid. A phone has them on the stage, and the picker's buttons for the rest.
-      const hasGrid = press === 'click';
-      const pickerButton = (name: string): Locator => page.locator('.picker').getByRole('button', { name });
-      await (hasGrid ? page.locator('.logs-row[data-server="3"] .logs-name') : pickerButton('S3'))[press]();
+      await playground.logRow(3).getByRole('rowheader')[press]();
       await next(page)[press]();
 
-      // The only entry of S3 is below its left edge.
-      await playground.settled();
-      const [server, stage] = [await playground.server(3).boundingBox(), await playground.stage.boundingBox()];
-      if (!server || !stage) throw new Error('the stage is hidden');
-      await playground.stage[press]({
-        position: { x: server.x - stage.x, y: server.y + server.height + 16 - stage.y },
-      });
-      if (hasGrid) {
-        await expect(picked(page)).toHaveCount(0);
-        await cell(page, 3, 1)[press]();
-      }
+      await cell(page, 3, 1)[press]();
       await expect(picked(page)).toHaveAccessibleName('S3, index 1');
-      if (!hasGrid) await page.locator('.picker select').selectOption('2');
-      await (hasGrid ? cell(page, 2, 3) : pickerButton('S2, index 3'))[press]();
+      await scrollToStart(page);
+      // The picker's buttons do the same as the table's cells.
+      const pickerButton = page.locator('.picker').getByRole('button', { name: 'S2, index 3' });
+      if (press === 'tap') await page.locator('.picker select').selectOption('2');
+      await (press === 'tap' ? pickerButton : cell(page, 2, 3))[press]();
       await next(page)[press]();
 
+      await playground.settled();
+      await scrollToStart(page);
       await page.locator('.logs-index[data-index="2"]')[press]();
       await expect(next(page)).toBeVisible();
       await playground.server(2)[press]();

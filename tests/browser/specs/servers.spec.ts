@@ -98,12 +98,12 @@ test('the table of logs shows every entry with its term, and commitIndex, matchI
   await playground.settled();
   // The leader holds the value alone, and knows that it does.
   const own = playground.logCell(leader.id, 2);
-  await expect(playground.logCell(leader.id, 1)).toHaveClass(/solid.*no-op|no-op.*solid/);
+  await expect(playground.logCell(leader.id, 1)).toHaveClass(/solid/);
+  await expect(playground.logCell(leader.id, 1)).toHaveAccessibleName(/no-op/);
   await expect(own).toHaveClass(/dashed/);
-  await expect(own).toHaveText(String(leader.current_term));
   await expect(own).toHaveAccessibleName(new RegExp(`^index 2, term ${leader.current_term}: x=1; not committed`));
   const follower = leader.id === 1 ? 2 : 1;
-  const [second, third] = [playground.logCell(follower, 2), playground.logCell(follower, 3)];
+  const second = playground.logCell(follower, 2);
   await expect(second).toHaveClass(/none/);
 
   await playground.advanceUntil((state) => state.servers.every((server) => server.commit_index === 2), 500);
@@ -111,7 +111,7 @@ test('the table of logs shows every entry with its term, and commitIndex, matchI
   await expect(second).toHaveClass(/solid/);
   await expect(second).toHaveClass(/at-commit/);
   await expect(second).toHaveClass(/at-match/);
-  await expect(third).toHaveClass(/at-next/);
+  await expect(playground.logRow(follower).getByRole('rowheader')).toHaveAccessibleName(/matchIndex 2, nextIndex 3$/);
 });
 
 test('the tab of a server tells what it holds under the names of Figure 2', async ({ playground }) => {

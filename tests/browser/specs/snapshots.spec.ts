@@ -18,8 +18,10 @@ test('the chosen server takes a snapshot, and the table shows where it ends', as
   const { snapshot, log, store } = await playground.serverState(2);
   expect([snapshot?.index, log.length, Object.keys(store).length]).toEqual([5, 0, 4]);
   const cell = playground.logRow(2).locator('.cell.snapshot:visible');
-  await expect(cell).toHaveText('…5');
+  await expect(cell).toHaveAccessibleName(/^a snapshot covers the log up to index 5/);
+  await playground.host.locator('[data-part="details"]').click();
   await expect(cell).toHaveAttribute('aria-colspan', '5');
+  await playground.openDetails();
   await expect(playground.logRow(1).locator('.cell.snapshot:visible')).toHaveCount(0);
   await expect(playground.host.locator('.events li').first()).toContainText(/S2 takes a snapshot: \d+ bytes cover the log up to index 5, term \d+, and 5 entries are discarded\./);
   await playground.press('s');
@@ -43,12 +45,10 @@ test('a new server is brought up by the snapshot, which is seen on its way', asy
   const before = await playground.fingerprint();
   await playground.advanceUntil((state) => state.messages_in_flight.some((message) => message.name === 'InstallSnapshot'), 500, { stepMs: 1 });
   expect(await playground.fingerprint()).not.toBe(before);
-  // The selected server's variables have the legend's place.
-  await playground.press('Escape');
   await expect(playground.host.locator('.legend li', { hasText: 'snapshot' })).toBeVisible();
   await playground.advanceUntil(({ servers }) => servers[5]?.configuration?.voters.includes(6) === true && servers[5].store['k4'] === '4', 2_000);
   await playground.settled();
-  await expect(playground.logRow(6).locator('.cell.snapshot:visible')).toHaveText('…5');
+  await expect(playground.logRow(6).locator('.cell.snapshot:visible')).toHaveAccessibleName(/^a snapshot covers the log up to index 5/);
   await expect(playground.host.locator('.events')).toContainText(`S6 installs S${leader}'s snapshot in place of its state`);
   await playground.expectReplayable();
 });

@@ -1,6 +1,7 @@
 /** What the stage and the logs say about commits, votes and timers, and where writes, keys and fingers go. */
-import type { Page } from '@playwright/test';
+import type { Locator, Page } from '@playwright/test';
 import { expect, leaderOf, Playground, type Scenario, test, valuesOf } from '../page';
+import { paintedTexts } from '../painted-texts';
 import { openTallElement } from '../tall-element';
 
 const HELD = { election_timeout_us_min: 60_000_000, election_timeout_us_max: 120_000_000 };
@@ -17,12 +18,13 @@ async function openLesson(page: Page, name: string): Promise<Playground> {
   return playground;
 }
 
-/** The number of the stage's pixels that have a colour, in a box around a server. */
-async function pixels(playground: Playground, id: number, colour: string, box: readonly number[]): Promise<number> {
+/** The number of pixels that have a colour, in a box around a server or a cell. */
+async function pixels(playground: Playground, thing: Locator, colour: string, box: readonly number[]): Promise<number> {
   await playground.settled();
-  const centre = await playground.serverCentre(id);
-  return playground.stage.locator('canvas').evaluate(
-    (canvas: HTMLCanvasElement, { centre, colour, box: [dx = 0, dy = 0, width = 1, height = 1] }) => {
+  const centre = await playground.centre(thing);
+  return thing.evaluate(
+    (element, { centre, colour, box: [dx = 0, dy = 0, width = 1, height = 1] }) => {
+      const canvas = element.closest('.stage, .logs')?.querySelector('canvas') as HTMLCanvasElement;
       const { left, top } = canvas.getBoundingClientRect();
       // Reading the stage's own canvas makes the browser warn.
       const copy = new OffscreenCanvas(width, height).getContext('2d');
@@ -37,7 +39,7 @@ async function pixels(playground: Playground, id: number, colour: string, box: r
     { centre, colour, box },
   );
 }
-const BELOW = [-70, 46, 140, 40];
+const WITHIN_CELL = [-20, -10, 40, 16];
 const AROUND = [-60, -60, 120, 120];
 const COLOURS = { term1: '#56B4E9', term2: '#E69F00', pointer: '#8428D8', accent: '#0B6BA8' };
 
@@ -75,18 +77,11 @@ test('only a server that knows of a commit has a solid entry and its value', asy
     { server: 3, log: [[1, 'x=1']] },
   ];
   await load(playground, { servers: 3, options: HELD, initial: { servers } });
-  await playground.host.locator('[data-part="details"]').click();
-  await playground.settled();
-  expect(await pixels(playground, 1, COLOURS.term2, BELOW)).toBeGreaterThan(100);
-  expect(await pixels(playground, 2, COLOURS.term2, BELOW)).toBe(0);
+  expect(await pixels(playground, playground.logCell(1, 1), COLOURS.term2, WITHIN_CELL)).toBeGreaterThan(100);
+  expect(await pixels(playground, playground.logCell(2, 1), COLOURS.term2, WITHIN_CELL)).toBe(0);
   await expect(playground.server(1)).toHaveAccessibleName(/commit index 1, x = 2/);
   await expect(playground.server(2)).toHaveAccessibleName(/commit index 0, no x/);
-  await playground.host.locator('[data-part="details"]').click();
-  await expect(playground.logCell(1, 1)).toHaveCSS('background-color', 'rgb(230, 159, 0)');
-  await expect(playground.logCell(2, 1)).toHaveCSS('border-top-style', 'dashed');
-  expect(await pixels(playground, 1, COLOURS.term2, BELOW), 'the grid takes the place of the logs on the stage').toBe(
-    0,
-  );
+  await expect(playground.logCell(2, 1)).toHaveClass(/dashed/);
 });
 
 test('an entry does not look committed before its commit, also after going back', async ({ playground }) => {
@@ -113,17 +108,19 @@ test('a held timer is named, and a candidate counts its votes', async ({ playgro
   await expect(playground.server(3)).toHaveAccessibleName(/, 2 votes, needs 3/);
 });
 
-test('empty logs have no nextIndex rings', async ({ playground }) => {
+test('empty logs have no nextIndex marks', async ({ playground }) => {
   await load(playground, { options: { noop_on_election: false } });
-  await playground.elect();
-  const ring = playground.host.locator('.at-next').first();
-  expect(await ring.evaluate((cell) => getComputedStyle(cell, '::before').visibility)).toBe('hidden');
+  const { id } = await playground.elect();
+  await playground.press(String(id));
+  expect(await paintedTexts(playground, '.logs')).not.toContain('nextIndex');
+  await playground.call((element, id) => element.propose('x=1', id), id);
+  expect(await paintedTexts(playground, '.logs')).toContain('nextIndex');
 });
 
 test('a lesson points in a colour of its own, not in that of the selection', async ({ page }) => {
   const playground = await openLesson(page, 'split-vote');
-  expect(await pixels(playground, 2, COLOURS.pointer, AROUND)).toBeGreaterThan(100);
-  expect(await pixels(playground, 2, COLOURS.accent, AROUND)).toBe(0);
+  expect(await pixels(playground, playground.server(2), COLOURS.pointer, AROUND)).toBeGreaterThan(100);
+  expect(await pixels(playground, playground.server(2), COLOURS.accent, AROUND)).toBe(0);
 });
 
 test('Figure 7 shows every log from its first to its last entry', async ({ page }) => {

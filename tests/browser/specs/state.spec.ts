@@ -105,7 +105,7 @@ test('axe finds nothing with a leader’s state, what a term means and an entry 
   await playground.advance(300);
   await opened(playground, id);
   await playground.logCell(id, 1).click();
-  await playground.host.locator('.key summary').click();
+  await expect(playground.host.locator('.logs-told')).toBeVisible();
   await panel(playground).getByRole('button', { name: 'currentTerm', exact: true }).focus();
   await expect(tip(playground)).toBeVisible();
   expect(await axeViolationsInBothSchemes(page)).toEqual([]);

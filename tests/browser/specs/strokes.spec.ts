@@ -70,8 +70,9 @@ for (const [device, options] of Object.entries({ 'by mouse': {}, 'with one finge
         ['there and back', [...line(top, bottom), ...line(bottom, top)], '123 45'],
         ['a server at the edge', line(at(4), { x: corner.x + 4, y: at(4).y }), '1235 4'],
       ];
-      // On a phone, that is a third of the line and crosses a single link.
-      if (options !== PHONE) strokes.push(['65 px of a line', line(along(length - 70), along(length - 5)), '123 45']);
+      // It crosses no link. On a phone, it would be too short for a stroke.
+      if (options !== PHONE)
+        strokes.push(['a fifth of a line', line(along(0.8 * length - 5), along(length - 5)), '123 45']);
       for (const [name, path, groups] of strokes) {
         await atRest(playground);
         await draw(playground, path);
@@ -104,15 +105,19 @@ for (const [device, options] of Object.entries({ 'by mouse': {}, 'with one finge
       const { loop } = await atRest(playground);
       await draw(playground, loop(4, 5, { from: 0.25 }));
       await expect(titles(playground)).toHaveText(['3 of 5: can elect', '2 of 5: waits']);
-      const majority = playground.stage.getByRole('group', { name: 'S1, S2 and S3' });
-      const minority = playground.stage.getByRole('group', { name: 'S4 and S5' });
+      const majority = playground.host.getByRole('group', { name: 'S1, S2 and S3' });
+      const minority = playground.host.getByRole('group', { name: 'S4 and S5' });
       await expect(majority.getByRole('button')).toBeDisabled();
       await minority.getByRole('button', { name: 'Write x=1 here' }).click();
       await playground.advance(1_500);
       await majority.getByRole('button', { name: 'Write x=2 here' }).click();
       await playground.advance(200);
-      await expect(majority).toContainText(/3 of 5: commits\s*x=2: told OK/);
-      await expect(minority).toContainText(/2 of 5: waits\s*x=1: no answer/);
+      await expect(titles(playground)).toHaveText(['3 of 5: commits', '2 of 5: waits']);
+      // An answer stands below its entry, or beside its part's title where room is short.
+      await expect(playground.host.locator('.logs-client, .logs-answer').filter({ hasNotText: 'nothing' })).toHaveText([
+        /^(index 3|x=2): OK$/,
+        /^(index 2|x=1): waits$/,
+      ]);
       const { servers } = await playground.state();
       expect(servers.map((server) => valuesOf(server).join())).toEqual(['x=2', 'x=2', 'x=2', 'x=1', 'x=1']);
       expect(servers.map((server) => committedOf(server).join())).toEqual(['x=2', 'x=2', 'x=2', '', '']);
@@ -134,7 +139,7 @@ test('a stroke is tinted and counted before it cuts, and a second one makes a th
   });
   await playground.drawByMouse(loop(2));
   expect(await groupsOf(playground)).toBe('13 2 45');
-  await expect(titles(playground)).toHaveText(['2 of 5: waits', '1 of 5: waits', '2 of 5: waits']);
+  await expect(titles(playground)).toHaveText(['2 of 5: waits', '2 of 5: waits', '1 of 5: waits']);
   await playground.drawByMouse(loop(2));
   await expect(playground.notice).toHaveText('Already cut off: S2.');
   await playground.expectReplayable();
@@ -163,7 +168,7 @@ test('an opened link labels its groups, without counting a crashed server', asyn
   await expect(page).toHaveURL(/#r=/);
   await page.reload();
   await expect(titles(playground)).toHaveText(['2 of 5: waits', '2 of 5: waits']);
-  await expect(playground.stage.getByRole('group', { name: 'S2, S4 and S5' })).toContainText('1 not running');
+  await expect(playground.host.getByRole('group', { name: 'S2, S4 and S5' })).toContainText('1 not running');
 });
 
 test('a lesson that asks to cut only some links takes a short wall as drawn', async ({ page }) => {

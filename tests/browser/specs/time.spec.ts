@@ -122,7 +122,8 @@ for (const servers of [1, 2, 3, 9, 50]) {
     await field.fill(String(servers));
     await field.press('Enter');
     await expect(playground.host.locator('.hit-server')).toHaveCount(servers);
-    await expect(playground.host.locator('.logs-row')).toHaveCount(servers);
+    const inRows = () => playground.host.locator('.logs-row').evaluateAll((rows) => rows.flatMap((row) => row.dataset['servers']?.split(' ')));
+    await expect.poll(inRows).toHaveLength(servers);
     await playground.elect();
     await playground.call((element) => element.propose('x=1'));
     const state = await playground.advanceUntil((now) => now.servers.every((server) => server.store['x'] === '1'), 3_000, { stepMs: 20 });
