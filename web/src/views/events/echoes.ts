@@ -13,14 +13,7 @@ export interface Weight {
   readonly echo?: { readonly kind: 'learn' | 'copy' | 'refuse' | 'vote'; readonly key: string };
 }
 
-const DECISIVE = new Set([
-  'became_leader',
-  'commit_withheld',
-  'restarted',
-  'partition',
-  'heal',
-  'remove_wall',
-]);
+const DECISIVE = new Set(['became_leader', 'commit_withheld', 'restarted', 'partition', 'heal', 'remove_wall']);
 
 export function weightOf(record: EventRecord): Weight {
   const event = (record.kind === 'input_applied' ? record['input'] : (record['event'] ?? record)) as Fields;
