@@ -5,9 +5,9 @@ import type { RecordedRun } from '../../engine/recording/recorded-run';
 import { FATE_UNKNOWN, MESSAGE_FLAG, UNKNOWN } from '../../engine/recording/types';
 import { LOG } from '../../i18n/en/log-recording';
 import { RECORDING } from '../../i18n/en/recording';
-import type { Layout } from '../../stage/geometry';
+import { inBox, type Layout, type Point } from '../../stage/geometry';
 import { paint } from '../../stage/paint';
-import { paintPlate } from '../../stage/paint-signs';
+import { paintedPlates, paintPlate } from '../../stage/paint-signs';
 import type { MessageItem, Scene, ServerItem } from '../../stage/scene';
 import { type Colours, FONT, mixed } from '../../ui/theme';
 
@@ -54,7 +54,7 @@ export function recordingPainter(run: RecordedRun): typeof paint {
   };
 }
 
-/** A dashed arrow from rim to rim. */
+/** A dashed arrow from rim to rim, clear of a candidate's votes. */
 function paintInferred(
   ctx: CanvasRenderingContext2D,
   scene: Scene,
@@ -63,15 +63,20 @@ function paintInferred(
   colours: Colours,
 ): void {
   const [from, to] = [scene.server(message.from), scene.server(message.to)];
-  if (!from || !to) return;
   const { dx, dy } = message;
-  const [gap, head] = [radius * 1.2, 9 * unit];
-  const [x, y] = [to.x - dx * gap, to.y - dy * gap];
+  if (!from || !to || (dx === 0 && dy === 0)) return;
+  const head = 9 * unit;
+  const plates = paintedPlates.get(ctx) ?? [];
+  const pastPlates = (point: Point, step: number): Point => {
+    const next = { x: point.x + dx * step, y: point.y + dy * step };
+    return plates.some((box) => inBox(box, next.x, next.y, 2)) ? pastPlates(next, Math.sign(step)) : next;
+  };
+  const [start, { x, y }] = [pastPlates(from, radius * 1.2), pastPlates(to, -radius * 1.2)];
   ctx.strokeStyle = colours.accent;
   ctx.lineWidth = 2 * unit;
   ctx.setLineDash([6 * unit, 5 * unit]);
   ctx.beginPath();
-  ctx.moveTo(from.x + dx * gap, from.y + dy * gap);
+  ctx.moveTo(start.x, start.y);
   ctx.lineTo(x, y);
   ctx.stroke();
   ctx.setLineDash([]);
