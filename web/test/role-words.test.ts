@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Role } from '../src/engine/types';
 import { layoutFor } from '../src/stage/geometry';
-import { paint } from '../src/stage/paint';
+import { paint, termPlace } from '../src/stage/paint';
 import { Scene } from '../src/stage/scene';
 import { NOTHING_MARKED } from '../src/stage/no-marks';
 import { recording } from '../src/ui/svg';
@@ -32,4 +32,13 @@ test('a role is written inside its server, on small stages too', () => {
   assert.deepEqual(roleWord('candidate', 390, 300), { word: 'candidate', inside: true });
   assert.deepEqual(roleWord('candidate', 1_920, 800), { word: 'candidate', inside: true });
   assert.deepEqual(roleWord('pre_candidate', 390, 300), { word: 'pre-vote', inside: true });
+});
+
+test('the term of a small disc stays on a narrow stage, and off its disc', () => {
+  const layout = layoutFor(165, 180, 5);
+  for (const server of [29, 136].map((x) => ({ x, y: 70 }))) {
+    const { x, y } = termPlace(server, layout);
+    assert.ok(x >= 8 && x <= 157, `x is ${x}`);
+    assert.ok(Math.hypot(x - server.x, y - server.y) > layout.radius + 8);
+  }
 });

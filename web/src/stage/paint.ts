@@ -1,7 +1,7 @@
 import { votesText, WORDS } from '../i18n/format';
 import { CROWN, rimOf, STROKES, TINT } from '../ui/look';
 import { FONT, ON_TERM, type Colours, mixed, termColour } from '../ui/theme';
-import { type Crown, crownOf, type Layout, type Point } from './geometry';
+import { clamp, type Crown, crownOf, type Layout, type Point } from './geometry';
 import { paintLinks } from './paint-links';
 import { faultPainters, fillWithTerm, paintedPlates, paintPause, paintPlate, strokePath } from './paint-signs';
 import { paintWall } from './paint-walls';
@@ -30,6 +30,7 @@ export interface Marks {
 const TURN = Math.PI * 2;
 const NAMED_RADIUS_MIN = 12;
 const BESIDE_RADIUS_MIN = 13;
+const TERM_EDGE_PX = 8;
 /** The room for a role's word or a term, in radii. A longer text is condensed. */
 const ROLE_WIDTH = 1.62;
 /** The room for a server's value, in radii. */
@@ -143,10 +144,13 @@ export const ringOf = (r: number, layout: Layout): number => r + (layout.roomy ?
 
 /** The term of a small disc stands outside the ring, away from the middle of the stage. */
 export function termPlace({ x, y }: Point, { width, floor, radius }: Layout): Point {
-  // Few servers have room at their sides, where no crown and no votes stand.
-  if (radius > BESIDE_RADIUS_MIN) return { x: x + (x < width / 2 - 1 ? -1 : 1) * (radius + 13), y: y + (y < floor / 2 ? -6 : 6) };
   const angle = Math.atan2(y - floor / 2, x - width / 2);
-  return { x: x + Math.cos(angle) * (radius + 19), y: y + Math.sin(angle) * (radius + 16) };
+  const upOrDown = y < floor / 2 ? -1 : 1;
+  // Few servers have room at their sides, where no crown and no votes stand.
+  const place = radius > BESIDE_RADIUS_MIN ? { x: x + (x < width / 2 - 1 ? -1 : 1) * (radius + 13), y: y + 6 * upOrDown } : { x: x + Math.cos(angle) * (radius + 19), y: y + Math.sin(angle) * (radius + 16) };
+  const inside = clamp(place.x, TERM_EDGE_PX, width - TERM_EDGE_PX);
+  // At the edge of a narrow stage, it moves round its disc.
+  return { x: inside, y: place.y + 1.5 * Math.abs(inside - place.x) * upOrDown };
 }
 
 /** The election timer drains clockwise from the top. A held one is a ring of ticks. */
