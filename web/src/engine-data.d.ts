@@ -331,9 +331,9 @@ export type UserRequest = {
   readonly sent_us: number;
   /** When it arrives. A direct request and its answer take no time. */
   readonly arrives_us: number;
+  /** The latest entry that a leader has appended for it. */
   readonly entry: EntryId | null;
 };
-export type LogFacts = { readonly committed_up_to: number; readonly lost: readonly EntryState[] };
 
 // prettier-ignore
 /** The kind of a recorded event, with its data. */
@@ -413,6 +413,15 @@ export type Reception = {
   readonly saves_first: boolean;
   readonly disabled: readonly Rule[];
   readonly with_all_rules: readonly ReceiverStep[];
+};
+
+// prettier-ignore
+/** What is true of a server's log, whether the server knows it or not. */
+export type LogFacts = {
+  /** Up to this index, its entries are committed in the cluster. */
+  readonly committed_up_to: number;
+  /** The entries that it has just given up for a leader's. */
+  readonly lost: readonly EntryState[];
 };
 
 // prettier-ignore
