@@ -168,6 +168,7 @@ test('ring and table divide the picture, and a panel takes room only from the ta
 
 test('the table is below the ring on a phone, and stays beside ring and panel on a laptop', () => {
   assert.ok(regionsFor(375, 430).isUpright);
+  assert.deepEqual(regionsFor(1_100, 390).rest, [484, 0, 226, 390]);
   for (const { isUpright, rest } of [regionsFor(1_024, 520), regionsFor(1_280, 470), regionsFor(1_366, 520)])
     assert.ok(!isUpright && rest && rest[2] >= 300 && rest[3] >= 150);
 });

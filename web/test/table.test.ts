@@ -336,3 +336,9 @@ test('long values keep their ends, and an entry of members says what it sets', (
   const [row = ''] = rowsOf(tableOf(run, { width: 2_000 }), 'log');
   assert.match(row, /\[bala…000\]_ \[bala…001\]_ .*\[S3 learns\]_ \[voters: 2\]_$/);
 });
+
+test('servers that are all alone keep one table', () => {
+  const run = led(3);
+  run.apply({ kind: 'partition', groups: [[1], [2]] });
+  assert.deepEqual([run.groups().length, tableOf(run).parts.length], [3, 1]);
+});

@@ -9,6 +9,8 @@ export interface ShownRecording {
   readonly options: Partial<WorldOptions>;
   /** The name of the tab with the user's lines, if there is one. */
   readonly fileTab: string | undefined;
+  /** Whether that tab needs the whole column, so that the logs stand beside the ring. */
+  readonly fillsColumn?: boolean;
   /** Replaces the hint at the foot of the stage. */
   readonly hint: string | undefined;
   /** The clock of the files, if their times are those of a day. */

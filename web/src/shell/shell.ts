@@ -274,7 +274,7 @@ export class Shell {
     const hasColumn = full && (details.hasColumn || (this.twinned && !ui.isPhone));
     const hasLogs = (live?.cluster.hasLogs ?? true) && (!ui.presenting || ui.presentsLogs);
     const logs = hasLogs ? html`<div class="logs-place"></div>` : nothing;
-    const logsAreInColumn = hasColumn && !this.twinned && !ui.isPhone;
+    const logsAreInColumn = hasColumn && !this.twinned && !ui.isPhone && !ui.recording?.fillsColumn;
     const hasSide = full ? !this.isOpening : !ui.presenting && ui.lesson?.level?.() === 'view';
     const card = this.card.part?.render() ?? nothing;
     const hasPanel = card !== nothing || (hasSide && !hasColumn && !ui.recording?.barEnd && (!full || details.isOpen || (details.depth === 'view' && ui.size.width > 760)));

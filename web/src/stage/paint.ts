@@ -31,6 +31,8 @@ const TURN = Math.PI * 2;
 const NAMED_RADIUS_MIN = 12;
 const BESIDE_RADIUS_MIN = 13;
 const TERM_EDGE_PX = 8;
+/** On a narrower stage, the votes of two neighbours would overlap if they were written out. */
+const VOTES_WIDTH_MIN = 280;
 /** The room for a role's word or a term, in radii. A longer text is condensed. */
 const ROLE_WIDTH = 1.62;
 /** The room for a server's value, in radii. */
@@ -105,7 +107,7 @@ function paintServer(ctx: CanvasRenderingContext2D, server: ServerItem, layout: 
   }
   faultPainters.paintFaultBadges?.(ctx, server, r, layout, colours);
   if (server.countsVotes) {
-    const votes = !layout.roomy ? `${server.votesCounted}✓` : server.oldNeeded ? WORDS.jointVotes(server.votesCounted, server.oldCounted) : votesText(server);
+    const votes = !layout.roomy || layout.width < VOTES_WIDTH_MIN ? `${server.votesCounted}✓` : server.oldNeeded ? WORDS.jointVotes(server.votesCounted, server.oldCounted) : votesText(server);
     // Fault badges have the lower rim.
     const rim = (server.ails || server.paused ? -1 : 1) * (r * 0.93 + layout.termSize * 0.4);
     paintPlate(ctx, votes, x, y + rim, layout, { stage: colours.ink, soft: colours.stage });

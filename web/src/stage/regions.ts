@@ -6,6 +6,8 @@ import { type Box, clamp } from './geometry';
 const RING_MIN = { width: 230, height: 130 } as const;
 const TABLE_MIN = { width: 310, height: 206 } as const;
 const PANEL_MIN = { width: 390, height: 220 } as const;
+/** In a laptop's low window, a table with few indexes is better than none. */
+const SHARED_WIDTH_MIN = 610;
 /** The ring's share of a wide picture, and of an upright one. */
 const RING_SHARE = { beside: 0.44, above: 0.5 } as const;
 /** The table's share of its region while a panel is open. */
@@ -28,13 +30,14 @@ export interface Regions {
   readonly rest: Box | undefined;
 }
 
-function withPanel(table: Box): Pick<Regions, 'table' | 'panel' | 'rest'> {
+function withPanel(table: Box, isUpright: boolean): Pick<Regions, 'table' | 'panel' | 'rest'> {
   const [x, y, width, height] = table;
-  if (width >= TABLE_MIN.width + PANEL_MIN.width) {
-    const kept = Math.round(width * TABLE_SHARE);
+  const isLow = height < TABLE_MIN.height + PANEL_MIN.height;
+  if (width >= (isLow && !isUpright ? SHARED_WIDTH_MIN : TABLE_MIN.width + PANEL_MIN.width)) {
+    const kept = Math.round(Math.min(width * TABLE_SHARE, width - PANEL_MIN.width));
     return { table, rest: [x, y, kept, height], panel: [x + kept, y, width - kept, height] };
   }
-  if (height < TABLE_MIN.height + PANEL_MIN.height) return { table, panel: table, rest: undefined };
+  if (isLow) return { table, panel: table, rest: undefined };
   const kept = Math.round(Math.max(height * TABLE_SHARE, TABLE_MIN.height));
   return { table, rest: [x, y, width, kept], panel: [x, y + kept, width, height - kept] };
 }
@@ -52,9 +55,9 @@ export function regionsFor(width: number, height: number, servers = 5): Regions 
   const isUpright = width < height * (hasWidth ? 1.25 : 1.8);
   if (isUpright) {
     const ring = Math.round(ringHeight(height, servers));
-    return { isUpright, ring: [0, 0, width, ring], ...withPanel([0, ring, width, height - ring]) };
+    return { isUpright, ring: [0, 0, width, ring], ...withPanel([0, ring, width, height - ring], isUpright) };
   }
   const ring = Math.round(width * RING_SHARE.beside);
   const round = Math.min(height, Math.round(ring * RING_ASPECT_MAX));
-  return { isUpright, ring: [0, 0, ring, round], ...withPanel([ring, 0, width - ring, height]) };
+  return { isUpright, ring: [0, 0, ring, round], ...withPanel([ring, 0, width - ring, height], isUpright) };
 }

@@ -46,6 +46,10 @@ export class CodeTab {
     private readonly parts: TabParts,
   ) {}
 
+  get fillsColumn(): boolean {
+    return true;
+  }
+
   get name(): string {
     return OWN.tab;
   }

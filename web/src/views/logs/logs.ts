@@ -5,7 +5,7 @@ import { FOLLOWER } from '../../engine/frame-layout';
 import type { Run } from '../../engine/run';
 import type { EntryState } from '../../engine/types';
 import { type Scene, type ServerItem, Way } from '../../stage/scene';
-import { partitionOf } from '../partition/groups';
+import { isEveryServerAlone, partitionOf } from '../partition/groups';
 import { type ShownEntry, shownEntry } from './entry';
 
 /** What a leader knows of a follower's log. */
@@ -58,7 +58,9 @@ export class Logs {
     const servers = (this.servers = scene.servers.items.slice(0, scene.servers.count));
     const groups = partitionOf(run, scene).sort((a, b) => b.servers.length - a.servers.length);
     const partOf = (group: Group): Part => ({ group, servers: servers.filter(({ id }) => group.servers.includes(id)) });
-    this.parts = groups.length > 0 ? groups.map(partOf) : [{ servers }];
+    // A part for each single server would say nothing, and take far more space.
+    const isSplit = groups.length === 2 || !isEveryServerAlone(groups);
+    this.parts = isSplit ? groups.map(partOf) : [{ servers }];
     this.requests = run.userRequests?.() ?? [];
     this.isViolated = run.look().violated;
     this.hasOnlyTerms = servers.some(isGivenByTerms);

@@ -43,7 +43,7 @@ export interface ShowOptions {
   readonly label?: () => string;
   readonly summary?: (verdicts: Verdicts) => TemplateResult;
   /** The tab with the user's lines. */
-  readonly tab?: { readonly name: string; render(): TemplateResult; dispose?(): void };
+  readonly tab?: { readonly name: string; readonly fillsColumn?: boolean; render(): TemplateResult; dispose?(): void };
   /** Stands below the verdict, and chooses the first moment if there is no violation. */
   readonly overview?: Overview | undefined;
   /** More controls for the bar. */
@@ -124,6 +124,10 @@ class RecordingView implements ShownRecording {
 
   get fileTab(): string | undefined {
     return this.shown.tab?.name;
+  }
+
+  get fillsColumn(): boolean {
+    return this.shown.tab?.fillsColumn ?? false;
   }
 
   get hint(): string | undefined {
