@@ -10,7 +10,7 @@ import { centreOf, loopRound } from './strokes.mjs';
 /** @typedef {import('./geometry').Point} Point */
 /** @typedef {{ png: string, pointer: Point, hundredths: number }} Picture */
 
-const SIZE = { width: 1160, height: 720 };
+const SIZE = { width: 1280, height: 720 };
 const WEB = resolve(import.meta.dirname, '../../web');
 const HUNDREDTHS_PER_STEP = 6;
 const READING_HUNDREDTHS = 150;
@@ -99,7 +99,7 @@ async function record(page) {
   await press('.group-label.stuck button');
   await playUntil('3 of 5: commits', 8);
   await press('.group-label.commits button');
-  await playUntil('x=2: told OK', 4, 20);
+  await playUntil('3: OK', 4, 20);
   await press('.deck [data-action^="heal"]');
   await readOverwrite(leader);
   await playUntil('x=1 is lost', 4, 10);

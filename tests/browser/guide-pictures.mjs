@@ -11,7 +11,7 @@ import { DIST, withSite } from './site.mjs';
 /** @typedef {import('@playwright/test').Page} Page */
 /** @typedef {import('../../web/src/raft-playground').RaftPlayground} RaftPlayground */
 
-const VIEWPORT = { width: 1100, height: 680 };
+const VIEWPORT = { width: 1280, height: 720 };
 /** Enough to compile Go on a busy machine. */
 const GO_MS_MAX = 200_000;
 /** For lazy panels and transitions. */

@@ -49,7 +49,7 @@ const key = (key, shows) => async (host, page) => {
 /** @type {Readonly<Record<string, Show>>} */
 const VIEWS = {
   stage: async () => undefined,
-  logs: async (host) => host.locator('section.panel.top').scrollIntoViewIfNeeded(),
+  logs: async (host) => host.locator('.logs').scrollIntoViewIfNeeded(),
   events: tab('events'),
   why: async (host) => {
     await tab('events')(host, /** @type {Page} */ (host.page()));
