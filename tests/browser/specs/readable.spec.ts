@@ -1,8 +1,8 @@
-/** No text of the ring or the table is covered or cut off, and no panel moves a server. RAFT_SEED tries other runs. */
+/** No text of the ring or the table is covered or cut off, and no panel moves a server. RAFT_TEST_SEED picks other runs. */
 import { expect, FRESH, openHostPage, Playground, test } from '../page';
 import { unreadableTexts, watchCanvases } from '../covered-texts';
 
-const SEED = Number(process.env['RAFT_SEED'] ?? 1);
+const SEED = Number(process.env['RAFT_TEST_SEED'] ?? 1);
 const NOTES = `<meta name="viewport" content="width=device-width"><script type="module" src="raft-playground.js"></script>
   <style>body { margin: 0 }</style><raft-playground></raft-playground>`;
 const PLACES = [
