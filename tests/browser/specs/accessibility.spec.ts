@@ -69,6 +69,8 @@ test('axe finds nothing at rest, with a leader behind a wall, and with the help 
 test('axe finds nothing with learners, strangers, two majorities and a snapshot, nor in the sheets that hang from buttons (light and dark)', async ({ playground, page }) => {
   await membersAndSnapshot(playground);
   await expect(playground.host.locator('.notes .joint')).toBeVisible();
+  await playground.settled();
+  await playground.host.locator('.logs-scroll').evaluate((logs) => logs.scrollTo(0, 0));
   await expect(playground.host.locator('.cell.snapshot:visible').first()).toBeVisible();
   expect(await axeViolationsInBothSchemes(page), 'with members of all kinds').toEqual([]);
   await playground.host.locator('[data-part="more"]').click();

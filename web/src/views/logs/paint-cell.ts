@@ -110,10 +110,12 @@ export function paintProgress(brush: Brush, [x, y, width, height]: Box, which: '
   const size = sizes.small * 0.7;
   ctx.fillStyle = colours.accent;
   if (which === 'match') return ctx.fillRect(x + width - 2, y, 4, height);
+  // In a low row it hangs below its entry, clear of the term.
+  const top = y + Math.max(height - size, height > sizes.small ? sizes.small - 1 : 0);
   ctx.beginPath();
-  ctx.moveTo(x, y + height - size);
-  ctx.lineTo(x + size, y + height - size / 2);
-  ctx.lineTo(x, y + height);
+  ctx.moveTo(x, top);
+  ctx.lineTo(x + size, top + size / 2);
+  ctx.lineTo(x, top + size);
   ctx.fill();
 }
 
