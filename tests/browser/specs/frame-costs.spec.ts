@@ -49,6 +49,8 @@ for (const { name, servers, hasDetails, layoutsMax, restyledMax } of CASES) {
         await playground.call((element) => element.advance(200));
       }
       await spareWorkDone(page);
+      // A key ends the first visit's demonstration, which runs by the machine's clock.
+      await playground.action('play').press('Shift');
       await fixFrameStep(page);
       await playground.call((element) => element.propose('y=1'));
       await playground.call((element) => element.play());
