@@ -34,15 +34,15 @@ async function newPage(browser) {
 }
 
 /**
- * The least that an animation costs: an opaque canvas as large as the front page's.
+ * The least that an animation costs: an opaque canvas as large as the front page's picture, with its ring and table.
  * @param {Browser} browser
  * @param {string} address
  */
 async function openPlainCanvas(browser, address) {
   const frontPage = await openFrontPage(browser, address);
   await waitForFrames(frontPage, FRAMES_PER_SECOND);
-  const stage = frontPage.locator('[part="stage"] canvas').first();
-  const size = await stage.evaluate(({ clientWidth, clientHeight }) => ({ width: clientWidth, height: clientHeight }));
+  const picture = frontPage.locator('.picture');
+  const size = await picture.evaluate(({ clientWidth, clientHeight }) => ({ width: clientWidth, height: clientHeight }));
   await frontPage.context().close();
 
   const page = await newPage(browser);
