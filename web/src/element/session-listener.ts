@@ -74,6 +74,11 @@ export class SessionListener implements Listener {
     this.ui.invalidate();
   }
 
+  filled(): void {
+    this.stopped();
+    this.ui.tell(WRONG.memoryFull);
+  }
+
   panicked(panic: Panic): void {
     this.ui.panic = panic;
     if (!panic.rebuilt) this.ui.bookmarks.all = [];

@@ -113,6 +113,11 @@ export abstract class Run {
     return false;
   }
 
+  /** Whether playback has to stop for lack of memory. */
+  get isFull(): boolean {
+    return false;
+  }
+
   /** A time since the start, in the run's resolution. */
   readonly elapsedText = (us: number): string => timeText(us, this.resolutionUs);
 

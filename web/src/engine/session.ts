@@ -5,7 +5,7 @@ import type { Input, Instance, JumpKind, Role, Scenario, Violation } from './typ
 import { type Mark, Marks } from './timeline-marks';
 import { WRONG } from '../i18n/en/argument-errors';
 import { Player } from './player';
-import { refuse } from './refusal';
+import { Refusal, refuse } from './refusal';
 import type { Run } from './run';
 import { isOverdue } from './scheduler';
 import type { Moment } from '../raft-playground';
@@ -40,6 +40,8 @@ export interface Listener {
   /** Time has come to the last moment that is allowed, or to something that it is to stop at. */
   reachedLast(): void;
   stopped(): void;
+  /** Playback has stopped for lack of memory. */
+  filled(): void;
 }
 
 /** What is allowed, and what stops time while it runs. */
@@ -93,6 +95,7 @@ export class Session {
     this.player = new Player(
       {
         advance: (us, maxEvents) => {
+          if (this.cluster.isFull) return { reached: false, stop: true };
           const { timeUs } = this.cluster;
           const slice = Math.min(us, this.bounds.lastUs - timeUs, this.haltUs > timeUs ? this.haltUs - timeUs : Infinity);
           const flags = this.collect(this.cluster.advance(slice, maxEvents));
@@ -144,10 +147,11 @@ export class Session {
         this.stops = false;
         player.frame(timestamp);
         this.settle();
-        if (!player.playing || !(this.stops || this.atLast)) return;
+        if (!player.playing || !(this.stops || this.atLast || this.cluster.isFull)) return;
         player.pause();
         if (this.atLast) this.listener.reachedLast();
-        else this.listener.stopped();
+        else if (this.stops) this.listener.stopped();
+        else this.listener.filled();
       });
     } catch (error) {
       if (!(error instanceof Panicked)) throw error;
@@ -185,7 +189,13 @@ export class Session {
 
   pass(us: number): void {
     this.guarded(() => {
-      this.collect(this.cluster.pass(us));
+      try {
+        this.collect(this.cluster.pass(us));
+      } catch (error) {
+        // A part of the time may have passed before the memory was full.
+        if (error instanceof Refusal) this.arrive();
+        throw error;
+      }
       this.settle();
     });
   }

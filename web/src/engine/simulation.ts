@@ -1,5 +1,7 @@
 import type { Stroke } from '../engine-data';
-import { Refusal } from './refusal';
+import { WRONG } from '../i18n/en/argument-errors';
+import { exceeds } from './memory-limits';
+import { Refusal, refuse } from './refusal';
 import type { Frame } from './frame';
 import { FLAG } from './frame-layout';
 import { EVENTS_A_CALL, Run } from './run';
@@ -84,19 +86,28 @@ export class Simulation extends Run {
     return this.guarded(['fresh_seed'], () => this.instance.glue.Playground.fresh_seed());
   }
 
-  /** A new run in the same instance; the old one goes on if the scenario is refused. */
+  /** A new run, in the same instance unless its memory is full; the old one goes on if the scenario is refused. */
   restart(scenario: Scenario): void {
-    const next = this.guarded(['new Playground'], () => new this.instance.glue.Playground(scenario));
+    const [instance, next] = this.guarded(['new Playground'], () => {
+      const roomy = exceeds(this.instance, 'playback') ? this.open() : this.instance;
+      return [roomy, new roomy.glue.Playground(scenario)] as const;
+    });
     this.playground.free();
     this.framePointer = undefined;
+    this.instance = instance;
     this.playground = next;
     this.started = scenario;
     this.hasRepeated = false;
     this.forget();
   }
 
-  /** Lets time pass; processes at most `maxEvents` events. Returns FLAG bits. */
+  override get isFull(): boolean {
+    return exceeds(this.instance, 'playback') && (this.timeUs >= this.livedUs || exceeds(this.instance, 'advance'));
+  }
+
+  /** Lets time pass; processes at most `maxEvents` events. Returns FLAG bits. Refuses just before the memory ends. */
   advance(us: number, maxEvents: number): number {
+    if (exceeds(this.instance, 'advance')) throw refuse(RangeError, WRONG.memoryFull);
     this.framePointer = undefined;
     // One guarded call: after a trap between the two, the rebuilt run would lack this advance.
     const [flags, now] = this.guarded(['advance', us, maxEvents], () => [this.playground.advance(us, maxEvents), this.playground.time_us()] as const);

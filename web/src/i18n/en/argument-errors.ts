@@ -23,6 +23,7 @@ export const WRONG = spoken('wrong', {
   scenario: 'scenario is not an object; expected { servers, seed, options }',
   readonly: 'this run cannot be changed: the attribute readonly is set',
   playing: 'advance() is for exact stepping: call pause() first',
+  memoryFull: 'This run has filled its memory. Start a new one with Reset in Setup. With fewer clients, it lasts longer.',
   loading: 'the cluster is still loading: await element.ready first',
   disposed: 'the element was disposed of',
   noStage: 'the stage is not ready yet',

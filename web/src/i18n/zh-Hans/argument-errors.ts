@@ -23,6 +23,7 @@ export const wrong: Catalogue['wrong'] = {
   scenario: 'scenario 不是对象；应为 { servers, seed, options }',
   readonly: '这次运行只供观看：元素带有 readonly 属性',
   playing: 'advance() 用于精确步进：请先调用 pause()',
+  memoryFull: '这次运行的内存已满。请在“设置”中重置。客户端越少，能运行的时间越长。',
   loading: '集群仍在加载：请先 await element.ready',
   disposed: '元素已被 dispose()',
   noStage: '舞台尚未就绪',
