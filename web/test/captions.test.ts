@@ -353,14 +353,13 @@ test('"Split vote" announces the crash, then two candidates get two votes each, 
   assert.deepEqual(tallies(), ['2 votes, needs 3', '2 votes, needs 3']);
 });
 
-test('entries and appends carry their values, which are read from the engine only once', () => {
+test('appends carry their values, which are read from the engine only once', () => {
   const run = withLeader();
   run.play(4, { kind: 'propose', value: 'greeting=hello', server: 4 });
   const values = new EntryValues();
   values.fill(run.scene, run.simulation);
   const { scene } = run;
   values.fill(scene, { entries: () => assert.fail('the values are cached') });
-  assert.deepEqual(scene.server(4)?.entryValues, ['', 'gree…llo']);
   assert.deepEqual(scene.messages.items.map(({ value }) => value).filter(Boolean), Array(4).fill('gree…llo'));
 });
 

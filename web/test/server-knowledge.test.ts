@@ -4,7 +4,6 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { COMMIT_UNKNOWN } from '../src/engine/frame';
 import { serverLabel } from '../src/i18n/format';
-import { EntryValues } from '../src/stage/entry-values';
 import { type Layout, layoutFor } from '../src/stage/geometry';
 import { StoreValues } from '../src/stage/log-extras';
 import { NOTHING_MARKED } from '../src/stage/no-marks';
@@ -34,6 +33,7 @@ class Page extends Headless {
   private readonly source = {
     isRecorded: false,
     server: (id: number) => ((this.reads += 1), this.ui.running().cluster.server(id)),
+    entries: (id: number, first: number, count: number) => this.ui.running().cluster.entries(id, first, count),
   };
 
   constructor(readonly layout = LAPTOP) {
@@ -57,7 +57,6 @@ class Page extends Headless {
   item(id: number): ServerItem {
     const { cluster } = this.ui.running();
     this.scene.build(cluster.look(), this.layout, 0);
-    new EntryValues().fill(this.scene, cluster);
     this.stores.fill(this.scene, this.source);
     return this.scene.servers.at(id - 1);
   }
@@ -172,7 +171,7 @@ test('a store is read only when its server has applied an entry, and a large one
 test('a recording shows no value, and no commit index that it lacks', () => {
   const scene = new Scene();
   scene.build(Object.assign(frameOf({ servers: RING }), { unknown: () => COMMIT_UNKNOWN }), LAPTOP, 0);
-  scene.servers.at(0).entryValues.push('x=1');
-  new StoreValues().fill(scene, { isRecorded: true, server: () => null });
+  const unread = (): never => assert.fail('a recording has no stores');
+  new StoreValues().fill(scene, { isRecorded: true, server: unread, entries: unread });
   assert.match(serverLabel(scene.servers.at(0)), /commit index \?$/);
 });

@@ -24,7 +24,7 @@ export function entryLabel(entry: EntryState | undefined): string {
   return shorten(characters.join(''), LABEL_LENGTH_MAX - LABEL_END_LENGTH) + end.join('');
 }
 
-/** Adds the values of entries to a scene. Frames hold only numbers, so each value is read from the engine once and cached. */
+/** Adds the values of appends to a scene. Frames hold only numbers, so each value is read from the engine once and cached. */
 export class EntryValues {
   private readonly cache = new Map<number, { term: number; label: string }>();
   private version = 0;
@@ -34,27 +34,17 @@ export class EntryValues {
     if (version !== this.version || this.cache.size > CACHED_MAX) this.cache.clear();
     this.version = version;
     if (scene.servers.count > READABLE.serversMax) return;
-    for (let i = 0; i < scene.servers.count; i += 1) {
-      const server = scene.servers.at(i);
-      for (let slot = 0; slot < server.tailCount; slot += 1)
-        server.entryValues[slot] = this.label(
-          logs,
-          server.id,
-          server.tailFirst + slot,
-          server.entryTerms[slot] as number,
-        );
-    }
     for (let i = 0; i < scene.messages.count; i += 1) {
       const message = scene.messages.at(i);
       // In a later term, the sender may have replaced the entries that it sent.
       if (message.lastIndex > 0 && scene.server(message.from)?.term === message.term)
-        message.value = this.label(logs, message.from, message.lastIndex, -message.term);
+        message.value = this.label(logs, message.from, message.lastIndex, message.term);
     }
   }
 
-  /** A negative `term` is the sender's term, not the entry's. Such labels are cached separately. */
+  /** `term` is the sender's. A leader replaces none of its entries within its term. */
   private label(logs: Logs, server: number, index: number, term: number): string {
-    const key = (index * READABLE.serversMax + server) * Math.sign(term);
+    const key = index * READABLE.serversMax + server;
     let cached = this.cache.get(key);
     if (cached?.term !== term)
       this.cache.set(key, (cached = { term, label: entryLabel(logs.entries(server, index, 1)[0]) }));

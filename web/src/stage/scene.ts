@@ -91,8 +91,6 @@ export class ServerItem {
   entryTerms = new Uint32Array(12);
   entryNoOps = new Uint8Array(12);
   entryMembers = new Uint8Array(12);
-  /** Their labels, set by `EntryValues`. */
-  readonly entryValues: string[] = [];
   /** Its value of x, set by `StoreValues`: short for its disc, and longer for screen readers. */
   declare stored?: { readonly disc: string; readonly label: string } | undefined;
 }
@@ -287,11 +285,9 @@ export class Scene {
     item.timerHeld = lane(SERVER.timerHeld) === 1;
     item.countsVotes = asksForVotes(item) && (frame.unknown(which) & VOTE_UNKNOWN) === 0;
     item.changing = item.oldNeeded > 0;
-    item.entryValues.length = item.tailCount;
     for (let slot = 0; slot < item.tailCount; slot += 1) {
       const entry = frame.entry(which, slot);
       item.changing ||= item.tailFirst + slot > item.commitIndex && isMembers(entry);
-      item.entryValues[slot] = '';
       item.entryTerms[slot] = entry % MEMBERS_BIT;
       item.entryNoOps[slot] = entry >= NO_OP_BIT ? 1 : 0;
       item.entryMembers[slot] = isMembers(entry) ? 1 : 0;

@@ -148,7 +148,7 @@ export class Stage {
     this.overlay.place(this.scene, this.layout, this.chosenWall);
   }
 
-  /** Labels servers, entries and appends with their values, unless the run is too fast to read them. */
+  /** Labels servers and appends with their values, unless the run is too fast to read them. */
   readValues({ cluster, player, generation }: Session): void {
     // While paused, each event empties the cache: editing a disk can change a value without changing its term.
     const version = (generation + spokenVersion()) * 2 ** 32 + (player.playing ? 0 : cluster.frame.events);

@@ -1,4 +1,4 @@
-/** Gives each running server the value that its own state machine has for one key. */
+/** Gives each running server the value that its own state machine has for one key: x, or else the first key of any store. */
 
 import type { Run } from '../engine/run';
 import { WORDS } from '../i18n/format';
@@ -13,20 +13,24 @@ const KEYS_MAX = 200;
 const LENGTH_MAX = { key: 4, disc: 8, label: 40 } as const;
 
 type Store = ReadonlyMap<string, string>;
-type Source = Pick<Run, 'isRecorded' | 'server'>;
+type Source = Pick<Run, 'isRecorded' | 'server' | 'entries'>;
 
 export class StoreValues {
   /** By server. */
   private readonly cache = new Map<number, { lastApplied: number; store: Store }>();
+  private readonly tails = new Map<number, { lastIndex: number; hasUsualKey: boolean }>();
   private version = 0;
   private run: Source | undefined;
   /** The applied index at which a store of this run had too many keys. */
   private tooLargeAt = Infinity;
 
-  /** Call it after `EntryValues.fill`. `version` must change whenever an applied index may stand for another state. */
+  /** `version` must change whenever an applied index may stand for another state. */
   fill(scene: Scene, run: Source, version = 0): void {
     if (run !== this.run) this.tooLargeAt = Infinity;
-    if (run !== this.run || version !== this.version) this.cache.clear();
+    if (run !== this.run || version !== this.version) {
+      this.cache.clear();
+      this.tails.clear();
+    }
     [this.run, this.version] = [run, version];
     // A recording has no stores, and the meaning of its commands is unknown.
     if (run.isRecorded || scene.servers.count > READABLE.serversMax) return;
@@ -36,9 +40,21 @@ export class StoreValues {
       if (server.lastApplied < this.tooLargeAt) stores.push(this.storeOf(server, run));
       if (server.lastApplied >= this.tooLargeAt) return;
     }
-    const key = shownKey(servers, stores);
+    const hasUsualKey = stores.some((store) => store.has(USUAL_KEY)) || servers.some((it) => this.isInTail(it, run));
+    const key = hasUsualKey ? USUAL_KEY : stores.flatMap((store) => [...store.keys()]).sort()[0];
     if (key === undefined) return;
     for (const [at, server] of servers.entries()) if (server.up) server.stored = textsOf(key, stores[at]?.get(key));
+  }
+
+  /** Whether one of a log's last entries writes x. The discs then show which servers have yet to apply it. */
+  private isInTail({ id, lastIndex, tailFirst, tailCount }: ServerItem, run: Source): boolean {
+    let cached = this.tails.get(id);
+    if (cached?.lastIndex !== lastIndex) {
+      const tail = run.entries(id, tailFirst, tailCount);
+      cached = { lastIndex, hasUsualKey: tail.some(({ command }) => command?.startsWith(`${USUAL_KEY}=`)) };
+      this.tails.set(id, cached);
+    }
+    return cached.hasUsualKey;
   }
 
   private storeOf({ id, lastApplied }: ServerItem, run: Source): Store {
@@ -51,13 +67,6 @@ export class StoreValues {
     }
     return cached.store;
   }
-}
-
-/** x, as soon as a log or store has it. Otherwise the first key of any store, and none before the first write. */
-function shownKey(servers: readonly ServerItem[], stores: readonly Store[]): string | undefined {
-  const isInLog = servers.some(({ entryValues }) => entryValues.some((value) => value.startsWith(`${USUAL_KEY}=`)));
-  if (isInLog || stores.some((store) => store.has(USUAL_KEY))) return USUAL_KEY;
-  return stores.flatMap((store) => [...store.keys()]).sort()[0];
 }
 
 function textsOf(key: string, value: string | undefined): ServerItem['stored'] {
