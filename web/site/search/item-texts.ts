@@ -10,6 +10,7 @@ import { STAGE_FACTS, STAGES } from '../../src/features/workshop/texts/en/stages
 import { STAGES as STAGES_ZH } from '../../src/features/workshop/texts/zh-Hans/stages';
 import { RULES } from '../../src/i18n/en/rules';
 import { STORIES } from '../../src/i18n/en/stories';
+import { majorityOf } from '../../src/i18n/majority';
 import { inEnglish } from '../../src/i18n/registry';
 import { rules } from '../../src/i18n/zh-Hans/rules';
 import { stories } from '../../src/i18n/zh-Hans/stories';
@@ -90,7 +91,7 @@ function changeTexts({ name }: Item, language: SearchLanguage): ItemTexts {
   const [texts, frames] = [TEXTS[language], FRAMES[language]];
   const quorums = CASES.find(({ id }) => id === name)?.quorums;
   if (quorums) {
-    const rule = texts.QUORUMS.rule(quorums.servers, Math.floor(quorums.servers / 2) + 1);
+    const rule = texts.QUORUMS.rule(quorums.servers, majorityOf(quorums.servers));
     return { sentences: [frames.rule(rule)], body: texts.QUORUMS.change(quorums.votes, quorums.copies) };
   }
   const questions: Record<string, { rule?: string; change?: string; why?: string }> = {

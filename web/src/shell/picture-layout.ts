@@ -1,9 +1,42 @@
-/** Gives the regions of the picture to picture.css, as custom properties of the page. */
+/** Decides where the logs and the panels stand, and gives the regions of the picture to picture.css. */
 
+import type { UiController } from '../controller/ui-controller';
 import type { Box } from '../stage/geometry';
 import { regionsFor } from '../stage/regions';
+import { isNarrow } from '../ui/layout-mode';
+import type { Details } from './details';
 
 const SIDES = ['left', 'top', 'width', 'height'];
+
+/** What the page shows beside the ring and the logs. */
+interface Shown {
+  /** The side panel, which may be folded. */
+  readonly hasSide: boolean;
+  readonly hasCard: boolean;
+  /** A second run, for comparison. */
+  readonly hasTwin: boolean;
+}
+
+interface Places {
+  readonly hasLogs: boolean;
+  /** Whether the side panel has a column of the full height, outside the picture. */
+  readonly hasColumn: boolean;
+  readonly logsAreInColumn: boolean;
+  /** Whether a card or the side panel shares the table's region. */
+  readonly hasPanel: boolean;
+  readonly isRingAlone: boolean;
+}
+
+export function placesFor(ui: UiController, details: Details, { hasSide, hasCard, hasTwin }: Shown): Places {
+  const isFull = !ui.presenting && ui.layoutMode === 'full';
+  const hasLogs = (ui.live?.cluster.hasLogs ?? true) && (!ui.presenting || ui.presentsLogs);
+  const hasColumn = isFull && (details.hasColumn || (hasTwin && !ui.isPhone));
+  const logsAreInColumn = hasColumn && !hasTwin && !ui.isPhone && !ui.recording?.fillsColumn;
+  const isSideUnfolded = !isFull || details.isOpen || (details.depth === 'view' && !isNarrow(ui.size.width));
+  const isSideInPicture = hasSide && !hasColumn && !ui.recording?.barEnd;
+  const hasPanel = hasCard || (isSideInPicture && isSideUnfolded);
+  return { hasLogs, hasColumn, logsAreInColumn, hasPanel, isRingAlone: logsAreInColumn || (!hasLogs && !hasPanel) };
+}
 
 function layOut(picture: HTMLElement, servers: number): void {
   const page = picture.parentElement;

@@ -22,7 +22,7 @@ import { hasSiteHeader } from '../ui/site';
 import { Dialogs } from './dialogs';
 import { CaptionSection } from '../views/captions/section';
 import type { LogTable } from '../views/logs/log-table';
-import { PictureLayout } from './picture-layout';
+import { PictureLayout, placesFor } from './picture-layout';
 import type { MessageLegend } from './message-legend';
 import type { PartitionView } from '../views/partition/partition-view';
 import { TimelineSection } from '../views/timeline/section';
@@ -271,15 +271,11 @@ export class Shell {
     const guide = (ui.lesson ?? ui.narrator)?.render(caption);
     const line = look === 'none' ? nothing : this.timeline.line();
     this.twinned = this.hasTwin;
-    const hasColumn = full && (details.hasColumn || (this.twinned && !ui.isPhone));
-    const hasLogs = (live?.cluster.hasLogs ?? true) && (!ui.presenting || ui.presentsLogs);
-    const logs = hasLogs ? html`<div class="logs-place"></div>` : nothing;
-    const logsAreInColumn = hasColumn && !this.twinned && !ui.isPhone && !ui.recording?.fillsColumn;
     const hasSide = full ? !this.isOpening : !ui.presenting && ui.lesson?.level?.() === 'view';
     const card = this.card.part?.render() ?? nothing;
-    const hasPanel = card !== nothing || (hasSide && !hasColumn && !ui.recording?.barEnd && (!full || details.isOpen || (details.depth === 'view' && ui.size.width > 760)));
+    const { hasColumn, hasLogs, logsAreInColumn, hasPanel, isRingAlone } = placesFor(ui, details, { hasSide, hasCard: card !== nothing, hasTwin: this.twinned });
+    const logs = hasLogs ? html`<div class="logs-place"></div>` : nothing;
     const notes = this.notes(noticeAbove || fullPage ? '' : ui.notice);
-    const isRingAlone = logsAreInColumn || (!hasLogs && !hasPanel);
     const menus = this.pageMenus.part;
     const loadMenus = (): Promise<unknown> => this.pageMenus.want();
     return html`

@@ -12,5 +12,8 @@ export function layoutModeFor(controls: string | null, width: number, height: nu
   return height < SLIM.height || (width <= SLIM.width && height < SLIM.narrowHeight) ? 'slim' : 'full';
 }
 
+/** Whether a width is that of an upright phone or of a column of text. */
+export const isNarrow = (width: number): boolean => width <= SLIM.width;
+
 /** Whether a window is a phone's, upright or on its side. The style sheets use the same limits. */
-export const isPhone = (width: number, height: number): boolean => width <= SLIM.width || height <= SLIM.height;
+export const isPhone = (width: number, height: number): boolean => isNarrow(width) || height <= SLIM.height;

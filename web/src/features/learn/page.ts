@@ -12,6 +12,7 @@ import { SCENE_CONTROLS } from '../../i18n/en/scene-controls';
 import { allLessons, itemToContinue, missedIn, reviewAddress, TOUR_ADDRESS } from '../../storage/progress/course';
 import { lessonStore } from '../../storage/progress/lessons';
 import { progress } from '../../storage/progress/progress';
+import { isNarrow } from '../../ui/layout-mode';
 import { siteRoot } from '../../ui/site-documents';
 import { spokenLines } from '../../views/page/line-links';
 import { pageFrame } from '../../views/page/page';
@@ -24,8 +25,6 @@ const FIRST_BEYOND_CORE: ChapterName = 'clients';
 /** `?learn=progress` opens the page at "Your progress". */
 const PROGRESS_NAME = 'progress';
 const UNFOLDED = '.learn-chapter[open]';
-/** As in learn.css. */
-const NARROW_WIDTH_MAX_PX = 760;
 
 /** The chapters of the catalogue, of which one is unfolded. */
 export class LearnPage implements FullPage {
@@ -64,7 +63,7 @@ export class LearnPage implements FullPage {
 
   /** The one in which the learner continues. On a phone, it would push the other chapters out of sight. */
   private suggestedChapter(): Chapter | undefined {
-    if (this.ui.element.clientWidth <= NARROW_WIDTH_MAX_PX) return undefined;
+    if (isNarrow(this.ui.element.clientWidth)) return undefined;
     return this.chapterNamed(this.next?.chapter) ?? this.chapters[0];
   }
 

@@ -2,6 +2,7 @@
 
 import type { Ballot, Impossibility, RowCell, RowsAnswer, TermStep, TypedRow } from '../../engine-data';
 import { WORDS } from '../../i18n/format';
+import { majorityOf } from '../../i18n/majority';
 import { termAt } from './rows';
 import { SOLVER } from './texts/en';
 
@@ -88,7 +89,7 @@ export function ballotText({ rows, answer }: Solution, server: number): string {
   const { ballot: words } = SOLVER;
   const ballot: Ballot | undefined = answer.ballots.find((one) => one.server === server);
   if (!ballot) return words.down(server);
-  const need = Math.floor(rows.length / 2) + 1;
+  const need = majorityOf(rows.length);
   const granted = names(ballot.granted);
   return sentences(
     answer.winners?.includes(server) ? words.wins(server, granted) : words.loses(server, granted, need),

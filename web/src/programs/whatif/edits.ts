@@ -1,5 +1,6 @@
 /** Applies edits to the base Raft. */
 
+import { majorityOf } from '../../i18n/majority';
 import type { Edit, Quorums } from './types';
 
 function edited(lines: readonly string[], { method, old, new: replacement }: Edit): string[] {
@@ -16,7 +17,7 @@ export const applyEdits = (source: string, edits: readonly Edit[]): string =>
 
 /** A number that equals the majority needs no edit. */
 export function quorumEdits({ servers, votes, copies }: Quorums): Edit[] {
-  const majority = Math.floor(servers / 2) + 1;
+  const majority = majorityOf(servers);
   const election = {
     method: 'onRequestVoteReply',
     old: ['if (!this.isMajority(this.votes.size)) return;'],

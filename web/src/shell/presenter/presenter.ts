@@ -10,12 +10,10 @@ import { layoutFor } from '../../stage/geometry';
 import { currentAddress, dropSetting, replaceAddress } from '../../storage/address';
 import styles from '../../styles/presenter.css';
 import { adopt } from '../../ui/adopt-styles';
+import { isNarrow } from '../../ui/layout-mode';
 import { controlBar, icon } from '../controls';
 import { bookmarkBeforeDetour, handleClicker, turn } from './clicker';
 import { hallLayoutFor } from './hall-layout';
-
-/** As in presenter.css, a narrower element keeps the usual sizes. */
-const HALL_WIDTH_MIN = 761;
 
 export class Presenter {
   private readonly pacer: Pacer;
@@ -39,7 +37,8 @@ export class Presenter {
     const { ui } = this;
     // These places have no stage to present, and need the header.
     if (ui.fullPage || ui.recording?.refusal('present')) ui.presenting = false;
-    ui.stage?.useLayout(ui.presenting && ui.size.width >= HALL_WIDTH_MIN ? hallLayoutFor : layoutFor);
+    // As in presenter.css, a narrow element keeps the usual sizes.
+    ui.stage?.useLayout(ui.presenting && !isNarrow(ui.size.width) ? hallLayoutFor : layoutFor);
     if (ui.ownsPage) writeToAddress(ui.presenting);
     const needsLogs = ui.lesson?.view === 'logs';
     ui.presentsLogs ||= needsLogs && !this.stepNeedsLogs;

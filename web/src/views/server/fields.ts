@@ -4,6 +4,7 @@ import { type RecordedServer, UNKNOWN } from '../../engine/recording/types';
 import { asksForVotes } from '../../stage/scene';
 import { serverNames, timeText, WORDS } from '../../i18n/format';
 import { STATE, type Term } from '../../i18n/en/state';
+import { majorityOf } from '../../i18n/majority';
 import type { StateView } from './server-state';
 
 export interface Field {
@@ -19,7 +20,6 @@ export interface Section {
 }
 
 const named = (id: number): string => (id > 0 ? `S${id}` : STATE.nobody);
-const majority = (voters: readonly number[]): number => Math.floor(voters.length / 2) + 1;
 const section = (head: string, fields: readonly Field[], note = ''): Section => ({ head, fields, note });
 
 /** The bit that marks each field as unknown in a recording. */
@@ -84,7 +84,7 @@ function running({ server, counted, counting, leaseUntilUs, more }: StateView): 
     fields.push({ term: server.role === 'candidate' ? 'votes' : 'preVotes', value: STATE.votes(serverNames(counted) || STATE.nobody, needed) });
   }
   if (leaseUntilUs !== undefined && more) fields.push({ term: 'lease', value: leaseText(leaseUntilUs, Math.round(more.clock.shows_ms * 1_000)) });
-  const members = (term: Term, ids: readonly number[]): Field => ({ term, value: ids.length > 0 ? STATE.members(ids, majority(ids)) : STATE.knowsNobody });
+  const members = (term: Term, ids: readonly number[]): Field => ({ term, value: ids.length > 0 ? STATE.members(ids, majorityOf(ids.length)) : STATE.knowsNobody });
   if (counting.oldVoters.length > 0) fields.push(members('newVoters', counting.voters), members('oldVoters', counting.oldVoters));
   else fields.push(members('voters', counting.voters));
   if (counting.learners.length > 0) fields.push({ term: 'learners', value: serverNames(counting.learners) });
