@@ -1,7 +1,7 @@
 import { FONT, ON_TERM, type Colours, mixed, termColour } from '../ui/theme';
 import { READABLE } from './entry-values';
-import type { Layout } from './geometry';
-import type { Anchor } from './label-places';
+import type { Box, Layout } from './geometry';
+import { type Anchor, clears } from './label-places';
 import { type Sign, signOf, SIGNS } from './message-signs';
 import { lastEntryOf } from './message-texts';
 import type { Marks } from './paint';
@@ -18,14 +18,17 @@ export function paintMessages(ctx: CanvasRenderingContext2D, scene: Scene, layou
   const unit = signSize(layout);
   let messages = scene.messages.items.slice(0, scene.messages.count);
   if (marks.crowded) messages = paintDots(ctx, messages, unit, colours);
+  const isLabelled = ({ state, id }: MessageItem): boolean => state === 0 && (marks.isLabelled?.(id) ?? false);
+  const pills = placePills(ctx, messages.filter((message) => !isLabelled(message)), scene, layout);
+  // No sign covers a value.
+  messages.sort((a, b) => Number(pills.has(a)) - Number(pills.has(b)));
   for (const message of messages) {
     if (message.state === 1) paintBurst(ctx, message, unit, colours);
     else {
-      const isLabelled = message.state === 0 && marks.isLabelled?.(message.id);
       if (message.state === 2) ctx.globalAlpha = Math.max(0, 0.55 - 3 * message.gone);
-      const value = message.state === 0 && scene.servers.count <= READABLE.serversMax ? lastEntryOf(message, scene) : '';
-      if (!isLabelled && value) paintValue(ctx, message, value, layout, colours);
-      else if (!isLabelled) paintMessage(ctx, message, layout, colours);
+      const pill = pills.get(message);
+      if (pill) paintPill(ctx, message, pill, layout, colours);
+      else if (!isLabelled(message)) paintMessage(ctx, message, layout, colours);
       ctx.globalAlpha = 1;
       if (message.held) paintHeld(ctx, message, unit, colours);
       if (message.state === 2) paintCross(ctx, message, unit, colours);
@@ -97,17 +100,37 @@ function paintHeld(ctx: CanvasRenderingContext2D, message: MessageItem, unit: nu
   paintPause(ctx, message.x + 14 * unit, message.y - 14 * unit, 5 * unit);
 }
 
-/** A pill with an append's last value. Its sign sticks out ahead, so that no server hides the value. */
-function paintValue(ctx: CanvasRenderingContext2D, message: MessageItem, value: string, layout: Layout, colours: Colours): void {
-  const { unit, textMin } = layout;
-  const { x, y, dx, dy } = message;
+/** An append's last value, with the size of its text. */
+interface Pill {
+  readonly text: string;
+  readonly size: number;
+  readonly box: Box;
+}
+
+/** Where two values would overlap, the newer append shows its own, and the other only its sign. */
+function placePills(ctx: CanvasRenderingContext2D, messages: readonly MessageItem[], scene: Scene, { unit, textMin }: Layout): Map<MessageItem, Pill> {
+  const pills = new Map<MessageItem, Pill>();
+  if (scene.servers.count > READABLE.serversMax) return pills;
   const size = Math.max(textMin, Math.round(12 * unit));
-  const text = message.entries > 1 ? `… ${value}` : value;
-  const width = textWidth(ctx, text, `700 ${size}px ${FONT}`) + size;
-  const toEdge = Math.min((size * 0.85) / Math.abs(dy), width / 2);
+  for (const message of messages.filter(({ state }) => state === 0).sort((a, b) => b.id - a.id)) {
+    const value = lastEntryOf(message, scene);
+    if (!value) continue;
+    const text = message.entries > 1 ? `… ${value}` : value;
+    const width = textWidth(ctx, text, `700 ${size}px ${FONT}`) + size;
+    const box: Box = [message.x - width / 2, message.y - size * 0.85, width, size * 1.7];
+    if ([...pills.values()].every((other) => clears(box, { box: other.box, margin: size / 2 }))) pills.set(message, { text, size, box });
+  }
+  return pills;
+}
+
+/** The append's sign sticks out ahead, so that no server hides the value. */
+function paintPill(ctx: CanvasRenderingContext2D, message: MessageItem, { text, size, box }: Pill, layout: Layout, colours: Colours): void {
+  const { x, y, dx, dy } = message;
+  const [, , width, height] = box;
+  const toEdge = Math.min(height / 2 / Math.abs(dy), width / 2);
   paintSign(ctx, { x: x + dx * toEdge, y: y + dy * toEdge, dx, dy }, SIGNS.append, hueOf(message, colours), layout, colours);
   ctx.beginPath();
-  ctx.roundRect(x - width / 2, y - size * 0.85, width, size * 1.7, size);
+  ctx.roundRect(...box, size);
   ctx.fillStyle = hueOf(message, colours);
   ctx.fill();
   ctx.stroke();
