@@ -115,6 +115,21 @@ test('a third leader gets its name where the second has stepped down', () => {
   );
 });
 
+test('a short bar of a second leader has its name before it, unless another bar is there', () => {
+  const secondRow = (...spansUs: [number, number][]): string[] => {
+    const leaderships = [[0, 1_000], ...spansUs].map(([fromUs = 0, toUs = 0], at) => {
+      const won = { number: at, time_us: fromUs, server: at + 1, term: at + 1 };
+      return { ...won, start: won, end: { ...won, time_us: toUs } };
+    });
+    const axis = axisOf(1_000, 100);
+    const [, ...bars] = layOutBars(leaderships, axis);
+    return bars.map(({ name, nameX }) => name && `${name} ends at ${Math.round(nameX + axis.textWidth(name))}`);
+  };
+  assert.deepEqual(secondRow([900, 1_000]), ['S2 ends at 87']);
+  assert.deepEqual(secondRow([700, 800], [900, 1_000]), ['S2 ends at 67', '']);
+  assert.deepEqual(secondRow([50, 100]), ['']);
+});
+
 test('thousands of leaderships take few bars, which keep the share of the outages', () => {
   const below = dice(1);
   const leaderships = Array.from({ length: 5_000 }, (_, at) => {

@@ -4,7 +4,9 @@ import type { Leadership } from '../../engine/leaderships';
 import { PAST } from '../../i18n/en/timeline';
 import { type Axis, xOf } from './timeline-layout';
 
-export const NAME_INSET_PX = 6;
+const NAME_INSET_PX = 6;
+/** Between a bar and a name that stands before it. */
+const NAME_GAP_PX = 3;
 /** With more spans than this, their ends snap to a coarser grid, which limits the number of elements. */
 const EXACT_SPANS_MAX = 200;
 const COARSE_GRID_PX = 4;
@@ -27,9 +29,13 @@ export interface Extent {
 export interface Bar extends Span, Extent {
   /** The longest part that has its row to itself. */
   readonly body: Extent;
-  /** Empty if no name fits into the body. */
+  /** Empty if no name fits. */
   readonly name: string;
+  /** The name's left end. It is before the body if the name fits only there. */
+  readonly nameX: number;
 }
+
+type PlacedName = Pick<Bar, 'name' | 'nameX'>;
 
 /** Each leadership takes the first lane that is free at its start. */
 export function spansOf(leaderships: readonly Leadership[], livedUs: number): Span[] {
@@ -69,6 +75,19 @@ function bodyOf(bar: Extent, row: readonly Extent[]): Extent {
 const namesOf = ({ leadership }: Span): string[] =>
   leadership ? [PAST.leads(leadership.server, leadership.term), `S${leadership.server}`] : [PAST.noLeader];
 
+/** A name stands in its bar. In the second row, which is mostly empty, it may stand before a short one. */
+function placeName(bar: Span & Extent, body: Extent, secondRow: readonly Extent[], axis: Axis): PlacedName {
+  const names = namesOf(bar);
+  const room = body.width - 2 * NAME_INSET_PX;
+  const inside = room > 0 ? names.find((text) => axis.textWidth(text) <= room) : undefined;
+  if (inside || bar.lane === 0) return { name: inside ?? '', nameX: body.x + NAME_INSET_PX };
+  const earlier = secondRow.slice(0, secondRow.indexOf(bar));
+  const freeFrom = Math.max(0, ...earlier.map(({ x, width }) => x + width + 2 * NAME_INSET_PX));
+  const shortest = names.at(-1) ?? '';
+  const nameX = bar.x - NAME_GAP_PX - axis.textWidth(shortest);
+  return { name: nameX >= freeFrom ? shortest : '', nameX };
+}
+
 export function layOutBars(leaderships: readonly Leadership[], axis: Axis): Bar[] {
   const spans = spansOf(leaderships, axis.livedUs);
   const gridPx = spans.length > EXACT_SPANS_MAX ? COARSE_GRID_PX : 1;
@@ -81,8 +100,6 @@ export function layOutBars(leaderships: readonly Leadership[], axis: Axis): Bar[
   const secondRow = bars.filter(({ lane }) => lane > 0);
   return bars.map((bar) => {
     const body = bar.lane === 0 ? bar : bodyOf(bar, secondRow);
-    const room = body.width - 2 * NAME_INSET_PX;
-    const name = room > 0 ? namesOf(bar).find((text) => axis.textWidth(text) <= room) : undefined;
-    return { ...bar, body, name: name ?? '' };
+    return { ...bar, body, ...placeName(bar, body, secondRow, axis) };
   });
 }

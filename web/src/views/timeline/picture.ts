@@ -8,7 +8,7 @@ import { measure } from '../../stage/text-width';
 import { FONT, termColour } from '../../ui/theme';
 import { type Label, layOutLabels, TICK_GAP_PX } from './action-labels';
 import { type Name, RANK } from './action-names';
-import { type Bar, type Extent, layOutBars, NAME_INSET_PX } from './leader-bars';
+import { type Bar, type Extent, layOutBars } from './leader-bars';
 import { type Axis, ticksOf, type TimelineState, xOf } from './timeline-layout';
 
 /** A row, with a gap of 1 px below it. */
@@ -33,12 +33,12 @@ function box({ x, width }: Extent, y: number, rowPx: number): TemplateResult {
 function drawBars(bars: readonly Bar[]): TemplateResult[] {
   const stripePx = ROW_PX / Math.max(1, ...bars.map(({ lane }) => lane));
   return bars.map((bar) => {
-    const { lane, leadership, body, name } = bar;
+    const { lane, leadership, body, name, nameX } = bar;
     const y = lane === 0 ? ROW_PX : 2 * ROW_PX;
     return svg`<g class=${leadership ? 'led' : 'unled'} fill=${leadership ? termColour(leadership.term) : nothing}>
       ${body.width < bar.width ? box(bar, y + (lane - 1) * stripePx, stripePx) : nothing}
       ${box(body, y, ROW_PX)}
-      ${name ? svg`<text x=${body.x + NAME_INSET_PX} y=${y + BASELINE_PX}>${name}</text>` : nothing}
+      ${name ? svg`<text class=${nameX < body.x ? 'beside' : nothing} x=${nameX} y=${y + BASELINE_PX}>${name}</text>` : nothing}
     </g>`;
   });
 }
@@ -57,7 +57,7 @@ function drawLabel({ x, left, names, main }: Label): TemplateResult {
 /** A bookmark hangs in the second row of bars. Above a name there, it is only a tip. */
 function drawRibbon(x: number, bars: readonly Bar[]): TemplateResult {
   const isOnName = bars.some(
-    ({ lane, body, name }) => lane > 0 && name && x > body.x && x - 5 < body.x + NAME_INSET_PX + textWidth(name),
+    ({ lane, name, nameX }) => lane > 0 && name && x + 5 > nameX && x - 5 < nameX + textWidth(name),
   );
   const outline = isOnName ? `${2 * ROW_PX - TICK_PX}h10l-5 7z` : `${2 * ROW_PX}h10v14l-5-4-5 4z`;
   return svg`<path class="ribbon" d=${`M${x - 5} ${outline}`} />`;
