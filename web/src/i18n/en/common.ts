@@ -115,7 +115,7 @@ export const WORDS = spoken('page', {
     skip: 'Skip to the controls',
     menu: 'Main menu',
     goTo: 'Go to',
-    goToAbout: 'speed, elections, commits, branches, bookmarks and reset',
+    goToAbout: 'speed, elections, commits, branches and bookmarks',
     details: 'Details',
     time: 'Virtual time',
     slowed: (speed: string) => `speed limited: ${speed}`,

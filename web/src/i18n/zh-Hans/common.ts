@@ -103,7 +103,7 @@ export const page: Catalogue['page'] = {
     skip: '跳到控制栏',
     menu: '主菜单',
     goTo: '转到',
-    goToAbout: '速度、选举、提交、分支、书签和重置',
+    goToAbout: '速度、选举、提交、分支和书签',
     details: '详情',
     time: '虚拟时间',
     slowed: (speed) => `已尽可能快：${speed}`,
