@@ -9,7 +9,7 @@ import type { Simulation } from '../src/engine/simulation';
 import type { Glue } from '../src/engine/types';
 import type { InitialRun } from '../src/raft-playground';
 import { cellLabel, entryReport, lineLabel } from '../src/views/logs/spoken';
-import { type CellMark, covers, linesOf, type Table } from '../src/views/logs/types';
+import { type CellMark, covers, linesOf, type Table, type TableOptions } from '../src/views/logs/types';
 import { instantiate } from './engine-package';
 import { FIGURE_7, start } from './message-truth/runs';
 import { linesOf as traceOf } from './message-truth/trace';
@@ -181,6 +181,31 @@ test('long logs show their end and the first index at which they differ', () => 
         );
       }
     }
+});
+
+test('a narrow table shows five indexes, with the values of the first difference and of the last entry', () => {
+  const long = (term: number, count: number): InitialRun => [term, ...Array<string>(count).fill('colour=green')];
+  const whole = [long(1, 40), long(3, 20)];
+  const { head } = tableOf(withLogs(whole, whole, [long(1, 40), long(2, 3)]), { width: 330, height: 450 });
+  const shown = head.cells.map(({ index, showsValues }) => (showsValues ? `[${index}]` : index));
+  assert.deepEqual(shown, [40, '[41]', 58, 59, '[60]']);
+});
+
+test('an index that is pointed at has its neighbours in view', () => {
+  const run = withLogs([values(1, 200)], [values(1, 200)]);
+  for (const room of Object.values(ROOMS)) {
+    const indexes = indexesOf(
+      tableOf(run, { ...room, pointed: [{ point: { kind: 'index', index: 7 }, tone: 'ink' }] }),
+    );
+    assert.deepEqual([...indexes.slice(0, 3), indexes.at(-1)], [6, 7, 8, 200]);
+  }
+});
+
+test('a short legend explains the dashes, and starts no line for the term', () => {
+  const textsOf = (options: Partial<TableOptions>): string[] =>
+    tableOf(splitBrain(), { width: 400, height: 236, ...options }).legend.map(({ text }) => text);
+  assert.deepEqual(textsOf({}), ['committed', 'knows it', 'does not', 'confirmed']);
+  assert.deepEqual(textsOf({ hidesVerdicts: true, height: 210 }), ['knows of commit', 'does not', 'term']);
 });
 
 test('a scrolled table starts at the wanted index, and says where a shorter log ends', () => {

@@ -66,7 +66,7 @@ export const LOGS = spoken('logs', {
     uncommitted: 'No running server knows it to be committed.',
   },
   legend: {
-    known: { sign: 'solid', long: 'this server knows it is committed', short: 'knows of commit' },
+    known: { sign: 'solid', long: 'this server knows it is committed', short: 'knows it', alone: 'knows of commit' },
     unknown: { sign: 'dashed', long: 'it does not know', short: 'does not' },
     committed: { sign: 'underlined', long: 'committed in the cluster', short: 'committed' },
     dot: { sign: 'dot', long: 'one server confirmed it; all dots make a quorum', short: 'confirmed' },

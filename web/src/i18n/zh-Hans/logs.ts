@@ -65,7 +65,7 @@ export const logs: Catalogue['logs'] = {
     uncommitted: '没有运行中的服务器知道它已提交。',
   },
   legend: {
-    known: { sign: '实色', long: '这台服务器知道它已提交', short: '知道已提交' },
+    known: { sign: '实色', long: '这台服务器知道它已提交', short: '已知道', alone: '知道已提交' },
     unknown: { sign: '虚线', long: '还不知道', short: '还不知道' },
     committed: { sign: '下划线', long: '已在集群中提交', short: '已提交' },
     dot: { sign: '圆点', long: '一台服务器已确认；填满即达到多数派', short: '已确认' },

@@ -7,13 +7,16 @@ import type { Column, TableOptions } from './types';
 
 /** Widths in text sizes: of a column with terms, one with short values, one with room to spare, and of an ellipsis. */
 const WIDTH = { terms: 1.9, values: 3.9, ample: 5, ellipsis: 1.2 } as const;
+/** Fewer indexes do not look like a log. To show as many, all but the two most important may go without values. */
+const LEAST = { indexes: 5, withValues: 2 } as const;
 
 type Wish = Omit<Column, 'left'>;
 
-const widthOf = (wishes: readonly Wish[]): number => wishes.reduce((sum, { width }) => sum + width, 0);
+const byIndex = (wishes: readonly Wish[]): Wish[] => [...wishes].sort((a, b) => a.index - b.index);
 
+/** Its lists of indexes and wishes have the most important first. */
 class Chooser {
-  readonly room: number;
+  private readonly room: number;
 
   constructor(
     private readonly logs: Logs,
@@ -26,40 +29,84 @@ class Chooser {
   /** Every index, if that fits. The newest get their values, as long as that leaves room for the terms of the others. */
   whole(): Wish[] | undefined {
     const { first, last } = this.logs;
-    const narrow = WIDTH.terms * this.sizes.text;
-    let spare = this.room - (last - first + 1) * narrow;
-    if (spare < 0) return undefined;
+    const indexes = this.counting(last, -1);
+    if (indexes.length <= last - first) return undefined;
+    return this.squeezed(indexes, 0)?.map((wish) => ({ ...wish, isSqueezed: false }));
+  }
+
+  from(first: number): Wish[] {
+    return this.fill(this.counting(first, 1));
+  }
+
+  /** The end of the logs, and the index that has to stay in view. */
+  latest(): Wish[] {
+    const { logs, options } = this;
+    const newestFirst = this.counting(logs.last, -1);
+    const latest = this.fill(newestFirst);
+    const isShown = (index: number): boolean => latest.some((wish) => wish.index === index && !wish.isSqueezed);
+    if (isShown(logs.first)) return latest;
+    const pointed = options.pointed?.flatMap(({ point }) => ('index' in point ? point.index : []))[0];
+    const kept = pointed ?? options.evidence?.indexes[0] ?? logs.firstDifference();
+    if (kept === undefined || !this.exists(kept) || isShown(kept)) return latest;
+    // A text that points at an entry is about that part of the log. Otherwise, the news is at the end.
+    const before = pointed === undefined ? LEAST.indexes - 2 : 1;
+    const order = [kept, ...newestFirst.slice(0, before), kept - 1, kept + 1, ...newestFirst];
+    return this.fill([...new Set(order)].filter((index) => this.exists(index)));
+  }
+
+  /** The room that these columns leave, with an ellipsis in each gap between them. */
+  spare(wishes: readonly Wish[]): number {
+    const indexes = new Set(wishes.map(({ index }) => index));
+    const runs = wishes.filter(({ index }) => !indexes.has(index - 1)).length;
+    const widths = wishes.reduce((sum, { width }) => sum + width, 0);
+    return this.room - widths - Math.max(0, runs - 1) * WIDTH.ellipsis * this.sizes.text;
+  }
+
+  private exists(index: number): boolean {
+    return index >= this.logs.first && index <= this.logs.last;
+  }
+
+  /** Neighbouring indexes, at most as many as the narrowest columns could show. */
+  private counting(start: number, step: 1 | -1): number[] {
+    const length = Math.max(1, Math.floor(this.room / (WIDTH.terms * this.sizes.text)));
+    return Array.from({ length }, (_, at) => start + at * step).filter((index) => this.exists(index));
+  }
+
+  /** As many of the indexes as fit with their values, and at least one. */
+  private withValues(indexes: readonly number[]): Wish[] {
     const wishes: Wish[] = [];
-    for (let index = last; index >= first; index -= 1) {
+    for (const index of indexes) {
       const wish = this.wishOf(index);
-      spare -= wish.width - narrow;
-      wishes.unshift(spare >= 0 ? wish : { index, width: narrow, showsValues: false });
+      if (wishes.length > 0 && this.spare([...wishes, wish]) < 0) break;
+      wishes.push(wish);
     }
     return wishes;
   }
 
-  /** The end of the logs, after the index that has to stay in view. */
-  latest(): Wish[] {
-    const { logs, room } = this;
-    const latest = this.from(logs.last, -1, room);
-    const start = latest[0]?.index ?? 0;
-    if (start <= logs.first || latest.length < 3) return latest;
-    const pointed = this.options.pointed?.flatMap(({ point }) => ('index' in point ? point.index : []));
-    const kept = pointed?.[0] ?? this.options.evidence?.indexes[0] ?? logs.firstDifference();
-    if (kept === undefined || kept < logs.first || kept >= start) return latest;
-    const wish = this.wishOf(kept);
-    return [wish, ...this.from(logs.last, -1, room - wish.width - WIDTH.ellipsis * this.sizes.text)];
+  private fill(indexes: readonly number[]): Wish[] {
+    const wishes = this.withValues(indexes);
+    for (let count = Math.min(LEAST.indexes, indexes.length); count > wishes.length; count -= 1) {
+      const squeezed = this.squeezed(indexes.slice(0, count), LEAST.withValues);
+      if (squeezed) return squeezed;
+    }
+    return wishes;
   }
 
-  /** As many neighbouring indexes as fit, and at least one. */
-  from(start: number, step: 1 | -1, room: number): Wish[] {
-    const wishes: Wish[] = [];
-    for (let index = start; index >= this.logs.first && index <= this.logs.last; index += step) {
-      const wish = this.wishOf(index);
-      if (wishes.length > 0 && widthOf(wishes) + wish.width > room) break;
-      wishes.push(wish);
+  /** All the indexes, of which as many as possible have values, and at least `valuesMin`. The others have their terms. */
+  private squeezed(indexes: readonly number[], valuesMin: number): Wish[] | undefined {
+    const wide = this.withValues(indexes);
+    const narrow = indexes.map((index) => this.termsOf(index));
+    for (let count = wide.length; count >= valuesMin; count -= 1) {
+      const wishes = [...wide.slice(0, count), ...narrow.slice(count)];
+      if (this.spare(wishes) >= 0) return wishes;
     }
-    return step > 0 ? wishes : wishes.reverse();
+    return undefined;
+  }
+
+  private termsOf(index: number): Wish {
+    const { text, small, gap } = this.sizes;
+    const width = Math.max(WIDTH.terms * text, this.options.measure(String(index), font(small)) + 2 * gap);
+    return { index, width, showsValues: false, isSqueezed: true };
   }
 
   /** As wide as the widest thing that any server has at the index. */
@@ -82,15 +129,14 @@ class Chooser {
 export function columnsOf(logs: Logs, sizes: Sizes, options: TableOptions): Column[] {
   const chooser = new Chooser(logs, sizes, options);
   const whole = options.prefersWhole || logs.hasOnlyTerms ? chooser.whole() : undefined;
-  const wishes = whole ?? (options.first ? chooser.from(options.first, 1, chooser.room) : chooser.latest());
-  const ellipsis = WIDTH.ellipsis * sizes.text;
-  const followsGap = (at: number): boolean => at > 0 && (wishes[at - 1]?.index ?? 0) + 1 !== wishes[at]?.index;
-  const spare = chooser.room - widthOf(wishes) - (wishes.length > 1 && followsGap(1) ? ellipsis : 0);
+  const wishes = byIndex(whole ?? (options.first ? chooser.from(options.first) : chooser.latest()));
+  const spare = chooser.spare(wishes);
   let left = sizes.padding + sizes.names;
   return wishes.map((wish, at) => {
     const ample = Math.max(wish.width, sizes.text * (wish.showsValues ? WIDTH.ample : WIDTH.values));
     const width = Math.floor(Math.min(ample, wish.width + spare / wishes.length));
-    if (followsGap(at)) left += Math.floor(ellipsis);
+    const followsGap = at > 0 && wishes[at - 1]?.index !== wish.index - 1;
+    if (followsGap) left += Math.floor(WIDTH.ellipsis * sizes.text);
     const column = { ...wish, left, width };
     left += width;
     return column;

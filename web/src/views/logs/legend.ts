@@ -21,9 +21,7 @@ export const signWidth = ({ small, legend }: Sizes): number => small * (legend =
 
 function signsOf({ logs, options, sizes }: Sheet, lines: readonly Line[], showsProgress: boolean): LogSign[] {
   if (logs.last === 0 || sizes.legend === 'none') return [];
-  const isLong = sizes.legend === 'long';
-  const signs: LogSign[] = isLong ? ['known', 'unknown'] : ['known'];
-  if (!options.hidesVerdicts) signs.push('committed');
+  const signs: LogSign[] = options.hidesVerdicts ? ['known', 'unknown'] : ['committed', 'known', 'unknown'];
   if (lines.some(({ kind }) => kind === 'count')) signs.push('dot');
   signs.push('term');
   if (showsProgress) signs.push('match', 'next');
@@ -33,6 +31,12 @@ function signsOf({ logs, options, sizes }: Sheet, lines: readonly Line[], showsP
   return signs;
 }
 
+function textOf({ options, sizes }: Sheet, sign: LogSign): string {
+  if (sizes.legend === 'long') return LOGS.legend[sign].long;
+  // The short text of a solid entry refers to that of the underline before it.
+  return sign === 'known' && options.hidesVerdicts ? LOGS.legend.known.alone : LOGS.legend[sign].short;
+}
+
 /** The items flow like words, from `top` on. */
 export function placeLegend(sheet: Sheet, lines: readonly Line[], showsProgress: boolean, top: number): LegendItem[] {
   const { sizes, options } = sheet;
@@ -40,10 +44,12 @@ export function placeLegend(sheet: Sheet, lines: readonly Line[], showsProgress:
   const margin = isLong ? sizes.padding : 0;
   let x = margin;
   let y = top + sizes.line / 2;
-  return signsOf(sheet, lines, showsProgress).map((sign) => {
-    const text = LOGS.legend[sign][isLong ? 'long' : 'short'];
+  return signsOf(sheet, lines, showsProgress).flatMap((sign) => {
+    const text = textOf(sheet, sign);
     const width = signWidth(sizes) + options.measure(text, font(sizes.small));
     if (x > margin && x + width > options.width) {
+      // The servers' discs explain the colours too, so a small table gives them no line.
+      if (sign === 'term' && !isLong) return [];
       x = margin;
       y += sizes.line;
     }

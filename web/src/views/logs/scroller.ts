@@ -15,7 +15,7 @@ export class IndexScroller {
   /** The first index in view; undefined while the table follows the end of the logs. */
   first: number | undefined;
   private lowest = 1;
-  /** The number of indexes in view, and of those out of view. */
+  /** The number of indexes that are fully in view, and of the others. */
   private shown = 1;
   private hidden = 0;
   /** The scroll position that agrees with `first`. */
@@ -39,7 +39,7 @@ export class IndexScroller {
     const { range } = this;
     this.lowest = first;
     // Columns differ in width. Counting them anew while the user scrolls would move the plane under the hand.
-    if (this.first === undefined) this.shown = head.cells.length;
+    if (this.first === undefined) this.shown = head.cells.filter(({ isSqueezed }) => !isSqueezed).length;
     this.hidden = Math.max(0, last - first + 1 - this.shown);
     if (range !== this.range) this.plane.style.width = `calc(100% + ${this.range}px)`;
     if (this.firstAt(this.left) === this.first && range === this.range) return;

@@ -48,6 +48,8 @@ export interface Column {
   readonly width: number;
   /** A narrow column has room for terms only. */
   readonly showsValues: boolean;
+  /** Whether scrolling would show its values. */
+  readonly isSqueezed?: boolean;
 }
 
 export type Content =
