@@ -4,9 +4,12 @@ import { ms, openPage, quantile, row, table, wasmBytes } from './bench-measure.m
 /** @typedef {import('../../web/src/raft-playground').RaftPlayground} RaftPlayground */
 /** @typedef {import('@playwright/test').Locator} Locator */
 
-const SCENARIO = { servers: 5, seed: 2, options: { clients: 2 } };
+/** With 20 clients, playback stops for lack of memory soon after the late minute. */
+const RUNS = [
+  { clients: 2, lateMinute: 90 },
+  { clients: 20, lateMinute: 35 },
+];
 const EARLY_MINUTE = 5;
-const LATE_MINUTE = 90;
 const RATIO_MAX = 3;
 /** A step back replays from the last checkpoint, so the samples lie at different distances from one. */
 const SAMPLES = 31;
@@ -43,21 +46,24 @@ async function costsAt(host, minute) {
 
 /** @param {import('@playwright/test').Browser} browser @param {string} address */
 export async function longRun(browser, address) {
-  console.log(`\nA run of five servers and two clients after ${EARLY_MINUTE} and ${LATE_MINUTE} virtual minutes:\n`);
-  table([['action', ''], ['early, ms', 'right'], ['late, ms', 'right'], ['ratio', 'right'], ['wasm MiB', 'right'], ['budget', '']]);
+  console.log(`\nRuns of five servers, after ${EARLY_MINUTE} virtual minutes and late:\n`);
+  table([['clients', 'right'], ['late minute', 'right'], ['action', ''], ['early, ms', 'right'], ['late, ms', 'right'], ['ratio', 'right'], ['wasm MiB', 'right'], ['budget', '']]);
   let over = 0;
-  const { context, host, cdp } = await openPage(browser, address);
-  await host.evaluate((element, scenario) => /** @type {RaftPlayground} */ (element).reset(scenario), SCENARIO);
-  const early = await costsAt(host, EARLY_MINUTE);
-  const late = await costsAt(host, LATE_MINUTE);
-  const mebibytes = Math.round((await wasmBytes(cdp)) / 2 ** 20);
-  await context.close();
-  for (const action of /** @type {const} */ (['stepBack', 'advance'])) {
-    const ratio = late[action] / early[action];
-    const kept = ratio <= RATIO_MAX;
-    if (!kept) over += 1;
-    const verdict = `${RATIO_MAX}: ${kept ? 'kept' : 'over'}`;
-    row([action, ms(early[action]), ms(late[action]), ratio.toFixed(2), mebibytes, verdict]);
+  for (const { clients, lateMinute } of RUNS) {
+    const { context, host, cdp } = await openPage(browser, address);
+    const scenario = { servers: 5, seed: 2, options: { clients } };
+    await host.evaluate((element, start) => /** @type {RaftPlayground} */ (element).reset(start), scenario);
+    const early = await costsAt(host, EARLY_MINUTE);
+    const late = await costsAt(host, lateMinute);
+    const mebibytes = Math.round((await wasmBytes(cdp)) / 2 ** 20);
+    await context.close();
+    for (const action of /** @type {const} */ (['stepBack', 'advance'])) {
+      const ratio = late[action] / early[action];
+      const kept = ratio <= RATIO_MAX;
+      if (!kept) over += 1;
+      const verdict = `${RATIO_MAX}: ${kept ? 'kept' : 'over'}`;
+      row([clients, lateMinute, action, ms(early[action]), ms(late[action]), ratio.toFixed(2), mebibytes, verdict]);
+    }
   }
   return over;
 }

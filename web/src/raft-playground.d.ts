@@ -82,7 +82,7 @@ export declare class RaftPlayground extends HTMLElement {
   whyLeader(id: number): Reason[] | null;
   /** Explains why the entry at `index` is committed. Null if it is not committed at this moment. */
   whyCommitted(index: number): Reason[] | null;
-  /** Advances by exactly `ms` virtual milliseconds (0 to 3,600,000, whole microseconds) while paused. */
+  /** Advances by exactly `ms` virtual milliseconds (0 to 3,600,000, whole microseconds) while paused. Throws a `RangeError` once the run has filled its memory. */
   advance(ms: number): void;
   /**
    * Starts a new run. Omitted fields keep their values; `options` is replaced as a whole. The old inputs are discarded, unless

@@ -34,8 +34,10 @@ test('playback stops with a notice once the memory is nearly half full', async (
   const { page, instance } = await electedPage();
   growTo(instance, 112);
   assert.ok(playFrame(page) > 0);
+  const before = page.ui.time;
   growTo(instance, 113);
-  assert.equal(playFrame(page), 0);
+  page.ui.running().frame(40);
+  assert.equal(page.ui.time, before);
   assert.deepEqual([page.ui.playing, page.ui.panic], [false, null]);
   assert.match(page.ui.notice, FULL);
 });

@@ -204,8 +204,8 @@ test('an index that is pointed at has its neighbours in view', () => {
 test('a short legend explains the dashes, and starts no line for the term', () => {
   const textsOf = (options: Partial<TableOptions>): string[] =>
     tableOf(splitBrain(), { width: 400, height: 236, ...options }).legend.map(({ text }) => text);
-  assert.deepEqual(textsOf({}), ['committed', 'knows it', 'does not', 'confirmed']);
-  assert.deepEqual(textsOf({ hidesVerdicts: true, height: 210 }), ['knows of commit', 'does not', 'term']);
+  assert.deepEqual(textsOf({}), ['committed', 'knows it', 'unaware', 'confirmed']);
+  assert.deepEqual(textsOf({ hidesVerdicts: true, height: 210 }), ['knows of commit', 'unaware', 'term']);
 });
 
 test('a scrolled table starts at the wanted index, and says where a shorter log ends', () => {

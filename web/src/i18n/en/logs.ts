@@ -67,7 +67,7 @@ export const LOGS = spoken('logs', {
   },
   legend: {
     known: { sign: 'solid', long: 'this server knows it is committed', short: 'knows it', alone: 'knows of commit' },
-    unknown: { sign: 'dashed', long: 'it does not know', short: 'does not' },
+    unknown: { sign: 'dashed', long: 'it does not know that', short: 'unaware' },
     committed: { sign: 'underlined', long: 'committed in the cluster', short: 'committed' },
     dot: { sign: 'dot', long: 'one server confirmed it; all dots make a quorum', short: 'confirmed' },
     term: { sign: 'number and colour', long: 'term', short: 'term' },

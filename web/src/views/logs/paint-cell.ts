@@ -78,7 +78,7 @@ function writeEntry(brush: Brush, box: Box, { state, text }: ShownEntry, showsVa
   write(brush, text, [x + corner, y, width - corner - 3, height], font(sizes.text, 600), ink);
 }
 
-/** The marks of neighbours join, and underline the committed beginning of a log. */
+/** The marks of neighbours join, and underline the committed beginning of a log. A mark touches its own row. */
 function paintCommitMark(brush: Brush, left: number, top: number, width: number): void {
   brush.ctx.fillStyle = brush.colours.good;
   brush.ctx.fillRect(left, top, width, markHeight(brush));
@@ -137,7 +137,7 @@ export function paintContent(brush: Brush, { content, showsValues, left, width }
     case 'entry': {
       const { entry } = content;
       writeEntry(brush, box, entry, showsValues, paintFill(brush, box, entry.state.term, entry));
-      if (entry.isCommitted) paintCommitMark(brush, left, top + height + 1, width);
+      if (entry.isCommitted) paintCommitMark(brush, left, top + height, width);
       return;
     }
     case 'lost':
@@ -149,7 +149,7 @@ export function paintContent(brush: Brush, { content, showsValues, left, width }
       ctx.fillStyle = colours.hairline;
       if (!colours.forced) ctx.fill();
       else outline(brush, box, 'ink', 1);
-      paintCommitMark(brush, left, top + height + 1, width);
+      paintCommitMark(brush, left, top + height, width);
       return write(brush, content.text, box, font(sizes.small), colours.ink);
     case 'dots':
       return paintDots(brush, box, content);
