@@ -91,8 +91,15 @@ test('a snapshot is named at once, and so is each step of adding a server', () =
   assert.match(run.play(2, ...add), /^S6 is a learner.* With 5 voters, a majority is 3\.$/);
   assert.match(
     run.play(600),
-    /S6 installed a snapshot from S4[^]*change of members is committed\. S1, S2, S3, S4, S5 and S6 vote now\. A majority is 4\.$/,
+    /S6 installed a snapshot from S4[^]*members are committed: 6 voters\. S1, S2, S3, S4, S5 and S6 vote now\. A majority is 4\.$/,
   );
+});
+
+test('a new leader does not announce the change that its predecessor has committed', () => {
+  const run = withLeader();
+  const text = run.play(1_000, { kind: 'set_members', voters: [1, 2, 3, 5], catch_up: true });
+  assert.match(text, /S4 stepped down[^]*is the new leader/);
+  assert.doesNotMatch(text, /is the new leader[^]*members are committed/);
 });
 
 test('a scripted write to a follower names the leader', () => {

@@ -366,10 +366,12 @@ export const CONDITIONS: Conditions<typeof CAPTIONS> = {
   members: {
     outside: (it, id) => !isLearner(it, id) && it.now.servers.every((other) => !it.now.votersOf(other.id).includes(id)),
     outsideDetail: GENERAL,
-    changing: ({ now }, id) => now.leads(id) && isChanging(now.server(id)),
-    changed: ({ now }) => {
+    changing: (it, id, count) => it.now.leads(id) && isChanging(it.now.server(id)) && plainVoters(it).length === count,
+    changed: (it, count) => {
+      const { now } = it;
       const leader = newestLeader(now);
-      return !!leader && !isChanging(leader) && now.entries().some((it) => it.configuration && it.isCommitted);
+      const isCommitted = now.entries().some((entry) => entry.configuration && entry.isCommitted);
+      return !!leader && !isChanging(leader) && isCommitted && plainVoters(it).length === count;
     },
     joint: ({ now }) => !!membersAt(now).old_voters,
     learns: isLearner,

@@ -130,8 +130,8 @@ export const CAPTIONS = spoken('captions', {
   members: {
     outside: (id: number) => `S${id} is new, and not a member yet.`,
     outsideDetail: 'A leader has to add it with an entry in the log.',
-    changing: (id: number) => `S${id} is changing the members.`,
-    changed: 'The change of members is committed.',
+    changing: (id: number, count: number) => `S${id} is changing the members: ${plural(count, 'voter', 'voters')}.`,
+    changed: (count: number) => `The new members are committed: ${plural(count, 'voter', 'voters')}.`,
     joint: 'Joint consensus: old and new voters decide together.',
     learns: (id: number) => `S${id} is a learner: it gets the log, but has no vote.`,
     abandoned: (id: number) => `S${id} did not catch up in time, so it stays a learner.`,

@@ -116,8 +116,8 @@ export const captions: Catalogue['captions'] = {
   members: {
     outside: (id) => `S${id} 是新服务器，还不是成员。`,
     outsideDetail: '领导者要追加一个日志条目，才能让它加入。',
-    changing: (id) => `S${id} 正在变更成员。`,
-    changed: '成员变更已提交。',
+    changing: (id, count) => `S${id} 正在变更成员：${count} 个投票成员。`,
+    changed: (count) => `成员变更已提交：${count} 个投票成员。`,
     joint: '联合共识：新旧两组投票成员共同决定。',
     learns: (id) => `S${id} 是学习者：接收日志，但没有投票权。`,
     abandoned: (id) => `S${id} 没能及时赶上，仍是学习者。`,

@@ -53,15 +53,21 @@ export function membersAppended({ fields }: KeyEvent, now: Situation, leader: Se
   const { index, term } = fields['first'] as EntryId;
   const members = leader.term === term && leader.commitIndex < index && membersSetIn(index, index, now, leader);
   if (!members) return undefined;
-  const caption = membersCaption(members, CAPTIONS.members.changing(leader.id), now);
+  const caption = membersCaption(members, CAPTIONS.members.changing(leader.id, members.voters.length), now);
   return now.isCutOff(leader) ? { ...caption, detail: cutOffText(now, leader) } : { ...caption, opening: true };
 }
 
-export function membersCommitted({ fields }: KeyEvent, now: Situation, leader: ServerItem): Caption | undefined {
-  const last = Math.min(n(fields['to']), leader.commitIndex);
-  const members = membersSetIn(n(fields['from']) + 1, last, now, leader);
+export function membersCommitted(
+  { fields, number }: KeyEvent,
+  now: Situation,
+  leader: ServerItem,
+): Caption | undefined {
+  // A new leader's commit index can lag. What its predecessor has committed is no news.
+  const earlier = now.events.filter((event) => event.kind === 'committed' && event.number < number);
+  const first = Math.max(n(fields['from']), ...earlier.map((event) => n(event.fields['to']))) + 1;
+  const members = membersSetIn(first, Math.min(n(fields['to']), leader.commitIndex), now, leader);
   if (!members) return undefined;
-  const caption = membersCaption(members, CAPTIONS.members.changed, now);
+  const caption = membersCaption(members, CAPTIONS.members.changed(members.voters.length), now);
   return members.old_voters ? caption : { ...caption, detail: votersText(members.voters) };
 }
 
