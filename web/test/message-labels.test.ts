@@ -4,6 +4,7 @@ import { HELD, LAST_INDEX_SHIFT, NO_OP_BIT } from '../src/engine/frame-layout';
 import { MESSAGE_FLAG } from '../src/engine/recording/types';
 import { RecentSigns } from '../src/shell/recent-signs';
 import { type Box, crownOf, type Layout, layoutFor } from '../src/stage/geometry';
+import { disc, placeLabels } from '../src/stage/label-places';
 import { messageAt } from '../src/stage/message-at';
 import { type Labelling, MessageLabels } from '../src/stage/message-labels';
 import { messageTexts } from '../src/stage/message-texts';
@@ -124,6 +125,14 @@ test('labels cover no label, server or card, stay on the stage, and the chosen m
     }
   }
   assert.ok(placed > 600, `only ${placed} labels`);
+});
+
+test('no label is tied to its sign across another sign', () => {
+  const room = { width: 400, height: 60, labelHeight: 20, obstacles: [{ box: [0, 0, 90, 60] as const, margin: 0 }] };
+  const wish = { x: 100, y: 30, dx: -1, dy: 0, widths: [40], urgent: false };
+  const fence = [0, 15, 30, 45, 60].map((y) => disc(125, y, 10));
+  assert.ok(placeLabels([wish], { ...room, signs: [] })[0]);
+  assert.deepEqual(placeLabels([wish], { ...room, signs: fence }), [undefined]);
 });
 
 test('pointing at a label moves none, and a picture that is unchanged keeps its placement', () => {

@@ -119,6 +119,13 @@ test('an outline stays on its side of a wall', () => {
   assert.ok(region.borders.flat().every(({ x }) => x < 450));
 });
 
+test('an outline leaves no sliver behind a wall that passes close to its servers', () => {
+  const servers = [200, 500].map((y) => ({ x: 400, y, radius: 50 }));
+  const [region] = regionsOf([servers], layoutFor(800, 600, 5), [{ ax: 430, ay: 170, bx: 430, by: 530 }]);
+  assert.ok(region && servers.every((server) => isFilled(region, server)));
+  assert.ok(region.field(450, 350) > 0);
+});
+
 test('a label counts both sets of a joint configuration', () => {
   const page = new Headless();
   const { ui } = page;

@@ -8,6 +8,7 @@ import { NOTHING_MARKED } from '../src/stage/no-marks';
 import { recording } from '../src/ui/svg';
 import { LIGHT } from '../src/ui/theme';
 import { frameOf } from './frames';
+import { painted } from './painted';
 
 /** About the widest of the system fonts. */
 const measure = (text: string, font: string): number => text.length * 0.56 * Number(/([\d.]+)px/.exec(font)?.[1]);
@@ -32,6 +33,23 @@ test('a role is written inside its server, on small stages too', () => {
   assert.deepEqual(roleWord('candidate', 390, 300), { word: 'candidate', inside: true });
   assert.deepEqual(roleWord('candidate', 1_920, 800), { word: 'candidate', inside: true });
   assert.deepEqual(roleWord('pre_candidate', 390, 300), { word: 'pre-vote', inside: true });
+});
+
+test('"not a member" goes below its server if a neighbour is just above', () => {
+  const layout = layoutFor(375, 240, 6);
+  const isAbove = (neighbourX: number): boolean => {
+    const scene = new Scene();
+    const servers = [
+      { x: 2_000, y: 6_700 },
+      { x: neighbourX, y: 3_300 },
+    ];
+    scene.build(frameOf({ servers }), layout, 0);
+    const server = Object.assign(scene.servers.at(0), { membership: 'none' });
+    Object.assign(scene.servers.at(1), { membership: 'voter' });
+    const shapes = painted((ctx) => paint(ctx, scene, layout, LIGHT, NOTHING_MARKED()));
+    return Number(shapes.find(({ text }) => text === 'not a member')?.['y']) < server.y;
+  };
+  assert.deepEqual([isAbove(8_000), isAbove(2_000)], [true, false]);
 });
 
 test('the term of a small disc stays on a narrow stage, and off its disc', () => {

@@ -130,8 +130,8 @@ export function placeLabels(wishes: readonly Wish[], room: Room): (Place | undef
   return wishes.map((wish) => {
     const hard = [disc(wish.x, wish.y, room.labelHeight / 2), ...taken];
     const all = [...hard, ...ties, ...room.signs];
-    // A sign that lies on a plate or a ring may be tied across it.
-    const untouched = taken.filter((obstacle) => clears([wish.x, wish.y, 0, 0], obstacle));
+    // A sign that lies on a plate, a ring or another sign may be tied across it.
+    const untouched = [...taken, ...room.signs].filter((obstacle) => clears([wish.x, wish.y, 0, 0], obstacle));
     const isGood = (box: Box): boolean =>
       clearsAll(box, all) && tiePoints(box, wish).every((point) => clearsAll(point.box, untouched));
     let place = firstFree(nearPlaces(wish, room), room, isGood);

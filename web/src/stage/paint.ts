@@ -65,7 +65,7 @@ export function paint(ctx: CanvasRenderingContext2D, scene: Scene, layout: Layou
     const server = scene.servers.at(i);
     paintHalo(ctx, server, layout, colours, marks);
     paintTimer(ctx, server, radiusOf(server, layout), layout, colours);
-    paintServer(ctx, server, layout, colours, marks);
+    paintServer(ctx, server, scene, layout, colours, marks);
   }
   if (marks.evidence.size > 0) paintEvidenceKey(ctx, layout, colours);
 }
@@ -84,7 +84,7 @@ function paintEvidenceKey(ctx: CanvasRenderingContext2D, { width, termSize, unit
 
 const radiusOf = (server: ServerItem, layout: Layout): number => layout.radius * (server.membership === 'learner' ? LEARNER_SIZE : 1);
 
-function paintServer(ctx: CanvasRenderingContext2D, server: ServerItem, layout: Layout, colours: Colours, marks: Marks): void {
+function paintServer(ctx: CanvasRenderingContext2D, server: ServerItem, scene: Scene, layout: Layout, colours: Colours, marks: Marks): void {
   const { x, y, membership } = server;
   const r = radiusOf(server, layout);
   const leader = server.up && server.role === 'leader';
@@ -103,7 +103,12 @@ function paintServer(ctx: CanvasRenderingContext2D, server: ServerItem, layout: 
   if (mark && layout.roomy) {
     const top = leader ? crown.base + crown.height : ringOf(r, layout) + 2 * layout.unit;
     const above = Math.max(top, marks.selected.has(server.id) || marks.evidence.has(server.id) ? haloOf(layout) : 0);
-    paintPlate(ctx, mark, x, Math.max(layout.termSize, y - above - layout.termSize * 0.85), layout, colours);
+    const distance = above + layout.termSize * 0.85;
+    const isNearOther = (plateY: number): boolean =>
+      scene.servers.items.slice(0, scene.servers.count).some((other) => other !== server && Math.hypot(other.x - x, other.y - plateY) < haloOf(layout) + layout.termSize);
+    // Just below a neighbour, the plate would seem to be that one's. Badges and votes have the lower rim.
+    const goesBelow = isNearOther(y - distance) && !isNearOther(y + distance) && !(server.ails || server.paused || server.countsVotes);
+    paintPlate(ctx, mark, x, goesBelow ? y + distance : Math.max(layout.termSize, y - distance), layout, colours);
   }
   faultPainters.paintFaultBadges?.(ctx, server, r, layout, colours);
   if (server.countsVotes) {

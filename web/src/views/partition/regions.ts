@@ -77,6 +77,14 @@ function hullField(footprints: readonly Footprint[], padding: number): Field {
   };
 }
 
+/** The distance beyond a wall's line, seen from servers that are all on one side of it. Otherwise no place is beyond. */
+function beyondField({ ax, ay, bx, by }: Line, members: readonly Point[]): Field {
+  const size = length(bx - ax, by - ay);
+  const across = (point: Point): number => turn({ x: ax, y: ay }, { x: bx, y: by }, point) / size;
+  const side = [1, -1].find((sign) => members.every((member) => sign * across(member) > 0));
+  return (x, y) => (side ? -side * across({ x, y }) : -Infinity);
+}
+
 /** The intersection of two regions, with corners rounded over about this distance. */
 function intersect(one: number, other: number, rounding: number): number {
   const closeness = Math.max(0, rounding - Math.abs(one - other));
@@ -103,6 +111,7 @@ export function regionsOf(
     const outerWalls = walls.filter(
       (wall) => !members.some((from) => members.some((to) => to !== from && crosses(wall, from, to))),
     );
+    const beyondWalls = outerWalls.map((wall) => beyondField(wall, members));
     const field: Field = (x, y) => {
       // Far from the hull, its distance is a good enough bound.
       const toHull = hull(x, y);
@@ -115,6 +124,8 @@ export function regionsOf(
       let blocked = gap - keptByOther;
       for (const taken of earlier) blocked = Math.max(blocked, Math.min(2 * gap - taken(x, y), keptByOwn));
       for (const wall of outerWalls) blocked = Math.max(blocked, padding / 2 - distanceToLine(x, y, wall));
+      // A sliver behind a wall would be traced as a row of teeth.
+      for (const beyond of beyondWalls) blocked = Math.max(blocked, Math.min(padding / 2 + beyond(x, y), toOwn));
       const offStage = 2 - Math.min(x, y, width - x, height - y);
       return intersect(intersect(toHull, blocked, rounding), offStage, padding);
     };
