@@ -35,7 +35,7 @@ function shapesIn(shapes: readonly Shape[], { top, height }: PlacedLine, { left,
   });
 }
 
-function assertPainted({ content, showsValues }: Cell, shapes: readonly Shape[], where: string): void {
+function assertPainted({ content, showsValues, isSqueezed }: Cell, shapes: readonly Shape[], where: string): void {
   const paths = shapes.filter(({ tag }) => tag === 'path');
   if (content.kind === 'none') return assert.deepEqual(shapes, [], where);
   if (content.kind === 'text' || content.kind === 'snapshot')
@@ -59,7 +59,8 @@ function assertPainted({ content, showsValues }: Cell, shapes: readonly Shape[],
     underlined: paths.some(({ fill }) => fill === LIGHT.good),
     struck: paths.some(({ d, stroke }) => stroke === LIGHT.warning && d?.includes('L')),
   };
-  const texts = showsValues && text ? [String(state.term), text] : [String(state.term)];
+  const texts =
+    text && (showsValues || isSqueezed) ? [String(state.term), showsValues ? text : '…'] : [String(state.term)];
   assert.deepEqual(
     drawn,
     { texts, solid: isKnown, dashed: !isKnown && !isLost, underlined: isCommitted, struck: isLost },
@@ -78,6 +79,18 @@ test('the painter draws in each cell what the table says', () => {
       }
   }
   assert.deepEqual([...kinds].sort(), ['dots', 'entry', 'lost', 'none', 'snapshot', 'text']);
+});
+
+test('lost entries that go on out of view end in an ellipsis', () => {
+  const run = splitBrain();
+  const leaders = run.standing().servers.filter(({ role }) => role === 'leader');
+  for (let value = 6; value < 20; value += 1) for (const { id } of leaders) write(run, id, `x=${value}`);
+  const table = tableOf(healed(run), { width: 400 });
+  const lost = linesOf(table).find(({ kind }) => kind === 'lost') ?? assert.fail('nothing is lost');
+  const isInLine = ({ y }: Shape): boolean => Number(y) > lost.top && Number(y) < lost.top + lost.height;
+  assert.ok(
+    paintedTable(table).some((shape) => shape['text'] === '…' && shape['font-weight'] !== '600' && isInLine(shape)),
+  );
 });
 
 /** Without the blank pixels at the sides of a text. */

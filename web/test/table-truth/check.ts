@@ -126,11 +126,7 @@ class RunCheck {
     const isCommitted = this.commits.has(entry);
     const sharers = this.state.servers.filter(({ id }) => row.servers.includes(id));
     this.same(`the fill at ${where}`, shown.isKnown, isKnown);
-    this.same(
-      `the lack of colour at ${where}`,
-      shown.isUnsaved,
-      sharers.every((it) => it.durable_index < index),
-    );
+    this.same(`the lack of colour at ${where}`, shown.isUnsaved, server.durable_index < index);
     // The engine's record of commits ends at a violation. A later commit is marked while a server shows it.
     const isShown = (it: ServerState): boolean =>
       it.commit_index >= index && isDeepStrictEqual(entryAt(it, index), entry);

@@ -56,7 +56,7 @@ function likeness(sheet: Sheet, server: ServerItem): string {
   if (isSingledOut || !sheet.sizes.mergesRows) return String(id);
   const entries = columns.flatMap(({ index }) => [logs.entryAt(server, index), logs.lostAt(server, index)]);
   const looks = entries.map(
-    (entry) => entry && [entry.state.term, entry.state.command, entry.isKnown, entry.isCommitted],
+    (entry) => entry && [entry.state.term, entry.state.command, entry.isKnown, entry.isCommitted, entry.isUnsaved],
   );
   // A narrow table has no space for the word "candidate".
   const role = roleOf(sheet.sizes.isWide ? server : { ...server, role: 'follower' });
@@ -87,8 +87,7 @@ function cellsOf(sheet: Sheet, equals: Equals, progress: Progress | undefined): 
   const contentAt = ({ index, width }: Column): Content => {
     const entry = logs.entryAt(server, index);
     if (!entry) return isArriving(index) ? words(sheet, [LOGS.inFlight, '→'], width) : NOTHING;
-    const isUnsaved = equals.every(({ durableIndex }) => durableIndex < index);
-    return { kind: 'entry', entry: { ...entry, isUnsaved, isCommitted: entry.isCommitted && !options.hidesVerdicts } };
+    return { kind: 'entry', entry: { ...entry, isCommitted: entry.isCommitted && !options.hidesVerdicts } };
   };
   const isMeant = (point: Point, index: number): boolean => {
     if (point.kind === 'commit') return namesServer(point, id) && index === server.commitIndex;
@@ -129,7 +128,8 @@ function linesOfEquals(sheet: Sheet, equals: Equals): Line[] {
   };
   const lost = columns.map((column): Cell => {
     const entry = logs.lostAt(server, column.index);
-    return { ...column, content: entry ? { kind: 'lost', entry } : NOTHING };
+    const hasNext = logs.lostAt(server, column.index + 1) !== undefined;
+    return { ...column, content: entry ? { kind: 'lost', entry, hasNext } : NOTHING };
   });
   const hasLost = !options.hidesLost && lost.some(({ content }) => content !== NOTHING);
   return hasLost ? [log, { kind: 'lost', servers, name: LOGS.lost, cells: lost }] : [log];

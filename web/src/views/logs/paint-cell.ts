@@ -30,7 +30,8 @@ const markHeight = ({ sizes }: Brush): number => Math.max(2, sizes.gap - 1);
 /** The box of a cell's content, which leaves the gaps and the mark of a commit free. */
 export function innerBox(brush: Brush, { left, width }: Pick<Cell, 'left' | 'width'>, line: PlacedLine): Box {
   const { gap, row } = brush.sizes;
-  const below = line.height === row ? gap + markHeight(brush) : 0;
+  // The mark is one pixel below its own row, and further from the next.
+  const below = line.height === row ? Math.max(3, gap) + markHeight(brush) : 0;
   return [left + gap / 2, line.top, width - gap, line.height - below];
 }
 
@@ -66,19 +67,23 @@ function paintFill(brush: Brush, box: Box, term: number, look: Pick<ShownEntry, 
   return ink;
 }
 
+/** Among columns with values, a term alone would be read as one. */
+const valueIn = ({ showsValues, isSqueezed }: Cell, { text }: ShownEntry): string =>
+  showsValues ? text : isSqueezed && text ? '…' : '';
+
 /** The value, with the term in the corner. Without a value, the term takes its place. */
-function writeEntry(brush: Brush, box: Box, { state, text }: ShownEntry, showsValue: boolean, ink: string): void {
+function writeEntry(brush: Brush, box: Box, cell: Cell, entry: ShownEntry, ink: string): void {
   const { ctx, sizes } = brush;
   const [x, y, width, height] = box;
-  const term = String(state.term);
-  if (!showsValue || !text) return write(brush, term, box, font(sizes.text, 600), ink);
+  const [term, text] = [String(entry.state.term), valueIn(cell, entry)];
+  if (!text) return write(brush, term, box, font(sizes.text, 600), ink);
   ctx.font = font(sizes.small);
   const corner = ctx.measureText(term).width + 2 * sizes.gap - 1;
   write(brush, term, [x, y, corner, sizes.small + sizes.gap - 1], font(sizes.small), ink);
   write(brush, text, [x + corner, y, width - corner - 3, height], font(sizes.text, 600), ink);
 }
 
-/** The marks of neighbours join, and underline the committed beginning of a log. A mark touches its own row. */
+/** The marks of neighbours join, and underline the committed beginning of a log. */
 function paintCommitMark(brush: Brush, left: number, top: number, width: number): void {
   brush.ctx.fillStyle = brush.colours.good;
   brush.ctx.fillRect(left, top, width, markHeight(brush));
@@ -130,26 +135,27 @@ function strikeOut({ ctx }: Brush, [x, y, width, height]: Box): void {
   ctx.stroke();
 }
 
-export function paintContent(brush: Brush, { content, showsValues, left, width }: Cell, box: Box): void {
+export function paintContent(brush: Brush, cell: Cell, box: Box): void {
+  const { content, left, width } = cell;
   const { ctx, colours, sizes } = brush;
   const [, top, , height] = box;
   switch (content.kind) {
     case 'entry': {
       const { entry } = content;
-      writeEntry(brush, box, entry, showsValues, paintFill(brush, box, entry.state.term, entry));
-      if (entry.isCommitted) paintCommitMark(brush, left, top + height, width);
+      writeEntry(brush, box, cell, entry, paintFill(brush, box, entry.state.term, entry));
+      if (entry.isCommitted) paintCommitMark(brush, left, top + height + 1, width);
       return;
     }
     case 'lost':
-      outline(brush, box, 'warning', 1);
+      outline(brush, box, 'warning', 1.5);
       strikeOut(brush, box);
-      return writeEntry(brush, box, content.entry, showsValues, colours.ink);
+      return writeEntry(brush, box, cell, content.entry, colours.warning);
     case 'snapshot':
       trace(brush, box);
       ctx.fillStyle = colours.hairline;
       if (!colours.forced) ctx.fill();
       else outline(brush, box, 'ink', 1);
-      paintCommitMark(brush, left, top + height, width);
+      paintCommitMark(brush, left, top + height + 1, width);
       return write(brush, content.text, box, font(sizes.small), colours.ink);
     case 'dots':
       return paintDots(brush, box, content);

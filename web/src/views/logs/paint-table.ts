@@ -70,8 +70,9 @@ function paintLine(brush: Brush, line: PlacedLine, showsProgress: boolean): void
     paintMarks(brush, cell, box);
     const right = cell.left + cell.width;
     const gap = (line.cells[at + 1]?.left ?? right) - right;
-    if (gap > 0 && (line.kind === 'index' || cell.content.kind === 'entry'))
-      write(brush, '…', [right, box[1], gap, box[3]], font(brush.sizes.small), brush.colours.soft);
+    const { content } = cell;
+    const goesOn = line.kind === 'index' || content.kind === 'entry' || (content.kind === 'lost' && content.hasNext);
+    if (gap > 0 && goesOn) write(brush, '…', [right, box[1], gap, box[3]], font(brush.sizes.small), brush.colours.soft);
     if (!showsProgress) continue;
     if (cell.marks?.includes('at-match')) paintProgress(brush, box, 'match');
     if (cell.marks?.includes('at-next')) paintProgress(brush, box, 'next');

@@ -17,6 +17,8 @@ import type { Note, PlacedLine, PlacedPart, Tone } from './types';
 
 /** The least height of something to press. */
 const TARGET_PX = 24;
+/** A button keeps this distance from the side of its part, whose corners are round. */
+const CORNER_PX = 6;
 
 /** A small text at the left of its room. */
 function noteIn({ sizes, options }: Sheet, [left, top, , height]: Box, text: string, tone: Tone = 'soft'): Note {
@@ -46,7 +48,7 @@ function writeButton({ sizes, options }: Sheet, top: number): PlacedPart['button
   const text = sizes.isWide ? PARTITION.write(options.write) : PARTITION.writeShort;
   const width = options.measure(text, font(sizes.small, 700)) + 2 * sizes.padding + sizes.small / 2;
   const height = Math.max(TARGET_PX, sizes.heading - sizes.gap);
-  return { text, box: [options.width - width - sizes.gap, top, width, height] };
+  return { text, box: [options.width - width - Math.max(CORNER_PX, sizes.gap), top, width, height] };
 }
 
 /** The title, and after it the answers or else the detail. */

@@ -54,7 +54,9 @@ export interface Column {
 
 export type Content =
   | { readonly kind: 'none' }
-  | { readonly kind: 'entry' | 'lost'; readonly entry: ShownEntry }
+  | { readonly kind: 'entry'; readonly entry: ShownEntry }
+  /** `hasNext` is set if the entry at the next index was lost too. */
+  | { readonly kind: 'lost'; readonly entry: ShownEntry; readonly hasNext: boolean }
   | { readonly kind: 'snapshot'; readonly text: string; readonly upTo: number }
   | ({ readonly kind: 'dots' } & Majority)
   /** `meaning` is the whole of a text that may be shortened. */
