@@ -181,6 +181,9 @@ test('while the end stays in sight the first column is whole, whatever the width
   const box = await grid(playground).boundingBox();
   if (!box) throw new Error('there is no grid');
   await page.mouse.move(box.x + box.width / 2, box.y + box.height / 2);
+  // In a narrow table, the first step may only reveal the value of a column that showed its term.
+  await page.mouse.wheel(-37, 0);
+  await expect(playground.host.getByRole('button', { name: 'Latest', exact: true })).toBeVisible();
   const [first = 0] = await indexesOf(cells);
   await page.mouse.wheel(-37, 0);
   await expect(cells.first()).toHaveAttribute('data-index', String(first - 1));
