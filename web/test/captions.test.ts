@@ -191,6 +191,17 @@ test('a heal accounts for every lost value and every kept one', () => {
   }
 });
 
+test('among background clients, a heal names the user’s own lost writes', () => {
+  for (const seed of [1, 2, 3, 4]) {
+    const run = withLeader({ seed, options: { clients: 3 } });
+    const server = run.scene.leader()?.id ?? 0;
+    run.play(150, { kind: 'partition', groups: [[server, (server % 5) + 1]] });
+    const values = seed % 2 ? ['mine=1'] : ['mine=1', 'mine=2'];
+    run.play(600, ...values.map((value): Input => ({ kind: 'propose', value, server })));
+    assert.match(run.play(200, { kind: 'heal' }), seed % 2 ? /^mine=1 is lost/m : /^mine=1 and mine=2 are lost/m);
+  }
+});
+
 test('a leader that is heard but gets no answers is said to lack answers', () => {
   const run = withLeader();
   const cuts = [1, 2, 3].flatMap((from) => [4, 5].map((to): Input => ({ kind: 'cut', from, to })));

@@ -12,6 +12,12 @@ export interface KeyEvent {
   readonly fields: Fields;
 }
 
+/** The client that sends the user's requests. */
+export const USER_CLIENT = 1;
+
+export const sameOperation = (a: KeyEvent, b: KeyEvent): boolean =>
+  a.fields['client'] === b.fields['client'] && a.fields['sequence'] === b.fields['sequence'];
+
 const NETWORK_INPUTS = new Set(['wall', 'remove_wall', 'set_wall', 'move', 'partition', 'cut', 'uncut', 'heal']);
 const KINDS = new Set([
   'became_candidate',

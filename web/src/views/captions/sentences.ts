@@ -6,13 +6,14 @@ import { because, type DecisionOf, type EntryId, type Fields, n, rounded, tally 
 import { majorityOf } from '../../i18n/majority';
 import { serverNames, WORDS } from '../../i18n/format';
 import { harmText } from '../../i18n/harm-text';
-import { shorten } from '../../stage/entry-values';
 import type { ServerItem } from '../../stage/scene';
 import { cutLinksText, cutOffText, leaderLinksText, lossyWallText, tooFewVotersText } from './connectivity';
+import { removed } from './losses';
 import { catchUpAbandoned, membersAppended, membersCommitted, serverAppeared, votersText } from './members';
-import type { KeyEvent } from './recent-events';
+import { type KeyEvent, sameOperation, USER_CLIENT } from './recent-events';
 import type { Situation } from './situation';
 import { snapshotInstalled, snapshotTaken } from './snapshots';
+import { guarantee, SEARCHED_ENTRIES_MAX, valueList, valueText } from './wording';
 
 export interface Caption {
   readonly text: string;
@@ -25,14 +26,7 @@ export interface Caption {
   readonly candidates?: readonly number[];
 }
 
-const VALUE_LENGTH_MAX = 16;
-const SEARCHED_ENTRIES_MAX = 8;
-const NAMED_VALUES_MAX = 3;
 const NAMED_SERVERS_MAX = 4;
-/** The client that sends the user's requests. */
-const USER_CLIENT = 1;
-
-const guarantee = (now: Situation, text: string): string => (now.sound ? text : CAPTIONS.ruleOff);
 
 /** A state that matters more than any event: harm, a violation, or the lack of a majority. */
 export function blockingCaption(now: Situation): Caption | undefined {
@@ -211,7 +205,7 @@ function oldLeaderText(now: Situation, leader: ServerItem): string | undefined {
   const values = now.simulation
     .entries(old.id, known + 1, SEARCHED_ENTRIES_MAX)
     .filter(({ index, term }) => now.entry(leader.id, index)?.term !== term)
-    .flatMap(({ command }) => (command ? shorten(command, VALUE_LENGTH_MAX) : []));
+    .flatMap(({ command }) => (command ? valueText(command) : []));
   return values.length > 0 ? CAPTIONS.sent.oldLeader(old.id, valueList(values)) : undefined;
 }
 
@@ -219,7 +213,7 @@ function appended({ fields }: KeyEvent, now: Situation, server: ServerItem): Cap
   const { index, term } = fields['first'] as EntryId;
   if (!now.leaders.includes(server) || server.term !== term || server.commitIndex >= index || now.servers.length === 1)
     return undefined;
-  const value = shorten(now.entry(server.id, index)?.command ?? '', VALUE_LENGTH_MAX);
+  const value = valueText(now.entry(server.id, index)?.command ?? '');
   if (!value) return undefined;
   if (now.isCutOff(server))
     return {
@@ -250,7 +244,7 @@ function committed(event: KeyEvent, now: Situation, server: ServerItem): Caption
   if (now.sound && now.before(event, (earlier) => earlier.kind === 'committed' && n(earlier.fields['to']) >= index))
     return undefined;
   const words = CAPTIONS.committed;
-  const value = shorten(command, VALUE_LENGTH_MAX);
+  const value = valueText(command);
   // The leader's count at the commit. More copies may exist, but they did not commit it.
   const { voters, old } = tally(because(fields as DecisionOf<'committed'>).holders);
   if (!now.sound)
@@ -274,98 +268,6 @@ function withheld({ fields }: KeyEvent, now: Situation, server: ServerItem): Cap
   if (now.events.some((event) => event.kind === 'committed' && n(event.fields['to']) >= index)) return undefined;
   const words = CAPTIONS.withheld;
   return { text: words.text(index), detail: words.detail(term, server.term), why: words.why };
-}
-
-const sameOperation = (a: KeyEvent, b: KeyEvent): boolean =>
-  a.fields['client'] === b.fields['client'] && a.fields['sequence'] === b.fields['sequence'];
-
-/** The value of a leader's append, from the request that caused it. The entry itself may be gone from every log. */
-function requestedValue(append: KeyEvent, now: Situation): string | undefined {
-  const cause = now.before(append, ({ number }) => number === append.cause);
-  const request =
-    cause?.kind === 'client_retries'
-      ? now.before(cause, (earlier) => earlier.kind === 'client_requested' && sameOperation(earlier, cause))
-      : cause;
-  return request?.fields['value'] as string | undefined;
-}
-
-/** The first committed values at or after an index. A new leader's no-op may stand before them. */
-function committedValuesFrom(index: number, now: Situation): string[] {
-  const { id, commitIndex } = now.servers.reduce((a, b) => (b.commitIndex > a.commitIndex ? b : a));
-  return now.simulation
-    .entries(id, index, SEARCHED_ENTRIES_MAX)
-    .flatMap((entry) => (entry.command && entry.index <= commitIndex ? shorten(entry.command, VALUE_LENGTH_MAX) : []));
-}
-
-/** The values of a lost entry and of the later ones of its term. A log with one of those has that entry too (P §5.3). */
-function valuesLostWith({ index, term }: EntryId, now: Situation): string[] {
-  return now.events.flatMap((event) => {
-    const first = event.kind === 'entries_appended' && (event.fields['first'] as EntryId);
-    const value = first && first.term === term && first.index >= index && requestedValue(event, now);
-    return value ? shorten(value, VALUE_LENGTH_MAX) : [];
-  });
-}
-
-/** Whether a client has also sent one of those values to another leader. The entry is then lost, but the value is not. */
-function isRepeated(entry: EntryId, now: Situation): boolean {
-  const elsewhere = now.events
-    .filter(({ kind, fields }) => kind === 'entries_appended' && (fields['first'] as EntryId).term !== entry.term)
-    .map((append) => shorten(requestedValue(append, now) ?? '', VALUE_LENGTH_MAX))
-    .concat(committedValuesFrom(entry.index, now));
-  return valuesLostWith(entry, now).some((value) => elsewhere.includes(value));
-}
-
-const valueList = (values: string[], hasMore = values.length > NAMED_VALUES_MAX): string =>
-  WORDS.list(hasMore ? [...values.slice(0, NAMED_VALUES_MAX - 1), CAPTIONS.lost.others] : values);
-
-/** Names what is lost from an entry on, and what was committed in its place. */
-function loss(event: KeyEvent, now: Situation, entry: EntryId): Caption {
-  const words = CAPTIONS.lost;
-  const { why } = words;
-  const values = valuesLostWith(entry, now);
-  const count = Math.max(values.length, n(event.fields['last']) - entry.index + 1);
-  const [value] = values;
-  if (value === undefined)
-    return count > 1
-      ? { text: words.several(words.entries(count), count), detail: words.uncommitted(count), why }
-      : { text: words.text(CAPTIONS.entry(entry.index)), detail: words.detail, why };
-  const kept = committedValuesFrom((event.fields['first'] as EntryId).index, now);
-  if (count > 1 || kept.length > 1) {
-    const names = valueList(values, count > Math.min(values.length, NAMED_VALUES_MAX));
-    const keptText = kept.length > 0 ? [words.severalKept(valueList(kept), kept.length)] : [];
-    return {
-      text: words.several(names, count),
-      detail: [words.uncommitted(count), ...keptText].join(WORDS.sign.gap),
-      why,
-    };
-  }
-  return kept[0]
-    ? { text: words.kept(value, kept[0]), detail: words.keptDetail(value, kept[0]), why }
-    : { text: words.text(value), detail: words.detail, why };
-}
-
-function removed(event: KeyEvent, now: Situation, server: ServerItem): Caption | undefined {
-  const first = event.fields['first'] as EntryId;
-  const append = now.events.find((earlier) => {
-    if (earlier.kind !== 'entries_appended') return false;
-    const { index, term } = earlier.fields['first'] as EntryId;
-    // The event has only the first entry's term. Later entries are known if this server appended them itself.
-    const wasRemoved =
-      index === first.index ||
-      (earlier.server === server.id && index > first.index && index <= n(event.fields['last']));
-    return term === first.term && wasRemoved && requestedValue(earlier, now) !== undefined;
-  });
-  const { index, term } = (append?.fields['first'] ?? first) as EntryId;
-  const holders = now.servers.filter(({ id }) => now.entry(id, index)?.term === term);
-  if (holders.includes(server)) return undefined;
-  const value = shorten((append && requestedValue(append, now)) ?? CAPTIONS.entry(index), VALUE_LENGTH_MAX);
-  const words = CAPTIONS.lost;
-  // While a copy exists, it can still be committed (P Fig. 8), unless another entry is committed in its place.
-  const lost =
-    holders.length === 0 ||
-    now.servers.some((other) => other.commitIndex >= index && other.snapshotIndex < index && !holders.includes(other));
-  if (lost && now.sound && !isRepeated({ index, term }, now)) return loss(event, now, { index, term });
-  return { text: words.deleted(value, server.id), detail: words.detail, why: guarantee(now, words.why) };
 }
 
 function redirect(now: Situation, asked: number, next: number): Caption {
