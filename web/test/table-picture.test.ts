@@ -133,6 +133,17 @@ test('split brain fits each room, with 5 to 25 servers', () => {
     }
 });
 
+test('a narrow table says which servers do not vote', () => {
+  const run = led(4);
+  run.apply({ kind: 'set_members', voters: [2, 3], learners: [4] });
+  run.pass(100_000);
+  const texts = textsOf(paintedTable(tableOf(run, ROOMS.phone)));
+  assert.deepEqual(
+    texts.filter((text) => /learner|outside/.test(text)),
+    ['outside', 'learner'],
+  );
+});
+
 test('a short log does not move as it grows', () => {
   const run = led();
   const firstColumns = (): unknown[] => Object.values(ROOMS).map((room) => tableOf(run, room).head.cells[0]);

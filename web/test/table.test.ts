@@ -229,9 +229,9 @@ test('equal logs share a row only where rows do not fit, and never with a leader
       .map(({ name }) => name)
       .join(' ');
   assert.equal(rows(tableOf(run)), 'S1 S2 S3 S4 S5 S6 S7 S8 S9');
-  assert.equal(rows(tableOf(run, ROOMS.phone)), 'S1 S2–S8 S9');
-  assert.equal(rows(tableOf(run, { ...ROOMS.phone, selected: new Set([3]) })), 'S1 S2,4–8 S3 S9');
-  assert.equal(rows(tableOf(led(50))), 'S1 S2–S50');
+  assert.equal(rows(tableOf(run, ROOMS.phone)), 'S1 S2–8 S9');
+  assert.equal(rows(tableOf(run, { ...ROOMS.phone, selected: new Set([3]) })), 'S1 S2, 4–8 S3 S9');
+  assert.equal(rows(tableOf(led(50))), 'S1 S2–50');
 });
 
 test('snapshots and members are written in words, and a joint configuration has two counts', () => {
@@ -261,6 +261,16 @@ test('an answer is listed if it has no entry of its own, or no room below it', (
   run.pass(600_000);
   assert.deepEqual(rowsOf(tableOf(run), 'client'), ['client: . OK . OK']);
   assert.deepEqual(listedAnswers(tableOf(run)), [['x=2: no answer', 'read x: 3']]);
+});
+
+test('an ellipsis stands for the listed answers that do not fit', () => {
+  const run = led();
+  const notesOf = (): string[] | undefined =>
+    tableOf(run, { ...ROOMS.phone, height: 100 }).parts[0]?.notes.map(({ text }) => text);
+  write(run, 1, 'x=1');
+  assert.deepEqual(notesOf(), ['client', 'x=1: OK']);
+  write(run, 1, 'apples=100', 'pears=2000', 'plums=3000');
+  assert.deepEqual(notesOf(), ['client', '…', 'pears=2000: OK', 'plums=3000: OK']);
 });
 
 test('cells are marked for the variables, the selected entry and a violation', () => {

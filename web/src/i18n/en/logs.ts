@@ -25,7 +25,7 @@ export const LOGS = spoken('logs', {
     briefly: (leader: number) => `by S${leader}`,
     old: ['old voters', 'old'],
     new: ['new voters', 'new'],
-    skipped: ['older term: not counted', 'not counted', 'old term', '–'],
+    skipped: ['older term: not counted', 'no: older term', 'old term', '–'],
   },
   cell: {
     entry: (index: number, term: number, what: string) => `index ${index}, term ${term}: ${what}`,

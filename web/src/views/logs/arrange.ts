@@ -3,7 +3,7 @@
 import { LOGS } from '../../i18n/en/logs';
 import { columnsOf } from './index-columns';
 import { placeLegend } from './legend';
-import { selectedLeader } from './log-lines';
+import { namesWidth, selectedLeader } from './log-lines';
 import type { Logs } from './logs';
 import { placePart } from './part';
 import { pointedTone, type Sheet, words } from './sheet';
@@ -29,7 +29,8 @@ function indexLine(sheet: Sheet): PlacedLine {
   return { kind: 'index', servers: [], name: LOGS.index, cells, top: 0, height: sheet.sizes.line };
 }
 
-function arrangeAs(logs: Logs, options: TableOptions, sizes: Sizes): Table {
+function arrangeAs(logs: Logs, options: TableOptions, form: Sizes): Table {
+  const sizes = { ...form, names: namesWidth(logs, form, options) };
   const sheet = { logs, options, sizes, columns: columnsOf(logs, sizes, options) };
   const head = indexLine(sheet);
   const parts: PlacedPart[] = [];

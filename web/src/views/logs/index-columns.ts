@@ -31,7 +31,7 @@ class Chooser {
     const { first, last } = this.logs;
     const indexes = this.counting(last, -1);
     if (indexes.length <= last - first) return undefined;
-    return this.squeezed(indexes, 0)?.map((wish) => ({ ...wish, isSqueezed: false }));
+    return this.squeezed(indexes, this.withValues(indexes), 0)?.map((wish) => ({ ...wish, isSqueezed: false }));
   }
 
   from(first: number): Wish[] {
@@ -86,15 +86,14 @@ class Chooser {
   private fill(indexes: readonly number[]): Wish[] {
     const wishes = this.withValues(indexes);
     for (let count = Math.min(LEAST.indexes, indexes.length); count > wishes.length; count -= 1) {
-      const squeezed = this.squeezed(indexes.slice(0, count), LEAST.withValues);
+      const squeezed = this.squeezed(indexes.slice(0, count), wishes, LEAST.withValues);
       if (squeezed) return squeezed;
     }
     return wishes;
   }
 
-  /** All the indexes, of which as many as possible have values, and at least `valuesMin`. The others have their terms. */
-  private squeezed(indexes: readonly number[], valuesMin: number): Wish[] | undefined {
-    const wide = this.withValues(indexes);
+  /** All the indexes. As many as possible keep their `wide` column, and at least `valuesMin`. The others have their terms. */
+  private squeezed(indexes: readonly number[], wide: readonly Wish[], valuesMin: number): Wish[] | undefined {
     const narrow = indexes.map((index) => this.termsOf(index));
     for (let count = wide.length; count >= valuesMin; count -= 1) {
       const wishes = [...wide.slice(0, count), ...narrow.slice(count)];

@@ -5,10 +5,10 @@ import { LOGS } from '../../i18n/en/logs';
 import { PARTITION } from '../../i18n/en/partition';
 import type { ServerItem } from '../../stage/scene';
 import { isSame } from './entry';
-import { leads, type Progress } from './logs';
+import { leads, type Logs, type Progress } from './logs';
 import { joined, NOTHING, pointedTone, type Sheet, words } from './sheet';
-import { font } from './sizes';
-import type { Cell, CellMark, Column, Content, Line } from './types';
+import { font, type Sizes } from './sizes';
+import type { Cell, CellMark, Column, Content, Line, TableOptions } from './types';
 
 /** Servers with equal logs. The first stands for all. */
 type Equals = [ServerItem, ...ServerItem[]];
@@ -20,15 +20,23 @@ function roleOf({ up, paused, role, membership }: Pick<ServerItem, 'up' | 'pause
   return membership === 'learner' || membership === 'none' ? LOGS.row.memberships[membership] : '';
 }
 
-/** Such as "S1–S3, S5", and more briefly "S1–3,5". */
+/** Such as "S1–3, 5", and more briefly "S1–3,5". */
 function rangeTexts(ids: readonly number[]): string[] {
   const starts = ids.filter((id) => !ids.includes(id - 1));
   const ends = ids.filter((id) => !ids.includes(id + 1));
-  const ranges = starts.map((start, at) => (start === ends[at] ? [start] : [start, ends[at]]));
-  return [
-    ranges.map((range) => `S${range.join('–S')}`).join(', '),
-    `S${ranges.map((range) => range.join('–')).join()}`,
-  ];
+  const ranges = starts.map((start, at) => (start === ends[at] ? start : `${start}–${ends[at]}`));
+  return [', ', ','].map((comma) => `S${ranges.join(comma)}`);
+}
+
+/** Nothing else in the table says that a server does not vote, so the names get the room for that word. */
+export function namesWidth({ servers }: Logs, { names, text, small }: Sizes, { measure }: TableOptions): number {
+  const widths = servers
+    .filter(({ membership }) => membership === 'learner' || membership === 'none')
+    .map(({ id, membership }) => {
+      const role = roleOf({ up: true, paused: false, role: 'follower', membership });
+      return measure(`S${id}`, font(text, 700)) + measure(role, font(small)) + (2 * text) / 3;
+    });
+  return Math.ceil(Math.max(names, ...widths));
 }
 
 const namesServer = (point: Point, id: number): boolean => 'server' in point && (point.server ?? id) === id;

@@ -26,21 +26,33 @@ function noteIn({ sizes, options }: Sheet, [left, top, , height]: Box, text: str
   return { box: [left, top, options.measure(text, small), height], text, font: small, tone };
 }
 
-/** As many of the latest answers as fit, side by side. One that a harm has hit goes last. */
-function answerNotes(sheet: Sheet, answers: readonly ClientRow[], room: Box): Note[] {
+/** The answers side by side, if they fit. `isCut` puts an ellipsis before them. */
+function sideBySide(sheet: Sheet, answers: readonly ClientRow[], room: Box, isCut: boolean): Note[] | undefined {
   const [start, top, width, height] = room;
-  const notes: Note[] = [];
-  let left = start;
+  const { small } = sheet.sizes;
+  const ellipsis = noteIn(sheet, room, '…');
+  const notes = isCut ? [ellipsis] : [];
+  let left = isCut ? start + ellipsis.box[2] + small / 3 : start;
   for (const answer of answers) {
     const text = answer.request + WORDS.sign.colon + answer.result;
     const note = noteIn(sheet, [left, top, width, height], text, answer.tone);
     notes.push({ ...note, answer });
-    left += note.box[2] + sheet.sizes.small;
+    left += note.box[2] + small;
   }
-  if (left - sheet.sizes.small <= start + width || answers.length === 0) return notes;
-  const dropped = answers.find((answer) => !isHarmed(answer)) ?? answers[0];
-  const kept = answers.filter((answer) => answer !== dropped);
-  return answerNotes(sheet, kept, room);
+  return left - small <= start + width ? notes : undefined;
+}
+
+/** As many of the latest answers as fit. One that a harm has hit goes last. */
+function answerNotes(sheet: Sheet, answers: readonly ClientRow[], room: Box): Note[] {
+  for (let kept = answers; kept.length > 0;) {
+    const notes = sideBySide(sheet, kept, room, kept !== answers);
+    if (notes) return notes;
+    // The last answer matters more than the ellipsis.
+    if (kept.length === 1) return sideBySide(sheet, kept, room, false) ?? [];
+    const dropped = kept.find((answer) => !isHarmed(answer)) ?? kept[0];
+    kept = kept.filter((answer) => answer !== dropped);
+  }
+  return [];
 }
 
 function writeButton({ sizes, options }: Sheet, top: number): PlacedPart['button'] {
