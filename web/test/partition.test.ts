@@ -112,6 +112,14 @@ test('moved servers stay apart, and each outline holds exactly its servers', () 
   }
 });
 
+test('an outline keeps clear of the hint below the ring', () => {
+  const layout = layoutFor(375, 240, 9);
+  const hintTop = layout.height - layout.foot;
+  const server = { x: 187, y: hintTop - layout.radius - 18, radius: layout.radius + 3 };
+  const border = regionsOf([[server]], layout)[0]?.borders.flat() ?? [];
+  assert.ok(border.length > 0 && border.every(({ y }) => y <= hintTop + 1));
+});
+
 test('an outline stays on its side of a wall', () => {
   const server = { x: 400, y: 300, radius: 50 };
   const [region] = regionsOf([[server]], layoutFor(800, 600, 5), [{ ax: 450, ay: 0, bx: 450, by: 600 }]);

@@ -8,7 +8,7 @@ import { NOTHING_MARKED } from '../src/stage/no-marks';
 import { recording } from '../src/ui/svg';
 import { LIGHT } from '../src/ui/theme';
 import { frameOf } from './frames';
-import { painted } from './painted';
+import { painted, textsOf } from './painted';
 
 /** About the widest of the system fonts. */
 const measure = (text: string, font: string): number => text.length * 0.56 * Number(/([\d.]+)px/.exec(font)?.[1]);
@@ -59,4 +59,17 @@ test('the term of a small disc stays on a narrow stage, and off its disc', () =>
     assert.ok(x >= 8 && x <= 157, `x is ${x}`);
     assert.ok(Math.hypot(x - server.x, y - server.y) > layout.radius + 8);
   }
+});
+
+test('small discs have their terms beside them, and the smallest share a term with their neighbours', () => {
+  const termsOf = (count: number): string => {
+    const layout = layoutFor(375, 240, count);
+    const scene = new Scene();
+    scene.build(frameOf({ servers: Array.from({ length: count }, () => ({ x: 5_000, y: 5_000 })) }), layout, 0);
+    for (let at = 0; at < count; at += 1) scene.servers.at(at).term = at < 3 ? 1 : 12;
+    const texts = textsOf(painted((ctx) => paint(ctx, scene, layout, LIGHT, NOTHING_MARKED())));
+    return texts.filter((text) => text.startsWith('T')).join(' ');
+  };
+  assert.equal(termsOf(8), 'T1 T1 T1 T12 T12 T12 T12 T12');
+  assert.equal(termsOf(50), 'T1 T12');
 });

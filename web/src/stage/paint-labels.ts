@@ -3,7 +3,7 @@
 import { type Colours, FONT } from '../ui/theme';
 import { type Box, crownOf, type Layout, NARROW_PX, type Point } from './geometry';
 import { disc, type Obstacle, tieEnd } from './label-places';
-import { haloOf, termPlace } from './paint';
+import { haloOf, TERM_WIDTH_PX, termPlace } from './paint';
 import { paintedPlates } from './paint-signs';
 import type { Scene } from './scene';
 import { textWidth } from './text-width';
@@ -32,7 +32,7 @@ export function writtenOnStage(ctx: CanvasRenderingContext2D, { servers }: Scene
   for (const server of servers.items.slice(0, servers.count)) {
     obstacles.push(disc(server.x, server.y, layout.radius));
     const term = termPlace(server, layout);
-    if (!layout.roomy) obstacles.push(disc(term.x, term.y, layout.termSize * 0.7));
+    if (!layout.roomy) obstacles.push(disc(term.x, term.y, TERM_WIDTH_PX / 2));
     if (server.up && server.role === 'leader')
       obstacles.push({ box: [server.x - half, server.y - base - height, 2 * half, height], margin: 4 });
   }

@@ -30,7 +30,9 @@ export interface Marks {
 const TURN = Math.PI * 2;
 const NAMED_RADIUS_MIN = 12;
 const BESIDE_RADIUS_MIN = 13;
-const TERM_EDGE_PX = 8;
+const TERM_EDGE_PX = 11;
+/** Beside a small disc, a term such as "T12" is condensed to this width. */
+export const TERM_WIDTH_PX = 20;
 /** On a narrower stage, the votes of two neighbours would overlap if they were written out. */
 const VOTES_WIDTH_MIN = 280;
 /** The room for a role's word or a term, in radii. A longer text is condensed. */
@@ -98,18 +100,10 @@ function paintServer(ctx: CanvasRenderingContext2D, server: ServerItem, scene: S
   const crown = crownOf(layout);
   if (leader) paintCrown(ctx, x, y - crown.base, crown, colours);
   ctx.fillStyle = ink;
-  const overflow = paintName(ctx, server, r, layout, colours);
+  const overflow = paintName(ctx, server, r, layout);
+  if (!layout.roomy) paintTermBeside(ctx, server, scene, layout, colours);
   const mark = WORDS.marks[membership] || overflow;
-  if (mark && layout.roomy) {
-    const top = leader ? crown.base + crown.height : ringOf(r, layout) + 2 * layout.unit;
-    const above = Math.max(top, marks.selected.has(server.id) || marks.evidence.has(server.id) ? haloOf(layout) : 0);
-    const distance = above + layout.termSize * 0.85;
-    const isNearOther = (plateY: number): boolean =>
-      scene.servers.items.slice(0, scene.servers.count).some((other) => other !== server && Math.hypot(other.x - x, other.y - plateY) < haloOf(layout) + layout.termSize);
-    // Just below a neighbour, the plate would seem to be that one's. Badges and votes have the lower rim.
-    const goesBelow = isNearOther(y - distance) && !isNearOther(y + distance) && !(server.ails || server.paused || server.countsVotes);
-    paintPlate(ctx, mark, x, goesBelow ? y + distance : Math.max(layout.termSize, y - distance), layout, colours);
-  }
+  if (mark && layout.roomy) paintPlate(ctx, mark, x, markY(server, scene, layout, marks), layout, colours);
   faultPainters.paintFaultBadges?.(ctx, server, r, layout, colours);
   if (server.countsVotes) {
     const votes = !layout.roomy || layout.width < VOTES_WIDTH_MIN ? `${server.votesCounted}✓` : server.oldNeeded ? WORDS.jointVotes(server.votesCounted, server.oldCounted) : votesText(server);
@@ -117,6 +111,20 @@ function paintServer(ctx: CanvasRenderingContext2D, server: ServerItem, scene: S
     const rim = (server.ails || server.paused ? -1 : 1) * (r * 0.93 + layout.termSize * 0.4);
     paintPlate(ctx, votes, x, y + rim, layout, { stage: colours.ink, soft: colours.stage });
   }
+}
+
+/** The height of a plate such as "learner": above its server, and clear of the crown and the halo. */
+function markY(server: ServerItem, { servers }: Scene, layout: Layout, marks: Marks): number {
+  const { id, x, y } = server;
+  const crown = crownOf(layout);
+  const top = server.up && server.role === 'leader' ? crown.base + crown.height : ringOf(radiusOf(server, layout), layout) + 2 * layout.unit;
+  const hasHalo = marks.selected.has(id) || marks.evidence.has(id);
+  const distance = Math.max(top, hasHalo ? haloOf(layout) : 0) + layout.termSize * 0.85;
+  const others = servers.items.slice(0, servers.count).filter((other) => other !== server);
+  const isNearOther = (plateY: number): boolean => others.some((other) => Math.hypot(other.x - x, other.y - plateY) < haloOf(layout) + layout.termSize);
+  // Just below a neighbour, the plate would seem to be that one's. Badges and votes have the lower rim.
+  const goesBelow = isNearOther(y - distance) && !isNearOther(y + distance) && !(server.ails || server.paused || server.countsVotes);
+  return goesBelow ? y + distance : Math.max(layout.termSize, y - distance);
 }
 
 function disc(ctx: CanvasRenderingContext2D, x: number, y: number, r: number): void {
@@ -154,10 +162,27 @@ export function termPlace({ x, y }: Point, { width, floor, radius }: Layout): Po
   const angle = Math.atan2(y - floor / 2, x - width / 2);
   const upOrDown = y < floor / 2 ? -1 : 1;
   // Few servers have room at their sides, where no crown and no votes stand.
-  const place = radius > BESIDE_RADIUS_MIN ? { x: x + (x < width / 2 - 1 ? -1 : 1) * (radius + 13), y: y + 6 * upOrDown } : { x: x + Math.cos(angle) * (radius + 19), y: y + Math.sin(angle) * (radius + 16) };
+  const place = radius > BESIDE_RADIUS_MIN ? { x: x + (x < width / 2 - 1 ? -1 : 1) * (radius + 14), y: y + 6 * upOrDown } : { x: x + Math.cos(angle) * (radius + 17), y: y + Math.sin(angle) * (radius + 16) };
   const inside = clamp(place.x, TERM_EDGE_PX, width - TERM_EDGE_PX);
   // At the edge of a narrow stage, it moves round its disc.
   return { x: inside, y: place.y + 1.5 * Math.abs(inside - place.x) * upOrDown };
+}
+
+/** Whether a server stands in the middle of the neighbours that have its term. */
+function isMiddleOfTerm({ id, term }: ServerItem, scene: Scene): boolean {
+  let [first, last] = [id, id];
+  while (scene.server(first - 1)?.term === term) first -= 1;
+  while (scene.server(last + 1)?.term === term) last += 1;
+  return id === Math.floor((first + last) / 2);
+}
+
+function paintTermBeside(ctx: CanvasRenderingContext2D, server: ServerItem, scene: Scene, layout: Layout, colours: Colours): void {
+  // The terms of the smallest discs would overlap, so neighbours with the same term share it.
+  if (layout.radius < NAMED_RADIUS_MIN && !isMiddleOfTerm(server, scene)) return;
+  const { x, y } = termPlace(server, layout);
+  ctx.fillStyle = colours.soft;
+  ctx.font = `600 ${layout.termSize}px ${FONT}`;
+  ctx.fillText(`T${server.unknown ? '?' : server.term}`, x, y, TERM_WIDTH_PX);
 }
 
 /** The election timer drains clockwise from the top. A held one is a ring of ticks. */
@@ -178,7 +203,7 @@ export function paintCrown(ctx: CanvasRenderingContext2D, x: number, base: numbe
 }
 
 /** Writes name, role, term and value in the current fill colour. Returns the role's word if the pause sign takes its place. */
-function paintName(ctx: CanvasRenderingContext2D, server: ServerItem, r: number, layout: Layout, colours: Colours): string {
+function paintName(ctx: CanvasRenderingContext2D, server: ServerItem, r: number, layout: Layout): string {
   const { x, y } = server;
   const share = r / layout.radius;
   const termSize = Math.max(layout.textMin, Math.round(layout.termSize * share));
@@ -187,10 +212,6 @@ function paintName(ctx: CanvasRenderingContext2D, server: ServerItem, r: number,
   if (!layout.roomy) {
     // So small a disc has room for the number alone.
     ctx.fillText(layout.radius < NAMED_RADIUS_MIN ? String(server.id) : `S${server.id}`, x, y + 0.5);
-    const place = termPlace(server, layout);
-    ctx.fillStyle = colours.soft;
-    ctx.font = `600 ${layout.termSize}px ${FONT}`;
-    ctx.fillText(String(term), place.x, place.y);
     return '';
   }
   // The fill and the crown show a follower and a leader. Any other state takes a line.

@@ -15,7 +15,7 @@ export interface Region {
 }
 
 /** A small disc has its term beside it, within this distance. */
-const TERM_BESIDE_PX = 18;
+const TERM_BESIDE_PX = 24;
 const CORNERS_OF_DISC = 24;
 
 /** `Math.hypot` takes several times as long. */
@@ -94,7 +94,7 @@ function intersect(one: number, other: number, rounding: number): number {
 /** A group's region is its convex hull, less the surroundings of other servers and of walls, and the hulls of the groups before it. */
 export function regionsOf(
   groups: readonly (readonly Footprint[])[],
-  { width, height, radius, roomy }: Layout,
+  { width, height, foot, radius, roomy }: Layout,
   walls: readonly Line[] = [],
 ): Region[] {
   const padding = roomy ? radius * 0.22 : TERM_BESIDE_PX;
@@ -111,6 +111,9 @@ export function regionsOf(
     const outerWalls = walls.filter(
       (wall) => !members.some((from) => members.some((to) => to !== from && crosses(wall, from, to))),
     );
+    // The hint has the foot of the stage, unless a server reaches into it.
+    const lowest = Math.max(...members.map((member) => member.y + member.radius));
+    const bottom = clamp(lowest + gap, height - foot + 2, height);
     const beyondWalls = outerWalls.map((wall) => beyondField(wall, members));
     const field: Field = (x, y) => {
       // Far from the hull, its distance is a good enough bound.
@@ -126,7 +129,7 @@ export function regionsOf(
       for (const wall of outerWalls) blocked = Math.max(blocked, padding / 2 - distanceToLine(x, y, wall));
       // A sliver behind a wall would be traced as a row of teeth.
       for (const beyond of beyondWalls) blocked = Math.max(blocked, Math.min(padding / 2 + beyond(x, y), toOwn));
-      const offStage = 2 - Math.min(x, y, width - x, height - y);
+      const offStage = 2 - Math.min(x, y, width - x, bottom - y);
       return intersect(intersect(toHull, blocked, rounding), offStage, padding);
     };
     let borders: Point[][] | undefined;
