@@ -127,6 +127,22 @@ for (const [title, names] of [
   });
 }
 
+test('in a long step, the page scrolls to the play bar, and Next stays in view', async ({ page }) => {
+  await page.setViewportSize({ width: 375, height: 560 });
+  await page.goto('./?lesson=figure-8');
+  const play = page.locator('.controls [data-action="play"]');
+  const steps = page.locator('.guide-steps');
+  const isCovered = async (): Promise<boolean> => {
+    const [upper, lower] = [await play.boundingBox(), await steps.boundingBox()];
+    return !upper || !lower || upper.y + upper.height > lower.y;
+  };
+  await page.locator('.lesson-now').hover();
+  expect(await isCovered()).toBe(true);
+  await page.mouse.wheel(0, 600);
+  await expect.poll(isCovered).toBe(false);
+  await expect(steps).toBeInViewport({ ratio: 0.98 });
+});
+
 test('the main menu has the links of the header, whose row the lesson takes', async ({ page }) => {
   await page.goto('./?lesson=terms');
   await page.locator('.lesson-now').waitFor();
