@@ -202,6 +202,25 @@ test('among background clients, a heal names the user’s own lost writes', () =
   }
 });
 
+test('if both sides have the same value, only its entry is said to be lost', () => {
+  const run = withDivergedLogs([4, 5], 1, 0);
+  run.play(100, { kind: 'propose', value: 'a=1', server: run.scene.leader()?.id ?? 0 });
+  const shown = run.play(200, { kind: 'heal' });
+  assert.match(shown, /^Entry 2 is lost/m);
+  assert.doesNotMatch(shown, /a=1 is (lost|deleted)/);
+});
+
+test('no number of votes is named for rivals that count different voters', () => {
+  const run = withLeader();
+  run.play(200, { kind: 'partition', groups: [[1]] }, { kind: 'set_members', voters: [2, 3, 4], catch_up: false });
+  run.simulation.apply({ kind: 'heal' });
+  const termOf = (server: number): number => run.scene.server(server)?.term ?? 0;
+  run.simulation.apply({ kind: 'time_out', server: 1 });
+  while (termOf(2) < termOf(1)) run.simulation.apply({ kind: 'time_out', server: 2 });
+  assert.deepEqual([run.scene.server(1)?.votesNeeded, run.scene.server(2)?.votesNeeded], [3, 2]);
+  assert.equal(run.caption(), 'S1 and S2 ask for votes at the same time. They disagree about who may vote.');
+});
+
 test('a leader that is heard but gets no answers is said to lack answers', () => {
   const run = withLeader();
   const cuts = [1, 2, 3].flatMap((from) => [4, 5].map((to): Input => ({ kind: 'cut', from, to })));

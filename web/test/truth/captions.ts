@@ -205,9 +205,9 @@ export const CONDITIONS: Conditions<typeof CAPTIONS> = {
   candidate: {
     text: ({ now }, id) => races(now).flat().includes(now.server(id)),
     detail: ({ now }, needed, term) =>
-      races(now)
-        .flat()
-        .some((it) => it.current_term === term && it.votes.needed === needed && !it.configuration?.old_voters),
+      races(now).some((rivals) =>
+        rivals.every((it) => it.current_term === term && it.votes.needed === needed && !it.configuration?.old_voters),
+      ),
     joint: ({ now }) =>
       races(now)
         .flat()
@@ -226,6 +226,8 @@ export const CONDITIONS: Conditions<typeof CAPTIONS> = {
         (rivals) => rivals.length >= parseInt(names) || each(idsIn(names), (id) => rivals.includes(now.server(id))),
       ),
     many: GENERAL,
+    unlike: ({ now }) =>
+      races(now).some((rivals) => new Set(rivals.map(({ configuration }) => JSON.stringify(configuration))).size > 1),
   },
   splitVote: {
     text: ({ now }, candidates, needed) =>

@@ -35,6 +35,7 @@ export const CAPTIONS = spoken('captions', {
   rivals: {
     text: (names: string) => `${names} ask for votes at the same time.`,
     many: (count: number) => `${count} candidates`,
+    unlike: 'They disagree about who may vote.',
   },
   splitVote: {
     text: (candidates: number, needed: number) =>

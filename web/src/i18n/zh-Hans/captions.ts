@@ -32,6 +32,7 @@ export const captions: Catalogue['captions'] = {
   rivals: {
     text: (names) => `${names}${/\d$/.test(names) ? ' ' : ''}同时请求投票。`,
     many: (count) => `${count} 个候选人`,
+    unlike: '它们对谁有投票权的看法不一致。',
   },
   splitVote: {
     text: (candidates, needed) => `选票瓜分：${candidates} 个候选人都得不到 ${needed} 张选票。`,

@@ -50,7 +50,8 @@ function isRepeated(entry: EntryId, now: Situation): boolean {
 function loss(event: KeyEvent, now: Situation, entry: EntryId): Caption {
   const words = CAPTIONS.lost;
   const { why } = words;
-  const values = valuesLostWith(entry, now);
+  // A repeated value lives on in another entry, so only its entry is named.
+  const values = isRepeated(entry, now) ? [] : valuesLostWith(entry, now);
   const count = Math.max(values.length, n(event.fields['last']) - entry.index + 1);
   const [value] = values;
   if (value === undefined)
@@ -110,8 +111,6 @@ export function removed(event: KeyEvent, now: Situation, server: ServerItem): Ca
   const lost =
     holders.length === 0 ||
     now.servers.some((other) => other.commitIndex >= index && other.snapshotIndex < index && !holders.includes(other));
-  const own = lost && now.sound && usersLoss({ index, term }, now);
-  if (own) return own;
-  if (lost && now.sound && !isRepeated({ index, term }, now)) return loss(event, now, { index, term });
+  if (lost && now.sound) return usersLoss({ index, term }, now) ?? loss(event, now, { index, term });
   return { text: words.deleted(value, server.id), detail: words.detail, why: guarantee(now, words.why) };
 }

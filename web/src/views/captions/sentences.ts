@@ -132,9 +132,13 @@ function candidate(event: KeyEvent, now: Situation, server: ServerItem): Caption
     if (!isVoting(now, term) && rivals.every(fallsShort))
       return { ...CAPTIONS.splitVote, text: CAPTIONS.splitVote.text(rivals.length, votesNeeded) };
     const crashed = crashedLeader(event, now);
+    const needAlike = rivals.every(
+      (rival) => rival.votesNeeded === votesNeeded && rival.oldNeeded === server.oldNeeded,
+    );
+    const details = [crashed && CAPTIONS.crashed.leader(crashed), needAlike ? needs : CAPTIONS.rivals.unlike];
     return {
       text: CAPTIONS.rivals.text(namesOf(rivals)),
-      detail: crashed ? `${CAPTIONS.crashed.leader(crashed)}${WORDS.sign.gap}${needs}` : needs,
+      detail: details.filter(Boolean).join(WORDS.sign.gap),
       why: CAPTIONS.splitVote.why,
       opening: true,
       candidates: rivals.map((rival) => rival.id),
