@@ -66,7 +66,7 @@ test('small discs have their terms beside them, and the smallest share a term wi
     const layout = layoutFor(375, 240, count);
     const scene = new Scene();
     scene.build(frameOf({ servers: Array.from({ length: count }, () => ({ x: 5_000, y: 5_000 })) }), layout, 0);
-    for (let at = 0; at < count; at += 1) scene.servers.at(at).term = at < 3 ? 1 : 12;
+    for (let at = 0; at < count; at += 1) scene.servers.at(at).term = at < 3 || at > 47 ? 1 : 12;
     const texts = textsOf(painted((ctx) => paint(ctx, scene, layout, LIGHT, NOTHING_MARKED())));
     return texts.filter((text) => text.startsWith('T')).join(' ');
   };

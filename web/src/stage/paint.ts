@@ -31,6 +31,8 @@ const TURN = Math.PI * 2;
 const NAMED_RADIUS_MIN = 12;
 const BESIDE_RADIUS_MIN = 13;
 const TERM_EDGE_PX = 11;
+/** The rings of selection and focus push a term outwards by this much. */
+const SELECTION_PX = 6;
 /** Beside a small disc, a term such as "T12" is condensed to this width. */
 export const TERM_WIDTH_PX = 20;
 /** On a narrower stage, the votes of two neighbours would overlap if they were written out. */
@@ -101,7 +103,7 @@ function paintServer(ctx: CanvasRenderingContext2D, server: ServerItem, scene: S
   if (leader) paintCrown(ctx, x, y - crown.base, crown, colours);
   ctx.fillStyle = ink;
   const overflow = paintName(ctx, server, r, layout);
-  if (!layout.roomy) paintTermBeside(ctx, server, scene, layout, colours);
+  if (!layout.roomy) paintTermBeside(ctx, server, scene, layout, colours, marks);
   const mark = WORDS.marks[membership] || overflow;
   if (mark && layout.roomy) paintPlate(ctx, mark, x, markY(server, scene, layout, marks), layout, colours);
   faultPainters.paintFaultBadges?.(ctx, server, r, layout, colours);
@@ -158,11 +160,12 @@ export const haloOf = (layout: Layout): number => ringOf(layout.radius, layout) 
 export const ringOf = (r: number, layout: Layout): number => r + (layout.roomy ? Math.max(5, r * 0.16) : 3);
 
 /** The term of a small disc stands outside the ring, away from the middle of the stage. */
-export function termPlace({ x, y }: Point, { width, floor, radius }: Layout): Point {
+export function termPlace({ x, y }: Point, { width, floor, radius }: Layout, clearance = 0): Point {
+  const rim = radius + clearance;
   const angle = Math.atan2(y - floor / 2, x - width / 2);
   const upOrDown = y < floor / 2 ? -1 : 1;
   // Few servers have room at their sides, where no crown and no votes stand.
-  const place = radius > BESIDE_RADIUS_MIN ? { x: x + (x < width / 2 - 1 ? -1 : 1) * (radius + 14), y: y + 6 * upOrDown } : { x: x + Math.cos(angle) * (radius + 17), y: y + Math.sin(angle) * (radius + 16) };
+  const place = radius > BESIDE_RADIUS_MIN ? { x: x + (x < width / 2 - 1 ? -1 : 1) * (rim + 14), y: y + 6 * upOrDown } : { x: x + Math.cos(angle) * (rim + 17), y: y + Math.sin(angle) * (rim + 16) };
   const inside = clamp(place.x, TERM_EDGE_PX, width - TERM_EDGE_PX);
   // At the edge of a narrow stage, it moves round its disc.
   return { x: inside, y: place.y + 1.5 * Math.abs(inside - place.x) * upOrDown };
@@ -173,13 +176,15 @@ function isMiddleOfTerm({ id, term }: ServerItem, scene: Scene): boolean {
   let [first, last] = [id, id];
   while (scene.server(first - 1)?.term === term) first -= 1;
   while (scene.server(last + 1)?.term === term) last += 1;
-  return id === Math.floor((first + last) / 2);
+  // The ring is closed, so the last servers are neighbours of the first.
+  const joinsFirst = first > 1 && last === scene.servers.count && scene.server(1)?.term === term;
+  return !joinsFirst && id === Math.floor((first + last) / 2);
 }
 
-function paintTermBeside(ctx: CanvasRenderingContext2D, server: ServerItem, scene: Scene, layout: Layout, colours: Colours): void {
+function paintTermBeside(ctx: CanvasRenderingContext2D, server: ServerItem, scene: Scene, layout: Layout, colours: Colours, marks: Marks): void {
   // The terms of the smallest discs would overlap, so neighbours with the same term share it.
   if (layout.radius < NAMED_RADIUS_MIN && !isMiddleOfTerm(server, scene)) return;
-  const { x, y } = termPlace(server, layout);
+  const { x, y } = termPlace(server, layout, marks.selected.has(server.id) ? SELECTION_PX : 0);
   ctx.fillStyle = colours.soft;
   ctx.font = `600 ${layout.termSize}px ${FONT}`;
   ctx.fillText(`T${server.unknown ? '?' : server.term}`, x, y, TERM_WIDTH_PX);

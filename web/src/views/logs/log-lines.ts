@@ -16,8 +16,9 @@ type Equals = [ServerItem, ...ServerItem[]];
 function roleOf({ up, paused, role, membership }: Pick<ServerItem, 'up' | 'paused' | 'role' | 'membership'>): string {
   if (!up) return LOGS.row.crashed;
   if (paused) return LOGS.row.paused;
-  if (role !== 'follower') return LOGS.row.roles[role];
-  return membership === 'learner' || membership === 'none' ? LOGS.row.memberships[membership] : '';
+  // A removed server that asks for votes is still outside.
+  if (role !== 'leader' && (membership === 'learner' || membership === 'none')) return LOGS.row.memberships[membership];
+  return role === 'follower' ? '' : LOGS.row.roles[role];
 }
 
 /** Such as "S1–3, 5", and more briefly "S1–3,5". */
@@ -123,7 +124,7 @@ function linesOfEquals(sheet: Sheet, equals: Equals): Line[] {
   const [server] = equals;
   const servers = equals.map(({ id }) => id);
   const progress = sharedProgress(sheet, equals);
-  const fits = (text: string): boolean => options.measure(text, font(sizes.text, 700)) < sizes.names - sizes.gap;
+  const fits = (text: string): boolean => options.measure(text, font(sizes.text, 700)) < sizes.names - sizes.text / 3;
   const log: Line = {
     kind: 'log',
     servers,
