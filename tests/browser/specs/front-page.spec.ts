@@ -291,7 +291,8 @@ for (const [name, device] of Object.entries(DEVICES)) {
         await expect(playground.stage).toHaveCSS('touch-action', 'none');
         await playground.server(1).click();
         await expect(playground.action('crash')).toBeVisible();
-        expect(await outOfSight(playground)).toEqual([]);
+        // The table makes room for the variables in a later frame.
+        await expect.poll(() => outOfSight(playground)).toEqual([]);
       });
 
       test('a lesson shows its task together with the stage', async ({ page }) => {
