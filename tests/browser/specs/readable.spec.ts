@@ -1,4 +1,5 @@
 /** No text of the ring or the table is covered or cut off, and no panel moves a server. RAFT_TEST_SEED picks other runs. */
+import type { Page } from '@playwright/test';
 import { expect, FRESH, openHostPage, Playground, test } from '../page';
 import { unreadableTexts, watchCanvases } from '../covered-texts';
 
@@ -75,16 +76,33 @@ async function checkRun(playground: Playground, servers: number, seed: number, h
   await check('a heal');
 }
 
+async function openPaused(page: Page, place: string): Promise<Playground> {
+  await page.addInitScript(watchCanvases);
+  await (place === 'page' ? page.goto('./') : openHostPage(page, NOTES));
+  const playground = new Playground(page);
+  await playground.ready();
+  await playground.call((it) => it.pause());
+  return playground;
+}
+
+for (const [title, place, width, height, servers, seed] of [
+  ['no label covers that of the client after the signs have moved apart', 'page', 667, 375, 7, 50],
+  ['the sign of a request keeps off the term of a small disc', 'page', 667, 375, 8, 791],
+  ['a candidate’s votes are abbreviated between two neighbours', 'column', 640, 600, 8, 794],
+  ['the votes of two rivals side by side do not meet', 'column', 640, 600, 7, 1583],
+] as const) {
+  test(title, FRESH, async ({ page }) => {
+    await page.setViewportSize({ width, height });
+    await checkRun(await openPaused(page, place), servers, seed, false);
+  });
+}
+
 for (const [at, [place, width, height]] of PLACES.entries()) {
   test.describe(`a ${place} of ${width}x${height}`, () => {
     test.use({ visited: false, viewport: { width, height }, hasTouch: width < 700, isMobile: width < 700 });
 
     test('all texts can be read, and no server moves', FRESH, async ({ page }) => {
-      await page.addInitScript(watchCanvases);
-      await (place === 'page' ? page.goto('./') : openHostPage(page, NOTES));
-      const playground = new Playground(page);
-      await playground.ready();
-      await playground.call((it) => it.pause());
+      const playground = await openPaused(page, place);
       const seed = SEED + at;
       for (const servers of [3 + (seed % 6), 9]) await checkRun(playground, servers, seed, place === 'page');
     });

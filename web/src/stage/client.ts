@@ -10,6 +10,7 @@ import { requestText } from './client-rows';
 import { type Box, inBox, type Layout, type Point } from './geometry';
 import { type Anchor, disc, placeLabels } from './label-places';
 import { SIGNS } from './message-signs';
+import { TERM_WIDTH_PX, termPlace } from './paint';
 import { labelHeight, labelWidths, paintLabel, paintTie, stageObstacles } from './paint-labels';
 import { paintSign } from './paint-messages';
 import { paintPlate } from './paint-signs';
@@ -70,6 +71,12 @@ export class Client {
   }
 }
 
+/** Whether a sign at this place would lie on the term beside a small disc. */
+function coversTerm({ x, y }: Point, { servers }: Scene, layout: Layout): boolean {
+  const terms = layout.roomy ? [] : servers.items.slice(0, servers.count).map((server) => termPlace(server, layout));
+  return terms.some((term) => Math.hypot(term.x - x, term.y - y) < SIGN_PX + TERM_WIDTH_PX / 2);
+}
+
 /** A dotted line joins the client and a server while a message travels. Returns that message. */
 function paintRoute(
   ctx: CanvasRenderingContext2D,
@@ -96,7 +103,8 @@ function paintRoute(
   const margin = Math.min(0.4, SIGN_PX / Math.hypot(at(1).x - from.x, at(1).y - from.y));
   const pointAt = (part: number): Point =>
     at(margin + (1 - 2 * margin) * (request.message === 'request' ? part : 1 - part));
-  const travelled = request.arrives_us === request.sent_us ? 1 : share;
+  let travelled = request.arrives_us === request.sent_us ? 1 : share;
+  while (travelled > 0 && coversTerm(pointAt(travelled), scene, layout)) travelled -= 0.02;
   const [{ x, y }, ahead] = [pointAt(travelled), pointAt(travelled + 0.01)];
   const angle = Math.atan2(ahead.y - y, ahead.x - x);
   return { request, x, y, dx: Math.cos(angle), dy: Math.sin(angle) };

@@ -51,13 +51,17 @@ export function paintPlate(
   layout: Layout,
   colours: Pick<Colours, 'stage' | 'soft'>,
 ): void {
-  ctx.font = `600 ${layout.termSize}px ${FONT}`;
-  const width = ctx.measureText(text).width + 8 * layout.unit;
-  const left = clamp(x - width / 2, 0, layout.width - width);
-  const box: Box = [left, y - layout.termSize * 0.7, width, layout.termSize * 1.4];
+  const box = plateBox(ctx, text, x, y, layout);
   paintedPlates.get(ctx)?.push(box);
   ctx.fillStyle = colours.stage;
   ctx.fillRect(...box);
   ctx.fillStyle = colours.soft;
-  ctx.fillText(text, left + width / 2, y + 0.5);
+  ctx.fillText(text, box[0] + box[2] / 2, y + 0.5);
+}
+
+/** Also sets the font of plates. */
+export function plateBox(ctx: CanvasRenderingContext2D, text: string, x: number, y: number, layout: Layout): Box {
+  ctx.font = `600 ${layout.termSize}px ${FONT}`;
+  const width = ctx.measureText(text).width + 8 * layout.unit;
+  return [clamp(x - width / 2, 0, layout.width - width), y - layout.termSize * 0.7, width, layout.termSize * 1.4];
 }

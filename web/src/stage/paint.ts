@@ -2,8 +2,9 @@ import { votesText, WORDS } from '../i18n/format';
 import { CROWN, rimOf, STROKES, TINT } from '../ui/look';
 import { FONT, ON_TERM, type Colours, mixed, termColour } from '../ui/theme';
 import { clamp, type Crown, crownOf, type Layout, type Point } from './geometry';
+import { clears } from './label-places';
 import { paintLinks } from './paint-links';
-import { faultPainters, fillWithTerm, paintedPlates, paintPause, paintPlate, strokePath } from './paint-signs';
+import { faultPainters, fillWithTerm, paintedPlates, paintPause, paintPlate, plateBox, strokePath } from './paint-signs';
 import { paintWall } from './paint-walls';
 import { asksForVotes, type Scene, type ServerItem } from './scene';
 
@@ -30,12 +31,12 @@ export interface Marks {
 const TURN = Math.PI * 2;
 const NAMED_RADIUS_MIN = 12;
 const BESIDE_RADIUS_MIN = 13;
-const TERM_EDGE_PX = 11;
+const TERM_EDGE_PX = 15;
 /** The rings of selection and focus push a term outwards by this much. */
 const SELECTION_PX = 6;
 /** Beside a small disc, a term such as "T12" is condensed to this width. */
 export const TERM_WIDTH_PX = 20;
-/** On a narrower stage, the votes of two neighbours would overlap if they were written out. */
+/** On a narrower stage, votes that are written out would leave no room for the messages. */
 const VOTES_WIDTH_MIN = 280;
 /** The room for a role's word or a term, in radii. A longer text is condensed. */
 const ROLE_WIDTH = 1.62;
@@ -107,12 +108,19 @@ function paintServer(ctx: CanvasRenderingContext2D, server: ServerItem, scene: S
   const mark = WORDS.marks[membership] || overflow;
   if (mark && layout.roomy) paintPlate(ctx, mark, x, markY(server, scene, layout, marks), layout, colours);
   faultPainters.paintFaultBadges?.(ctx, server, r, layout, colours);
-  if (server.countsVotes) {
-    const votes = !layout.roomy || layout.width < VOTES_WIDTH_MIN ? `${server.votesCounted}✓` : server.oldNeeded ? WORDS.jointVotes(server.votesCounted, server.oldCounted) : votesText(server);
-    // Fault badges have the lower rim.
-    const rim = (server.ails || server.paused ? -1 : 1) * (r * 0.93 + layout.termSize * 0.4);
-    paintPlate(ctx, votes, x, y + rim, layout, { stage: colours.ink, soft: colours.stage });
-  }
+  if (server.countsVotes) paintVotes(ctx, server, scene, layout, colours);
+}
+
+/** A candidate's votes are written out where that touches no other server and no rival's votes. */
+function paintVotes(ctx: CanvasRenderingContext2D, server: ServerItem, { servers }: Scene, layout: Layout, colours: Colours): void {
+  // Fault badges have the lower rim.
+  const y = server.y + (server.ails || server.paused ? -1 : 1) * (radiusOf(server, layout) * 0.93 + layout.termSize * 0.4);
+  const whole = server.oldNeeded ? WORDS.jointVotes(server.votesCounted, server.oldCounted) : votesText(server);
+  const box = plateBox(ctx, whole, server.x, y, layout);
+  const meetsRival = (other: ServerItem): boolean => other.countsVotes && !clears(box, { box: plateBox(ctx, whole, other.x, y + other.y - server.y, layout), margin: 2 });
+  const isClearOf = (other: ServerItem): boolean => other === server || (clears(box, { box: [other.x, other.y, 0, 0], margin: layout.radius }) && !meetsRival(other));
+  const fits = layout.roomy && layout.width >= VOTES_WIDTH_MIN && servers.items.slice(0, servers.count).every(isClearOf);
+  paintPlate(ctx, fits ? whole : `${server.votesCounted}✓`, server.x, y, layout, { stage: colours.ink, soft: colours.stage });
 }
 
 /** The height of a plate such as "learner": above its server, and clear of the crown and the halo. */

@@ -173,11 +173,13 @@ export class Stage {
     const isLabelled = (id: number): boolean => !!this.labels && (all || id === chosen || id === pointed);
     ctx.setTransform(this.density, 0, 0, this.density, 0, 0);
     this.paintOn(ctx, colours, isLabelled);
-    const fixed = [...(this.client?.boxes ?? []), ...(all ? this.buttonBoxes() : [])];
+    const buttons = all ? this.buttonBoxes() : [];
+    // The client's labels avoid the signs, so each painting may move them.
+    const fixed = (): Box[] => [...(this.client?.boxes ?? []), ...buttons];
     // The plates are known only once they are painted, and marks on a message have to follow its sign.
-    if (all && this.labels?.spread(ctx, this.scene, this.layout, fixed)) this.paintOn(ctx, colours, isLabelled);
+    if (all && this.labels?.spread(ctx, this.scene, this.layout, fixed())) this.paintOn(ctx, colours, isLabelled);
     this.partition?.paintAbove(ctx, colours);
-    const taken = [...fixed, ...(this.painter.labels ?? [])];
+    const taken = [...fixed(), ...(this.painter.labels ?? [])];
     this.labels?.paint(ctx, this.scene, this.layout, colours, { chosen, pointed, all, lit: this.litRow, taken });
   }
 
