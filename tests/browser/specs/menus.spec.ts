@@ -104,6 +104,17 @@ test('"More" opens and closes the server’s menu beside it, also without a sele
   }
 });
 
+test('the second half of a double click chooses nothing in a menu that the first has opened', async ({ playground, page }) => {
+  await playground.server(2).click();
+  await playground.host.locator('[data-part="more"]').click();
+  await item(playground, 'crash').hover();
+  await page.mouse.down({ clickCount: 2 });
+  await page.mouse.up({ clickCount: 2 });
+  expect((await playground.serverState(2)).up).toBe(true);
+  await item(playground, 'crash').click();
+  expect((await playground.serverState(2)).up).toBe(false);
+});
+
 test('what would change nothing says why, and does nothing', async ({ playground }) => {
   await playground.elect();
   await openAt(playground, await playground.serverCentre(1));

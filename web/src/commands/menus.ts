@@ -216,7 +216,9 @@ export class Menus {
     return [...this.place.querySelectorAll<HTMLElement>('[role^="menuitem"]')];
   }
 
-  private readonly click = (event: Event): void => {
+  private readonly click = (event: MouseEvent): void => {
+    // The menu can open over "More", and a double click on that must not crash a server.
+    if (event.detail > 1 && this.opened?.path.length === 1) return;
     const at = this.items.indexOf((event.target as Element).closest('[role^="menuitem"]') as HTMLElement);
     if (at >= 0) this.choose(at);
   };
