@@ -116,10 +116,13 @@ function paintVotes(ctx: CanvasRenderingContext2D, server: ServerItem, { servers
   // Fault badges have the lower rim.
   const y = server.y + (server.ails || server.paused ? -1 : 1) * (radiusOf(server, layout) * 0.93 + layout.termSize * 0.4);
   const whole = server.oldNeeded ? WORDS.jointVotes(server.votesCounted, server.oldCounted) : votesText(server);
-  const box = plateBox(ctx, whole, server.x, y, layout);
-  const meetsRival = (other: ServerItem): boolean => other.countsVotes && !clears(box, { box: plateBox(ctx, whole, other.x, y + other.y - server.y, layout), margin: 2 });
-  const isClearOf = (other: ServerItem): boolean => other === server || (clears(box, { box: [other.x, other.y, 0, 0], margin: layout.radius }) && !meetsRival(other));
-  const fits = layout.roomy && layout.width >= VOTES_WIDTH_MIN && servers.items.slice(0, servers.count).every(isClearOf);
+  const isClearOfOthers = (): boolean => {
+    const box = plateBox(ctx, whole, server.x, y, layout);
+    const meetsDisc = (other: ServerItem): boolean => !clears(box, { box: [other.x, other.y, 0, 0], margin: layout.radius });
+    const meetsVotes = (other: ServerItem): boolean => other.countsVotes && !clears(box, { box: plateBox(ctx, whole, other.x, y + other.y - server.y, layout), margin: 2 });
+    return !servers.items.slice(0, servers.count).some((other) => other !== server && (meetsDisc(other) || meetsVotes(other)));
+  };
+  const fits = layout.roomy && layout.width >= VOTES_WIDTH_MIN && isClearOfOthers();
   paintPlate(ctx, fits ? whole : `${server.votesCounted}✓`, server.x, y, layout, { stage: colours.ink, soft: colours.stage });
 }
 

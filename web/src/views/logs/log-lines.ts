@@ -13,12 +13,15 @@ import type { Cell, CellMark, Column, Content, Line, TableOptions } from './type
 /** Servers with equal logs. The first stands for all. */
 type Equals = [ServerItem, ...ServerItem[]];
 
+const membershipWord = (membership: ServerItem['membership']): string =>
+  membership === 'learner' || membership === 'none' ? LOGS.row.memberships[membership] : '';
+
 function roleOf({ up, paused, role, membership }: Pick<ServerItem, 'up' | 'paused' | 'role' | 'membership'>): string {
   if (!up) return LOGS.row.crashed;
   if (paused) return LOGS.row.paused;
+  if (role === 'leader') return LOGS.row.roles.leader;
   // A removed server that asks for votes is still outside.
-  if (role !== 'leader' && (membership === 'learner' || membership === 'none')) return LOGS.row.memberships[membership];
-  return role === 'follower' ? '' : LOGS.row.roles[role];
+  return membershipWord(membership) || (role === 'follower' ? '' : LOGS.row.roles[role]);
 }
 
 /** Such as "S1–3, 5", and more briefly "S1–3,5". */
@@ -31,12 +34,10 @@ function rangeTexts(ids: readonly number[]): string[] {
 
 /** Nothing else in the table says that a server does not vote, so the names get the room for that word. */
 export function namesWidth({ servers }: Logs, { names, text, small }: Sizes, { measure }: TableOptions): number {
-  const widths = servers
-    .filter(({ membership }) => membership === 'learner' || membership === 'none')
-    .map(({ id, membership }) => {
-      const role = roleOf({ up: true, paused: false, role: 'follower', membership });
-      return measure(`S${id}`, font(text, 700)) + measure(role, font(small)) + (2 * text) / 3;
-    });
+  const widths = servers.map(({ id, membership }) => {
+    const word = membershipWord(membership);
+    return word ? measure(`S${id}`, font(text, 700)) + measure(word, font(small)) + (2 * text) / 3 : 0;
+  });
   return Math.ceil(Math.max(names, ...widths));
 }
 
