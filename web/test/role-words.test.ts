@@ -3,6 +3,7 @@ import { test } from 'node:test';
 import type { Role } from '../src/engine/types';
 import { layoutFor } from '../src/stage/geometry';
 import { paint, termPlace } from '../src/stage/paint';
+import { termObstacles } from '../src/stage/paint-labels';
 import { Scene } from '../src/stage/scene';
 import { NOTHING_MARKED } from '../src/stage/no-marks';
 import { recording } from '../src/ui/svg';
@@ -72,4 +73,20 @@ test('small discs have their terms beside them, and the smallest share a term wi
   };
   assert.equal(termsOf(8), 'T1 T1 T1 T12 T12 T12 T12 T12');
   assert.equal(termsOf(50), 'T1 T12');
+});
+
+test('labels keep clear of the terms where they are painted, also beside a selection', () => {
+  for (const count of [8, 50]) {
+    const layout = layoutFor(375, 240, count);
+    const scene = new Scene();
+    scene.build(frameOf({ servers: Array.from({ length: count }, () => ({ x: 2_000, y: 3_000 })) }), layout, 0);
+    let avoided: number[] = [];
+    const shapes = painted((ctx) => {
+      paint(ctx, scene, layout, LIGHT, { ...NOTHING_MARKED(), selected: new Set([scene.servers.at(0).id]) });
+      avoided = termObstacles(ctx).map(({ box: [x] }) => x);
+    });
+    const terms = shapes.filter(({ text }) => text?.startsWith('T')).map(({ x }) => Number(x));
+    assert.equal(terms.length, count === 8 ? 8 : 1);
+    assert.deepEqual(avoided.map(Math.round), terms.map(Math.round));
+  }
 });

@@ -8,10 +8,9 @@ import type { Colours } from '../ui/theme';
 import { clientRoute, pointsOf } from './client-route';
 import { requestText } from './client-rows';
 import { type Box, inBox, type Layout, type Point } from './geometry';
-import { type Anchor, disc, placeLabels } from './label-places';
+import { type Anchor, clears, disc, placeLabels } from './label-places';
 import { SIGNS } from './message-signs';
-import { TERM_WIDTH_PX, termPlace } from './paint';
-import { labelHeight, labelWidths, paintLabel, paintTie, stageObstacles } from './paint-labels';
+import { labelHeight, labelWidths, paintLabel, paintTie, stageObstacles, termObstacles } from './paint-labels';
 import { paintSign } from './paint-messages';
 import { paintPlate } from './paint-signs';
 import type { Scene } from './scene';
@@ -71,12 +70,6 @@ export class Client {
   }
 }
 
-/** Whether a sign at this place would lie on the term beside a small disc. */
-function coversTerm({ x, y }: Point, { servers }: Scene, layout: Layout): boolean {
-  const terms = layout.roomy ? [] : servers.items.slice(0, servers.count).map((server) => termPlace(server, layout));
-  return terms.some((term) => Math.hypot(term.x - x, term.y - y) < SIGN_PX + TERM_WIDTH_PX / 2);
-}
-
 /** A dotted line joins the client and a server while a message travels. Returns that message. */
 function paintRoute(
   ctx: CanvasRenderingContext2D,
@@ -104,7 +97,10 @@ function paintRoute(
   const pointAt = (part: number): Point =>
     at(margin + (1 - 2 * margin) * (request.message === 'request' ? part : 1 - part));
   let travelled = request.arrives_us === request.sent_us ? 1 : share;
-  while (travelled > 0 && coversTerm(pointAt(travelled), scene, layout)) travelled -= 0.02;
+  const terms = termObstacles(ctx);
+  const coversTerm = ({ x, y }: Point): boolean =>
+    terms.some((term) => !clears([x, y, 0, 0], { ...term, margin: term.margin + SIGN_PX }));
+  while (travelled > 0 && coversTerm(pointAt(travelled))) travelled -= 0.02;
   const [{ x, y }, ahead] = [pointAt(travelled), pointAt(travelled + 0.01)];
   const angle = Math.atan2(ahead.y - y, ahead.x - x);
   return { request, x, y, dx: Math.cos(angle), dy: Math.sin(angle) };

@@ -4,7 +4,7 @@ import { FONT, ON_TERM, type Colours, mixed, termColour } from '../ui/theme';
 import { clamp, type Crown, crownOf, type Layout, type Point } from './geometry';
 import { clears } from './label-places';
 import { paintLinks } from './paint-links';
-import { faultPainters, fillWithTerm, paintedPlates, paintPause, paintPlate, plateBox, strokePath } from './paint-signs';
+import { faultPainters, fillWithTerm, paintedPlates, paintedTerms, paintPause, paintPlate, plateBox, strokePath } from './paint-signs';
 import { paintWall } from './paint-walls';
 import { asksForVotes, type Scene, type ServerItem } from './scene';
 
@@ -56,6 +56,7 @@ export function paint(ctx: CanvasRenderingContext2D, scene: Scene, layout: Layou
   ctx.fillStyle = colours.stage;
   ctx.fillRect(0, 0, layout.width, layout.height);
   paintedPlates.set(ctx, []);
+  paintedTerms.set(ctx, []);
   marks.paintGroups?.(ctx);
   ctx.textAlign = 'center';
   ctx.textBaseline = 'middle';
@@ -196,6 +197,7 @@ function paintTermBeside(ctx: CanvasRenderingContext2D, server: ServerItem, scen
   // The terms of the smallest discs would overlap, so neighbours with the same term share it.
   if (layout.radius < NAMED_RADIUS_MIN && !isMiddleOfTerm(server, scene)) return;
   const { x, y } = termPlace(server, layout, marks.selected.has(server.id) ? SELECTION_PX : 0);
+  paintedTerms.get(ctx)?.push({ x, y });
   ctx.fillStyle = colours.soft;
   ctx.font = `600 ${layout.termSize}px ${FONT}`;
   ctx.fillText(`T${server.unknown ? '?' : server.term}`, x, y, TERM_WIDTH_PX);
