@@ -143,6 +143,26 @@ test('in a long step, the page scrolls to the play bar, and Next stays in view',
   await expect(steps).toBeInViewport({ ratio: 0.98 });
 });
 
+test('Next never cuts the buttons of the play bar, and the focus brings them back', async ({ page }) => {
+  await page.goto('./?lesson=figure-8');
+  const bar = page.locator('.controls');
+  await page.locator('.lesson-now').waitFor();
+  await expect(bar).toHaveCSS('opacity', '1');
+
+  await page.setViewportSize({ width: 375, height: 640 });
+  await expect(bar).toHaveCSS('opacity', '0');
+  await expect(bar).toHaveCSS('pointer-events', 'none');
+  await page.mouse.wheel(0, 600);
+  await expect(bar).toHaveCSS('opacity', '1');
+
+  await page.mouse.wheel(0, -600);
+  await expect(bar).toHaveCSS('opacity', '0');
+  await page.locator('[data-part="step-action"]').last().focus();
+  await page.keyboard.press('Tab');
+  await bar.locator('[data-action="play"]').focus();
+  await expect(bar).toHaveCSS('opacity', '1');
+});
+
 test('the main menu has the links of the header, whose row the lesson takes', async ({ page }) => {
   await page.goto('./?lesson=terms');
   await page.locator('.lesson-now').waitFor();
