@@ -76,6 +76,7 @@ export const GUIDE_VIEWS = {
     await page.locator('.hit-server').first().waitFor();
     await page.keyboard.press('Shift+B');
     await page.getByRole('button', { name: 'Find and play' }).click();
+    await page.getByText('Raft is broken').first().waitFor();
   },
   outage: async (page) => {
     // The table needs room above the stage.

@@ -6,14 +6,13 @@ import { LIGHT } from '../src/ui/theme';
 import { Headless } from './headless';
 
 /** The places of a text in the client's picture. */
-function placesOf(wanted: string, { ui }: Headless): Point[] {
+function placesOf(wanted: string, { ui }: Headless, client = new Client()): Point[] {
   const places: Point[] = [];
   const known: Record<string | symbol, unknown> = {
     measureText: (text: string) => ({ width: 7 * text.length }),
     fillText: (text: string, x: number, y: number) => text.endsWith(wanted) && places.push({ x, y }),
   };
   const ctx = new Proxy({}, { get: (_, name) => known[name] ?? (() => undefined) }) as CanvasRenderingContext2D;
-  const client = new Client();
   client.read(ui.running().cluster, 0);
   client.paint(ctx, ui.scene, layoutFor(800, 600, 5), LIGHT);
   return places;
@@ -36,4 +35,18 @@ test('a direct write and its answer have arrived by the time that their effects 
 
   while (page.server(id).last_applied <= log.length) page.ui.running().step(1);
   assert.ok(shareOfWay('OK') < 0.3, 'the answer is at the client');
+});
+
+test("an answer that has arrived leaves the client's name uncovered", () => {
+  const page = new Headless();
+  const { id, log } = page.elect();
+  page.ui.propose('x=1', id);
+  while (page.server(id).last_applied <= log.length) page.ui.running().step(1);
+  // From the top of the ring, the answer comes almost level with the name.
+  Object.assign(page.ui.scene.server(id) ?? assert.fail(), { x: 400, y: 60 });
+  const client = new Client();
+  const [name = assert.fail()] = placesOf('Client', page, client);
+  const [left, top] = client.boxes.at(-1) ?? assert.fail();
+  // The name is 42 px wide and about 14 px high. A sign fills 18 px of its box of 24.
+  assert.ok(left + 3 > name.x + 21 || top + 3 > name.y + 7, `the sign is at ${left}, ${top}`);
 });

@@ -97,6 +97,21 @@ for (const [title, place, width, height, servers, seed] of [
   });
 }
 
+test('the ring of the focus opens where a candidate has its votes', FRESH, async ({ page }) => {
+  const playground = await openPaused(page, 'page');
+  await playground.call((it) => it.reset({ servers: 5, seed: 1 }));
+  await playground.advanceUntil((state) => state.servers.some(({ role }) => role === 'candidate'), 1_000);
+  const candidate = playground.host.locator('.hit-server[aria-label*="candidate"]');
+  await candidate.press('Shift');
+  await expect(candidate).toHaveCSS('outline-color', 'rgba(0, 0, 0, 0)');
+  const [side, bottom] = await candidate.evaluate((it) => {
+    const ring = getComputedStyle(it, '::after');
+    return [ring.borderLeftColor, ring.borderBottomColor];
+  });
+  expect(side).toMatch(/^rgb\(/);
+  expect(bottom).toBe('rgba(0, 0, 0, 0)');
+});
+
 for (const [at, [place, width, height]] of PLACES.entries()) {
   test.describe(`a ${place} of ${width}x${height}`, () => {
     test.use({ visited: false, viewport: { width, height }, hasTouch: width < 700, isMobile: width < 700 });

@@ -12,7 +12,7 @@ import { type Anchor, clears, disc, placeLabels } from './label-places';
 import { SIGNS } from './message-signs';
 import { labelHeight, labelWidths, paintLabel, paintTie, stageObstacles, termObstacles } from './paint-labels';
 import { paintSign } from './paint-messages';
-import { paintPlate } from './paint-signs';
+import { paintPlate, plateBox } from './paint-signs';
 import type { Scene } from './scene';
 
 /** A direct request and its answer take no time. They are drawn at their receiver for this long, since their effect is already there. */
@@ -94,8 +94,12 @@ function paintRoute(
 
   // The sign keeps clear of the client's name and of the server.
   const margin = Math.min(0.4, SIGN_PX / Math.hypot(at(1).x - from.x, at(1).y - from.y));
+  const name = plateBox(ctx, HARM.client.name, from.x, layout.termSize, layout);
+  const coversName = ({ x, y }: Point): boolean => !clears(name, disc(x, y, SIGN_PX - 2));
+  let start = margin;
+  while (start < 0.5 && coversName(at(start))) start += 0.01;
   const pointAt = (part: number): Point =>
-    at(margin + (1 - 2 * margin) * (request.message === 'request' ? part : 1 - part));
+    at(start + (1 - margin - start) * (request.message === 'request' ? part : 1 - part));
   let travelled = request.arrives_us === request.sent_us ? 1 : share;
   const terms = termObstacles(ctx);
   const coversTerm = ({ x, y }: Point): boolean =>

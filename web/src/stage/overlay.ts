@@ -75,6 +75,7 @@ export class Overlay {
     for (let i = 0; i < scene.servers.count; i += 1) {
       const button = this.servers[i];
       if (button) this.tell(button, serverLabel(scene.servers.at(i)), chosen.has(i + 1));
+      button?.classList.toggle('has-votes', scene.servers.at(i).countsVotes);
     }
     for (const [id, buttons] of this.walls) {
       this.tell(buttons.whole, WORDS.wall(id), id === chosenWall);
