@@ -210,6 +210,24 @@ test('if both sides have the same value, only its entry is said to be lost', () 
   assert.doesNotMatch(shown, /a=1 is (lost|deleted)/);
 });
 
+test('a value that was committed before the cut is not said to be lost with its second entry', () => {
+  const run = withLeader();
+  const write: Input = { kind: 'propose', value: 'x=1', server: 4 };
+  run.play(200, write);
+  run.play(600, { kind: 'partition', groups: [[4, 5]] }, write);
+  run.play(100, { kind: 'propose', value: 'y=9', server: run.scene.leader()?.id ?? 0 });
+  const shown = run.play(200, { kind: 'heal' });
+  assert.match(shown, /^Entry 3 is lost/m);
+  assert.doesNotMatch(shown, /x=1 is (lost|deleted)/);
+});
+
+test('a candidate outside its own configuration does not count itself', () => {
+  const run = withLeader();
+  run.play(2, { kind: 'partition', groups: [[4]] }, { kind: 'set_members', voters: [1, 2, 3, 5], catch_up: false });
+  run.play(2, ...(['crash', 'restart', 'time_out'] as const).map((kind) => ({ kind, server: 4 })));
+  assert.match(run.caption(), /^S4 cannot win.* It needs 3 votes besides its own\. No voter can answer\.$/);
+});
+
 test('no number of votes is named for rivals that count different voters', () => {
   const run = withLeader();
   run.play(200, { kind: 'partition', groups: [[1]] }, { kind: 'set_members', voters: [2, 3, 4], catch_up: false });

@@ -64,6 +64,8 @@ const steppedDownFor =
   ({ now, subject }: Context): boolean =>
     now.decided('became_follower', subject).findLast(({ from }) => from === 'leader')?.reason.because === cause;
 
+const votesForItself = ({ now, subject }: Context): boolean => now.votersOf(subject).includes(subject);
+
 /** Exactly `have` of these servers are the subject's voters, and it needs more. */
 const fallsShort = ({ now, subject }: Context, servers: ServerState[], have: number, needed: number): boolean =>
   servers.filter(({ id }) => now.votersOf(subject).includes(id)).length === have &&
@@ -217,8 +219,9 @@ export const CONDITIONS: Conditions<typeof CAPTIONS> = {
   cannotWin: {
     text: ({ now }, id) =>
       !now.isMajority(id, now.answering(id)) && !now.winnersOf(now.server(id).current_term).includes(id),
-    detail: (it, have, needed) => fallsShort(it, it.now.reachedBy(it.subject), have, needed),
-    answers: (it, have, needed) => fallsShort(it, it.now.answering(it.subject), have, needed),
+    detail: (it, have, needed) => votesForItself(it) && fallsShort(it, it.now.reachedBy(it.subject), have, needed),
+    answers: (it, have, needed) => votesForItself(it) && fallsShort(it, it.now.answering(it.subject), have, needed),
+    outside: (it, have, needed) => !votesForItself(it) && fallsShort(it, it.now.answering(it.subject), have, needed),
   },
   rivals: {
     text: ({ now }, names) =>

@@ -31,6 +31,8 @@ export const CAPTIONS = spoken('captions', {
       `It reaches ${plural(have, 'voter', 'voters')}, counting itself, and needs ${needed}.`,
     answers: (have: number, needed: number) =>
       `Only ${plural(have, 'voter', 'voters')} can answer, counting itself. It needs ${needed}.`,
+    outside: (have: number, needed: number) =>
+      `It needs ${plural(needed, 'vote', 'votes')} besides its own. ${have === 0 ? 'No voter' : `Only ${have}`} can answer.`,
   },
   rivals: {
     text: (names: string) => `${names} ask for votes at the same time.`,

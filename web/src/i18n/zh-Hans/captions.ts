@@ -28,6 +28,8 @@ export const captions: Catalogue['captions'] = {
     text: (id) => `S${id} 无法当选：它与多数派失联。`,
     detail: (have, needed) => `连同自己，它只能联系到 ${have} 个投票成员，而需要 ${needed} 个。`,
     answers: (have, needed) => `算上自己，只有 ${have} 个投票成员能回复，需要 ${needed} 个。`,
+    outside: (have, needed) =>
+      `除了自己的一票，它还需要 ${needed} 票。${have === 0 ? '没有' : `只有 ${have} 个`}投票成员能回复。`,
   },
   rivals: {
     text: (names) => `${names}${/\d$/.test(names) ? ' ' : ''}同时请求投票。`,

@@ -37,11 +37,13 @@ function valuesLostWith({ index, term }: EntryId, now: Situation): string[] {
   });
 }
 
-/** Whether a client has also sent one of those values to another leader. The entry is then lost, but the value is not. */
+/** Whether another entry, earlier or of another leader, has one of those values. The entry is then lost, but the value is not. */
 function isRepeated(entry: EntryId, now: Situation): boolean {
+  const isOther = ({ index, term }: EntryId): boolean => term !== entry.term || index < entry.index;
   const elsewhere = now.events
-    .filter(({ kind, fields }) => kind === 'entries_appended' && (fields['first'] as EntryId).term !== entry.term)
+    .filter(({ kind, fields }) => kind === 'entries_appended' && isOther(fields['first'] as EntryId))
     .map((append) => valueText(requestedValue(append, now) ?? ''))
+    .concat(committedValuesFrom(Math.max(1, entry.index - SEARCHED_ENTRIES_MAX), now))
     .concat(committedValuesFrom(entry.index, now));
   return valuesLostWith(entry, now).some((value) => elsewhere.includes(value));
 }

@@ -115,9 +115,11 @@ function candidate(event: KeyEvent, now: Situation, server: ServerItem): Caption
   if (now.hasTooFewPeers(server) && votesInReach(server) < votesNeeded) {
     const ownVoters = now.votersOf(server);
     const voters = now.peers(server).filter((peer) => ownVoters.includes(peer.id)).length;
+    const { detail, answers, outside } = CAPTIONS.cannotWin;
+    const countingItself = now.missesAnswers(server) ? answers : detail;
     return {
       text: CAPTIONS.cannotWin.text(id),
-      detail: CAPTIONS.cannotWin[now.missesAnswers(server) ? 'answers' : 'detail'](voters, votesNeeded),
+      detail: (ownVoters.includes(id) ? countingItself : outside)(voters, votesNeeded),
       why: CAPTIONS.noMajority.why,
     };
   }
