@@ -9,6 +9,7 @@ import { messageAt } from '../src/stage/message-at';
 import { type Labelling, MessageLabels } from '../src/stage/message-labels';
 import { messageTexts } from '../src/stage/message-texts';
 import { ringOf } from '../src/stage/paint';
+import { paintedPlates } from '../src/stage/paint-signs';
 import { Scene } from '../src/stage/scene';
 import { LIGHT } from '../src/ui/theme';
 import { frameOf, RING, type Sketch } from './frames';
@@ -29,7 +30,7 @@ const KIND = { vote: 0, voteReply: 1, append: 2, appendReply: 3, preVote: 4, sna
 const BLIND = {
   measureText: (text: string) => ({ width: text.length * 7.5 }),
   ...Object.fromEntries(
-    'beginPath moveTo lineTo closePath roundRect fill stroke fillText setLineDash'
+    'beginPath moveTo lineTo closePath roundRect fill stroke fillText setLineDash save restore rect clip'
       .split(' ')
       .map((name) => [name, () => undefined]),
   ),
@@ -232,4 +233,18 @@ test('one heartbeat has a label for all, and only a chosen one names its term', 
   };
   assert.deepEqual(written(PAUSED), ['heartbeat']);
   assert.equal(written({ ...PAUSED, chosen: 2 })[0], 'heartbeat, term 2');
+});
+
+test('signs that are too many to move apart are not painted on plates', () => {
+  const plate: Box = [10, 20, 30, 12];
+  const sparedBy = (count: number): Box[] => {
+    const [path, spared]: [Box[], Box[]] = [[], []];
+    const clip = (rule: string): unknown => rule === 'evenodd' && spared.push(...path.slice(1));
+    const ctx = { ...BLIND, rect: (...box: Box) => void path.push(box), clip } as CanvasRenderingContext2D;
+    paintedPlates.set(ctx, [plate]);
+    const messages = Array.from({ length: count }, (_, at) => ({ id: at + 1, from: 1, to: 2, kind: KIND.vote }));
+    new MessageLabels().paint(ctx, sceneOf({ servers: RING, messages }), LAPTOP, LIGHT, PAUSED);
+    return spared;
+  };
+  assert.deepEqual([sparedBy(4), sparedBy(49)], [[], [plate]]);
 });

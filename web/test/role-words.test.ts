@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import type { Role } from '../src/engine/types';
 import { layoutFor } from '../src/stage/geometry';
 import { paint, termPlace } from '../src/stage/paint';
-import { termObstacles } from '../src/stage/paint-labels';
+import { paintedPlates } from '../src/stage/paint-signs';
 import { Scene } from '../src/stage/scene';
 import { NOTHING_MARKED } from '../src/stage/no-marks';
 import { recording } from '../src/ui/svg';
@@ -80,10 +80,11 @@ test('labels keep clear of the terms where they are painted, also beside a selec
     const layout = layoutFor(375, 240, count);
     const scene = new Scene();
     scene.build(frameOf({ servers: Array.from({ length: count }, () => ({ x: 2_000, y: 3_000 })) }), layout, 0);
+    for (const server of scene.servers.items) server.membership = 'voter';
     let avoided: number[] = [];
     const shapes = painted((ctx) => {
       paint(ctx, scene, layout, LIGHT, { ...NOTHING_MARKED(), selected: new Set([scene.servers.at(0).id]) });
-      avoided = termObstacles(ctx).map(({ box: [x] }) => x);
+      avoided = (paintedPlates.get(ctx) ?? []).map(([left, , width]) => left + width / 2);
     });
     const terms = shapes.filter(({ text }) => text?.startsWith('T')).map(({ x }) => Number(x));
     assert.equal(terms.length, count === 8 ? 8 : 1);

@@ -10,9 +10,9 @@ import { requestText } from './client-rows';
 import { type Box, inBox, type Layout, type Point } from './geometry';
 import { type Anchor, clears, disc, placeLabels } from './label-places';
 import { SIGNS } from './message-signs';
-import { labelHeight, labelWidths, paintLabel, paintTie, stageObstacles, termObstacles } from './paint-labels';
+import { labelHeight, labelWidths, paintLabel, paintTie, stageObstacles } from './paint-labels';
 import { paintSign } from './paint-messages';
-import { paintPlate, plateBox } from './paint-signs';
+import { paintedPlates, paintPlate, plateBox } from './paint-signs';
 import type { Scene } from './scene';
 
 /** A direct request and its answer take no time. They are drawn at their receiver for this long, since their effect is already there. */
@@ -70,6 +70,10 @@ export class Client {
   }
 }
 
+/** Whether a sign at this place would lie on one of the plates. */
+const covers = ({ x, y }: Point, plates: readonly Box[]): boolean =>
+  plates.some((plate) => !clears(plate, disc(x, y, SIGN_PX)));
+
 /** A dotted line joins the client and a server while a message travels. Returns that message. */
 function paintRoute(
   ctx: CanvasRenderingContext2D,
@@ -95,16 +99,12 @@ function paintRoute(
   // The sign keeps clear of the client's name and of the server.
   const margin = Math.min(0.4, SIGN_PX / Math.hypot(at(1).x - from.x, at(1).y - from.y));
   const name = plateBox(ctx, HARM.client.name, from.x, layout.termSize, layout);
-  const coversName = ({ x, y }: Point): boolean => !clears(name, disc(x, y, SIGN_PX - 2));
   let start = margin;
-  while (start < 0.5 && coversName(at(start))) start += 0.01;
+  while (start < 0.5 && covers(at(start), [name])) start += 0.01;
   const pointAt = (part: number): Point =>
     at(start + (1 - margin - start) * (request.message === 'request' ? part : 1 - part));
   let travelled = request.arrives_us === request.sent_us ? 1 : share;
-  const terms = termObstacles(ctx);
-  const coversTerm = ({ x, y }: Point): boolean =>
-    terms.some((term) => !clears([x, y, 0, 0], { ...term, margin: term.margin + SIGN_PX }));
-  while (travelled > 0 && coversTerm(pointAt(travelled))) travelled -= 0.02;
+  while (travelled > 0 && covers(pointAt(travelled), paintedPlates.get(ctx) ?? [])) travelled -= 0.02;
   const [{ x, y }, ahead] = [pointAt(travelled), pointAt(travelled + 0.01)];
   const angle = Math.atan2(ahead.y - y, ahead.x - x);
   return { request, x, y, dx: Math.cos(angle), dy: Math.sin(angle) };

@@ -3,8 +3,8 @@
 import { type Colours, FONT } from '../ui/theme';
 import { type Box, crownOf, type Layout, NARROW_PX, type Point } from './geometry';
 import { disc, type Obstacle, tieEnd } from './label-places';
-import { haloOf, TERM_WIDTH_PX } from './paint';
-import { paintedPlates, paintedTerms } from './paint-signs';
+import { haloOf } from './paint';
+import { paintedPlates } from './paint-signs';
 import type { Scene } from './scene';
 import { textWidth } from './text-width';
 
@@ -25,14 +25,9 @@ export function labelWidths(ctx: CanvasRenderingContext2D, texts: readonly strin
   return texts.map((text) => Math.ceil(textWidth(ctx, text, ctx.font) + size * 1.3));
 }
 
-/** The room of the terms beside small discs, as last painted. */
-export const termObstacles = (ctx: CanvasRenderingContext2D): Obstacle[] =>
-  (paintedTerms.get(ctx) ?? []).map(({ x, y }) => disc(x, y, TERM_WIDTH_PX / 2));
-
 /** What has to stay readable: servers with their crowns, and the terms and plates as last painted. */
 export function writtenOnStage(ctx: CanvasRenderingContext2D, { servers }: Scene, layout: Layout): Obstacle[] {
   const obstacles: Obstacle[] = (paintedPlates.get(ctx) ?? []).map((box) => ({ box, margin: 3 }));
-  obstacles.push(...termObstacles(ctx));
   const { half, base, height } = crownOf(layout);
   for (const server of servers.items.slice(0, servers.count)) {
     obstacles.push(disc(server.x, server.y, layout.radius));

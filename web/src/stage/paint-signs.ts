@@ -2,7 +2,7 @@
 
 import type { Stroke } from '../ui/look';
 import { type Colours, FONT, mixed, termColour } from '../ui/theme';
-import { type Box, clamp, type Layout, type Point } from './geometry';
+import { type Box, clamp, type Layout } from './geometry';
 
 type LatePainters = typeof import('./paint-fault-badges') &
   typeof import('./paint-messages') &
@@ -41,8 +41,6 @@ export function paintPause(ctx: CanvasRenderingContext2D, x: number, y: number, 
 
 /** The plates of the latest picture on each canvas. Labels keep clear of them. */
 export const paintedPlates = new WeakMap<CanvasRenderingContext2D, Box[]>();
-/** The middles of the terms that stand beside small discs, likewise. */
-export const paintedTerms = new WeakMap<CanvasRenderingContext2D, Point[]>();
 
 /** A few words on a ground of their own: ways and messages pass behind it. It stays within the stage's width. */
 export function paintPlate(

@@ -1,12 +1,13 @@
 import { votesText, WORDS } from '../i18n/format';
 import { CROWN, rimOf, STROKES, TINT } from '../ui/look';
 import { FONT, ON_TERM, type Colours, mixed, termColour } from '../ui/theme';
-import { clamp, type Crown, crownOf, type Layout, type Point } from './geometry';
+import { type Box, clamp, type Crown, crownOf, type Layout, type Point } from './geometry';
 import { clears } from './label-places';
 import { paintLinks } from './paint-links';
-import { faultPainters, fillWithTerm, paintedPlates, paintedTerms, paintPause, paintPlate, plateBox, strokePath } from './paint-signs';
+import { faultPainters, fillWithTerm, paintedPlates, paintPause, paintPlate, plateBox, strokePath } from './paint-signs';
 import { paintWall } from './paint-walls';
 import { asksForVotes, type Scene, type ServerItem } from './scene';
+import { textWidth } from './text-width';
 
 /** What the hand is doing and has chosen; drawn with the scene but no part of the run. */
 export interface Marks {
@@ -35,7 +36,7 @@ const TERM_EDGE_PX = 15;
 /** The rings of selection and focus push a term outwards by this much. */
 const SELECTION_PX = 6;
 /** Beside a small disc, a term such as "T12" is condensed to this width. */
-export const TERM_WIDTH_PX = 20;
+const TERM_WIDTH_PX = 20;
 /** On a narrower stage, votes that are written out would leave no room for the messages. */
 const VOTES_WIDTH_MIN = 280;
 /** The room for a role's word or a term, in radii. A longer text is condensed. */
@@ -56,7 +57,6 @@ export function paint(ctx: CanvasRenderingContext2D, scene: Scene, layout: Layou
   ctx.fillStyle = colours.stage;
   ctx.fillRect(0, 0, layout.width, layout.height);
   paintedPlates.set(ctx, []);
-  paintedTerms.set(ctx, []);
   marks.paintGroups?.(ctx);
   ctx.textAlign = 'center';
   ctx.textBaseline = 'middle';
@@ -197,10 +197,16 @@ function paintTermBeside(ctx: CanvasRenderingContext2D, server: ServerItem, scen
   // The terms of the smallest discs would overlap, so neighbours with the same term share it.
   if (layout.radius < NAMED_RADIUS_MIN && !isMiddleOfTerm(server, scene)) return;
   const { x, y } = termPlace(server, layout, marks.selected.has(server.id) ? SELECTION_PX : 0);
-  paintedTerms.get(ctx)?.push({ x, y });
-  ctx.fillStyle = colours.soft;
+  const text = `T${server.unknown ? '?' : server.term}`;
   ctx.font = `600 ${layout.termSize}px ${FONT}`;
-  ctx.fillText(`T${server.unknown ? '?' : server.term}`, x, y, TERM_WIDTH_PX);
+  // It is a plate without padding, so that a group's outline passes behind it.
+  const width = Math.min(TERM_WIDTH_PX, textWidth(ctx, text, ctx.font));
+  const box: Box = [x - width / 2, y - layout.termSize / 2, width, layout.termSize];
+  paintedPlates.get(ctx)?.push(box);
+  ctx.fillStyle = colours.stage;
+  ctx.fillRect(...box);
+  ctx.fillStyle = colours.soft;
+  ctx.fillText(text, x, y, TERM_WIDTH_PX);
 }
 
 /** The election timer drains clockwise from the top. A held one is a ring of ticks. */
