@@ -57,8 +57,11 @@ export function pointingPainter(
   return Object.assign(painter, { labels, pointed });
 }
 
-const overlap = (a: Box, b: Box): boolean =>
-  a[0] < b[0] + b[2] && b[0] < a[0] + a[2] && a[1] < b[1] + b[3] && b[1] < a[1] + a[3];
+function sharedArea(a: Box, b: Box): number {
+  const across = Math.min(a[0] + a[2], b[0] + b[2]) - Math.max(a[0], b[0]);
+  const down = Math.min(a[1] + a[3], b[1] + b[3]) - Math.max(a[1], b[1]);
+  return Math.max(0, across) * Math.max(0, down);
+}
 
 const square = (x: number, y: number, half: number): Box => [x - half, y - half, 2 * half, 2 * half];
 
@@ -112,7 +115,7 @@ function paintLink({ ctx, layout }: Brush, scene: Scene, fromId: number, toId: n
   ctx.stroke();
 }
 
-/** A label stands in the first free place: above its server, beside it, or below it. */
+/** A label stands in the first free place: above its server, beside it, or below it. If none is free, it covers as little as it can. */
 function paintLabel({ ctx, layout, labels, discs, colours }: Brush, server: ServerItem, text: string): void {
   const size = Math.round(13 * layout.unit);
   ctx.save();
@@ -126,12 +129,13 @@ function paintLabel({ ctx, layout, labels, discs, colours }: Brush, server: Serv
   const isInside = ([left, top, width, height]: Box): boolean =>
     left >= 0 && top >= 0 && left + width <= layout.width && top + height <= layout.height;
   const [outside, inside] = [boxAt(server.x + outward, server.y), boxAt(server.x - outward, server.y)];
-  const places = [boxAt(middle, above), outside, below, inside].filter(isInside);
+  const aboveInside = boxAt(server.x - Math.sign(outward) * (half - layout.radius / 2), above);
+  const places = [boxAt(middle, above), outside, below, inside, aboveInside].filter(isInside);
   const taken = [...labels, ...discs, ...platesOf(ctx)];
-  const free = places.find((place) => !taken.some((other) => overlap(other, place)));
+  const covered = (place: Box): number => taken.reduce((sum, other) => sum + sharedArea(other, place), 0);
+  const [box = below] = places.sort((a, b) => covered(a) - covered(b));
   // On a small stage, some of the equal labels are enough: the ring shows a held timer too.
-  if (text === POINTING.timerHeld && !free && labels.length > 0) return ctx.restore();
-  const box = free ?? places[0] ?? below;
+  if (text === POINTING.timerHeld && covered(box) > 0 && labels.length > 0) return ctx.restore();
   labels.push(box);
   ctx.fillRect(...box);
   ctx.fillStyle = colours.stage;
@@ -152,7 +156,7 @@ function corners(ctx: CanvasRenderingContext2D, x: number, y: number, half: numb
   for (const right of [-half, half]) {
     for (const down of [-half, half]) {
       const corner = square(x + right * 0.8, y + down * 0.8, half * 0.25);
-      if (platesOf(ctx).some((plate) => overlap(plate, corner))) continue;
+      if (platesOf(ctx).some((plate) => sharedArea(plate, corner) > 0)) continue;
       ctx.moveTo(x + right * 0.55, y + down);
       ctx.lineTo(x + right, y + down);
       ctx.lineTo(x + right, y + down * 0.55);
