@@ -1,7 +1,9 @@
 /** On a short phone, each step of each lesson shows all logs, its question, all its answers and its buttons. */
 import { readFileSync } from 'node:fs';
+import { unreadableTexts, watchCanvases } from '../covered-texts';
 import { jumpFromLearn } from '../learn';
-import { expect, test } from '../page';
+import { LessonStrip } from '../lesson';
+import { expect, Playground, test } from '../page';
 
 const read = <T>(file: string): T =>
   JSON.parse(readFileSync(new URL(`../../../lessons/${file}`, import.meta.url), 'utf8')) as T;
@@ -161,6 +163,41 @@ test('Next never cuts the buttons of the play bar, and the focus brings them bac
   await page.keyboard.press('Tab');
   await bar.locator('[data-action="play"]').focus();
   await expect(bar).toHaveCSS('opacity', '1');
+});
+
+test.describe('at 360x640', () => {
+  test.use({ viewport: { width: 360, height: 640 } });
+
+  test('a line of help leaves the next button of the task above Next', async ({ page }) => {
+    await page.goto('./?lesson=figure-8');
+    const next = page.locator('.next-action');
+    await next.tap();
+    await expect(page.locator('.lesson-help')).toBeVisible();
+    await expect(next).toHaveText('Time out S5');
+    const [own, bar] = [await next.boundingBox(), await page.locator('.guide-steps').boundingBox()];
+    expect((own?.y ?? NaN) + (own?.height ?? NaN)).toBeLessThanOrEqual(bar?.y ?? NaN);
+  });
+
+  test('a label of a step covers no server', async ({ page }) => {
+    await page.addInitScript(watchCanvases);
+    await page.goto('./?lesson=partition&steps=2');
+    const playground = new Playground(page);
+    await new LessonStrip(playground).expectAt(1, 'question');
+    await playground.settled();
+    await expect.poll(() => playground.host.evaluate(unreadableTexts)).toEqual([]);
+  });
+
+  test('a challenge has the ring, its sentence and Play on one screen', async ({ page }) => {
+    await page.goto('./?lesson=partition');
+    const playground = new Playground(page);
+    const strip = new LessonStrip(playground);
+    await strip.expectAt(1, 'task');
+    await strip.showAll();
+    await strip.button('challenge').tap();
+    for (const part of [page.locator('.stage'), page.locator('.lesson-now'), playground.action('play')])
+      await expect(part).toBeInViewport({ ratio: 0.98 });
+    await expect(page.locator('.controls')).toHaveCSS('opacity', '1');
+  });
 });
 
 test('the main menu has the links of the header, whose row the lesson takes', async ({ page }) => {

@@ -37,6 +37,8 @@ export interface Actions {
   readonly help?: Help | undefined;
   /** Whether the task is to run time. */
   readonly runs?: boolean;
+  /** Whether the learner has begun the challenge. */
+  readonly tries?: boolean;
   readonly others?: readonly (Button | false | undefined)[];
 }
 

@@ -92,8 +92,12 @@ export class LessonEnd {
     return !this.reviewed && this.lesson.challenge !== null && !this.challengeButton();
   }
 
-  /** One button stands out: the completion code of an assigned lesson, or else the way on. */
   actions(isAssigned: boolean): Actions {
+    return { ...this.buttons(isAssigned), tries: this.tries };
+  }
+
+  /** One button stands out: the completion code of an assigned lesson, or else the way on. */
+  private buttons(isAssigned: boolean): Actions {
     const ways = this.waysOn();
     const [first, second] = ways;
     const summary = this.chapter && button('summary', LESSONS.closing.open, () => this.summarise());
@@ -156,6 +160,10 @@ export class LessonEnd {
       this.tries = true;
       this.ui.invalidate();
       focusPlay(this.ui);
+      // On a phone, the button was far below the ring.
+      void this.ui.element.updateComplete.then(() =>
+        this.ui.renderRoot.querySelector('.stage')?.scrollIntoView({ block: 'nearest' }),
+      );
     };
     return this.challenge?.met === 0 && !this.tries && button('challenge', LESSONS.tryChallenge, begin);
   }

@@ -61,6 +61,7 @@ export interface StripView {
 /** Draws a lesson's sentences and buttons in the frame, or else in a strip above the stage. It keeps the focus when a button disappears. */
 export class Strip {
   private shown = '';
+  private revealed = '';
   private copied = false;
 
   constructor(private readonly ui: UiController) {
@@ -78,7 +79,8 @@ export class Strip {
     const isFramed = hasRoomForFrame(this.ui);
     const layout = isFramed ? ['guide', 'hands-on'] : ['lesson-strip'];
     this.followFocus(view);
-    return html`<section class="lesson ${layout.join(' ')}" aria-label=${view.title} data-phase=${view.phase} data-step=${position + 1} ?data-own-actions=${view.hasOwnActions} ?data-logs=${view.needsLogs} ?data-runs=${view.actions.runs} data-next=${view.nextInput ?? nothing}>
+    if (isFramed) this.revealNextAction(view);
+    return html`<section class="lesson ${layout.join(' ')}" aria-label=${view.title} data-phase=${view.phase} data-step=${position + 1} ?data-own-actions=${view.hasOwnActions} ?data-logs=${view.needsLogs} ?data-runs=${view.actions.runs} ?data-tries=${view.actions.tries} data-next=${view.nextInput ?? nothing}>
       ${isFramed ? this.framed(view) : this.strip(view)}
       ${view.code ? this.codeSheet(view.code) : nothing}
     </section>`;
@@ -207,6 +209,20 @@ export class Strip {
         .find(Boolean)
         ?.focus({ preventScroll: true });
       this.find('.lesson-top')?.scrollIntoView({ block: 'nearest' });
+    });
+  }
+
+  /** On a short phone, a line of help can push the task's next button beneath the bar with Next. */
+  private revealNextAction({ title, position, nextInput, actions: { help } }: StripView): void {
+    const state = JSON.stringify([title, position, nextInput, help]);
+    if (state === this.revealed) return;
+    this.revealed = state;
+    queueMicrotask(() => {
+      const [button, steps] = [this.find(`${STEP_ACTION}.next-action`), this.find('.guide-steps')];
+      if (!button || !steps) return;
+      const [own, bar] = [button.getBoundingClientRect(), steps.getBoundingClientRect()];
+      // A button that is further down was not on the screen, so the reader is elsewhere.
+      if (own.bottom > bar.top && own.top < bar.bottom) button.scrollIntoView({ block: 'nearest' });
     });
   }
 
