@@ -160,7 +160,7 @@ export class LessonEnd {
       this.tries = true;
       this.ui.invalidate();
       focusPlay(this.ui);
-      // On a phone, the button was far below the ring.
+      // On a phone, this button is a screen below the ring.
       void this.ui.element.updateComplete.then(() =>
         this.ui.renderRoot.querySelector('.stage')?.scrollIntoView({ block: 'nearest' }),
       );
