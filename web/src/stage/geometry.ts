@@ -21,6 +21,18 @@ export type Box = readonly [x: number, y: number, width: number, height: number]
 export const inBox = ([left, top, width, height]: Box, x: number, y: number, margin = 0): boolean =>
   x >= left - margin && x <= left + width + margin && y >= top - margin && y <= top + height + margin;
 
+export const squareAround = ({ x, y }: Point, half: number): Box => [x - half, y - half, 2 * half, 2 * half];
+
+function sharedArea(a: Box, b: Box): number {
+  const across = Math.min(a[0] + a[2], b[0] + b[2]) - Math.max(a[0], b[0]);
+  const down = Math.min(a[1] + a[3], b[1] + b[3]) - Math.max(a[1], b[1]);
+  return Math.max(0, across) * Math.max(0, down);
+}
+
+/** The sum of the areas that a box shares with each of the others. */
+export const coveredArea = (box: Box, others: readonly Box[]): number =>
+  others.reduce((sum, other) => sum + sharedArea(box, other), 0);
+
 export const clamp = (value: number, low: number, high: number): number => Math.min(high, Math.max(low, value));
 
 /** How big things are on a stage of this size with this many servers. Everything in CSS pixels. */

@@ -1,6 +1,6 @@
 /** Paints a label on the stage that points at a server or a message, such as "Committed by your line 118". */
 
-import { type Box, clamp, type Layout } from '../../stage/geometry';
+import { type Box, clamp, coveredArea, type Layout, squareAround } from '../../stage/geometry';
 import { haloOf } from '../../stage/paint';
 import type { Scene } from '../../stage/scene';
 import { type Colours, FONT } from '../../ui/theme';
@@ -19,17 +19,9 @@ const PADDING_PX = 10;
 const GAP_PX = 16;
 const MESSAGE_RADIUS_PX = 13;
 
-function overlap(a: Box, b: Box): number {
-  const along = (at: 0 | 1, size: 2 | 3): number =>
-    Math.max(0, Math.min(a[at] + a[size], b[at] + b[size]) - Math.max(a[at], b[at]));
-  return along(0, 2) * along(1, 3);
-}
-
-const around = ({ x, y }: { x: number; y: number }, half: number): Box => [x - half, y - half, 2 * half, 2 * half];
-
 /** The place near the target that covers the least of the servers. */
 function placeNear(target: Box, width: number, scene: Scene, layout: Layout): Box {
-  const taken = scene.servers.items.slice(0, scene.servers.count).map((server) => around(server, haloOf(layout)));
+  const taken = scene.servers.items.slice(0, scene.servers.count).map((server) => squareAround(server, haloOf(layout)));
   const [x, y, wide, high] = target;
   const lefts = [x + wide + GAP_PX, x - GAP_PX - width, x + (wide - width) / 2];
   // A narrow ring has room only between two levels of servers.
@@ -43,7 +35,7 @@ function placeNear(target: Box, width: number, scene: Scene, layout: Layout): Bo
       HEIGHT_PX,
     ]),
   );
-  const covered = (place: Box): number => [target, ...taken].reduce((sum, box) => sum + overlap(place, box), 0);
+  const covered = (place: Box): number => coveredArea(place, [target, ...taken]);
   return places.reduce((best, place) => (covered(place) < covered(best) ? place : best));
 }
 
@@ -58,7 +50,7 @@ export function paintCallout(
   const server = scene.server(callout.server);
   if (!server) return undefined;
   const message = callout.message ? scene.message(callout.message) : undefined;
-  const target = message ? around(message, MESSAGE_RADIUS_PX) : around(server, haloOf(layout));
+  const target = message ? squareAround(message, MESSAGE_RADIUS_PX) : squareAround(server, haloOf(layout));
   ctx.save();
   ctx.font = `600 13px ${FONT}`;
   ctx.strokeStyle = callout.warns ? colours.warning : colours.accent;

@@ -2,7 +2,7 @@
 
 import type { Point } from '../../engine-data';
 import { POINTING } from '../../i18n/en/pointing';
-import { type Box, clamp, type Layout } from '../../stage/geometry';
+import { type Box, clamp, coveredArea, type Layout, squareAround } from '../../stage/geometry';
 import { haloOf, paint, ringOf } from '../../stage/paint';
 import { paintedPlates } from '../../stage/paint-signs';
 import type { Scene, ServerItem } from '../../stage/scene';
@@ -41,7 +41,7 @@ export function pointingPainter(
     paint(ctx, scene, layout, colours, marks);
     labels.length = 0;
     const servers = scene.servers.items.slice(0, scene.servers.count);
-    const discs = servers.map(({ x, y }) => square(x, y, layout.radius));
+    const discs = servers.map((server) => squareAround(server, layout.radius));
     ctx.save();
     ctx.lineCap = ctx.lineJoin = 'round';
     for (const [list, tone] of lists) {
@@ -56,14 +56,6 @@ export function pointingPainter(
   const pointed = lists.flatMap(([list, tone]) => list.map((point) => ({ point, tone })));
   return Object.assign(painter, { labels, pointed });
 }
-
-function sharedArea(a: Box, b: Box): number {
-  const across = Math.min(a[0] + a[2], b[0] + b[2]) - Math.max(a[0], b[0]);
-  const down = Math.min(a[1] + a[3], b[1] + b[3]) - Math.max(a[1], b[1]);
-  return Math.max(0, across) * Math.max(0, down);
-}
-
-const square = (x: number, y: number, half: number): Box => [x - half, y - half, 2 * half, 2 * half];
 
 const platesOf = (ctx: CanvasRenderingContext2D): readonly Box[] => paintedPlates.get(ctx) ?? [];
 
@@ -132,7 +124,7 @@ function paintLabel({ ctx, layout, labels, discs, colours }: Brush, server: Serv
   const aboveInside = boxAt(server.x - Math.sign(outward) * (half - layout.radius / 2), above);
   const places = [boxAt(middle, above), outside, below, inside, aboveInside].filter(isInside);
   const taken = [...labels, ...discs, ...platesOf(ctx)];
-  const covered = (place: Box): number => taken.reduce((sum, other) => sum + sharedArea(other, place), 0);
+  const covered = (place: Box): number => coveredArea(place, taken);
   const [box = below] = places.sort((a, b) => covered(a) - covered(b));
   // On a small stage, some of the equal labels are enough: the ring shows a held timer too.
   if (text === POINTING.timerHeld && covered(box) > 0 && labels.length > 0) return ctx.restore();
@@ -155,8 +147,8 @@ function corners(ctx: CanvasRenderingContext2D, x: number, y: number, half: numb
   ctx.beginPath();
   for (const right of [-half, half]) {
     for (const down of [-half, half]) {
-      const corner = square(x + right * 0.8, y + down * 0.8, half * 0.25);
-      if (platesOf(ctx).some((plate) => sharedArea(plate, corner) > 0)) continue;
+      const corner = squareAround({ x: x + right * 0.8, y: y + down * 0.8 }, half * 0.25);
+      if (coveredArea(corner, platesOf(ctx)) > 0) continue;
       ctx.moveTo(x + right * 0.55, y + down);
       ctx.lineTo(x + right, y + down);
       ctx.lineTo(x + right, y + down * 0.55);
