@@ -4,8 +4,9 @@ use raft_sim::explore::{Expression, Replay};
 use raft_sim::{Moment, Scenario};
 use wasm_bindgen::prelude::*;
 
+use crate::arguments::{small_number, whole_number};
+use crate::errors::{range_error, type_error};
 use crate::read::tree;
-use crate::{range_error, small_number, type_error, whole_number};
 
 /// A replay of a run, in which expressions are evaluated.
 #[wasm_bindgen]

@@ -8,10 +8,11 @@ use raft_sim::format::value::FieldError;
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
 
+use crate::arguments::{small_number, whole_number};
+use crate::errors::{range_error, refusal, type_error};
 use crate::read::tree;
 use crate::small_result::small_result;
 use crate::time_slice::TimeSlice;
-use crate::{range_error, refusal, small_number, type_error, whole_number};
 
 /// A search for a violation, step by step and in any order ([`raft_sim::explore`]).
 #[wasm_bindgen]

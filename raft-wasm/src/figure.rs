@@ -7,9 +7,10 @@ use raft_sim::format::value::ValueTree;
 use raft_sim::{Scenario, scenes};
 use wasm_bindgen::prelude::*;
 
+use crate::arguments::whole_number;
+use crate::errors::{range_error, refusal};
 use crate::read::tree;
 use crate::small_result::small_result;
-use crate::{range_error, refusal, whole_number};
 
 /// The runs of one tag.
 #[wasm_bindgen]

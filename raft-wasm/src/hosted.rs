@@ -15,9 +15,10 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 use wasm_bindgen::prelude::*;
 
+use crate::arguments::{small_number, whole_number};
+use crate::errors::{range_error, type_error};
 use crate::read::tree;
 use crate::state::{CutView, WallView};
-use crate::{range_error, small_number, type_error, whole_number};
 
 #[wasm_bindgen]
 extern "C" {

@@ -3,8 +3,9 @@
 use raft_sim::lesson::laboratory::{Summary, TimeoutRange};
 use wasm_bindgen::prelude::*;
 
+use crate::arguments::small_number;
+use crate::errors::range_error;
 use crate::small_result::small_result;
-use crate::{range_error, small_number};
 
 /// The laboratory's experiment with one range of election timeouts. A downtime of 0 means that no leader was elected.
 #[wasm_bindgen]

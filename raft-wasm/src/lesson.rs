@@ -7,9 +7,10 @@ use raft_sim::lesson::{self, Definition, LessonError, Point, Work};
 use raft_sim::{Moment, Scenario, TimedInput};
 use wasm_bindgen::prelude::*;
 
+use crate::arguments::{small_number, whole_number};
+use crate::errors::{range_error, refusal, type_error};
 use crate::read::tree;
 use crate::small_result::small_result;
-use crate::{range_error, refusal, small_number, type_error, whole_number};
 
 /// A checked lesson. Its faults throw a `TypeError` whose `refusal` is `{kind: "lesson", line, found, expected}`.
 #[wasm_bindgen]

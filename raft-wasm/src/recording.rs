@@ -5,24 +5,21 @@
 #![allow(clippy::cast_precision_loss)] // All numbers of a trace are below 2^53.
 
 use js_sys::RangeError;
-use raft_core::{Index, ServerId, Time};
+use raft_core::{Index, Time};
 use raft_sim::Moment;
 use raft_sim::format::value::{Unwritable, ValueTree};
 use raft_sim::recording::{self, Options, Played, Recorder};
 use raft_sim::trace::{Clock, LoadError, Source};
 use wasm_bindgen::prelude::*;
 
+use crate::arguments::{cell_count, mark_named, server_id, small_number, subject_named, whole_number};
+use crate::errors::{range_error, refusal, type_error};
 use crate::frame::recorded::{RecordedFrame, push_entries};
 use crate::read::tree;
 use crate::small_result::small_result;
 use crate::state::{findings, recorded as state};
-use crate::{
-    CELLS_MAX, flag, mark_named, range_error, refusal, small_number, subject_named, to_js, type_error, whole_number,
-    write,
-};
-
-/// A bit of the result of `advance` and `step`: the recording is at its end.
-const END: u32 = 32;
+use crate::write::to_js;
+use crate::{flags, write};
 
 /// A trace that is read in chunks and viewed like a run.
 #[wasm_bindgen]
@@ -149,15 +146,20 @@ impl Recording {
     }
 
     pub fn jump(&mut self, kind: &str, forward: bool) -> Result<u32, JsValue> {
-        Ok(self.view_mut().jump(mark_named(kind)?, forward).unwrap_or(0))
+        Ok(self.view_mut().jump(mark_named(&kind.into())?, forward).unwrap_or(0))
     }
 
     pub fn time_us(&self) -> f64 {
         self.view().now().0 as f64
     }
 
-    pub fn lived_us(&self) -> f64 {
+    pub fn simulated_until_us(&self) -> f64 {
         self.view().end().0 as f64
+    }
+
+    /// @deprecated Use `simulated_until_us`.
+    pub fn lived_us(&self) -> f64 {
+        self.simulated_until_us()
     }
 
     pub fn event_count(&self) -> u32 {
@@ -180,8 +182,13 @@ impl Recording {
         written(state::cluster(self.view(), self.recorder.linearizability(), true))
     }
 
-    pub fn standing(&self) -> Result<JsValue, JsValue> {
+    pub fn state_without_logs(&self) -> Result<JsValue, JsValue> {
         written(state::cluster(self.view(), self.recorder.linearizability(), false))
+    }
+
+    /// @deprecated Use `state_without_logs`.
+    pub fn standing(&self) -> Result<JsValue, JsValue> {
+        self.state_without_logs()
     }
 
     /// A server also has `unknown` and `silent_since_ms`.
@@ -195,11 +202,8 @@ impl Recording {
     }
 
     pub fn cells(&self, first: f64, count: f64, server: f64, servers: f64) -> Result<Vec<u32>, JsValue> {
-        let (first, count) = (Index(whole_number(first, "first")?), small_number(count, "count")? as usize);
+        let (first, count) = (Index(whole_number(first, "first")?), cell_count(count)?);
         let (server, servers) = (small_number(server, "server")? as usize, small_number(servers, "servers")? as usize);
-        if count > CELLS_MAX {
-            return Err(range_error(format!("count is {count}; expected at most {CELLS_MAX}")));
-        }
         let mut cells = Vec::new();
         for id in self.view().ids().skip(server.saturating_sub(1)).take(servers) {
             push_entries(&mut cells, self.view(), id, first, count);
@@ -241,8 +245,9 @@ impl Recording {
         or_null(self.view().why_committed(Index(whole_number(index, "index")?)))
     }
 
-    pub fn origin(&self, about: &str, server: u32, number: f64) -> u32 {
-        subject_named(about, server, number).and_then(|subject| self.view().origin(subject)).unwrap_or(0)
+    pub fn origin(&self, about: &str, server: f64, number: f64) -> Result<u32, JsValue> {
+        let subject = subject_named(&about.into(), server_id(server)?, whole_number(number, "number")?)?;
+        Ok(self.view().origin(subject).unwrap_or(0))
     }
 
     pub fn message(&self, by: &str, number: f64) -> Result<JsValue, JsValue> {
@@ -330,20 +335,15 @@ impl Recording {
 
     fn flags(&self, played: Played) -> u32 {
         let view = self.view();
-        let flags = [
-            (played.reached, flag::REACHED),
-            (played.violation, flag::VIOLATION),
-            (played.leader, flag::LEADER),
-            (played.commit, flag::COMMIT),
-            (played.any, flag::ANY),
-            (view.now() == view.end() && view.next_event_at().is_none(), END),
-        ];
-        flags.iter().map(|&(is, bit)| u32::from(is) * bit).sum()
+        flags::combine(&[
+            (played.reached, flags::REACHED),
+            (played.violation, flags::VIOLATION),
+            (played.leader, flags::LEADER),
+            (played.commit, flags::COMMIT),
+            (played.any, flags::ANY),
+            (view.now() == view.end() && view.next_event_at().is_none(), flags::END),
+        ])
     }
-}
-
-fn server_id(number: f64) -> Result<ServerId, JsValue> {
-    small_number(number, "server").map(ServerId)
 }
 
 fn written(value: Result<ValueTree, Unwritable>) -> Result<JsValue, JsValue> {

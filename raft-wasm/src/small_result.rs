@@ -11,7 +11,7 @@ use serde::Serialize;
 use serde_wasm_bindgen::Serializer;
 use wasm_bindgen::JsValue;
 
-use crate::range_error;
+use crate::errors::range_error;
 
 /// `None` becomes null, a map or a flattened struct becomes a plain object, and bytes become an array of numbers.
 const SERIALIZER: Serializer = Serializer::json_compatible();

@@ -11,9 +11,10 @@ use serde::de::value::{Error as NameError, StrDeserializer};
 use serde::{Deserialize, Serialize};
 use wasm_bindgen::prelude::*;
 
+use crate::arguments::{small_number, whole_number};
+use crate::errors::{range_error, type_error};
 use crate::read::tree;
 use crate::small_result::small_result;
-use crate::{range_error, small_number, type_error, whole_number};
 
 /// A history, a future after it, and their run.
 #[derive(Serialize)]

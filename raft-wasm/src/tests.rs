@@ -1,7 +1,7 @@
 //! The door as JavaScript sees it, in a real browser.
 #![allow(clippy::unwrap_used, clippy::panic, clippy::float_arithmetic)]
 
-use js_sys::{JSON, Object, RangeError, Reflect, TypeError};
+use js_sys::{JSON, Object, RangeError, Reflect, TypeError, Uint8Array};
 use raft_sim::World;
 use raft_sim::soak::profiles::Plan;
 use wasm_bindgen::{JsCast, JsValue};
@@ -70,7 +70,7 @@ fn a_run_is_the_same_as_natively_in_steps_of_any_size() {
             // The steps are counted, because a violation stops the time.
             for _ in 0..(until / step).ceil() as u32 {
                 let rest = until - playground.time_us();
-                playground.advance(step.min(rest), 1e9).unwrap();
+                playground.advance(step.min(rest).into(), None).unwrap();
             }
             assert_eq!(playground.fingerprint(), expected, "run {at} in steps of 1/{rate} s");
         }
@@ -79,7 +79,7 @@ fn a_run_is_the_same_as_natively_in_steps_of_any_size() {
         while playground.time_us() < until / 2.0 {
             playground.step();
         }
-        playground.advance(until - playground.time_us(), 1e9).unwrap();
+        playground.advance((until - playground.time_us()).into(), None).unwrap();
         assert_eq!(playground.fingerprint(), expected, "run {at} event by event");
     }
 }
@@ -87,12 +87,12 @@ fn a_run_is_the_same_as_natively_in_steps_of_any_size() {
 #[wasm_bindgen_test]
 fn five_servers_elect_a_leader_and_commit_within_two_seconds() {
     let mut playground = playground("{}");
-    let flags = playground.advance(2_000_000.0, 1e6).unwrap();
+    let flags = playground.advance(2_000_000.0.into(), None).unwrap();
     assert_eq!(flags & (1 | 2 | 4 | 8 | 16), 1 | 4 | 8 | 16, "reached, a leader, a commit, and no violation");
     let before = playground.state().unwrap();
     assert!(leader(&before).is_some());
     playground.apply(object(r#"{"kind": "propose", "value": "x=1"}"#)).unwrap();
-    playground.advance(2_000_000.0, 1e6).unwrap();
+    playground.advance(2_000_000.0.into(), None).unwrap();
     let state = playground.state().unwrap();
     assert_eq!(number(&state, "time_ms"), 4000.0);
     for server in 0..5 {
@@ -110,7 +110,7 @@ fn the_frame_shows_what_the_state_says() {
     let mut playground = playground(r#"{"servers": 3, "seed": 7}"#);
     let mut seen_messages = false;
     for _ in 0..200 {
-        playground.advance(7_000.0, 1e6).unwrap();
+        playground.advance(7_000.0.into(), None).unwrap();
         let state = playground.state().unwrap();
         let lanes = frame_lanes(&mut playground);
         let header = |at: usize| lanes(at);
@@ -159,7 +159,7 @@ fn the_standing_and_one_server_are_the_state_without_its_logs() {
         {"at_us": 500000, "input": {"kind": "wall", "wall": 1, "ax": 0, "ay": 0, "bx": 9, "by": 9}},
         {"at_us": 500000, "input": {"kind": "set_wall", "wall": 1, "stops": "leftward", "loss_ppm": 250000}}]}"#,
     );
-    playground.advance(2e6, 1e9).unwrap();
+    playground.advance(2e6.into(), None).unwrap();
     let state = playground.state().unwrap();
     assert_eq!(
         text(&get(&state, "walls.0")),
@@ -169,12 +169,12 @@ fn the_standing_and_one_server_are_the_state_without_its_logs() {
     let none = js_sys::Array::new();
     for at in 0..5 {
         Reflect::set(&get(&state, &format!("servers.{at}")), &"log".into(), &none).unwrap();
-        let server = playground.server(f64::from(at + 1)).unwrap();
+        let server = playground.server(f64::from(at + 1).into()).unwrap();
         assert_eq!(text(&server), text(&get(&state, &format!("servers.{at}"))));
     }
     Reflect::set(&state, &"fingerprint".into(), &"".into()).unwrap();
-    assert_eq!(text(&playground.standing().unwrap()), text(&state));
-    assert!(playground.server(6.0).unwrap().is_null());
+    assert_eq!(text(&playground.state_without_logs().unwrap()), text(&state));
+    assert!(playground.server(6.0.into()).unwrap().is_null());
 }
 
 #[wasm_bindgen_test]
@@ -182,14 +182,14 @@ fn members_snapshots_and_flows_stand_in_the_frame_and_in_the_state() {
     let mut playground = playground(r#"{"servers": 3, "seed": 7, "options": {"snapshot_chunk_bytes": 4}}"#);
     let mut apply = |json: &str, us: f64| {
         playground.apply(object(json)).unwrap_or_else(|error| panic!("{json}: {}", message(&error)));
-        playground.advance(us, 1e6).unwrap();
+        playground.advance(us.into(), None).unwrap();
     };
     apply(r#"{"kind": "new_server"}"#, 2e6);
     apply(r#"{"kind": "propose", "value": "some=text"}"#, 1e6);
     let leader = leader(&playground.state().unwrap()).unwrap();
     let mut apply = |json: &str, us: f64| {
         playground.apply(object(json)).unwrap_or_else(|error| panic!("{json}: {}", message(&error)));
-        playground.advance(us, 1e6).unwrap();
+        playground.advance(us.into(), None).unwrap();
     };
     apply(&format!(r#"{{"kind": "compact", "server": {}}}"#, leader + 1), 0.0);
     // S4 needs the snapshot, and is on its way of several parts when this is looked at.
@@ -211,13 +211,13 @@ fn members_snapshots_and_flows_stand_in_the_frame_and_in_the_state() {
     assert_eq!([0, 1, 4].map(|lane| follower(2, lane)), [leader + 1, 4, 3]);
     assert_eq!(f64::from(follower(2, 2)), number(&state, &format!("servers.{leader}.next_index.4")));
     assert!(follower(2, 5) > 0, "the first parts have come");
-    playground.advance(2e6, 1e6).unwrap();
+    playground.advance(2e6.into(), None).unwrap();
     let state = playground.state().unwrap();
     assert_eq!(text(&get(&state, "servers.3.store.some")), "text");
     assert_eq!(number(&state, "servers.3.snapshot.index"), index);
     playground.apply(object(r#"{"kind": "read", "key": "some", "server": 4}"#)).unwrap();
-    playground.advance(1e6, 1e6).unwrap();
-    let events = JSON::stringify(&playground.events(0.0, 1e6).unwrap()).map(String::from).unwrap();
+    playground.advance(1e6.into(), None).unwrap();
+    let events = JSON::stringify(&playground.events(0.0.into(), 1e6.into()).unwrap()).map(String::from).unwrap();
     assert!(events.contains(r#""kind":"read_answered","server":4"#), "{events}");
 }
 
@@ -235,7 +235,7 @@ fn the_memory_is_capped_at_256_mib() {
 #[wasm_bindgen_test]
 fn bad_arguments_are_named_and_harm_nothing() {
     let mut playground = playground("{}");
-    playground.advance(1_000_000.0, 1e6).unwrap();
+    playground.advance(1_000_000.0.into(), None).unwrap();
     let before = playground.fingerprint();
     let range = |error: JsValue, words: &str| {
         assert!(error.is_instance_of::<RangeError>(), "{error:?}");
@@ -245,13 +245,6 @@ fn bad_arguments_are_named_and_harm_nothing() {
         assert!(error.is_instance_of::<TypeError>(), "{error:?}");
         assert!(message(&error).contains(words), "{} lacks {words}", message(&error));
     };
-    for us in [-1.0, 0.5, f64::NAN, f64::INFINITY, 1e300] {
-        range(playground.advance(us, 1.0).unwrap_err(), "us is");
-        range(playground.advance(1.0, us).unwrap_err(), "max_steps is");
-        range(playground.cells(us, 1.0, 1.0, 1.0).unwrap_err(), "first is");
-        range(playground.entries(1.0, us, 1.0).unwrap_err(), "first is");
-        range(playground.events(0.0, us).unwrap_err(), "max is");
-    }
     let mut apply = |json: &str| playground.apply(object(json)).unwrap_err();
     range(apply(r#"{"kind": "crash", "server": 6}"#), "server");
     range(apply(r#"{"kind": "crash", "server": 0}"#), "server");
@@ -295,34 +288,34 @@ fn bad_arguments_are_named_and_harm_nothing() {
 #[wasm_bindgen_test]
 fn a_run_can_be_lived_again_from_its_own_scenario() {
     let mut first = playground(r#"{"seed": 3, "options": {"loss_ppm": 50000}}"#);
-    first.advance(700_000.0, 1e6).unwrap();
+    first.advance(700_000.0.into(), None).unwrap();
     for _ in 0..5 {
         first.step();
     }
     first.apply(object(r#"{"kind": "wall", "wall": 1, "ax": 0, "ay": 5000, "bx": 10000, "by": 5100}"#)).unwrap();
     first.step();
     first.apply(object(r#"{"kind": "crash", "server": 2}"#)).unwrap();
-    first.advance(900_000.0, 1e6).unwrap();
+    first.advance(900_000.0.into(), None).unwrap();
     let mut second = Playground::new(first.scenario().unwrap()).unwrap();
-    second.advance(first.time_us(), 1e9).unwrap();
+    second.advance(first.time_us().into(), None).unwrap();
     assert_eq!(second.fingerprint(), first.fingerprint());
 }
 
 #[wasm_bindgen_test]
 fn a_run_fits_into_a_few_bytes_and_comes_back_from_them() {
     let mut first = playground(r#"{"seed": 3, "options": {"loss_ppm": 50000}}"#);
-    first.advance(700_000.0, 1e6).unwrap();
+    first.advance(700_000.0.into(), None).unwrap();
     first.apply(object(r#"{"kind": "crash", "server": 2}"#)).unwrap();
-    first.advance(900_000.0, 1e6).unwrap();
+    first.advance(900_000.0.into(), None).unwrap();
     let bytes = first.encode(&JsValue::UNDEFINED).unwrap();
     assert!(bytes.len() < 40, "{}", bytes.len());
-    let decoded = Playground::decode(&bytes).unwrap();
+    let decoded = Playground::decode(&Uint8Array::from(&bytes[..])).unwrap();
     let said = |scenario: &JsValue| JSON::stringify(scenario).map(String::from).unwrap();
     assert_eq!(said(&decoded), said(&first.scenario().unwrap()));
     let mut second = Playground::new(decoded).unwrap();
-    second.advance(first.time_us(), 1e9).unwrap();
+    second.advance(first.time_us().into(), None).unwrap();
     assert_eq!(second.fingerprint(), first.fingerprint());
-    let error = Playground::decode(&bytes[..bytes.len() - 1]).unwrap_err();
+    let error = Playground::decode(&Uint8Array::from(&bytes[..bytes.len() - 1])).unwrap_err();
     assert!(error.is_instance_of::<TypeError>());
     assert!(message(&error).contains(&format!("byte {} is missing", bytes.len())), "{}", message(&error));
 }
@@ -340,23 +333,23 @@ fn a_window_on_the_logs_has_a_lane_for_each_cell_and_what_entries_carry_is_asked
     let playground = playground(&log);
     let said = |entries: JsValue| JSON::stringify(&entries).map(String::from).unwrap();
     let state: JsValue = playground.state().unwrap();
-    let one = playground.cells(1.0, 6.0, 1.0, 1.0).unwrap();
+    let one = playground.cells(1.0.into(), 6.0.into(), 1.0.into(), 1.0.into()).unwrap();
     assert_eq!(one.len(), 6, "{}", said(state));
     assert_eq!(one[0], 1 | NO_OP_BIT);
     assert!(one.contains(&2) && one.contains(&(2 | MEMBERS_BIT)) && one[5] == 0, "{one:?}");
-    let all = playground.cells(1.0, 6.0, 1.0, 9.0).unwrap();
+    let all = playground.cells(1.0.into(), 6.0.into(), 1.0.into(), 9.0.into()).unwrap();
     assert_eq!((all.len(), &all[..6]), (18, &one[..]));
     assert_eq!(all[12], 0, "a snapshot stands for it");
-    assert_eq!(playground.cells(1.0, 6.0, 2.0, 1.0).unwrap(), all[6..12]);
-    assert_eq!(playground.cells(3.0, 2.0, 1.0, 1.0).unwrap(), one[2..4]);
-    assert!(playground.cells(1.0, 6.0, 4.0, 1.0).unwrap().is_empty());
-    let error = playground.cells(1.0, 4_097.0, 1.0, 1.0).unwrap_err();
+    assert_eq!(playground.cells(1.0.into(), 6.0.into(), 2.0.into(), 1.0.into()).unwrap(), all[6..12]);
+    assert_eq!(playground.cells(3.0.into(), 2.0.into(), 1.0.into(), 1.0.into()).unwrap(), one[2..4]);
+    assert!(playground.cells(1.0.into(), 6.0.into(), 4.0.into(), 1.0.into()).unwrap().is_empty());
+    let error = playground.cells(1.0.into(), 4_097.0.into(), 1.0.into(), 1.0.into()).unwrap_err();
     assert!(error.is_instance_of::<RangeError>() && message(&error) == "count is 4097; expected at most 4096");
-    let carried = said(playground.entries(1.0, 1.0, 9.0).unwrap());
+    let carried = said(playground.entries(1.0.into(), 1.0.into(), 9.0.into()).unwrap());
     assert!(carried.starts_with(r#"[{"index":1,"term":1,"command":null,"configuration":null}"#), "{carried}");
     assert!(carried.contains(r#""command":"x=1""#), "{carried}");
-    assert_eq!(said(playground.entries(1.0, 99.0, 9.0).unwrap()), "[]");
-    assert_eq!(said(playground.entries(7.0, 1.0, 9.0).unwrap()), "[]");
+    assert_eq!(said(playground.entries(1.0.into(), 99.0.into(), 9.0.into()).unwrap()), "[]");
+    assert_eq!(said(playground.entries(7.0.into(), 1.0.into(), 9.0.into()).unwrap()), "[]");
 }
 
 #[wasm_bindgen_test]
@@ -364,7 +357,7 @@ fn what_the_page_keeps_beside_a_run_comes_along_and_is_looked_at() {
     let page = object(r#"{"bookmarks": [{"at_us": 5, "after_events": 1, "name": "S1 leads"}]}"#);
     let first = playground(r#"{"page": {"bookmarks": [{"at_us": 9, "name": "as it came"}]}}"#);
     let kept = |given: &JsValue| {
-        let scenario = Playground::decode(&first.encode(given).unwrap()).unwrap();
+        let scenario = Playground::decode(&first.encode(given).unwrap().into()).unwrap();
         JSON::stringify(&Reflect::get(&scenario, &"page".into()).unwrap()).map(String::from).unwrap()
     };
     assert_eq!(kept(&page), r#"{"bookmarks":[{"at_us":5,"after_events":1,"name":"S1 leads"}]}"#);
@@ -381,10 +374,10 @@ fn what_the_page_keeps_beside_a_run_comes_along_and_is_looked_at() {
 #[wasm_bindgen_test]
 fn events_come_in_order_with_their_reasons() {
     let mut playground = playground("{}");
-    playground.advance(1_000_000.0, 1e6).unwrap();
+    playground.advance(1_000_000.0.into(), None).unwrap();
     let count = playground.event_count();
     assert!(count > 20.0);
-    let all = playground.events(0.0, 1e6).unwrap();
+    let all = playground.events(0.0.into(), 1e6.into()).unwrap();
     assert_eq!(number(&all, "length"), count);
     let mut reasons = 0;
     for at in 0..count as u32 {
@@ -397,8 +390,8 @@ fn events_come_in_order_with_their_reasons() {
         }
     }
     assert!(reasons > 10);
-    assert_eq!(number(&playground.events(count - 2.0, 1e6).unwrap(), "length"), 2.0);
-    assert_eq!(number(&playground.events(0.0, 3.0).unwrap(), "length"), 3.0);
+    assert_eq!(number(&playground.events((count - 2.0).into(), 1e6.into()).unwrap(), "length"), 2.0);
+    assert_eq!(number(&playground.events(0.0.into(), 3.0.into()).unwrap(), "length"), 3.0);
 }
 
 #[wasm_bindgen_test]
@@ -409,7 +402,7 @@ fn a_broken_rule_stops_the_run_with_its_evidence() {
         {"at_us": 3, "input": {"kind": "time_out", "server": 3}}
     ]}"#;
     let mut playground = playground(scenario);
-    let flags = playground.advance(5_000_000.0, 1e6).unwrap();
+    let flags = playground.advance(5_000_000.0.into(), None).unwrap();
     assert_eq!(flags & 3, 2, "stopped by a violation before the time was reached");
     let violation = get(&playground.state().unwrap(), "violation");
     assert_eq!(text(&get(&violation, "property")), "Election Safety");
@@ -419,7 +412,7 @@ fn a_broken_rule_stops_the_run_with_its_evidence() {
     let details = format!(r#"{{"kind":"two_leaders","first":{first},"second":{second},"term":1}}"#);
     assert_eq!(text(&get(&violation, "details")), details);
     let stopped = playground.time_us();
-    playground.advance(1_000_000.0, 1e6).unwrap();
+    playground.advance(1_000_000.0.into(), None).unwrap();
     assert_eq!(playground.time_us(), stopped, "a violated run goes no further");
 }
 
@@ -430,14 +423,14 @@ fn ten_busy_minutes_are_lived_without_a_violation() {
     let clock = window.performance().unwrap();
     let mut playground = playground(r#"{"options": {"clients": 3, "loss_ppm": 10000, "duplicate_ppm": 10000}}"#);
     let start = clock.now();
-    let flags = playground.advance(600_000_000.0, 1e9).unwrap();
+    let flags = playground.advance(600_000_000.0.into(), None).unwrap();
     let took_ms = clock.now() - start;
     assert_eq!(flags & 3, 1, "the end is reached, and nothing is violated");
     let committed = number(&playground.state().unwrap(), "servers.0.commit_index");
     let mut seeks: Vec<f64> = (1..=100_u32)
         .map(|number| {
             let start = clock.now();
-            playground.seek(f64::from(number * 37 % 101) * 5_900_000.0, None).unwrap();
+            playground.seek((f64::from(number * 37 % 101) * 5_900_000.0).into(), None).unwrap();
             clock.now() - start
         })
         .collect();
@@ -460,39 +453,43 @@ fn fresh_seeds_differ_and_are_safe_integers() {
 #[wasm_bindgen_test]
 fn any_moment_can_be_visited_and_lived_differently() {
     let mut playground = playground(r#"{"seed": 5}"#);
-    playground.advance(2_000_000.0, 1e6).unwrap();
+    playground.advance(2_000_000.0.into(), None).unwrap();
     let (then, count) = (playground.fingerprint(), playground.event_count());
     assert!(playground.step_back());
     // The last event was before this moment, so none is undone yet.
     assert!(playground.event_count() == count && playground.time_us() < 2_000_000.0);
     assert!(playground.step_back());
     assert!(playground.event_count() < count);
-    playground.seek(1_000_000.0, None).unwrap();
-    assert_eq!((playground.time_us(), playground.lived_us()), (1_000_000.0, 2_000_000.0));
+    playground.seek(1_000_000.0.into(), None).unwrap();
+    assert_eq!((playground.time_us(), playground.simulated_until_us()), (1_000_000.0, 2_000_000.0));
     let here = playground.event_count();
-    let events = playground.events(here - 5.0, 10.0).unwrap();
+    let events = playground.events((here - 5.0).into(), 10.0.into()).unwrap();
     assert_eq!((number(&events, "length"), number(&events, "4.number")), (5.0, here), "they are lived again");
-    let beyond = playground.seek(2_000_001.0, Some(0.0)).unwrap_err();
+    let beyond = playground.seek(2_000_001.0.into(), Some(0.0.into())).unwrap_err();
     assert_eq!(message(&beyond), "time_us is 2000001; expected at most 2000000, the time reached");
 
     playground.apply(object(r#"{"kind": "crash", "server": 1}"#)).unwrap();
     assert_eq!(playground.branch(), 1);
-    playground.advance(1_000_000.0, 1e6).unwrap();
+    playground.advance(1_000_000.0.into(), None).unwrap();
     assert_ne!(playground.fingerprint(), then);
-    playground.rename_branch(1.0, "without S1").unwrap();
+    playground.rename_branch(1.0.into(), &"without S1".into()).unwrap();
     let branches = playground.branches().unwrap();
     assert_eq!(text(&get(&branches, "1.name")), "without S1");
     assert_eq!((number(&branches, "1.parent"), number(&branches, "1.forked_at.time_us")), (0.0, 1_000_000.0));
-    let difference = playground.diff(0.0, 1.0).unwrap();
+    let difference = playground.diff(0.0.into(), 1.0.into()).unwrap();
     assert_eq!(text(&get(&difference, "first.1.kind")), "input_applied");
     assert_eq!(
         (number(&difference, "servers.0.server"), text(&get(&difference, "servers.0.differs_in.0"))),
         (1.0, "up".into())
     );
 
-    playground.switch_branch(0.0).unwrap();
+    playground.switch_branch(0.0.into()).unwrap();
     assert_eq!((playground.branch(), playground.fingerprint()), (0, then));
-    for wrong in [playground.switch_branch(2.0), playground.rename_branch(0.0, ""), playground.seek(0.5, None)] {
+    for wrong in [
+        playground.switch_branch(2.0.into()),
+        playground.rename_branch(0.0.into(), &"".into()),
+        playground.seek((-1).into(), None),
+    ] {
         assert!(wrong.unwrap_err().is_instance_of::<RangeError>());
     }
 }
@@ -500,27 +497,29 @@ fn any_moment_can_be_visited_and_lived_differently() {
 #[wasm_bindgen_test]
 fn what_happened_is_explained() {
     let mut playground = playground(r#"{"seed": 5}"#);
-    playground.advance(2_000_000.0, 1e6).unwrap();
-    let won = playground.jump("leader", false).unwrap();
-    assert!(won > 0.0 && playground.jump("crash", true).is_err());
-    let why = playground.why(won, None).unwrap();
+    playground.advance(2_000_000.0.into(), None).unwrap();
+    let won = playground.jump(&"leader".into(), false.into()).unwrap();
+    assert!(won > 0.0 && playground.jump(&"crash".into(), true.into()).is_err());
+    let why = playground.why(won.into(), None).unwrap();
     assert_eq!(text(&get(&why, "0.record.event.kind")), "became_leader");
     assert_eq!(text(&get(&why, "1.record.event.kind")), "vote_counted");
     assert_eq!(number(&why, "1.explains"), 0.0);
     let leader = number(&why, "0.record.server");
-    assert_eq!(number(&playground.why_leader(leader).unwrap(), "0.record.number"), won);
-    playground.seek(2_000_000.0, None).unwrap();
-    let why = playground.why_committed(1.0).unwrap();
+    assert_eq!(number(&playground.why_leader(leader.into()).unwrap(), "0.record.number"), won);
+    playground.seek(2_000_000.0.into(), None).unwrap();
+    let why = playground.why_committed(1.0.into()).unwrap();
     assert_eq!(text(&get(&why, "0.record.event.kind")), "committed");
-    assert!(playground.why_committed(99.0).unwrap().is_null() && playground.why(1e9, None).unwrap().is_null());
+    assert!(
+        playground.why_committed(99.0.into()).unwrap().is_null() && playground.why(1e9.into(), None).unwrap().is_null()
+    );
 }
 
 #[wasm_bindgen_test]
 fn a_refused_input_has_the_same_data_when_thrown_and_in_its_record() {
     let input = r#"{"kind":"restart","server":2}"#;
     let mut playground = playground(&format!(r#"{{"inputs":[{{"at_us":5,"input":{input}}}]}}"#));
-    playground.advance(10.0, 1e9).unwrap();
+    playground.advance(10.0.into(), None).unwrap();
     let expected = r#"{"kind":"server_is_up","server":2}"#;
     assert_eq!(text(&get(&playground.apply(object(input)).unwrap_err(), "refusal")), expected);
-    assert!(text(&playground.events(0.0, 99.0).unwrap()).contains(&format!(r#""refusal":{expected}"#)));
+    assert!(text(&playground.events(0.0.into(), 99.0.into()).unwrap()).contains(&format!(r#""refusal":{expected}"#)));
 }

@@ -50,7 +50,7 @@ fn everything_finds_the_shortest_story_that_the_command_finds() {
     let found = shrunk.counterexample().unwrap().unwrap();
     let bytes = Uint8Array::new(&get(&story, "bytes")).to_vec();
     assert_eq!(Scenario::from_bytes(&bytes).unwrap(), found.scenario);
-    let last_step = crate::to_js(&shrunk.actions[6].sentence()).unwrap();
+    let last_step = crate::write::to_js(&shrunk.actions[6].sentence()).unwrap();
     assert_eq!((number(&story, "steps.length"), text(&get(&story, "steps.6"))), (7.0, text(&last_step)));
 }
 

@@ -48,7 +48,7 @@ fn play(playground: &mut Playground, inputs: &[Value]) -> Vec<Server> {
     for input in inputs {
         playground.apply(object(&input.to_string())).unwrap();
     }
-    playground.advance(SETTLE_US, 1e6).unwrap();
+    playground.advance(SETTLE_US.into(), None).unwrap();
     serde_wasm_bindgen::from_value(get(&playground.state().unwrap(), "servers")).unwrap()
 }
 

@@ -44,9 +44,9 @@ fn settings_and_the_input_count_follow_the_current_moment() {
     playground.step();
     let time_us = playground.time_us();
     playground.apply(object(FLAP)).unwrap();
-    playground.advance(1e6, 1e6).unwrap();
+    playground.advance(1e6.into(), None).unwrap();
     for (time_us, events, expected) in [(1e6, 0.0, (1, 1_000)), (time_us, 0.0, (0, 0)), (time_us, 1.0, (1, 1_000))] {
-        playground.seek(time_us, Some(events)).unwrap();
+        playground.seek(time_us.into(), Some(events.into())).unwrap();
         assert_eq!((playground.input_count(), playground.links()[8]), expected);
     }
 }
@@ -55,17 +55,17 @@ fn settings_and_the_input_count_follow_the_current_moment() {
 fn only_a_leader_with_recent_answers_holds_a_lease() {
     let scenario = r#"{"servers":2,"options":{"check_quorum":true,"lease_reads":true}}"#;
     let mut playground = Playground::new(object(scenario)).unwrap();
-    playground.advance(3e6, 1e6).unwrap();
-    let leader = playground.history.world().leader().unwrap().id().0 as usize;
-    let until = playground.lease_until(leader);
+    playground.advance(3e6.into(), None).unwrap();
+    let leader = number(&playground.groups().unwrap(), "0.leader") as u32;
+    let until = playground.lease_until(leader.into()).unwrap();
     assert!(until > 3e6);
-    assert_eq!([0, 3 - leader, 3].map(|other| playground.lease_until(other)), [0.0; 3]);
-    playground.advance(1e6, 1e6).unwrap();
-    assert!(playground.lease_until(leader) > 4e6, "heartbeats renew it");
+    assert_eq!([0, 3 - leader, 3].map(|other| playground.lease_until(other.into()).unwrap()), [0.0; 3]);
+    playground.advance(1e6.into(), None).unwrap();
+    assert!(playground.lease_until(leader.into()).unwrap() > 4e6, "heartbeats renew it");
 
-    playground.seek(3e6, None).unwrap();
-    assert_eq!(playground.lease_until(leader), until, "in the past");
+    playground.seek(3e6.into(), None).unwrap();
+    assert_eq!(playground.lease_until(leader.into()).unwrap(), until, "in the past");
     playground.apply(object(&format!(r#"{{"kind":"pause","server":{leader}}}"#))).unwrap();
-    playground.advance(until - 3e6, 1e6).unwrap();
-    assert_eq!(playground.lease_until(leader), 0.0, "it expires in the new branch");
+    playground.advance((until - 3e6).into(), None).unwrap();
+    assert_eq!(playground.lease_until(leader.into()).unwrap(), 0.0, "it expires in the new branch");
 }

@@ -16,7 +16,7 @@ use wasm_bindgen_test::wasm_bindgen_test;
 use crate::small_result::small_result;
 use crate::state::findings::{RecordedViolationView, VerdictView};
 use crate::tests::text;
-use crate::to_js;
+use crate::write::to_js;
 
 /// JSON that also shows what `JSON.stringify` hides or refuses: `undefined`, a `BigInt`, a `Map` and a typed array.
 fn exact_text(value: &JsValue) -> String {

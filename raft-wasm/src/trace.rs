@@ -4,7 +4,8 @@ use raft_sim::trace::Header;
 use raft_sim::{Moment, Scenario, World};
 use wasm_bindgen::prelude::*;
 
-use crate::{range_error, type_error, whole_number};
+use crate::arguments::whole_number;
+use crate::errors::{range_error, type_error};
 
 /// A run that is lived once more, with all that happens in it written down as `docs/trace.md` has it.
 #[wasm_bindgen]

@@ -5,8 +5,8 @@ use std::rc::Rc;
 use raft_sim::trace::{self, Contents, Input};
 use wasm_bindgen::prelude::*;
 
+use crate::arguments::whole_number;
 use crate::recording::load_error;
-use crate::whole_number;
 
 /// See [`raft_sim::trace::Unpacker`].
 #[wasm_bindgen]

@@ -3,10 +3,11 @@
 use raft_sim::hosted::whatif::{Story, WhatIf, WhatIfSearch};
 use wasm_bindgen::prelude::*;
 
+use crate::arguments::{small_number, whole_number};
+use crate::errors::range_error;
 use crate::hosted::{parse, text};
 use crate::time_slice::TimeSlice;
 use crate::workshop::{Interpreter, broken};
-use crate::{range_error, small_number, whole_number};
 
 /// A changed and an unchanged Raft.
 #[wasm_bindgen]

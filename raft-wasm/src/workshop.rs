@@ -7,8 +7,9 @@ use serde::Serialize;
 use serde_json::{Value, json};
 use wasm_bindgen::prelude::*;
 
+use crate::arguments::{small_number, whole_number};
+use crate::errors::range_error;
 use crate::hosted::{harm_after, parse, read_schedule, text};
-use crate::{range_error, small_number, whole_number};
 
 #[wasm_bindgen]
 extern "C" {

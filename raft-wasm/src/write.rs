@@ -6,9 +6,10 @@ use std::cell::RefCell;
 
 use js_sys::{Array, Object};
 use raft_sim::format::value::{Text, ValueTree};
+use serde::Serialize;
 use wasm_bindgen::prelude::*;
 
-use crate::range_error;
+use crate::errors::range_error;
 use crate::read::SAFE_INTEGER_MAX;
 
 #[wasm_bindgen]
@@ -30,6 +31,11 @@ thread_local! {
     static RECENT: RefCell<Vec<(String, JsValue)>> = const { RefCell::new(Vec::new()) };
     /// In the order of their addresses.
     static KNOWN: RefCell<Vec<Known>> = const { RefCell::new(Vec::new()) };
+}
+
+/// Converts a value to the JavaScript form of its JSON.
+pub(crate) fn to_js(data: &impl Serialize) -> Result<JsValue, JsValue> {
+    value(&ValueTree::of(data).map_err(range_error)?)
 }
 
 /// A value as JavaScript has it: objects for records, null for nothing.

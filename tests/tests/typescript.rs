@@ -3,6 +3,7 @@
 //! `RAFT_BLESS=1 cargo test -p raft-tests --test main typescript::` renews them. The generator reads source files, because
 //! a derive such as ts-rs would add a dependency to raft-core, and raft-wasm's types compile only for WebAssembly.
 
+mod bindings;
 mod declarations;
 mod features;
 mod generator;
@@ -184,10 +185,17 @@ fn the_generated_types_are_up_to_date() {
         let found = read_to_string(root.join(file)).unwrap();
         let (written, _) = found.split_once(MARKER).unwrap_or_else(|| panic!("{file} lacks the line {MARKER}"));
         let expected = format!("{written}{MARKER}{}", Generator::new(&sources, target, &targets, KNOWN).generate());
-        if std::env::var_os("RAFT_BLESS").is_some() {
-            write(root.join(file), &expected).unwrap();
-        } else {
-            assert!(found == expected, "{file} differs from the Rust types; run this test with RAFT_BLESS=1");
-        }
+        check_or_renew(root, file, &expected);
+    }
+    let public_types = read_to_string(root.join(PUBLIC.file)).unwrap();
+    check_or_renew(root, bindings::TARGET.file, &bindings::declarations(&sources, &public_types));
+}
+
+fn check_or_renew(root: &Path, file: &str, expected: &str) {
+    if std::env::var_os("RAFT_BLESS").is_some() {
+        write(root.join(file), expected).unwrap();
+    } else {
+        let found = read_to_string(root.join(file)).unwrap();
+        assert!(found == expected, "{file} differs from the Rust types; run this test with RAFT_BLESS=1");
     }
 }

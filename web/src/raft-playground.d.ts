@@ -253,26 +253,6 @@ export interface RaftPlaygroundEventMap extends Omit<HTMLElementEventMap, 'error
   error: CustomEvent<{ message: string; report: string }>;
 }
 
-/** An event of the run. The other fields depend on `kind`. */
-export interface EventRecord {
-  /** Counted from 1, along its branch from the beginning of the run. */
-  readonly number: number;
-  readonly time_us: number;
-  /** The number of the event that caused it. */
-  readonly cause?: number | null;
-  readonly kind: string;
-  readonly [field: string]: unknown;
-}
-
-// Merges with the declaration below.
-export interface Scenario {
-  /** The location of docs/scenario.schema.json, for editors. It does not affect the run. */
-  $schema?: string;
-}
-
-/** A log segment: a term (one no-op), or a term followed by counts of no-ops, commands and configurations. */
-export type InitialRun = number | readonly [number, ...(number | string | InitialMembers)[]];
-
 /** The target of a membership change: at least one voter, and any learners. */
 export interface MembersWanted {
   voters: readonly number[];
@@ -296,6 +276,28 @@ declare global {
     'raft-playground': RaftPlayground;
   }
 }
+
+// The types from here on also describe the data of the engine, raft-engine.js.
+
+/** An event of the run. The other fields depend on `kind`. */
+export interface EventRecord {
+  /** Counted from 1, along its branch from the beginning of the run. */
+  readonly number: number;
+  readonly time_us: number;
+  /** The number of the event that caused it. */
+  readonly cause?: number | null;
+  readonly kind: string;
+  readonly [field: string]: unknown;
+}
+
+// Merges with the declaration below.
+export interface Scenario {
+  /** The location of docs/scenario.schema.json, for editors. It does not affect the run. */
+  $schema?: string;
+}
+
+/** A log segment: a term (one no-op), or a term followed by counts of no-ops, commands and configurations. */
+export type InitialRun = number | readonly [number, ...(number | string | InitialMembers)[]];
 
 // The rest of this file is generated from the Rust sources by tests/tests/typescript.rs.
 

@@ -111,10 +111,8 @@ impl<'a> Generator<'a> {
                 format!("type {name} ={};", variants.iter().map(line).collect::<String>())
             }
         };
-        format!(
-            "\n{}{about}export {body}\n",
-            if self.target.file == super::PUBLIC.file { "" } else { "// prettier-ignore\n" }
-        )
+        let is_published = [super::PUBLIC.file, super::bindings::TARGET.file].contains(&self.target.file);
+        format!("\n{}{about}export {body}\n", if is_published { "" } else { "// prettier-ignore\n" })
     }
 
     fn variant(&self, of: &Declaration, variant: &Variant, part: Part, indent: Option<&str>) -> String {

@@ -36,9 +36,9 @@ export type RunEngine = Pick<
   | 'time_us'
   | 'event_count'
   | 'events_of_now'
-  | 'lived_us'
+  | 'simulated_until_us'
   | 'state'
-  | 'standing'
+  | 'state_without_logs'
   | 'linearizability'
   | 'groups'
   | 'server'
@@ -146,7 +146,7 @@ export abstract class Run {
 
   /** Up to where the present branch was lived. */
   get livedUs(): number {
-    return this.call('lived_us');
+    return this.call('simulated_until_us');
   }
 
   /** Lets exactly `us` pass, however many events that takes, unless a violation stops it. Returns FLAG bits. */
@@ -166,7 +166,7 @@ export abstract class Run {
 
   /** The state without what takes long in a long run: logs are empty, and there is no fingerprint. */
   standing(): Standing {
-    return this.call('standing');
+    return this.call('state_without_logs');
   }
 
   /** How the clients' history stands. */

@@ -267,7 +267,7 @@ export class Simulation extends Run {
     this.playground.free();
   }
 
-  protected call<K extends keyof Playground>(method: K, ...args: Parameters<Playground[K]>): ReturnType<Playground[K]> {
+  protected call<K extends keyof Playground & string>(method: K, ...args: Parameters<Playground[K]>): ReturnType<Playground[K]> {
     return this.guarded([method, ...args], () => Reflect.apply(this.playground[method], this.playground, args));
   }
 

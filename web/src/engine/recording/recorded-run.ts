@@ -53,7 +53,7 @@ export class RecordedRun extends Run {
     protected memory: { readonly buffer: ArrayBuffer },
   ) {
     super();
-    this.endUs = engine.lived_us();
+    this.endUs = engine.simulated_until_us();
     const { first_event, start_us, clock, origin_us, events, content } = engine.info();
     this.hasLogs = content === 'full';
     // The times of a trace may only count its events, which would then all seem to be at the same time.

@@ -42,7 +42,7 @@ export class StreamWindow {
     this.firstSegment = this.segment = number;
     for (const trace of start.lines) this.take({ us, trace, event: 'begin' });
     recording.extend(us);
-    this.firstUs = recording.lived_us();
+    this.firstUs = recording.simulated_until_us();
     this.startEvents = recording.info().events;
     this.inputs = inputsAt(start).map((input) => ({ us, input }));
   }

@@ -1,0 +1,25 @@
+//! The JavaScript errors for invalid arguments.
+
+use js_sys::{Object, RangeError, Reflect, TypeError};
+use raft_sim::InputError;
+use raft_sim::format::value::FieldError;
+use wasm_bindgen::JsValue;
+
+use crate::write;
+
+pub(crate) fn type_error(error: Box<FieldError>) -> JsValue {
+    refusal(TypeError::new(&error.to_string()).into(), write::value(&InputError::Invalid(error).to_value()))
+}
+
+pub(crate) fn range_error(error: impl ToString) -> JsValue {
+    refusal(RangeError::new(&error.to_string()).into(), Ok(Object::new().into()))
+}
+
+/// Sets the property `refusal`, which distinguishes an error from a bug. `details` is `{kind, ...values}` or empty.
+/// `web/src/engine/refusal.ts` reads it.
+pub(crate) fn refusal(error: JsValue, details: Result<JsValue, JsValue>) -> JsValue {
+    match details.and_then(|details| Reflect::set(&error, &"refusal".into(), &details)) {
+        Ok(_) => error,
+        Err(thrown) => thrown,
+    }
+}

@@ -1,0 +1,48 @@
+//! The types in the signatures of raft-wasm's `Playground`.
+//!
+//! wasm-bindgen embeds them in its declarations, which cannot import the page's files. So this file repeats the element's data
+//! types, and adds those that only the bindings return.
+
+use super::generator::Part::Internal;
+use super::generator::{Generator, Target};
+use super::sources::Sources;
+use super::{KNOWN, MARKER, PUBLIC};
+
+pub(super) const TARGET: Target = Target {
+    file: "raft-wasm/src/playground/types.d.ts",
+    types: &[
+        ("raft-core/src/configuration.rs", Internal, "Tally Majority"),
+        ("raft-core/src/event.rs", Internal, "Event=Decision"),
+        ("raft-core/src/rule.rs", Internal, "Rule"),
+        ("raft-core/src/types.rs", Internal, "EntryId"),
+        ("raft-sim/world/src/checkers/harm/kind.rs", Internal, "Harm HarmKind"),
+        ("raft-sim/world/src/checkers/client_history/recent.rs", Internal, "UserRequest"),
+        ("raft-sim/world/src/history/diff.rs", Internal, "Difference"),
+        ("raft-sim/world/src/history/marks.rs", Internal, "TimelineMark"),
+        ("raft-sim/world/src/history/lead_changes.rs", Internal, "LeadChange"),
+        ("raft-sim/world/src/partition/groups.rs", Internal, "Group VoterCount Outlook"),
+        ("raft-sim/world/src/partition/stroke.rs", Internal, "Stroke"),
+        ("raft-sim/world/src/world/reading/steps.rs", Internal, "Step=ReceiverStep"),
+        ("raft-wasm/src/state.rs", Internal, "LogFactsView=LogFacts"),
+        ("raft-wasm/src/state/message.rs", Internal, "ReadingView=MessageReading ReceptionView=Reception"),
+    ],
+    fields: &[
+        ("ContentView.fields", "Readonly<Record<string, unknown>>"),
+        ("ReadingView.fields", "Readonly<Record<string, unknown>>"),
+    ],
+};
+
+/// wasm-bindgen gives each class `[Symbol.dispose]`, which only this library declares.
+const HEAD: &str = r#"/// <reference lib="esnext.disposable" />
+// The data types of `Playground`. This is one long file because tests/tests/typescript.rs generates it.
+"#;
+
+/// In the element's declarations, the data types follow this line.
+const DATA_TYPES_START: &str = "// The types from here on also describe the data of the engine, raft-engine.js.\n";
+
+/// The whole file. `public_types` is the text of the element's declarations.
+pub(super) fn declarations(sources: &Sources, public_types: &str) -> String {
+    let (_, data_types) = public_types.split_once(DATA_TYPES_START).unwrap();
+    let own_types = Generator::new(sources, &TARGET, &[&PUBLIC, &TARGET], KNOWN).generate();
+    [HEAD, &data_types.replace(&format!("{MARKER}\n"), ""), &own_types].concat()
+}
