@@ -11,6 +11,7 @@ import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { wholeScript, widgetModule } from './bundling/classic.mjs';
 import { buildDocuments } from './site/documents.mjs';
+import { buildEngine } from './bundling/engine-module.mjs';
 import { MODULES } from './bundling/engine-plugin.mjs';
 import { buildEssays } from './site/essay.mjs';
 import { buildFigure } from './bundling/figure.mjs';
@@ -102,6 +103,7 @@ if (onlyEssay) {
 // go-toolchain.mjs writes the folder go/, possibly at the same time.
 for (const name of await readdir(out)) if (name !== 'go') await rm(join(out, name), { recursive: true });
 const { entry, page, frame, outputs, wasm } = await buildSite(pkg, out, { starter });
+await buildEngine(pkg, out);
 await buildHeader(out);
 await writeSearchIndexes(out);
 await buildFigure(pkg, out);

@@ -1,13 +1,12 @@
 // Runs a cluster in Node.js, without a browser: the same WebAssembly that the page runs, and the same run.
 //   cargo xtask build && node examples/node/run.mjs [SEED]
-import { readFileSync } from 'node:fs';
-import { Playground, initSync } from '../../web/pkg/raft_wasm.js';
+import init, { Playground } from '../../dist/raft-engine.js';
 
 const MS = 1000; // times are virtual microseconds
 const TIMEOUT_MS = 60_000;
 const LEADER = 4; // a bit of what `step` returns: a server began to lead
 
-initSync({ module: readFileSync(new URL('../../web/pkg/raft_wasm_bg.wasm', import.meta.url)) });
+await init();
 
 // docs/scenario.md lists all fields. An invalid field throws an error that names it.
 const cluster = new Playground({ servers: 5, seed: Number(process.argv[2] ?? 1) });
@@ -20,7 +19,7 @@ function say(text) {
 function nextLeader() {
   while (cluster.time_us() < TIMEOUT_MS * MS) {
     if ((cluster.step() & LEADER) === 0) continue;
-    const leaders = cluster.standing().servers.filter(({ up, role }) => up && role === 'leader');
+    const leaders = cluster.state_without_logs().servers.filter(({ up, role }) => up && role === 'leader');
     const { id, current_term } = leaders.reduce((a, b) => (a.current_term > b.current_term ? a : b));
     say(`S${id} leads term ${current_term}`);
     return id;
@@ -30,7 +29,7 @@ function nextLeader() {
 
 const first = nextLeader();
 cluster.apply({ kind: 'propose', value: 'x=1' });
-cluster.advance(1000 * MS, Number.MAX_SAFE_INTEGER);
+cluster.advance(1000 * MS);
 const { commit_index, store } = cluster.server(first);
 say(`S${first} has committed up to index ${commit_index}, and holds ${JSON.stringify(store)}`);
 cluster.apply({ kind: 'crash', server: first });

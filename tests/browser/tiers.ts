@@ -20,6 +20,7 @@ const FIRST_TIER: Table = {
   diagram: ['a message is a line from'],
   grid: ['an entry that is clicked'],
   menus: ['a server is paused by its menu'],
+  minimal: ALL,
   places: ALL,
   readme: ALL,
   recordings: ['a pasted trace opens'],

@@ -15,6 +15,8 @@ import { shared, web } from './settings.mjs';
 
 /** The builds that contain their engine, and the figure's frame, which runs one of them. No page of the site needs them to open. */
 const SEPARATE = /^raft-(playground|figure)\.(.+\.)?(html|iife\.js|widget\.js|render\.js|frame\.js|pages\.css)$|^figure\.html$/;
+/** The engine's module and its example. The first visit does not need them either. */
+const FOR_PROGRAMMERS = /^(raft-engine\.js|package\.json|minimal\.\w+)$/;
 
 /** @param {object} build What site-files.ts declares. */
 const workerScript = (build) =>
@@ -29,7 +31,7 @@ const workerScript = (build) =>
 /** @param {string} out @param {Record<string, import('../src/storage/offline/site-files').Part>} parts The first visit caches every other file of the pages. */
 export async function serviceWorker(out, parts) {
   const names = (await readdir(out)).filter((name) => /\.(html|css|js|json|wasm)$/.test(name) && name !== 'service-worker.js').sort();
-  const separate = names.filter((name) => SEPARATE.test(name));
+  const separate = names.filter((name) => SEPARATE.test(name) || FOR_PROGRAMMERS.test(name));
   const later = new Set([...separate, ...Object.values(parts).flatMap(({ files }) => files)]);
   const build = { firstVisit: names.filter((name) => !later.has(name)), parts, separate };
   // A worker whose installation fails deletes its cache, so two different workers must not share one.

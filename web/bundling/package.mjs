@@ -22,6 +22,7 @@ const manifest = (wasm) => ({
   type: 'module',
   exports: {
     '.': { types: './raft-playground.d.ts', default: './raft-playground.js' },
+    './engine': { types: './raft-engine.d.ts', default: './raft-engine.js' },
     './iife': { types: './raft-playground.iife.d.ts', default: `./${WHOLE}` },
     './widget': { types: './raft-playground.widget.d.ts', default: './raft-playground.widget.js' },
     './figure': { types: './raft-figure.d.ts', default: './raft-figure.js' },
@@ -74,6 +75,7 @@ For other bundlers, import the self-contained \`raft-playground/iife\`. Without 
 | --- | --- |
 | \`raft-playground.iife.js\` | classic script with the WebAssembly inlined, for pages without modules, such as local files |
 | \`raft-playground.late.iife.js\`, \`raft-playground.zh-Hans.iife.js\` | further features and Chinese; the classic script loads them from its folder on demand |
+| \`raft-playground/engine\` | the simulator without a user interface, for browsers and Node.js; \`minimal.js\` is an example, and \`raft-engine.d.ts\` documents it |
 | \`raft-playground/widget\` | module for anywidget |
 | \`raft-playground/markdown-it\`, \`raft-playground/remark\`, \`raft-playground/marp\` | plugins that turn a fenced \`raft\` block into a figure, for VitePress, MDX and Marp; see \`manual/notes.html\` |
 | \`raft-playground/render\` | \`render(text)\` returns a block's HTML and SVG, without a browser |

@@ -100,6 +100,7 @@ const EXCEPTIONS: Readonly<Record<string, readonly (readonly [literal: string | 
   'site/catalogue/assemble.ts': [[/ has no name; /, 'an error of the build']],
   'site/catalogue/sources.ts': [[/ has no (title|answer); /, 'an error of the build']],
   'site/essay/markdown.ts': [[/^(line \$|Expected a title)/, 'an error of the build, for the essay’s author']],
+  'build/engine.ts': [[/./, 'errors for programmers, in English like those of raft-wasm']],
   'build/notes/markdown-it.ts': [[/^(line |\$\{placeOf)/, 'the place of an error in a build']],
   'build/notes/remark.ts': [[/^line /, 'the place of an error in a build']],
   'build/essay/reading.ts': [[/^<script src=/, 'a line of HTML to copy']],

@@ -1,17 +1,17 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { cpSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { after, test } from 'node:test';
-import { PKG } from './engine-package';
 
-// The example names web/pkg by a relative path, so it runs in a copy of that layout.
+const DIST = resolve(process.env['RAFT_TEST_DIST'] ?? '../dist');
+
+// The example names dist/ by a relative path, so it runs in a copy of that layout.
 const root = mkdtempSync(join(tmpdir(), 'raft-playground-example-'));
 after(() => rmSync(root, { recursive: true }));
-writeFileSync(join(root, 'package.json'), '{ "type": "module" }');
 cpSync('../examples/node', join(root, 'examples/node'), { recursive: true });
-for (const name of ['raft_wasm.js', 'raft_wasm_bg.wasm']) cpSync(join(PKG, name), join(root, 'web/pkg', name), { dereference: true });
+symlinkSync(DIST, join(root, 'dist'), 'junction');
 
 function run(...words: string[]): string[] {
   return execFileSync(process.execPath, [join(root, 'examples/node/run.mjs'), ...words], { encoding: 'utf8' }).trim().split('\n');

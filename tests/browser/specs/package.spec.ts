@@ -3,12 +3,12 @@ import { execFile } from 'node:child_process';
 import { cp, mkdir, mkdtemp, readFile, readdir, realpath, rm, symlink, writeFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
-import { dirname, join, resolve } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { pathToFileURL } from 'node:url';
 import { compile } from '@mdx-js/mdx';
 import type { Page } from '@playwright/test';
-import { build, createServer } from 'vite';
+import { build, createLogger, createServer } from 'vite';
 import { captionsIn, fenceCases } from '../fences';
 import { serveFolders } from '../folder';
 import { expect, Playground, type RaftPlayground, test as onPage } from '../page';
@@ -19,6 +19,8 @@ const DIST = resolve(import.meta.dirname, '..', process.env['RAFT_TEST_DIST'] ??
 const shell = process.platform === 'win32';
 /** The compiler of these tests; the project has its own settings. */
 const TSC = join(dirname(createRequire(import.meta.url).resolve('typescript/package.json')), 'bin/tsc');
+
+const ENGINE_README = join(ROOT, 'raft-wasm/README.md');
 
 const MAIN = `import { type ClusterState, RaftPlayground } from 'raft-playground';
 
@@ -71,8 +73,8 @@ const test = onPage.extend<object, { project: string }>({
 // One after the other, with one project for all: packing and installing takes longer than most of them.
 test.describe.configure({ mode: 'default' });
 
-const tsc = async (project: string, file: string, resolution: 'bundler' | 'nodenext'): Promise<string> => {
-  const options = ['--noEmit', '--pretty', 'false', '--strict', '--target', 'es2022', '--lib', 'es2022,dom,dom.iterable', '--types', ''];
+const tsc = async (project: string, file: string, resolution: 'bundler' | 'nodenext', lib = 'es2022,dom,dom.iterable'): Promise<string> => {
+  const options = ['--noEmit', '--pretty', 'false', '--strict', '--target', 'es2022', '--lib', lib, '--types', ''];
   const module = resolution === 'bundler' ? 'esnext' : 'nodenext';
   return run(process.execPath, [TSC, ...options, '--module', module, '--moduleResolution', resolution, file], { cwd: project }).then(
     () => '',
@@ -162,6 +164,80 @@ test('a figure has types, imports without a browser, and runs after Vite has bui
   await page.goto('https://figure.example/dist/index.html');
   await expect(page.locator('.drawing')).toHaveAccessibleName(/S1 leads/);
   expect(asked.filter((path) => path.endsWith('.html')), 'a bundle looks for no Playground').toEqual(['/dist/index.html']);
+});
+
+/** Writes the example of raft-wasm's README into a new folder. Returns that, and the output that the example's comments promise. */
+async function engineExample(project: string): Promise<{ root: string; output: string[] }> {
+  const [, example = ''] = /```js\n([^]*?)```/.exec(await readFile(ENGINE_README, 'utf8')) ?? [];
+  const root = await mkdtemp(join(project, 'engine-'));
+  for (const name of ['main.ts', 'main.js']) await writeFile(join(root, name), example);
+  await writeFile(join(root, 'index.html'), html('./main.ts'));
+  const output = [...example.matchAll(/^printValues\(\); \/\/ (.*)/gm)].map(([, line = '']) => line);
+  expect(output).toHaveLength(2);
+  return { root, output };
+}
+
+async function expectPrinted(page: Page, address: string, output: string[]): Promise<void> {
+  const printed: string[] = [];
+  page.on('console', (message) => message.type() !== 'debug' && printed.push(message.text()));
+  await page.goto(address);
+  await expect.poll(() => printed).toEqual(output);
+  await page.goto('about:blank');
+}
+
+const ENGINE_MISTAKES = `
+// @ts-expect-error
+cluster.state().servrs;
+// @ts-expect-error
+cluster.groups()[0]?.outlok;
+// @ts-expect-error
+cluster.apply({ kind: 'explode' });
+// @ts-expect-error
+new Playground({ sevrers: 3 });
+// @ts-expect-error
+cluster.advance('1');
+new Playground(Playground.decode(new Playground().encode()));
+`;
+
+test("the engine's types accept its README and refuse mistakes, also without the DOM", async ({ project }) => {
+  const { root } = await engineExample(project);
+  const example = await readFile(join(root, 'main.ts'), 'utf8');
+  await writeFile(join(root, 'typed.ts'), `declare const console: { log(text: string): void };\n${example}${ENGINE_MISTAKES}`);
+  for (const resolution of ['bundler', 'nodenext'] as const)
+    for (const lib of ['es2022', 'es2022,dom']) expect(await tsc(root, 'typed.ts', resolution, lib)).toBe('');
+});
+
+test('the engine runs its README in Node.js, and names a missing init', async ({ project }) => {
+  const { root, output } = await engineExample(project);
+  expect(await run(process.execPath, ['main.js'], { cwd: root })).toEqual({ stdout: `${output.join('\n')}\n`, stderr: '' });
+  const withEngine = (script: string) => outputOf(root, `import init, { Playground } from 'raft-playground/engine'; ${script}`);
+  await expect(withEngine('new Playground()')).rejects.toThrow(/Error: The engine is not loaded. Call `await init\(\)` first/);
+  const retry = "await init('missing.wasm').catch(({ code }) => console.log(code)); await init(); console.log(new Playground().state().servers[0].role)";
+  expect(await withEngine(retry)).toBe('ENOENT\nfollower');
+});
+
+test('the engine runs its README after Vite has built it', async ({ page, project }) => {
+  const { root, output } = await engineExample(project);
+  const warnings: string[] = [];
+  const customLogger = { ...createLogger('warn'), warn: (text: string) => warnings.push(text), warnOnce: (text: string) => warnings.push(text) };
+  await build({ root, base: './', logLevel: 'warn', customLogger, build: { target: 'es2022' } });
+  expect(warnings).toEqual([]);
+  expect((await readdir(join(root, 'dist/assets'))).map((name) => name.split('-')[0])).toEqual(['index', 'raft_wasm_bg']);
+  await serveFolders(page, 'https://engine.example', { '/': root });
+  await expectPrinted(page, 'https://engine.example/dist/index.html', output);
+});
+
+test("the engine runs its README in Vite's development server", async ({ page, project }) => {
+  const { root, output } = await engineExample(project);
+  const entries = [`${basename(root)}/index.html`];
+  const port = 20_000 + Math.floor(Math.random() * 20_000);
+  const server = await createServer({ root: project, logLevel: 'warn', optimizeDeps: { entries, force: true }, server: { port, host: '127.0.0.1' } });
+  try {
+    await server.listen();
+    await expectPrinted(page, `${server.resolvedUrls?.local[0]}${entries[0]}`, output);
+  } finally {
+    await server.close();
+  }
 });
 
 test('Vite serves it while a page is being written', async ({ page, project }) => {
