@@ -21,8 +21,7 @@ pub struct Evaluator {
 impl Evaluator {
     /// Prepares the replay of a scenario object.
     ///
-    /// # Errors
-    /// `TypeError` if the object is not a scenario, `RangeError` if a value is out of range.
+    /// @throws `TypeError` if the object is not a scenario, `RangeError` if a value is out of range.
     #[wasm_bindgen(constructor)]
     pub fn new(scenario: &JsValue) -> Result<Self, JsValue> {
         let scenario = tree(scenario).and_then(Scenario::read_from).map_err(type_error)?;
@@ -34,8 +33,7 @@ impl Evaluator {
     ///
     /// Returns `undefined` if `max_steps` steps did not reach that moment. Call it again to continue.
     ///
-    /// # Errors
-    /// `TypeError` if the expression does not parse, `RangeError` unless all numbers are whole and 0 to 2^53 - 1.
+    /// @throws `TypeError` if the expression does not parse.
     pub fn holds(
         &mut self,
         expression: &str,
@@ -43,9 +41,9 @@ impl Evaluator {
         events: f64,
         max_steps: f64,
     ) -> Result<Option<bool>, JsValue> {
-        let expression = Expression::parse(expression).map_err(|mut wrong| {
-            "expression".clone_into(&mut wrong.field);
-            type_error(wrong)
+        let expression = Expression::parse(expression).map_err(|mut error| {
+            "expression".clone_into(&mut error.field);
+            type_error(error)
         })?;
         let target = Moment { time_us: whole_number(time_us, "time_us")?, events: small_number(events, "events")? };
         let max_steps = whole_number(max_steps, "max_steps")?;
@@ -53,12 +51,12 @@ impl Evaluator {
             self.replay = self.start.clone();
         }
         self.target = target;
-        let is_there = self.replay.advance_to(target, max_steps);
-        // Only a run that has played on has a moment after its violation.
+        let has_reached_target = self.replay.advance_to(target, max_steps);
+        // The target is after the violation, so the original run must have continued with `play_on`.
         if self.replay.world().is_stopped() && self.replay.world().now().0 < target.time_us {
             self.replay.continue_after_violation();
             return Ok(None);
         }
-        Ok(is_there.then(|| self.replay.holds(&expression)))
+        Ok(has_reached_target.then(|| self.replay.holds(&expression)))
     }
 }

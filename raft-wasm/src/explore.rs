@@ -1,4 +1,4 @@
-//! Searches, for a worker: in a module of its own, compiled for speed, since few who see the page ever search.
+//! The searches for violations. They run in a worker, in a module that is compiled for speed and loaded on demand.
 
 use js_sys::{RangeError, TypeError};
 use raft_sim::explore::{
@@ -14,22 +14,22 @@ use crate::read::tree;
 use crate::small_result::small_result;
 use crate::time_slice::TimeSlice;
 
-/// A search for a violation, step by step and in any order ([`raft_sim::explore`]).
+/// A random search for a violation. Its runs are grouped into numbered epochs, which can run in any order.
 #[wasm_bindgen]
 pub struct Explorer {
     search: Search,
-    /// The latest epoch that was lived: its stories are mostly what is asked for next.
+    /// The latest epoch. It is cached because the next call usually requests one of its counterexamples.
     latest: Option<Epoch>,
 }
 
-/// What an epoch came to.
+/// The result of an epoch.
 #[derive(Serialize)]
 struct EpochView {
     number: u64,
     strategy: &'static str,
     runs: u64,
     actions: u64,
-    /// How many states were told apart; counted only where the strategy rests on it.
+    /// The number of distinct states. Only the coverage strategy counts them.
     states: u64,
     found: Vec<FoundView>,
 }
@@ -37,13 +37,13 @@ struct EpochView {
 #[derive(Serialize)]
 struct FoundView {
     run: u64,
-    /// The property that is violated.
+    /// The violated property.
     property: Option<&'static str>,
-    /// How many steps it took, before it is made short.
+    /// The number of steps before shrinking.
     steps: u32,
 }
 
-/// A find made short, to be played.
+/// A shrunk counterexample that the page can play.
 #[derive(Serialize)]
 struct StoryView {
     property: Option<&'static str>,
@@ -54,28 +54,24 @@ struct StoryView {
     steps: Vec<Sentence>,
     step_us: u64,
     ends_us: u64,
-    /// How many runs were tried to make it so short.
+    /// The number of runs that the shrinker tried.
     replays: u64,
 }
 
 #[wasm_bindgen]
 impl Explorer {
-    /// A search from what is asked of it, such as `{ seed: 1, rules_off: ["one_vote_per_term"] }`.
+    /// Creates a search from a request such as `{ seed: 1, rules_off: ["one_vote_per_term"] }`.
     ///
-    /// # Errors
-    /// `TypeError` when the object asks for nothing that there is, `RangeError` when a value is out of its range.
+    /// @throws `TypeError` for an unknown field or a wrong type, `RangeError` for a value out of range.
     #[wasm_bindgen(constructor)]
-    pub fn new(ask: &JsValue) -> Result<Self, JsValue> {
-        let ask =
-            tree(ask).and_then(SearchRequest::read_from).map_err(|error| request_error(&error, TypeError::new))?;
-        Ok(Self { search: ask.search().map_err(|error| request_error(&error, RangeError::new))?, latest: None })
+    pub fn new(request: &JsValue) -> Result<Self, JsValue> {
+        let request =
+            tree(request).and_then(SearchRequest::read_from).map_err(|error| request_error(&error, TypeError::new))?;
+        Ok(Self { search: request.search().map_err(|error| request_error(&error, RangeError::new))?, latest: None })
     }
 
-    /// Lives the runs of an epoch: 64, or fewer when ten of them found something. It rests on nothing but the search and this
-    /// number.
-    ///
-    /// # Errors
-    /// `RangeError` unless it is a whole number from 0 to 2^53 - 1.
+    /// Simulates the 64 runs of an epoch, and stops early after ten counterexamples.
+    /// The result depends only on the request and `number`.
     pub fn epoch(&mut self, number: f64) -> Result<JsValue, JsValue> {
         let number = whole_number(number, "number")?;
         let epoch = self.search.epoch(number).map_err(range_error)?;
@@ -90,10 +86,8 @@ impl Explorer {
         view
     }
 
-    /// Makes one of an epoch's finds short, by its place among them; null when there is none, or it cannot be given times.
-    ///
-    /// # Errors
-    /// `RangeError` unless both are whole numbers from 0 to 2^53 - 1.
+    /// Shrinks the counterexample at index `at` of an epoch's `found`.
+    /// Null if there is none, or if its steps cannot be replayed as a timed scenario.
     pub fn story(&mut self, epoch: f64, at: f64) -> Result<JsValue, JsValue> {
         let (number, at) = (whole_number(epoch, "epoch")?, small_number(at, "at")? as usize);
         let epoch = match self.latest.take().filter(|latest| latest.number == number) {
@@ -106,77 +100,70 @@ impl Explorer {
     }
 }
 
-/// A search that tries everything in a small world, piece by piece.
+/// An exhaustive, breadth-first search of a small cluster, which runs in slices.
 #[wasm_bindgen]
 pub struct Everything {
-    pieces: IncrementalSearch,
+    search: IncrementalSearch,
 }
 
-/// How far it came.
+/// The progress of an exhaustive search.
 #[derive(Serialize)]
-struct CameView {
-    /// Up to how many steps everything was tried.
+struct ProgressView {
+    /// The number of steps up to which all runs were checked.
     depth: u32,
-    /// How many states there were, each counted as often as it was come to.
+    /// The number of states visited, including repeated visits.
     all: u64,
-    /// How many of them were different.
+    /// The number of distinct states.
     unique: u64,
-    /// Of the states from which the next step leads further, how many were tried, and how many there are.
+    /// The number of expanded states at `depth`, and the number of all states at that depth.
     beyond: (u64, u64),
     bytes: u64,
-    /// Why it ended; null while it can go on.
+    /// The reason why the search ended; null while it can continue.
     ended: Option<Ended>,
-    /// The property that is violated.
+    /// The violated property.
     property: Option<&'static str>,
 }
 
-/// The most bytes that the states may take: what moves to a larger place needs both meanwhile, and the linker gives 256 MiB to all.
+/// The memory limit for states, in bytes. The module has 256 MiB, and a growing table briefly needs its old and new buffers.
 const MEMORY_MAX: u64 = 160_000_000;
 
 #[wasm_bindgen]
 impl Everything {
-    /// A search from its bounds, such as `{ servers: 3, terms: 2, depth: 12, rules_off: ["one_vote_per_term"] }`.
+    /// Creates a search from bounds such as `{ servers: 3, terms: 2, depth: 12, rules_off: ["one_vote_per_term"] }`.
     ///
-    /// # Errors
-    /// `TypeError` when the object asks for nothing that there is, `RangeError` when a value is out of its range.
+    /// @throws `TypeError` for an unknown field or a wrong type, `RangeError` for a value out of range.
     #[wasm_bindgen(constructor)]
     pub fn new(bounds: &JsValue) -> Result<Self, JsValue> {
         let bounds = tree(bounds).and_then(Bounds::read_from).map_err(type_error)?;
         if bounds.memory > MEMORY_MAX {
             return Err(range_error(format!("memory is {}; expected at most {MEMORY_MAX}", bounds.memory)));
         }
-        Ok(Self { pieces: IncrementalSearch::new(bounds).map_err(range_error)? })
+        Ok(Self { search: IncrementalSearch::new(bounds).map_err(range_error)? })
     }
 
     /// Expands at most `chunks` chunks of 256 states, and returns the progress. It stops early at the end of a level, and
     /// after the first chunk that ends `max_ms` or more into the call.
-    ///
-    /// # Errors
-    /// `RangeError` unless `chunks` is a whole number from 0 to 2^53 - 1.
     pub fn go_on(&mut self, chunks: f64, max_ms: Option<f64>) -> Result<JsValue, JsValue> {
         let slice = TimeSlice::start(max_ms.unwrap_or(f64::INFINITY));
         for _ in 0..small_number(chunks, "chunks")? {
-            self.pieces.advance(1);
-            let (expanded_in_level, _) = self.pieces.tally().beyond;
-            if expanded_in_level == 0 || self.pieces.ended().is_some() || !slice.has_time_left() {
+            self.search.advance(1);
+            let (expanded_in_level, _) = self.search.tally().beyond;
+            if expanded_in_level == 0 || self.search.ended().is_some() || !slice.has_time_left() {
                 break;
             }
         }
-        let Tally { depth, beyond, all, unique, bytes } = self.pieces.tally();
-        let property = self.pieces.violation().and_then(|found| found.property).map(raft_sim::Property::name);
-        small_result(&CameView { depth, all, unique, beyond, bytes, ended: self.pieces.ended(), property })
+        let Tally { depth, beyond, all, unique, bytes } = self.search.tally();
+        let property = self.search.violation().and_then(|found| found.property).map(raft_sim::Property::name);
+        small_result(&ProgressView { depth, all, unique, beyond, bytes, ended: self.search.ended(), property })
     }
 
-    /// What it has found that violates a property, to be played; null when there is nothing, or it cannot be given times.
-    ///
-    /// # Errors
-    /// None: what violates something can be lived again.
+    /// The counterexample. Null if there is none, or if its steps cannot be replayed as a timed scenario.
     pub fn story(&self) -> Result<JsValue, JsValue> {
-        self.pieces.violation().as_ref().map_or(Ok(JsValue::NULL), story)
+        self.search.violation().as_ref().map_or(Ok(JsValue::NULL), story)
     }
 }
 
-/// A find with times; null when it cannot be given any.
+/// Converts a counterexample to a timed scenario with its sentences; null if that is impossible.
 fn story(shrunk: &Shrunk) -> Result<JsValue, JsValue> {
     let Some((story, description)) = shrunk.described_counterexample().map_err(range_error)? else {
         return Ok(JsValue::NULL);

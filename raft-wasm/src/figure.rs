@@ -12,7 +12,7 @@ use crate::errors::{range_error, refusal};
 use crate::read::tree;
 use crate::small_result::small_result;
 
-/// The runs of one tag.
+/// The simulated runs of one `<raft-figure>` tag.
 #[wasm_bindgen]
 pub struct Figure(figure::Figure);
 
@@ -20,8 +20,7 @@ pub struct Figure(figure::Figure);
 impl Figure {
     /// A figure from an object of attributes. `scenario` is undefined, a scenario object, or the bytes of a link.
     ///
-    /// # Errors
-    /// `TypeError` whose `refusal` is the [`Mistake`].
+    /// @throws `TypeError` whose `refusal` describes the mistake.
     #[wasm_bindgen(constructor)]
     pub fn new(attributes: &Object, scenario: &JsValue, timeout_ms: Option<u32>) -> Result<Self, JsValue> {
         let mut tag = Tag::default();
@@ -38,21 +37,20 @@ impl Figure {
                 Some(bytes) => Scenario::from_bytes(&bytes.to_vec()),
                 None => tree(scenario).and_then(Scenario::read_from),
             };
-            tag.scenario = Some(read.map_err(|error| thrown(&Mistake::of_field(tag.source(), &error)))?);
+            tag.scenario = Some(read.map_err(|error| mistake_error(&Mistake::of_field(tag.source(), &error)))?);
         }
-        figure::Figure::new(&tag).map(Self).map_err(|mistake| thrown(&mistake))
+        figure::Figure::new(&tag).map(Self).map_err(|mistake| mistake_error(&mistake))
     }
 
     /// The attributes of a `raft` block, as pairs of name and value.
     ///
-    /// # Errors
-    /// `TypeError` whose `refusal` is the [`Mistake`].
+    /// @throws `TypeError` whose `refusal` describes the mistake.
     pub fn block(text: &str) -> Result<JsValue, JsValue> {
-        let block = Block::parse(text).map_err(|mistake| thrown(&mistake))?;
+        let block = Block::parse(text).map_err(|mistake| mistake_error(&mistake))?;
         small_result(&block.attributes.into_iter().map(|(name, value)| vec![name, value]).collect::<Vec<_>>())
     }
 
-    /// The line of a block, from 1, for the `attribute` and the `line` of a mistake.
+    /// Converts the `attribute` and `line` of a mistake to a line number of the whole block, from 1.
     #[must_use]
     pub fn line_in_block(text: &str, attribute: &str, line: Option<u32>) -> u32 {
         Block::parse(text).map_or_else(|mistake| mistake.line.unwrap_or(1), |block| block.line_of(attribute, line))
@@ -70,23 +68,17 @@ impl Figure {
         scenes::names().collect::<Vec<_>>().join(", ")
     }
 
-    /// What is constant about the figure.
-    ///
-    /// # Errors
-    /// None for a valid figure.
+    /// The parts of the figure that do not change over time.
     pub fn outline(&self) -> Result<JsValue, JsValue> {
         small_result(self.0.outline())
     }
 
-    /// What to draw.
-    ///
-    /// # Errors
-    /// None for a valid figure.
+    /// The picture of the current moment, as data.
     pub fn moment(&self) -> Result<JsValue, JsValue> {
         small_result(&self.0.moment())
     }
 
-    /// The bytes of a link to one of the runs; none for a run that the Playground cannot open.
+    /// The bytes of a link to one of the runs. Empty for a run that the Playground cannot open.
     #[must_use]
     pub fn link(&self, run: usize) -> Vec<u8> {
         self.0.scenario(run).and_then(|scenario| scenario.to_bytes().ok()).unwrap_or_default()
@@ -97,10 +89,7 @@ impl Figure {
         self.0.restart();
     }
 
-    /// Goes to a time.
-    ///
-    /// # Errors
-    /// `RangeError` unless it is a whole number from 0 to 2^53 - 1.
+    /// Goes to a time, in microseconds.
     pub fn go_to(&mut self, us: f64) -> Result<(), JsValue> {
         whole_number(us, "us").map(|us| self.0.go_to(us))
     }
@@ -110,17 +99,17 @@ impl Figure {
         self.0.go_to_step(step);
     }
 
-    /// Goes to the moment of a still picture, and returns its step if it is one.
+    /// Goes to the moment that a still picture shows. Returns its step, or `undefined` if it is not a step.
     pub fn go_to_telling_moment(&mut self) -> Option<usize> {
         self.0.go_to_telling_moment()
     }
 
-    /// Gives the input that the controls invite.
+    /// Applies a typical input of the figure's controls, for a picture or a film.
     pub fn demonstrate(&mut self) {
         self.0.demonstrate();
     }
 
-    /// Goes on until the cluster has settled.
+    /// Simulates until a leader reaches a quorum and the cluster is quiet.
     pub fn settle(&mut self) {
         self.0.settle();
     }
@@ -128,8 +117,7 @@ impl Figure {
     /// Applies the input of a control. `number` is the server of `crash`, or the position of `wall`.
     /// For `cut`, `number` and `other` are the ends of the link.
     ///
-    /// # Errors
-    /// `RangeError` for another control than these three, `crash-leader`, `write` and `destroy`.
+    /// @throws `RangeError` unless `control` is `crash-leader`, `crash`, `cut`, `write`, `destroy` or `wall`.
     pub fn act(&mut self, control: &str, number: u32, other: u32) -> Result<(), JsValue> {
         self.0.act(match control {
             "crash-leader" => Action::CrashLeader,
@@ -148,6 +136,6 @@ impl Figure {
     }
 }
 
-fn thrown(mistake: &Mistake) -> JsValue {
+fn mistake_error(mistake: &Mistake) -> JsValue {
     refusal(TypeError::new(mistake.attribute).into(), small_result(mistake))
 }

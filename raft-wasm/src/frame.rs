@@ -1,5 +1,4 @@
-//! Fills the records that the page reads in every frame. The vectors are kept and reused: once they have grown, a frame
-//! allocates nothing.
+//! Fills the records that the page reads in every frame. The vectors are reused, so most frames allocate nothing.
 
 #[cfg(any(test, feature = "trace"))]
 pub(crate) mod recorded;
@@ -10,11 +9,12 @@ use raft_core::{
 };
 use raft_sim::{Fate, HELD_TIMER_US_MIN, InFlight, Link, Node, Stops, Wall, World, WorldOptions};
 
+use crate::flags;
 use crate::records::{
     CLOCK_AHEAD, CLOCK_FAST, CLOCK_SLOW, DISK_LIES, DISK_SLOW, ENTRY_SLOTS, FollowerRecord, HELD, Header, JOINT,
-    LAST_INDEX_SHIFT, LAYOUT_VERSION, LEARNER, LINK_BY_HAND, LINK_BY_WALL, LINK_DELAY_SHIFT, LINK_FLAPS,
-    LINK_LOSS_SHIFT, LINK_OWN, MEMBERS_BIT, MessageRecord, NO_OP_BIT, NO_TIMER, OLD_VOTER, PAUSED, SLOW, ServerRecord,
-    VIOLATED, VOTER, WALL_LETS_LEFTWARD, WALL_LETS_RIGHTWARD, WALL_LETS_SHIFT, WallRecord, lanes,
+    LAST_INDEX_SHIFT, LAYOUT_VERSION, LEARNER, LINK_BY_WALL, LINK_CUSTOM, LINK_CUT, LINK_DELAY_SHIFT, LINK_FLAPS,
+    LINK_LOSS_SHIFT, MEMBERS_BIT, MessageRecord, NO_OP_BIT, NO_TIMER, OLD_VOTER, PAUSED, SLOW, ServerRecord, VIOLATED,
+    VOTER, WALL_OPEN_LEFTWARD, WALL_OPEN_RIGHTWARD, WALL_PASS_SHIFT, WallRecord, lanes,
 };
 
 /// One frame's records.
@@ -29,7 +29,7 @@ pub(crate) struct Frame {
     followers: Vec<FollowerRecord>,
 }
 
-/// A number as far as a lane holds it. What is drawn never comes near the limit.
+/// Saturates a number to the 32 bits of a lane. Drawn values are far below that limit.
 fn lane(number: u64) -> u32 {
     u32::try_from(number).unwrap_or(u32::MAX)
 }
@@ -56,7 +56,7 @@ const fn bit(server: ServerId) -> u64 {
 }
 
 impl Frame {
-    /// Takes the world down as it is, and returns the header's address.
+    /// Fills the records from the current state, and returns the header's address.
     pub(crate) fn refresh(&mut self, world: &World) -> u32 {
         let now = world.now();
         self.messages.clear();
@@ -72,8 +72,8 @@ impl Frame {
         self.walls.extend(world.walls().map(wall_record));
         self.followers.clear();
         for node in world.servers() {
-            if let Some(Role::Leader(leading)) = node.server().map(Server::role) {
-                let records = leading.followers.iter().map(|follower| follower_record(node.id(), follower));
+            if let Some(Role::Leader(leader)) = node.server().map(Server::role) {
+                let records = leader.followers.iter().map(|follower| follower_record(node.id(), follower));
                 self.followers.extend(records);
             }
         }
@@ -121,7 +121,7 @@ impl Frame {
     }
 }
 
-/// Puts so many cells of a log behind others: the lanes of its entries from an index on, and 0 where there is none.
+/// Appends one lane for each of `count` log indexes from `first`. A missing entry is 0.
 pub(crate) fn push_entries(cells: &mut Vec<u32>, node: &Node, first: Index, count: usize) {
     let start = cells.len();
     cells.resize(start + count, 0);
@@ -140,7 +140,7 @@ const fn entry_lane(term: Term, payload: &Payload) -> u32 {
     (low(term.0) & !(NO_OP_BIT | MEMBERS_BIT)) | bit
 }
 
-/// A server's log, or what the disk of a crashed one holds.
+/// A running server's log, or the log on a crashed server's disk.
 pub(crate) fn log(node: &Node) -> &Log {
     node.server().map_or(&node.durable().log, Server::log)
 }
@@ -164,7 +164,7 @@ fn server_record(node: &Node, world: &World) -> ServerRecord {
         timer_total: NO_TIMER,
         snapshot_index: lane(base.0),
         snapshot_bytes: lane(snapshot.map_or(0, |snapshot| snapshot.data.len() as u64)),
-        ails: ails(node, world),
+        faults: faults(node, world),
         ..ServerRecord::default()
     };
     let Some(server) = node.server() else {
@@ -219,54 +219,53 @@ fn server_record(node: &Node, world: &World) -> ServerRecord {
     }
 }
 
-/// What is not as it should be with a server, running or crashed.
-fn ails(node: &Node, world: &World) -> u32 {
+/// The bits of a server's faults. They also apply while it is crashed.
+fn faults(node: &Node, world: &World) -> u32 {
     let (clock, disk, now) = (node.clock(), node.disk(), world.now());
-    let right = clock.rate_ppm().cmp(&1_000_000);
-    let is = [
+    let rate = clock.rate_ppm().cmp(&1_000_000);
+    flags::combine(&[
         (node.step_us() > 0, SLOW),
-        (right.is_gt(), CLOCK_FAST),
-        (right.is_lt(), CLOCK_SLOW),
-        (right.is_eq() && clock.shows(now) != now, CLOCK_AHEAD),
+        (rate.is_gt(), CLOCK_FAST),
+        (rate.is_lt(), CLOCK_SLOW),
+        (rate.is_eq() && clock.shows(now) != now, CLOCK_AHEAD),
         (disk.us().1 > world.options().disk_us_max, DISK_SLOW),
         (disk.lies(), DISK_LIES),
-    ];
-    is.iter().map(|&(is, bit)| u32::from(is) * bit).sum()
+    ])
 }
 
 #[inline]
 fn wall_record(wall: &Wall) -> WallRecord {
-    WallRecord { id: wall.id, ax: wall.a.x, ay: wall.a.y, bx: wall.b.x, by: wall.b.y, lets: lets_through(wall) }
+    WallRecord { id: wall.id, ax: wall.a.x, ay: wall.a.y, bx: wall.b.x, by: wall.b.y, openings: wall_openings(wall) }
 }
 
-fn lets_through(wall: &Wall) -> u32 {
+fn wall_openings(wall: &Wall) -> u32 {
     let direction = match wall.stops {
         Stops::Both => 0,
-        Stops::Rightward => WALL_LETS_LEFTWARD,
-        Stops::Leftward => WALL_LETS_RIGHTWARD,
+        Stops::Rightward => WALL_OPEN_LEFTWARD,
+        Stops::Leftward => WALL_OPEN_RIGHTWARD,
     };
-    direction + ((1_000_000 - wall.loss_ppm).div_ceil(1_000) << WALL_LETS_SHIFT)
+    direction + ((1_000_000 - wall.loss_ppm).div_ceil(1_000) << WALL_PASS_SHIFT)
 }
 
 fn link_lane(link: &Link, options: &WorldOptions) -> u32 {
-    let stopped = u32::from(link.cut) * LINK_BY_HAND
+    let blocked = u32::from(link.cut) * LINK_CUT
         + u32::from(link.wall.is_some()) * LINK_BY_WALL
         + u32::from(link.flap.is_some()) * LINK_FLAPS;
-    let as_all = link.delay_us_max == options.delay_us_max
+    let has_default_settings = link.delay_us_max == options.delay_us_max
         && link.delay_us_min == options.delay_us_min
         && link.loss_ppm == options.loss_ppm
         && link.duplicate_ppm == options.duplicate_ppm
         && link.delay_tail_us == options.delay_tail_us
         && link.in_order == options.in_order;
-    if as_all {
-        return stopped;
+    if has_default_settings {
+        return blocked;
     }
     let delay = lane(link.delay_us_max.div_ceil(1_000)).min(u16::MAX.into());
-    stopped + LINK_OWN + (link.loss_ppm.div_ceil(1_000) << LINK_LOSS_SHIFT) + (delay << LINK_DELAY_SHIFT)
+    blocked + LINK_CUSTOM + (link.loss_ppm.div_ceil(1_000) << LINK_LOSS_SHIFT) + (delay << LINK_DELAY_SHIFT)
 }
 
 fn follower_record(leader: ServerId, follower: &Progress) -> FollowerRecord {
-    let (flow, on_the_way) = match follower.flow {
+    let (flow, in_flight) = match follower.flow {
         Flow::Probe { asked } => (u32::from(asked), 0),
         Flow::Replicate => (2, follower.entries_in_flight() as u64),
         Flow::Snapshot { offset, .. } => (3, offset),
@@ -277,16 +276,16 @@ fn follower_record(leader: ServerId, follower: &Progress) -> FollowerRecord {
         next_index: lane(follower.next_index.0),
         match_index: lane(follower.match_index.0),
         flow,
-        on_the_way: lane(on_the_way),
+        in_flight: lane(in_flight),
     }
 }
 
-/// How many votes a server has of its own latest election, and how many it needs.
+/// The votes that a server has received in its latest election, and the number that it needs.
 pub(crate) fn votes_of(server: &Server) -> Tally {
     server.configuration().tally(|voter| server.votes().granted.contains(&voter))
 }
 
-/// Whether a message was lost or blocked, and is only still to be seen.
+/// Whether a message has been lost or blocked. The world keeps such a message briefly, for its animation.
 pub(crate) fn has_ended(in_flight: &InFlight, now: Time) -> bool {
     in_flight.ends_at() <= now && in_flight.fate() != Fate::Arrives
 }
@@ -309,7 +308,7 @@ fn message_record(in_flight: &InFlight, now: Time) -> MessageRecord {
         Body::ReadIndex { .. } => (9, 0, 0),
         Body::ReadIndexReply { read_index, .. } => (10, 0, if read_index.is_some() { 1 } else { 2 }),
     };
-    // What will become of a message is not shown before it has.
+    // A loss is decided in advance, but shown only once it has happened.
     let (state, wall) = match in_flight.fate() {
         _ if !has_ended(in_flight, now) => (0, 0),
         Fate::Arrives | Fate::Held => (0, 0),
@@ -330,7 +329,7 @@ fn message_record(in_flight: &InFlight, now: Time) -> MessageRecord {
         entries,
         verdict,
         since_sent: lane(in_flight.held_at().unwrap_or(now).since(sent)),
-        whole_way: lane(in_flight.arrives_at().since(sent)),
+        until_arrival: lane(in_flight.arrives_at().since(sent)),
         until_end: lane(in_flight.ends_at().since(sent)),
         state,
         since_end: lane(now.since(in_flight.ends_at())),

@@ -1,4 +1,4 @@
-//! Servers that are written in JavaScript, or that JavaScript drives, in raft-sim's hosted world.
+//! Runs the user's servers in raft-sim's simulated network. JavaScript implements or drives them.
 //!
 //! Commands, reports, settings and results cross as JSON texts, in the shapes of [`raft_sim::hosted`]. Schedules and
 //! actions are plain objects, and an invalid one throws a `TypeError` that names the field.
@@ -36,18 +36,19 @@ extern "C" {
     fn acted(this: &Servers, kept: usize, added: &str);
 }
 
+/// Adapts the JavaScript object to raft-sim's `Program`.
 struct Bridge<'a> {
     servers: &'a Servers,
     now: Time,
-    /// The actions that `acted` has been told.
-    told: Vec<TimedAction>,
+    /// The actions that were already passed to `acted`.
+    reported: Vec<TimedAction>,
     /// The first exception. It is thrown again once the world has stopped.
     thrown: Option<JsValue>,
 }
 
 impl<'a> Bridge<'a> {
     fn run<T>(servers: &'a Servers, work: impl FnOnce(&mut Self) -> Result<T, ProgramError>) -> Result<T, JsValue> {
-        let mut bridge = Self { servers, now: Time::ZERO, told: Vec::new(), thrown: None };
+        let mut bridge = Self { servers, now: Time::ZERO, reported: Vec::new(), thrown: None };
         let result = work(&mut bridge).map_err(|error| js_sys::Error::new(&error.to_string()).into());
         bridge.thrown.map_or(result, Err)
     }
@@ -72,7 +73,7 @@ impl Program for Bridge<'_> {
     }
 
     fn save(&mut self) -> Option<Box<dyn Any>> {
-        // Without memory for an image, the run can still go on.
+        // If `save` fails for lack of memory, the run continues without this checkpoint.
         let image = self.servers.save().ok().filter(|image| !image.is_undefined())?;
         Some(Box::new(image))
     }
@@ -83,9 +84,9 @@ impl Program for Bridge<'_> {
 
     fn before_step(&mut self, now: Time, actions: &[TimedAction]) {
         self.now = now;
-        if self.told.len() != actions.len() || self.told.last() != actions.last() {
-            let kept = self.told.iter().zip(actions).take_while(|(told, action)| told == action).count();
-            self.told.splice(kept.., actions[kept..].iter().cloned());
+        if self.reported.len() != actions.len() || self.reported.last() != actions.last() {
+            let kept = self.reported.iter().zip(actions).take_while(|(reported, action)| reported == action).count();
+            self.reported.splice(kept.., actions[kept..].iter().cloned());
             self.servers.acted(kept, &text(&actions[kept..]));
         }
     }
@@ -100,14 +101,14 @@ pub struct HostedRun {
 
 #[wasm_bindgen]
 impl HostedRun {
-    /// Nothing runs before the first call of `lines`.
+    /// Takes the cluster's settings as JSON. Nothing runs before the first call of `lines`.
     #[wasm_bindgen(constructor)]
     pub fn new(cluster: &str) -> Result<Self, JsValue> {
         let cluster: Cluster = parse(cluster)?;
         Ok(Self { servers: cluster.servers, replayer: Replayer::new(cluster) })
     }
 
-    /// The lines of a schedule without the first `known`.
+    /// Runs a schedule, and returns the lines of its trace after the first `known`.
     pub fn lines(&mut self, servers: &Servers, schedule: &JsValue, known: f64) -> Result<String, JsValue> {
         let (schedule, known) = (read_schedule(schedule, self.servers)?, small_number(known, "known")? as usize);
         Bridge::run(servers, |program| self.replayer.lines(program, &schedule, known)).map(|lines| text(&lines))
@@ -121,7 +122,7 @@ struct OutcomeView<'a> {
     /// The number of inputs that had an effect.
     took_effect: usize,
     failure: Option<&'a Failure>,
-    /// The settings that pass over this kind of failure, if that is possible.
+    /// The settings for a further search that ignores this kind of failure, if that is possible.
     onward: Option<Search>,
 }
 
@@ -131,13 +132,13 @@ pub struct HostedSearch(Search);
 
 #[wasm_bindgen]
 impl HostedSearch {
-    /// Returns the settings for a program.
+    /// Measures a program's timing, and returns the search settings for it.
     pub fn measure(servers: &Servers, cluster: &str) -> Result<String, JsValue> {
         let cluster: Cluster = parse(cluster)?;
         Bridge::run(servers, |program| Search::measure(program, cluster.servers, cluster.profile)).map(|it| text(&it))
     }
 
-    /// A search with these settings.
+    /// Creates a search from a result of `measure`.
     #[wasm_bindgen(constructor)]
     pub fn new(settings: &str) -> Result<Self, JsValue> {
         parse(settings).map(Self)
@@ -160,18 +161,18 @@ impl HostedSearch {
         Bridge::run(servers, |program| self.0.replay(program, &schedule)).map(|outcome| self.outcome(&outcome))
     }
 
-    /// The search for harm after a schedule's violation; null without a violation.
+    /// Searches for harm after a schedule's violation. The JSON is null without a violation.
     pub fn harm(&self, servers: &Servers, schedule: &JsValue) -> Result<String, JsValue> {
         let schedule = read_schedule(schedule, self.0.cluster.servers)?;
         Bridge::run(servers, |program| harm_after(&self.0, program, &schedule))
     }
 
-    /// Calls `improved` with each shorter failure of a schedule that fails.
+    /// Shrinks a failing schedule, and calls `improved` with each shorter failure.
     pub fn shorten(&self, servers: &Servers, schedule: &JsValue, improved: &Function) -> Result<(), JsValue> {
         let schedule = read_schedule(schedule, self.0.cluster.servers)?;
-        let mut tell = |failure: &Failure| drop(improved.call1(&JsValue::UNDEFINED, &text(failure).into()));
+        let mut report = |failure: &Failure| drop(improved.call1(&JsValue::UNDEFINED, &text(failure).into()));
         Bridge::run(servers, |program| match self.0.replay(program, &schedule)?.failure {
-            Some(failure) => self.0.shorten(program, &failure, &mut tell).map(drop),
+            Some(failure) => self.0.shorten(program, &failure, &mut report).map(drop),
             None => Ok(()),
         })
     }
@@ -185,7 +186,7 @@ impl HostedSearch {
     }
 }
 
-/// The faults that are in force. `walls` and `links_cut` are as in a state.
+/// The active faults. `walls` and `links_cut` have the format of `ClusterState`.
 #[derive(Serialize)]
 struct WiringView {
     walls: Vec<WallView>,
@@ -204,7 +205,7 @@ struct LinkView {
     setting: LinkSetting,
 }
 
-/// The faults that are in force after some actions, without running a server.
+/// Tracks the active faults through a schedule's actions, without running a server.
 #[wasm_bindgen]
 pub struct HostedWiring {
     cluster: Cluster,
@@ -214,7 +215,7 @@ pub struct HostedWiring {
 
 #[wasm_bindgen]
 impl HostedWiring {
-    /// The beginning of a schedule, which is validated as a whole.
+    /// Validates a whole schedule, and starts before its first action.
     #[wasm_bindgen(constructor)]
     pub fn new(cluster: &str, schedule: &JsValue) -> Result<Self, JsValue> {
         let cluster: Cluster = parse(cluster)?;
@@ -232,7 +233,7 @@ impl HostedWiring {
         self.read(action).map(drop)
     }
 
-    /// Takes the next action.
+    /// Applies the next action.
     pub fn apply(&mut self, action: &JsValue) -> Result<(), JsValue> {
         self.read(action).map(|action| self.wiring.apply(&action))
     }
@@ -247,7 +248,7 @@ impl HostedWiring {
         self.wiring = Wiring::new(self.cluster, self.schedule.link);
     }
 
-    /// `walls` and `links_cut` as in a state, the `links` with their settings, and the `paused` servers.
+    /// The active faults as JSON: `walls`, `links_cut`, the settings of all `links`, and the `paused` servers.
     pub fn view(&self) -> String {
         let links = || self.wiring.links().filter(|(from, to, _)| from != to);
         let cut = links().filter(|(_, _, link)| link.cut || link.wall.is_some());
@@ -296,7 +297,7 @@ pub(crate) fn parse<T: DeserializeOwned>(json: &str) -> Result<T, JsValue> {
     serde_json::from_str(json).map_err(range_error)
 }
 
-/// All these types can be written.
+/// Writes JSON. This cannot fail for the types of hosted runs.
 pub(crate) fn text(value: &(impl Serialize + ?Sized)) -> String {
     serde_json::to_string(value).unwrap_or_default()
 }

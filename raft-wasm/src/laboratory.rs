@@ -15,8 +15,7 @@ pub struct TimeoutExperiment(TimeoutRange);
 impl TimeoutExperiment {
     /// Validates the range.
     ///
-    /// # Errors
-    /// `RangeError` unless both are whole numbers with `5 <= min_ms <= max_ms <= 2000`.
+    /// @throws `RangeError` unless both are whole numbers with `5 <= min_ms <= max_ms <= 2000`.
     #[wasm_bindgen(constructor)]
     pub fn new(min_ms: f64, max_ms: f64) -> Result<Self, JsValue> {
         TimeoutRange::new(small_number(min_ms, "min_ms")?, small_number(max_ms, "max_ms")?)
@@ -37,17 +36,11 @@ impl TimeoutExperiment {
     }
 
     /// The scenario of one seed.
-    ///
-    /// # Errors
-    /// None for a valid range.
     pub fn scenario(&self, seed: u32) -> Result<JsValue, JsValue> {
         small_result(&self.0.scenario(seed))
     }
 
-    /// The statistics of results of [`downtime_us`](Self::downtime_us).
-    ///
-    /// # Errors
-    /// None that the times can cause.
+    /// The statistics of several results of `downtime_us`.
     pub fn summary(downtimes_us: &[u32]) -> Result<JsValue, JsValue> {
         small_result(&Summary::of(downtimes_us.iter().map(|&us| (us > 0).then_some(us))))
     }

@@ -12,7 +12,7 @@ use crate::errors::{range_error, refusal, type_error};
 use crate::read::tree;
 use crate::small_result::small_result;
 
-/// A checked lesson. Its faults throw a `TypeError` whose `refusal` is `{kind: "lesson", line, found, expected}`.
+/// A validated lesson. A mistake in its text throws a `TypeError` whose `refusal` is `{kind: "lesson", line, found, expected}`.
 #[wasm_bindgen]
 pub struct Lesson(lesson::Lesson);
 
@@ -39,7 +39,7 @@ impl Lesson {
         Definition::parse(text, &mut read).and_then(lesson::Lesson::new).map(Self).map_err(refuse)
     }
 
-    /// The sentences, from a translation if its text is given.
+    /// The lesson's steps and sentences. With the text of a translation, they are in that language.
     pub fn outline(&self, translation: Option<String>) -> Result<JsValue, JsValue> {
         let definition = self.0.definition();
         let outline = translation.map_or_else(|| Ok(definition.outline()), |text| definition.translated(&text));
@@ -51,7 +51,7 @@ impl Lesson {
         small_result(&self.0.select(steps).map_err(refuse)?)
     }
 
-    /// Eight hexadecimal digits that depend on everything that is judged.
+    /// A hash of everything that affects grading, as eight hexadecimal digits.
     #[must_use]
     pub fn id(&self) -> String {
         format!("{:08x}", self.0.definition().id())
@@ -67,7 +67,7 @@ impl Lesson {
         small_result(self.0.scene(index(step)?).map_err(refuse)?)
     }
 
-    /// Judges the learner's run, with the timed inputs that were refused in it.
+    /// Judges the learner's run. `refused` lists the timed inputs that the simulator rejected.
     pub fn judge(&self, step: f64, scenario: &JsValue, refused: &JsValue, now_us: f64) -> Result<JsValue, JsValue> {
         let refused = read_inputs(refused)?;
         let verdict = self.0.judge(index(step)?, &read_scenario(scenario)?, &refused, whole_number(now_us, "now_us")?);
@@ -91,7 +91,7 @@ impl Lesson {
         Ok(self.0.meets_challenge(index(part)?, &before, &run, whole_number(now_us, "now_us")?))
     }
 
-    /// Judges the learner's picks.
+    /// Judges the items that the learner has selected in the picture.
     pub fn pick(&self, step: f64, picks: &JsValue) -> Result<JsValue, JsValue> {
         let picks = tree(picks).and_then(Point::read_picks).map_err(type_error)?;
         small_result(&self.0.pick(index(step)?, &picks).map_err(refuse)?)

@@ -1,4 +1,4 @@
-//! Reads what comes from JavaScript, strictly: an object from end to end, so that a misspelt field is not passed over.
+//! Reads a JavaScript value into a tree with all its fields, so that the parsers can report a misspelt one.
 
 use std::borrow::Cow;
 
@@ -6,79 +6,79 @@ use js_sys::{Array, Object, Reflect};
 use raft_sim::format::value::{FieldError, SizeLimit, ValueTree};
 use wasm_bindgen::{JsCast, JsValue};
 
-/// The largest number that JavaScript counts to without gaps, 2^53 - 1.
+/// JavaScript's `Number.MAX_SAFE_INTEGER`, 2^53 - 1.
 pub(crate) const SAFE_INTEGER_MAX: f64 = 9_007_199_254_740_991.0;
 
-/// What an object's own getter threw.
+/// The placeholder for an object whose getter or proxy has thrown. A parser's error then quotes the exception.
 fn unreadable(error: &JsValue) -> ValueTree {
     let message = Reflect::get(error, &"message".into()).ok().and_then(|message| message.as_string());
     ValueTree::Other(format!("unreadable ({})", message.as_deref().unwrap_or("no reason given")))
 }
 
-/// A number as JavaScript itself writes it: Rust's way of writing floats is large in wasm.
+/// Formats a number with JavaScript, because Rust's formatting of floats would enlarge the module.
 pub(crate) fn number_text(number: f64) -> String {
     Object::from(JsValue::from(number)).to_string().into()
 }
 
-/// A value from JavaScript as plain data.
+/// Copies a JavaScript value into a tree.
 ///
 /// # Errors
-/// When it is larger or deeper than anything that could be meant, an object that holds itself for one.
+/// Fails if the value exceeds the size or depth limit of files, as a circular object does.
 pub(crate) fn tree(value: &JsValue) -> Result<ValueTree, Box<FieldError>> {
-    plain(value, &mut SizeLimit::for_files())
+    read_value(value, &mut SizeLimit::for_files())
 }
 
-fn plain(value: &JsValue, meter: &mut SizeLimit) -> Result<ValueTree, Box<FieldError>> {
+fn read_value(value: &JsValue, limit: &mut SizeLimit) -> Result<ValueTree, Box<FieldError>> {
     if let Some(items) = value.dyn_ref::<Array>() {
-        meter.enter()?;
+        limit.enter()?;
         let mut list = Vec::new();
         for item in items.iter() {
-            list.push(plain(&item, meter)?);
+            list.push(read_value(&item, limit)?);
         }
-        meter.leave();
+        limit.leave();
         return Ok(ValueTree::List(list));
     }
     if let Some(text) = value.as_string() {
-        meter.count(text.len())?;
+        limit.count(text.len())?;
         return Ok(ValueTree::Text(Cow::Owned(text)));
     }
     if value.is_object() {
-        meter.enter()?;
-        let object = fields(value, meter)?;
-        meter.leave();
+        limit.enter()?;
+        let object = read_object(value, limit)?;
+        limit.leave();
         return Ok(object);
     }
-    meter.count(0)?;
+    limit.count(0)?;
     Ok(match value.as_f64() {
-        // A whole number where it is one: 5 is an integer in JavaScript, and 5.5 is refused as what it is.
-        #[allow(clippy::cast_possible_truncation)] // It is checked just before.
+        // No input has fractions. Such a number becomes a text, for the parser's error.
+        #[allow(clippy::cast_possible_truncation)] // The guard checks the range.
         Some(number) if number.fract() == 0.0 && number.abs() <= SAFE_INTEGER_MAX => ValueTree::Whole(number as i64),
         Some(number) => ValueTree::Other(number_text(number)),
         None if value.is_null() || value.is_undefined() => ValueTree::Nothing,
         None => match value.as_bool() {
-            Some(truth) => ValueTree::Truth(truth),
+            Some(boolean) => ValueTree::Truth(boolean),
             None => ValueTree::Other("a function, a symbol or a BigInt".to_owned()),
         },
     })
 }
 
-fn fields(object: &JsValue, meter: &mut SizeLimit) -> Result<ValueTree, Box<FieldError>> {
+fn read_object(object: &JsValue, limit: &mut SizeLimit) -> Result<ValueTree, Box<FieldError>> {
     let keys = match Reflect::own_keys(object) {
         Ok(keys) => keys,
         Err(thrown) => return Ok(unreadable(&thrown)),
     };
     let mut fields = Vec::new();
     for key in keys.iter() {
-        // A symbol is nobody's field.
+        // Symbol keys are ignored, as in JSON.
         let Some(name) = key.as_string() else { continue };
         let value = match Reflect::get(object, &key) {
             Ok(value) => value,
             Err(thrown) => return Ok(unreadable(&thrown)),
         };
-        // As in JSON: what is undefined is left out.
+        // An undefined field counts as missing, as in JSON.
         if !value.is_undefined() {
-            meter.count(name.len())?;
-            fields.push((Cow::Owned(name), plain(&value, meter)?));
+            limit.count(name.len())?;
+            fields.push((Cow::Owned(name), read_value(&value, limit)?));
         }
     }
     Ok(ValueTree::Fields(fields))

@@ -1,4 +1,4 @@
-//! The class `Recording`: a trace with the reading methods, frame layout and object shapes of [`Playground`](crate::Playground).
+//! The class `Recording`: a trace with the reading methods, frame layout and object shapes of `Playground`.
 //!
 //! Numbers must be whole and from 0 to 2^53 - 1; others throw a `RangeError`. Refused input throws a `RangeError` whose
 //! `refusal` is `{kind, source, message}`. Methods without a comment work as in `Playground`.
@@ -46,7 +46,7 @@ impl Recording {
         Ok(self.view().violations().len())
     }
 
-    /// Moves the end forward without an event.
+    /// Moves the recording's end to a later time, without an event.
     pub fn extend(&mut self, time_us: f64) -> Result<(), JsValue> {
         self.view_mut().extend(Time(whole_number(time_us, "time_us")?));
         Ok(())
@@ -69,7 +69,7 @@ impl Recording {
         Ok(())
     }
 
-    /// The format, the skipped lines, the clock corrections and the viewable stretch.
+    /// The format, the skipped lines, the clock corrections and the viewable part of the trace.
     pub fn info(&self) -> Result<JsValue, JsValue> {
         write::value(&self.recorder.info())
     }
@@ -79,8 +79,8 @@ impl Recording {
         small_result(&self.recorder.leadership_table())
     }
 
-    /// A duration in the units of that table.
-    #[allow(clippy::unused_self)] // The page has an instance at hand, and not its class.
+    /// Formats a duration in the units of `leaderships`.
+    #[allow(clippy::unused_self)] // The page keeps only the instance, so a static method would be out of reach.
     pub fn duration_text(&self, us: f64) -> Result<String, JsValue> {
         Ok(Clock::default().measured(whole_number(us, "us")?).text)
     }
@@ -101,7 +101,7 @@ impl Recording {
         small_result(&Vec::from_iter(self.recorder.verdicts().iter().map(findings::VerdictView::of)))
     }
 
-    /// The file and line of an event; null outside the viewable stretch.
+    /// The file and line of an event; null outside the viewable part of the trace.
     pub fn source(&self, event: f64) -> Result<JsValue, JsValue> {
         small_result(&self.view().source(small_number(event, "event")?))
     }
@@ -112,7 +112,7 @@ impl Recording {
         Ok(self.view().event_at(source).unwrap_or(0))
     }
 
-    /// Goes to the moment right after an event, or to the nearest end.
+    /// Goes to the moment right after an event, limited to the viewable part.
     pub fn seek_event(&mut self, event: f64) -> Result<(), JsValue> {
         self.view_mut().seek_event(small_number(event, "event")?);
         Ok(())
@@ -123,7 +123,7 @@ impl Recording {
         self.view().next_event_at().map(|at| at.0 as f64)
     }
 
-    /// Stops once at each violation. At the end, the result has the bits 1 and 32.
+    /// Plays the recording, and stops once at each violation. At its end, the result has the flags 1 and 32.
     pub fn advance(&mut self, us: f64, max_steps: f64) -> Result<u32, JsValue> {
         let played = self.view_mut().advance(whole_number(us, "us")?, whole_number(max_steps, "max_steps")?);
         Ok(self.flags(played))
@@ -138,7 +138,7 @@ impl Recording {
         self.view_mut().step_back()
     }
 
-    /// Goes to a moment, or to the nearest end.
+    /// Goes to a moment, limited to the viewable part.
     pub fn seek(&mut self, time_us: f64, events: Option<f64>) -> Result<(), JsValue> {
         let events = events.map_or(Ok(u32::MAX), |events| small_number(events, "events"))?;
         self.view_mut().seek(Moment { time_us: whole_number(time_us, "time_us")?, events });
@@ -179,11 +179,11 @@ impl Recording {
     }
 
     pub fn state(&self) -> Result<JsValue, JsValue> {
-        written(state::cluster(self.view(), self.recorder.linearizability(), true))
+        tree_to_js(state::cluster(self.view(), self.recorder.linearizability(), true))
     }
 
     pub fn state_without_logs(&self) -> Result<JsValue, JsValue> {
-        written(state::cluster(self.view(), self.recorder.linearizability(), false))
+        tree_to_js(state::cluster(self.view(), self.recorder.linearizability(), false))
     }
 
     /// @deprecated Use `state_without_logs`.
@@ -193,10 +193,10 @@ impl Recording {
 
     /// A server also has `unknown` and `silent_since_ms`.
     pub fn server(&self, server: f64) -> Result<JsValue, JsValue> {
-        written(state::server(self.view(), server_id(server)?, false))
+        tree_to_js(state::server(self.view(), server_id(server)?, false))
     }
 
-    /// The numbers are those of the whole trace.
+    /// The counts cover the whole trace.
     pub fn linearizability(&self) -> Result<JsValue, JsValue> {
         to_js(&self.recorder.linearizability())
     }
@@ -286,7 +286,7 @@ impl Recording {
             .map_err(load_error)
     }
 
-    /// Gives the name of the current file, before its bytes.
+    /// Sets the name of the current file. Call it before `push`.
     pub fn name_file(&mut self, name: &str) -> Result<(), JsValue> {
         let loader = self.recorder.loader().map_err(load_error)?;
         // This starts the first file.
@@ -309,7 +309,7 @@ impl Recording {
 #[cfg(any(test, feature = "hosted"))]
 #[wasm_bindgen]
 impl Recording {
-    /// The step after which a follower cannot accept requests, like the `cause` of a violation; null without one.
+    /// The step after which a follower refuses its leader's requests, in the format of a violation's `cause`. Null if there is none.
     pub fn cause_of_refusals(&self, follower: u32) -> Result<JsValue, JsValue> {
         let cause = self.view().cause_of_refusals(raft_core::ServerId(follower));
         small_result(&cause.map(|cause| findings::CauseView::of(&cause, self.view())))
@@ -346,7 +346,7 @@ impl Recording {
     }
 }
 
-fn written(value: Result<ValueTree, Unwritable>) -> Result<JsValue, JsValue> {
+fn tree_to_js(value: Result<ValueTree, Unwritable>) -> Result<JsValue, JsValue> {
     write::value(&value.map_err(range_error)?)
 }
 

@@ -1,73 +1,72 @@
-//! The records that the page reads in every frame: fixed rows of 32-bit lanes in linear memory.
+//! The records that the page reads from linear memory in every frame. A record is a row of 32-bit numbers, called lanes.
 //!
-//! `web/src/engine/frame-layout.ts` says the same to the page. A test at the end of this file compares the two, field by field.
+//! `web/src/engine/frame-layout.ts` mirrors this layout. The test at the end of this file compares the two.
 
-/// Changes whenever a record does.
+/// Raise it with every change to a record.
 pub(crate) const LAYOUT_VERSION: u32 = 5;
 
-/// How many entries at the end of a server's log are handed over.
+/// The number of entries that a frame has from the end of each log.
 pub(crate) const ENTRY_SLOTS: usize = 12;
 
-/// In place of a time: there is no timer.
+/// The value of the timer lanes for a server without an election timer.
 pub(crate) const NO_TIMER: u32 = u32::MAX;
 
-/// Set in an entry's lane beside its term when it carries no command.
+// An entry's lane has its term, and these bits.
 pub(crate) const NO_OP_BIT: u32 = 1 << 31;
-/// Set in an entry's lane beside its term when it carries a configuration.
+/// The entry is a configuration.
 pub(crate) const MEMBERS_BIT: u32 = 1 << 30;
 
-/// In a server's member lane.
+// The bits of `ServerRecord::member`.
 pub(crate) const VOTER: u32 = 1;
-/// The same: one of the old voters, while the voters are changing.
 pub(crate) const OLD_VOTER: u32 = 2;
-/// The same: it is sent the log and does not count.
 pub(crate) const LEARNER: u32 = 4;
-/// The same: two majorities count.
+/// The configuration is joint.
 pub(crate) const JOINT: u32 = 8;
 
-/// In the header's flags: a property is violated.
+/// The bit of `Header::flags` for a violated property.
 pub(crate) const VIOLATED: u32 = 1;
 
-/// In a server's `up` lane, when it is paused.
+/// The value of `ServerRecord::up` for a paused server.
 pub(crate) const PAUSED: u32 = 2;
 
-/// In a server's ails lane: it takes its time for each thing that it handles.
+// The bits of `ServerRecord::faults`.
+/// The server has a processing delay.
 pub(crate) const SLOW: u32 = 1;
-/// The same: its clock goes faster than the world's time.
 pub(crate) const CLOCK_FAST: u32 = 2;
-/// The same: slower.
 pub(crate) const CLOCK_SLOW: u32 = 4;
-/// The same: its clock goes right, but shows a later time.
+/// The clock has the correct rate, but an offset.
 pub(crate) const CLOCK_AHEAD: u32 = 8;
-/// The same: its disk may take longer for a save than disks do in this run.
+/// A save can take longer than the run's `disk_us_max`.
 pub(crate) const DISK_SLOW: u32 = 16;
-/// The same: its disk says that saves are done which are only in a cache.
+/// The disk acknowledges saves that are only cached.
 pub(crate) const DISK_LIES: u32 = 32;
 
-/// In a message's flags: held where it is.
+/// The bit of `MessageRecord::flags` for a message that a `hold` input has stopped.
 pub(crate) const HELD: u32 = 2;
-/// In a message's flags: the bits from here on hold the index of an append's last entry, or 0.
+/// From this bit up, `MessageRecord::flags` has the index of an append's last entry, or 0.
 pub(crate) const LAST_INDEX_SHIFT: u32 = 4;
 
-/// In a link's lane: cut by hand.
-pub(crate) const LINK_BY_HAND: u32 = 1;
-/// In a link's lane: a wall stands in the way.
+// The bits of a link's lane.
+/// The link is cut, for example by a `cut` or `partition` input.
+pub(crate) const LINK_CUT: u32 = 1;
+/// A wall crosses the link.
 pub(crate) const LINK_BY_WALL: u32 = 2;
-/// In a link's lane: it is cut and mended by turns.
+/// The link goes up and down periodically.
 pub(crate) const LINK_FLAPS: u32 = 4;
-/// In a link's lane: it is not as links are in this run; only then the next two are set.
-pub(crate) const LINK_OWN: u32 = 8;
-/// From this bit of a link's lane on, ten: how many of a thousand messages are lost, rounded up.
+/// The link's settings differ from the run's options. Only then does the lane have a loss and a delay.
+pub(crate) const LINK_CUSTOM: u32 = 8;
+/// Ten bits from here: lost messages per thousand, rounded up.
 pub(crate) const LINK_LOSS_SHIFT: u32 = 4;
-/// From this bit on, sixteen: the longest time that a message takes, in milliseconds, rounded up, without a tail.
+/// Sixteen bits from here: `delay_us_max` in milliseconds, rounded up.
 pub(crate) const LINK_DELAY_SHIFT: u32 = 16;
 
-/// In a wall's lane of what it lets through.
-pub(crate) const WALL_LETS_LEFTWARD: u32 = 1;
-pub(crate) const WALL_LETS_RIGHTWARD: u32 = 2;
-pub(crate) const WALL_LETS_SHIFT: u32 = 4;
+// The bits of `WallRecord::openings`. Left and right are as seen from the wall's end a towards b.
+pub(crate) const WALL_OPEN_LEFTWARD: u32 = 1;
+pub(crate) const WALL_OPEN_RIGHTWARD: u32 = 2;
+/// From this bit up: the messages per thousand that pass in a blocked direction, rounded up.
+pub(crate) const WALL_PASS_SHIFT: u32 = 4;
 
-/// Where everything stands. Addresses are in bytes from the start of linear memory.
+/// The time of a frame, and the locations of its records. Addresses are in bytes from the start of linear memory.
 #[derive(Clone, Copy, Default, Debug)]
 #[repr(C)]
 pub(crate) struct Header {
@@ -86,13 +85,13 @@ pub(crate) struct Header {
     pub(crate) walls_ptr: u32,
     pub(crate) entry_slots: u32,
     pub(crate) entries_ptr: u32,
-    /// One lane for each ordered pair of servers, all of the first server's first.
+    /// One lane for each ordered pair of servers, sorted by sender and then by receiver.
     pub(crate) links_ptr: u32,
     pub(crate) events_lo: u32,
     pub(crate) events_hi: u32,
-    /// How often a server began to lead.
+    /// The number of times that a server gained or lost leadership.
     pub(crate) leader_changes: u32,
-    /// How often the furthest commit index rose.
+    /// A counter that rises when a commit index advances.
     pub(crate) commits: u32,
     pub(crate) follower_count: u32,
     pub(crate) follower_lanes: u32,
@@ -121,38 +120,39 @@ pub(crate) struct ServerRecord {
     pub(crate) y: u32,
     pub(crate) timer_left: u32,
     pub(crate) timer_total: u32,
+    /// The servers that have granted it a vote or pre-vote. Empty for a follower.
     pub(crate) counted_lo: u32,
     pub(crate) counted_hi: u32,
-    /// How many votes of its latest election count towards `votes_needed`.
+    /// The number of votes in its latest election that count towards `votes_needed`.
     pub(crate) votes_counted: u32,
-    /// How many votes count towards `old_needed`.
+    /// The number of votes that count towards `old_needed`.
     pub(crate) old_counted: u32,
     /// 1 if its election timer is so long that only an input ends it in practice.
     pub(crate) timer_held: u32,
     pub(crate) tail_first: u32,
     pub(crate) tail_count: u32,
     pub(crate) votes_needed: u32,
+    /// The number of saves in progress.
     pub(crate) saving: u32,
-    /// What it is in the configuration that it counts by itself: bits 1 voter, 2 old voter, 4 learner; and 8 when that
-    /// configuration is joint.
+    /// Its membership in its own latest configuration: [`VOTER`] and the following bits.
     pub(crate) member: u32,
-    /// Who counts by it: of a joint configuration the new voters.
+    /// The voters of that configuration. In joint consensus, the new voters.
     pub(crate) voters_lo: u32,
     pub(crate) voters_hi: u32,
     pub(crate) old_voters_lo: u32,
     pub(crate) old_voters_hi: u32,
     pub(crate) learners_lo: u32,
     pub(crate) learners_hi: u32,
-    /// How many votes of the old voters are needed; 0 unless the configuration is joint.
+    /// The quorum size of the old voters; 0 unless the configuration is joint.
     pub(crate) old_needed: u32,
-    /// The last index that its snapshot stands for, 0 without one, and how many bytes it has.
+    /// The last index that its snapshot covers; 0 without a snapshot.
     pub(crate) snapshot_index: u32,
     pub(crate) snapshot_bytes: u32,
-    /// What is not as it should be with it.
-    pub(crate) ails: u32,
+    /// [`SLOW`] and the following bits.
+    pub(crate) faults: u32,
 }
 
-/// What a leader knows of one other member.
+/// A leader's replication progress for one other member.
 #[derive(Clone, Copy, Default, Debug)]
 #[repr(C)]
 pub(crate) struct FollowerRecord {
@@ -160,14 +160,13 @@ pub(crate) struct FollowerRecord {
     pub(crate) follower: u32,
     pub(crate) next_index: u32,
     pub(crate) match_index: u32,
-    /// 0 it may be sent one append to find where the logs agree, 1 it was sent one, 2 appends follow each other, 3 it is
-    /// sent the snapshot.
+    /// 0 ready to probe, 1 a probe is in flight, 2 replicating, 3 sending a snapshot.
     pub(crate) flow: u32,
-    /// How many entries are on their way, or at which byte the part of the snapshot begins that is.
-    pub(crate) on_the_way: u32,
+    /// The number of entries in flight. For a snapshot, the byte offset of the first unacknowledged chunk.
+    pub(crate) in_flight: u32,
 }
 
-/// One message on its way, or just lost or blocked. Times are in microseconds.
+/// A message that is in flight, or was recently lost or blocked. Times are in microseconds.
 #[derive(Clone, Copy, Default, Debug)]
 #[repr(C)]
 pub(crate) struct MessageRecord {
@@ -178,22 +177,23 @@ pub(crate) struct MessageRecord {
     /// 8 its reply, 9 ReadIndex, 10 its reply.
     pub(crate) kind: u32,
     pub(crate) term: u32,
-    /// How many entries an append carries, or how many bytes a part of a snapshot.
+    /// The number of entries in an append, or of bytes in a snapshot chunk.
     pub(crate) entries: u32,
-    /// 0 says nothing, 1 yes, 2 no.
+    /// A reply's result: 1 granted or accepted, 2 refused, otherwise 0.
     pub(crate) verdict: u32,
     pub(crate) since_sent: u32,
-    pub(crate) whole_way: u32,
+    /// The time from sending to the planned arrival.
+    pub(crate) until_arrival: u32,
+    /// The time from sending to the arrival, loss or blocking.
     pub(crate) until_end: u32,
-    /// 0 on its way, 1 lost, 2 blocked.
+    /// 0 in flight, 1 lost, 2 blocked.
     pub(crate) state: u32,
     pub(crate) since_end: u32,
-    /// Bit 0: a copy. Bit 1: held where it is. See also [`LAST_INDEX_SHIFT`].
+    /// 1 for a duplicate, plus [`HELD`] and the index at [`LAST_INDEX_SHIFT`].
     pub(crate) flags: u32,
     pub(crate) wall: u32,
 }
 
-/// One wall.
 #[derive(Clone, Copy, Default, Debug)]
 #[repr(C)]
 pub(crate) struct WallRecord {
@@ -202,12 +202,11 @@ pub(crate) struct WallRecord {
     pub(crate) ay: u32,
     pub(crate) bx: u32,
     pub(crate) by: u32,
-    /// What it lets through: 1 what goes to its left, 2 what goes to its right, as seen from its first end to its second; from
-    /// bit 4 on, how many of a thousand others. 0 of one that stops everything.
-    pub(crate) lets: u32,
+    /// [`WALL_OPEN_LEFTWARD`] and the following bits; 0 if the wall blocks everything.
+    pub(crate) openings: u32,
 }
 
-/// How many lanes a record has.
+/// The number of lanes in a record.
 pub(crate) const fn lanes<Record>() -> u32 {
     (size_of::<Record>() / size_of::<u32>()) as u32
 }
@@ -224,7 +223,7 @@ mod tests {
     const PAGE: &str = include_str!("../../web/src/engine/frame-layout.ts");
 
     /// A constant of the page: `export const NAME = value;`, or `key: value` inside `export const NAME = { ... }`.
-    fn of_the_page(name: &str, key: Option<&str>) -> u32 {
+    fn page_constant(name: &str, key: Option<&str>) -> u32 {
         let start = PAGE.find(&format!("export const {name} =")).unwrap_or_else(|| panic!("{name} is missing"));
         let text = &PAGE[start..start + PAGE[start..].find(';').unwrap()];
         let after = match key {
@@ -245,25 +244,25 @@ mod tests {
     macro_rules! same_lanes {
         ($record:ident as $name:literal: $($field:ident = $key:literal),* $(,)?) => {
             $(
-                let here = offset_of!($record, $field) / 4;
-                assert_eq!(of_the_page($name, Some($key)) as usize, here, "{}.{}", $name, $key);
+                let lane = offset_of!($record, $field) / 4;
+                assert_eq!(page_constant($name, Some($key)) as usize, lane, "{}.{}", $name, $key);
             )*
-            assert_eq!(of_the_page($name, Some("lanes")), lanes::<$record>(), "{}.lanes", $name);
+            assert_eq!(page_constant($name, Some("lanes")), lanes::<$record>(), "{}.lanes", $name);
         };
     }
 
     #[wasm_bindgen_test]
-    fn the_page_reads_every_lane_where_it_is_written() {
-        assert_eq!(of_the_page("LAYOUT_VERSION", None), LAYOUT_VERSION);
-        assert_eq!(of_the_page("ENTRY_SLOTS", None) as usize, ENTRY_SLOTS);
-        assert_eq!(of_the_page("NO_TIMER", None), NO_TIMER);
-        assert_eq!(of_the_page("PAUSED", None), PAUSED);
-        assert_eq!(of_the_page("NO_OP_BIT", None), NO_OP_BIT);
-        assert_eq!(of_the_page("MEMBERS_BIT", None), MEMBERS_BIT);
+    fn the_page_has_the_same_layout() {
+        assert_eq!(page_constant("LAYOUT_VERSION", None), LAYOUT_VERSION);
+        assert_eq!(page_constant("ENTRY_SLOTS", None) as usize, ENTRY_SLOTS);
+        assert_eq!(page_constant("NO_TIMER", None), NO_TIMER);
+        assert_eq!(page_constant("PAUSED", None), PAUSED);
+        assert_eq!(page_constant("NO_OP_BIT", None), NO_OP_BIT);
+        assert_eq!(page_constant("MEMBERS_BIT", None), MEMBERS_BIT);
         for (key, bit) in [("voter", VOTER), ("oldVoter", OLD_VOTER), ("learner", LEARNER), ("joint", JOINT)] {
-            assert_eq!(of_the_page("MEMBER", Some(key)), bit, "{key}");
+            assert_eq!(page_constant("MEMBER", Some(key)), bit, "{key}");
         }
-        let ails = [
+        let faults = [
             ("slow", SLOW),
             ("clockFast", CLOCK_FAST),
             ("clockSlow", CLOCK_SLOW),
@@ -271,27 +270,27 @@ mod tests {
             ("diskSlow", DISK_SLOW),
             ("diskLies", DISK_LIES),
         ];
-        for (key, bit) in ails {
-            assert_eq!(of_the_page("AILS", Some(key)), bit, "{key}");
+        for (key, bit) in faults {
+            assert_eq!(page_constant("AILS", Some(key)), bit, "{key}");
         }
         let links = [
-            ("byHand", LINK_BY_HAND),
+            ("byHand", LINK_CUT),
             ("byWall", LINK_BY_WALL),
             ("flaps", LINK_FLAPS),
-            ("own", LINK_OWN),
+            ("own", LINK_CUSTOM),
             ("lossShift", LINK_LOSS_SHIFT),
             ("delayShift", LINK_DELAY_SHIFT),
         ];
         for (key, bit) in links {
-            assert_eq!(of_the_page("LINK", Some(key)), bit, "{key}");
+            assert_eq!(page_constant("LINK", Some(key)), bit, "{key}");
         }
-        let lets =
-            [("leftward", WALL_LETS_LEFTWARD), ("rightward", WALL_LETS_RIGHTWARD), ("othersShift", WALL_LETS_SHIFT)];
-        for (key, bit) in lets {
-            assert_eq!(of_the_page("LETS", Some(key)), bit, "{key}");
+        let openings =
+            [("leftward", WALL_OPEN_LEFTWARD), ("rightward", WALL_OPEN_RIGHTWARD), ("othersShift", WALL_PASS_SHIFT)];
+        for (key, bit) in openings {
+            assert_eq!(page_constant("LETS", Some(key)), bit, "{key}");
         }
-        assert_eq!(of_the_page("HELD", None), HELD);
-        assert_eq!(of_the_page("LAST_INDEX_SHIFT", None), LAST_INDEX_SHIFT);
+        assert_eq!(page_constant("HELD", None), HELD);
+        assert_eq!(page_constant("LAST_INDEX_SHIFT", None), LAST_INDEX_SHIFT);
         same_lanes!(Header as "HEADER": version = "version", time_lo = "timeLo", time_hi = "timeHi", flags = "flags",
             server_count = "serverCount", server_lanes = "serverLanes", servers_ptr = "serversPtr",
             message_count = "messageCount", message_lanes = "messageLanes", messages_ptr = "messagesPtr",
@@ -309,12 +308,12 @@ mod tests {
             voters_hi = "votersHi", old_voters_lo = "oldVotersLo", old_voters_hi = "oldVotersHi",
             learners_lo = "learnersLo", learners_hi = "learnersHi", old_needed = "oldNeeded",
             snapshot_index = "snapshotIndex", snapshot_bytes = "snapshotBytes",
-            ails = "ails");
+            faults = "ails");
         same_lanes!(FollowerRecord as "FOLLOWER": leader = "leader", follower = "follower", next_index = "nextIndex",
-            match_index = "matchIndex", flow = "flow", on_the_way = "onTheWay");
+            match_index = "matchIndex", flow = "flow", in_flight = "onTheWay");
         same_lanes!(MessageRecord as "MESSAGE": id = "id", from = "from", to = "to", kind = "kind", term = "term",
-            entries = "entries", verdict = "verdict", since_sent = "sinceSent", whole_way = "wholeWay",
+            entries = "entries", verdict = "verdict", since_sent = "sinceSent", until_arrival = "wholeWay",
             until_end = "untilEnd", state = "state", since_end = "sinceEnd", flags = "flags", wall = "wall");
-        same_lanes!(WallRecord as "WALL": id = "id", ax = "ax", ay = "ay", bx = "bx", by = "by", lets = "lets");
+        same_lanes!(WallRecord as "WALL": id = "id", ax = "ax", ay = "ay", bx = "bx", by = "by", openings = "lets");
     }
 }

@@ -1,4 +1,4 @@
-//! Typed logs, for a worker. They are part of the search module.
+//! The solver of exam questions, and its quizzes. It runs in a worker, as part of the search module.
 
 use raft_core::ServerId;
 use raft_sim::Scenario;
@@ -16,7 +16,7 @@ use crate::errors::{range_error, type_error};
 use crate::read::tree;
 use crate::small_result::small_result;
 
-/// A history, a future after it, and their run.
+/// The terms that lead to the typed logs, the terms that follow, and a run that plays both.
 #[derive(Serialize)]
 struct PlayedRows {
     history: Vec<TermStep>,
@@ -26,25 +26,21 @@ struct PlayedRows {
     playback: Playback,
 }
 
-/// The functions of [`raft_sim::solve`].
+/// The solver's functions. They have no state.
 #[wasm_bindgen]
 pub struct Solver;
 
 #[wasm_bindgen]
 impl Solver {
-    /// Reads and solves a text of any kind. An invalid text is an ordinary result.
-    ///
-    /// # Errors
-    /// None that a text can cause.
+    /// Reads and solves a text of any kind. For an invalid text, the result describes the error.
     pub fn solve(text: &str) -> Result<JsValue, JsValue> {
         small_result(&solve_text(text))
     }
 
-    /// The run that leads to the rows. With an index above 0, it continues until that entry survives or is lost.
+    /// A run that leads to the logs in `text`. With an index above 0, it continues until that entry survives or is lost.
     /// Returns null if there is no such run.
     ///
-    /// # Errors
-    /// `RangeError` for invalid rows or numbers.
+    /// @throws `RangeError` for invalid rows or numbers.
     pub fn play(text: &str, server: f64, index: f64, survives: bool) -> Result<JsValue, JsValue> {
         let rows = parse_rows(text).map_err(range_error)?;
         let server = ServerId(small_number(server, "server")?);
@@ -64,35 +60,23 @@ impl Solver {
         raft_sim::solve::clients::move_operation(text, operation, from as u32, to as u32).unwrap_or_else(|| text.into())
     }
 
-    /// The question of a seed.
-    ///
-    /// # Errors
-    /// `RangeError` unless the seed is a whole number from 0 to 2^53 - 1.
+    /// The quiz question about logs for a seed.
     pub fn question(seed: f64) -> Result<JsValue, JsValue> {
         small_result(&Question::draw(whole_number(seed, "seed")?))
     }
 
     /// The rounds of "Be the server" for a seed.
-    ///
-    /// # Errors
-    /// `RangeError` unless the seed is a whole number from 0 to 2^53 - 1.
     pub fn game(seed: f64) -> Result<JsValue, JsValue> {
         small_result(&Game::draw(whole_number(seed, "seed")?))
     }
 
-    /// The question of a seed on the values that a read can return.
-    ///
-    /// # Errors
-    /// `RangeError` unless the seed is a whole number from 0 to 2^53 - 1.
+    /// The quiz question for a seed about the values that a read can return.
     pub fn read_question(seed: f64) -> Result<JsValue, JsValue> {
         let odd_seed = 2 * whole_number(seed, "seed")? + 1;
         small_result(&raft_sim::solve::clients::HistoryQuestion::draw(odd_seed))
     }
 
     /// The question of `read_question`, with its values renamed at random.
-    ///
-    /// # Errors
-    /// `RangeError` unless the seed is a whole number from 0 to 2^53 - 1.
     pub fn shuffled_read_question(seed: f64) -> Result<JsValue, JsValue> {
         let odd_seed = 2 * whole_number(seed, "seed")? + 1;
         small_result(&raft_sim::solve::clients::HistoryQuestion::draw_shuffled(odd_seed))
@@ -100,25 +84,20 @@ impl Solver {
 
     /// A round of "Be the server" on one topic.
     ///
-    /// # Errors
-    /// `RangeError` for an unknown topic or an invalid seed.
+    /// @throws `RangeError` for an unknown topic or an invalid seed.
     pub fn round_on(topic: &str, seed: f64) -> Result<JsValue, JsValue> {
         let topic = Topic::deserialize(StrDeserializer::<NameError>::new(topic)).map_err(range_error)?;
         small_result(&round_on(topic, whole_number(seed, "seed")?))
     }
 
-    /// The round of a seed on a leader's commit index.
-    ///
-    /// # Errors
-    /// `RangeError` unless the seed is a whole number from 0 to 2^53 - 1.
+    /// The round for a seed about a leader's commit index.
     pub fn commit_round(seed: f64) -> Result<JsValue, JsValue> {
         small_result(&commit_round(whole_number(seed, "seed")?))
     }
 
     /// Why correct Raft cannot reach a scenario's initial state, or null.
     ///
-    /// # Errors
-    /// `TypeError` if the object is no scenario.
+    /// @throws `TypeError` if the object is not a scenario.
     pub fn impossible_start(scenario: &JsValue) -> Result<JsValue, JsValue> {
         small_result(&impossible_start(&tree(scenario).and_then(Scenario::read_from).map_err(type_error)?))
     }

@@ -1,4 +1,4 @@
-//! The state that the page reads on demand. These types and their comments are copied to `web/src/raft-playground.d.ts`.
+//! The results of `state` and similar methods. The generated TypeScript types copy these declarations and their comments.
 
 #[cfg(any(test, feature = "trace"))]
 pub(crate) mod findings;
@@ -21,7 +21,7 @@ use crate::frame::{has_ended, log, votes_of};
 #[derive(Serialize)]
 pub(crate) struct StateView<'a> {
     time_ms: f64,
-    /// 16 hexadecimal digits over the whole state of the world.
+    /// A hash of the whole simulated state, as 16 hexadecimal digits.
     fingerprint: String,
     servers: Vec<ServerView<'a>>,
     messages_in_flight: Vec<MessageView>,
@@ -38,10 +38,8 @@ pub(crate) struct ServerView<'a> {
     up: bool,
     /// Whether it is frozen. Its inputs are queued until it resumes.
     paused: bool,
-    /// How long it takes for each thing that it handles; 0 is normal.
     /// The processing delay per event; 0 is normal.
     step_ms: f64,
-    /// How many things it has yet to handle.
     /// The number of queued inputs.
     backlog: usize,
     /// The local clock: its rate in microseconds per second, and its current time.
@@ -72,7 +70,7 @@ pub(crate) struct ServerView<'a> {
     y: u32,
 }
 
-/// Something for each follower: an object whose keys are the servers' numbers.
+/// One value per follower. It becomes an object whose keys are the server numbers.
 struct ByServer<T = Index>(Vec<(ServerId, T)>);
 
 impl<T: Serialize> Serialize for ByServer<T> {
@@ -81,7 +79,6 @@ impl<T: Serialize> Serialize for ByServer<T> {
     }
 }
 
-/// What stands for the log before its first entry.
 #[derive(Serialize)]
 struct SnapshotView {
     index: Index,
@@ -97,14 +94,12 @@ impl SnapshotView {
     }
 }
 
-/// A server's own clock: how many microseconds it goes on in a second.
 #[derive(Serialize)]
 struct ClockView {
     rate_ppm: u32,
     shows_ms: f64,
 }
 
-/// What a server's disk is like: how long a save takes, and whether it says too early that it is done.
 #[derive(Serialize)]
 struct DiskView {
     ms_min: f64,
@@ -136,16 +131,13 @@ pub(crate) struct EntryView {
     configuration: Option<MembersView>,
 }
 
-/// Who counts, and who only learns.
 /// A configuration: voters and learners.
 #[derive(Serialize)]
 struct MembersView {
     voters: Vec<ServerId>,
-    /// The old voters, while theirs is a majority that is needed too (P§6).
-    /// The old voters, in joint consensus.
+    /// The old voters, in joint consensus (P§6).
     old_voters: Option<Vec<ServerId>>,
     learners: Vec<ServerId>,
-    /// Whether a joint configuration is left only when that is asked for.
     /// Whether joint consensus ends only on request.
     stays_joint: bool,
 }
@@ -219,15 +211,15 @@ struct ViolationView {
     operations: Vec<ClientOperation>,
 }
 
-/// Virtual milliseconds, for people: decisions are made on microseconds only.
+/// For display only. The simulator computes with whole microseconds.
 #[allow(clippy::float_arithmetic, clippy::cast_precision_loss)]
 fn milliseconds(time: Time) -> f64 {
     time.0 as f64 / 1000.0
 }
 
 impl<'a> StateView<'a> {
-    /// With its logs, its messages' fields and its fingerprint, which take longer the longer the logs are, or without.
-    pub(crate) fn of(world: &'a World, logs: bool) -> Self {
+    /// `is_complete` adds the logs, the messages' fields and the fingerprint, whose cost grows with the logs.
+    pub(crate) fn of(world: &'a World, is_complete: bool) -> Self {
         let now = world.now();
         let mut links_cut = Vec::new();
         for (from, to) in pairs(world) {
@@ -238,12 +230,12 @@ impl<'a> StateView<'a> {
                 links_cut.push(CutView { from, to, by: "wall" });
             }
         }
-        let on_their_way = world.messages().filter(|message| !has_ended(message, now));
+        let messages = world.messages().filter(|message| !has_ended(message, now));
         Self {
             time_ms: milliseconds(now),
-            fingerprint: if logs { format!("{:016x}", world.fingerprint()) } else { String::new() },
-            servers: world.servers().iter().map(|node| ServerView::of(node, world, logs)).collect(),
-            messages_in_flight: on_their_way
+            fingerprint: if is_complete { format!("{:016x}", world.fingerprint()) } else { String::new() },
+            servers: world.servers().iter().map(|node| ServerView::of(node, world, is_complete)).collect(),
+            messages_in_flight: messages
                 .map(|in_flight| MessageView {
                     id: in_flight.id(),
                     from: in_flight.message().from,
@@ -253,7 +245,7 @@ impl<'a> StateView<'a> {
                     sent_ms: milliseconds(in_flight.sent_at()),
                     arrives_ms: milliseconds(in_flight.arrives_at()),
                     held: in_flight.held_at().is_some(),
-                    fields: if logs { message::fields(in_flight.message()) } else { ValueTree::Nothing },
+                    fields: if is_complete { message::fields(in_flight.message()) } else { ValueTree::Nothing },
                 })
                 .collect(),
             links_cut,
@@ -267,7 +259,7 @@ impl<'a> StateView<'a> {
     }
 }
 
-/// The lanes of [`Playground::links`](crate::Playground::links). Durations are at most one hour, so they fit.
+/// The result of `Playground::links`. Durations are at most one hour, so they fit into 32 bits.
 pub(crate) fn link_settings(world: &World) -> Vec<u32> {
     let mut lanes = Vec::new();
     for from in world.servers() {
@@ -321,12 +313,12 @@ impl ViolationView {
 }
 
 impl<'a> ServerView<'a> {
-    pub(crate) fn of(node: &'a Node, world: &World, log: bool) -> Self {
+    pub(crate) fn of(node: &'a Node, world: &World, with_log: bool) -> Self {
         let (x, y) = world.position(node.id()).map_or((0, 0), |position| (position.x, position.y));
         let server = node.server();
         let votes = server.map(Server::votes).cloned().unwrap_or_default();
         let disk = node.durable();
-        let slowness = node.disk().us();
+        let (save_us_min, save_us_max) = node.disk().us();
         let timer = node.election_timer();
         Self {
             id: node.id(),
@@ -339,8 +331,8 @@ impl<'a> ServerView<'a> {
                 shows_ms: milliseconds(node.clock().shows(world.now())),
             },
             disk: DiskView {
-                ms_min: milliseconds(Time(slowness.0)),
-                ms_max: milliseconds(Time(slowness.1)),
+                ms_min: milliseconds(Time(save_us_min)),
+                ms_max: milliseconds(Time(save_us_max)),
                 lies: node.disk().lies(),
             },
             role: role_name(node),
@@ -359,7 +351,7 @@ impl<'a> ServerView<'a> {
                 refused: votes.refused,
                 needed: server.map_or(0, |server| votes_of(server).voters.needed),
             },
-            log: entries(node, Index(1), if log { u64::MAX } else { 0 }),
+            log: entries(node, Index(1), if with_log { u64::MAX } else { 0 }),
             next_index: progress(node, |follower| follower.next_index),
             match_index: progress(node, |follower| follower.match_index),
             flow: progress(node, flow_name),
@@ -391,12 +383,12 @@ pub(crate) fn entries(node: &Node, first: Index, count: u64) -> Vec<EntryView> {
     entries.map(|(index, term, payload)| EntryView::of(index, term, payload)).collect()
 }
 
-/// What is true of a server's log, whether the server knows it or not.
+/// Facts about a server's log that the simulator knows, even if the server does not.
 #[derive(Serialize)]
 pub(crate) struct LogFactsView {
     /// Up to this index, its entries are committed in the cluster.
     committed_up_to: Index,
-    /// The entries that it has just given up for a leader's.
+    /// The entries that it has recently deleted because they conflicted with a leader's.
     lost: Vec<EntryView>,
 }
 
@@ -414,14 +406,14 @@ impl EntryView {
     fn of(index: Index, term: Term, payload: &Payload) -> Self {
         let (command, configuration) = match payload {
             Payload::Noop => (None, None),
-            Payload::Command(command) => (Some(text(command)), None),
+            Payload::Command(command) => (Some(command_text(command)), None),
             Payload::Configuration(members) => (None, Some(MembersView::of(members))),
         };
         Self { index, term, command, configuration }
     }
 }
 
-fn text(command: &Command) -> String {
+fn command_text(command: &Command) -> String {
     Operation::decode(command)
         .map_or_else(|| String::from_utf8_lossy(command.bytes()).into_owned(), |operation| operation.shown().to_owned())
 }
@@ -436,8 +428,8 @@ const fn flow_name(follower: &Progress) -> &'static str {
 
 fn progress<T>(node: &Node, of: impl Fn(&Progress) -> T) -> Option<ByServer<T>> {
     match node.server().map(Server::role) {
-        Some(Role::Leader(leading)) => {
-            Some(ByServer(leading.followers.iter().map(|follower| (follower.id, of(follower))).collect()))
+        Some(Role::Leader(leader)) => {
+            Some(ByServer(leader.followers.iter().map(|follower| (follower.id, of(follower))).collect()))
         }
         _ => None,
     }

@@ -1,4 +1,4 @@
-//! The door as JavaScript sees it, in a real browser.
+//! The class `Playground` in a browser. `web/test/engine-bindings.test.ts` tests its simple arguments from JavaScript.
 #![allow(clippy::unwrap_used, clippy::panic, clippy::float_arithmetic)]
 
 use js_sys::{JSON, Object, RangeError, Reflect, TypeError, Uint8Array};
@@ -41,7 +41,7 @@ fn leader(state: &JsValue) -> Option<u32> {
 }
 
 #[wasm_bindgen_test]
-fn runs_with_every_fault_and_feature_end_as_they_do_natively() {
+fn runs_with_every_fault_and_feature_have_the_native_fingerprints() {
     let fixture = object(include_str!("../../tests/fixtures/swarm.json"));
     let until_us = number(&fixture, "until_us") as u64;
     let runs = number(&fixture, "fingerprints.length") as u32;
@@ -57,7 +57,7 @@ fn runs_with_every_fault_and_feature_end_as_they_do_natively() {
 }
 
 #[wasm_bindgen_test]
-fn a_run_is_the_same_as_natively_in_steps_of_any_size() {
+fn a_run_has_the_native_fingerprint_with_any_frame_rate() {
     let fixture = object(include_str!("../../tests/fixtures/determinism.json"));
     for at in 0..number(&fixture, "runs.length") as u32 {
         let run = get(&fixture, &format!("runs.{at}"));
@@ -67,14 +67,14 @@ fn a_run_is_the_same_as_natively_in_steps_of_any_size() {
         for rate in [60.0, 144.0, 1000.0] {
             let mut playground = Playground::new(scenario()).unwrap();
             let step = (1_000_000.0_f64 / rate).floor();
-            // The steps are counted, because a violation stops the time.
+            // A fixed number of frames, because the time stops at a violation.
             for _ in 0..(until / step).ceil() as u32 {
                 let rest = until - playground.time_us();
                 playground.advance(step.min(rest).into(), None).unwrap();
             }
             assert_eq!(playground.fingerprint(), expected, "run {at} in steps of 1/{rate} s");
         }
-        // Event by event, too. What is due after the end must not happen, so the last stretch is by time.
+        // `step` could pass the end time, so the second half uses `advance`.
         let mut playground = Playground::new(scenario()).unwrap();
         while playground.time_us() < until / 2.0 {
             playground.step();
@@ -106,7 +106,7 @@ fn five_servers_elect_a_leader_and_commit_within_two_seconds() {
 }
 
 #[wasm_bindgen_test]
-fn the_frame_shows_what_the_state_says() {
+fn the_frame_agrees_with_the_state() {
     let mut playground = playground(r#"{"servers": 3, "seed": 7}"#);
     let mut seen_messages = false;
     for _ in 0..200 {
@@ -121,7 +121,7 @@ fn the_frame_shows_what_the_state_says() {
         seen_messages |= messages > 0;
         for server in 0..3 {
             let base = header(6) as usize / 4 + server * (size_of::<ServerRecord>() / 4);
-            let lane = |at: usize| f64::from(absolute(base + at));
+            let lane = |at: usize| f64::from(memory_lane(base + at));
             let path = |field: &str| number(&state, &format!("servers.{server}.{field}"));
             assert_eq!(
                 [lane(0), lane(3), lane(6), lane(8)],
@@ -132,15 +132,15 @@ fn the_frame_shows_what_the_state_says() {
         for message in 0..messages {
             let base = header(9) as usize / 4 + message * (size_of::<MessageRecord>() / 4);
             let path = |field: &str| number(&state, &format!("messages_in_flight.{message}.{field}"));
-            assert_eq!([1, 2, 4].map(|at| f64::from(absolute(base + at))), ["from", "to", "term"].map(path));
-            assert!(absolute(base + 7) <= absolute(base + 8), "it is on its way");
+            assert_eq!([1, 2, 4].map(|at| f64::from(memory_lane(base + at))), ["from", "to", "term"].map(path));
+            assert!(memory_lane(base + 7) <= memory_lane(base + 8), "it is in flight");
         }
     }
     assert!(seen_messages);
 }
 
 /// Reads a lane of linear memory, as the page does.
-fn absolute(lane: usize) -> u32 {
+fn memory_lane(lane: usize) -> u32 {
     let memory = wasm_bindgen::memory().unchecked_into::<js_sys::WebAssembly::Memory>();
     js_sys::Uint32Array::new(&memory.buffer()).get_index(lane as u32)
 }
@@ -148,11 +148,11 @@ fn absolute(lane: usize) -> u32 {
 fn frame_lanes(playground: &mut Playground) -> impl Fn(usize) -> u32 + use<> {
     let header = playground.frame() as usize / 4;
     assert!(header > 0 && size_of::<Header>() == 24 * 4);
-    move |at| absolute(header + at)
+    move |at| memory_lane(header + at)
 }
 
 #[wasm_bindgen_test]
-fn the_standing_and_one_server_are_the_state_without_its_logs() {
+fn state_without_logs_and_server_omit_the_logs() {
     let mut playground = playground(
         r#"{"seed": 1, "inputs": [
         {"at_us": 400000, "input": {"kind": "propose", "value": "x=1"}},
@@ -178,7 +178,7 @@ fn the_standing_and_one_server_are_the_state_without_its_logs() {
 }
 
 #[wasm_bindgen_test]
-fn members_snapshots_and_flows_stand_in_the_frame_and_in_the_state() {
+fn the_frame_and_the_state_have_members_snapshots_and_flows() {
     let mut playground = playground(r#"{"servers": 3, "seed": 7, "options": {"snapshot_chunk_bytes": 4}}"#);
     let mut apply = |json: &str, us: f64| {
         playground.apply(object(json)).unwrap_or_else(|error| panic!("{json}: {}", message(&error)));
@@ -192,7 +192,7 @@ fn members_snapshots_and_flows_stand_in_the_frame_and_in_the_state() {
         playground.advance(us.into(), None).unwrap();
     };
     apply(&format!(r#"{{"kind": "compact", "server": {}}}"#, leader + 1), 0.0);
-    // S4 needs the snapshot, and is on its way of several parts when this is looked at.
+    // S4 needs the snapshot. After 120 ms, it has received only some of the chunks.
     apply(r#"{"kind": "set_members", "voters": [1, 2, 3], "learners": [4]}"#, 120_000.0);
     let state = playground.state().unwrap();
     let server = |field: &str| get(&state, &format!("servers.{leader}.{field}"));
@@ -202,15 +202,15 @@ fn members_snapshots_and_flows_stand_in_the_frame_and_in_the_state() {
     assert!(index >= 2.0 && bytes > 8.0);
     let lanes = frame_lanes(&mut playground);
     let at = |server: u32, lane: usize| {
-        absolute(lanes(6) as usize / 4 + server as usize * (size_of::<ServerRecord>() / 4) + lane)
+        memory_lane(lanes(6) as usize / 4 + server as usize * (size_of::<ServerRecord>() / 4) + lane)
     };
     assert_eq!([23, 24, 26, 28, 30].map(|lane| at(leader, lane)), [1, 7, 0, 8, 0]);
     assert_eq!([31, 32].map(|lane| f64::from(at(leader, lane))), [index, bytes]);
     assert_eq!(lanes(20), 3, "a leader has three followers");
-    let follower = |which: usize, lane: usize| absolute(lanes(22) as usize / 4 + which * 6 + lane);
+    let follower = |which: usize, lane: usize| memory_lane(lanes(22) as usize / 4 + which * 6 + lane);
     assert_eq!([0, 1, 4].map(|lane| follower(2, lane)), [leader + 1, 4, 3]);
     assert_eq!(f64::from(follower(2, 2)), number(&state, &format!("servers.{leader}.next_index.4")));
-    assert!(follower(2, 5) > 0, "the first parts have come");
+    assert!(follower(2, 5) > 0, "the first chunks are acknowledged");
     playground.advance(2e6.into(), None).unwrap();
     let state = playground.state().unwrap();
     assert_eq!(text(&get(&state, "servers.3.store.some")), "text");
@@ -233,60 +233,63 @@ fn the_memory_is_capped_at_256_mib() {
 }
 
 #[wasm_bindgen_test]
-fn bad_arguments_are_named_and_harm_nothing() {
+fn invalid_inputs_and_scenarios_are_named_and_change_nothing() {
     let mut playground = playground("{}");
     playground.advance(1_000_000.0.into(), None).unwrap();
     let before = playground.fingerprint();
-    let range = |error: JsValue, words: &str| {
+    let assert_range_error = |error: JsValue, words: &str| {
         assert!(error.is_instance_of::<RangeError>(), "{error:?}");
         assert!(message(&error).contains(words), "{} lacks {words}", message(&error));
     };
-    let kind = |error: JsValue, words: &str| {
+    let assert_type_error = |error: JsValue, words: &str| {
         assert!(error.is_instance_of::<TypeError>(), "{error:?}");
         assert!(message(&error).contains(words), "{} lacks {words}", message(&error));
     };
     let mut apply = |json: &str| playground.apply(object(json)).unwrap_err();
-    range(apply(r#"{"kind": "crash", "server": 6}"#), "server");
-    range(apply(r#"{"kind": "crash", "server": 0}"#), "server");
-    range(apply(r#"{"kind": "restart", "server": 1}"#), "S1");
-    range(apply(r#"{"kind": "propose", "value": ""}"#), "value");
-    range(apply(r#"{"kind": "set_members", "voters": [1, 6]}"#), "voters[1] is 6");
-    kind(apply(r#"{"kind": "set_members", "voters": [1], "catch_up": 1}"#), "catch_up is 1");
-    range(apply(r#"{"kind": "read", "key": "a=b"}"#), "key");
-    kind(apply(r#"{"kind": "explode", "server": 1}"#), "explode");
-    kind(apply(r#"{"kind": "crash"}"#), "server");
-    kind(apply(r#"{"kind": "crash", "server": 1, "hard": true}"#), "hard");
-    kind(apply(r#"{"kind": "crash", "server": -1}"#), "-1");
-    kind(apply(r#"{"kind": "crash", "server": 1.5}"#), "1.5");
-    kind(apply(r#"{"kind": "partition", "groups": [[1], [2, null]]}"#), "groups[1][1] is null");
-    kind(apply("null"), "input");
-    kind(apply("7"), "input");
+    assert_range_error(apply(r#"{"kind": "crash", "server": 6}"#), "server");
+    assert_range_error(apply(r#"{"kind": "crash", "server": 0}"#), "server");
+    assert_range_error(apply(r#"{"kind": "restart", "server": 1}"#), "S1");
+    assert_range_error(apply(r#"{"kind": "propose", "value": ""}"#), "value");
+    assert_range_error(apply(r#"{"kind": "set_members", "voters": [1, 6]}"#), "voters[1] is 6");
+    assert_type_error(apply(r#"{"kind": "set_members", "voters": [1], "catch_up": 1}"#), "catch_up is 1");
+    assert_range_error(apply(r#"{"kind": "read", "key": "a=b"}"#), "key");
+    assert_type_error(apply(r#"{"kind": "explode", "server": 1}"#), "explode");
+    assert_type_error(apply(r#"{"kind": "crash"}"#), "server");
+    assert_type_error(apply(r#"{"kind": "crash", "server": 1, "hard": true}"#), "hard");
+    assert_type_error(apply(r#"{"kind": "crash", "server": -1}"#), "-1");
+    assert_type_error(apply(r#"{"kind": "crash", "server": 1.5}"#), "1.5");
+    assert_type_error(apply(r#"{"kind": "partition", "groups": [[1], [2, null]]}"#), "groups[1][1] is null");
+    assert_type_error(apply("null"), "input");
+    assert_type_error(apply("7"), "input");
     for value in [JsValue::UNDEFINED, JsValue::NULL, JsValue::TRUE, "x".into(), Object::new().into()] {
         assert!(playground.apply(value).is_err());
     }
     let thrower = js_sys::Function::new_no_args("return { get kind() { throw new Error('no kind'); } }");
     let error = playground.apply(thrower.call0(&JsValue::NULL).unwrap()).unwrap_err();
-    kind(error, "no kind");
-    let circle = js_sys::Function::new_no_args("const circle = {}; circle.circle = circle; return circle");
-    kind(playground.apply(circle.call0(&JsValue::NULL).unwrap()).unwrap_err(), "nested more than 16 deep");
-    assert_eq!(playground.fingerprint(), before, "nothing of it left a trace");
+    assert_type_error(error, "no kind");
+    let circular = js_sys::Function::new_no_args("const circular = {}; circular.circular = circular; return circular");
+    assert_type_error(
+        playground.apply(circular.call0(&JsValue::NULL).unwrap()).unwrap_err(),
+        "nested more than 16 deep",
+    );
+    assert_eq!(playground.fingerprint(), before, "the run is unchanged");
 
     let refused = |json: &str| Playground::new(object(json)).err().unwrap_or_else(|| panic!("{json} was accepted"));
-    range(refused(r#"{"servers": 0}"#), "servers");
-    range(refused(r#"{"servers": 51}"#), "servers");
-    kind(refused(r#"{"seed": 9007199254740992}"#), "9007199254740992");
-    range(refused(r#"{"version": 4}"#), "version");
-    kind(refused(r#"{"sevrers": 5}"#), "sevrers");
-    kind(refused(r#"{"options": {"loss": 1}}"#), "loss");
-    kind(refused(r#"{"inputs": [{"at_us": 1, "when": 2, "input": {"kind": "heal"}}]}"#), "when");
-    kind(refused(r#"{"inputs": [{"at_us": 1, "input": {"kind": "heal", "server": 2}}]}"#), "server");
-    kind(refused(r#"{"servers": "5"}"#), "servers is \"5\"; expected a whole number");
-    kind(refused(r#"{"options": {"loss_ppm": 0.5}}"#), "options.loss_ppm is 0.5; expected a whole number");
-    kind(refused(r#"{"options": {"rules_off": ["gravity"]}}"#), "gravity");
+    assert_range_error(refused(r#"{"servers": 0}"#), "servers");
+    assert_range_error(refused(r#"{"servers": 51}"#), "servers");
+    assert_type_error(refused(r#"{"seed": 9007199254740992}"#), "9007199254740992");
+    assert_range_error(refused(r#"{"version": 4}"#), "version");
+    assert_type_error(refused(r#"{"sevrers": 5}"#), "sevrers");
+    assert_type_error(refused(r#"{"options": {"loss": 1}}"#), "loss");
+    assert_type_error(refused(r#"{"inputs": [{"at_us": 1, "when": 2, "input": {"kind": "heal"}}]}"#), "when");
+    assert_type_error(refused(r#"{"inputs": [{"at_us": 1, "input": {"kind": "heal", "server": 2}}]}"#), "server");
+    assert_type_error(refused(r#"{"servers": "5"}"#), "servers is \"5\"; expected a whole number");
+    assert_type_error(refused(r#"{"options": {"loss_ppm": 0.5}}"#), "options.loss_ppm is 0.5; expected a whole number");
+    assert_type_error(refused(r#"{"options": {"rules_off": ["gravity"]}}"#), "gravity");
 }
 
 #[wasm_bindgen_test]
-fn a_run_can_be_lived_again_from_its_own_scenario() {
+fn the_scenario_of_a_run_replays_it() {
     let mut first = playground(r#"{"seed": 3, "options": {"loss_ppm": 50000}}"#);
     first.advance(700_000.0.into(), None).unwrap();
     for _ in 0..5 {
@@ -302,7 +305,7 @@ fn a_run_can_be_lived_again_from_its_own_scenario() {
 }
 
 #[wasm_bindgen_test]
-fn a_run_fits_into_a_few_bytes_and_comes_back_from_them() {
+fn an_encoded_run_is_short_and_decodes_to_the_same_run() {
     let mut first = playground(r#"{"seed": 3, "options": {"loss_ppm": 50000}}"#);
     first.advance(700_000.0.into(), None).unwrap();
     first.apply(object(r#"{"kind": "crash", "server": 2}"#)).unwrap();
@@ -310,8 +313,8 @@ fn a_run_fits_into_a_few_bytes_and_comes_back_from_them() {
     let bytes = first.encode(&JsValue::UNDEFINED).unwrap();
     assert!(bytes.len() < 40, "{}", bytes.len());
     let decoded = Playground::decode(&Uint8Array::from(&bytes[..])).unwrap();
-    let said = |scenario: &JsValue| JSON::stringify(scenario).map(String::from).unwrap();
-    assert_eq!(said(&decoded), said(&first.scenario().unwrap()));
+    let json = |scenario: &JsValue| JSON::stringify(scenario).map(String::from).unwrap();
+    assert_eq!(json(&decoded), json(&first.scenario().unwrap()));
     let mut second = Playground::new(decoded).unwrap();
     second.advance(first.time_us().into(), None).unwrap();
     assert_eq!(second.fingerprint(), first.fingerprint());
@@ -321,7 +324,7 @@ fn a_run_fits_into_a_few_bytes_and_comes_back_from_them() {
 }
 
 #[wasm_bindgen_test]
-fn a_window_on_the_logs_has_a_lane_for_each_cell_and_what_entries_carry_is_asked_for_by_itself() {
+fn cells_and_entries_read_a_range_of_the_logs() {
     let members = r#"{"voters": [1, 2, 3]}"#;
     let log = format!(
         r#"{{"initial": {{"servers": [
@@ -331,41 +334,41 @@ fn a_window_on_the_logs_has_a_lane_for_each_cell_and_what_entries_carry_is_asked
     ]}}, "servers": 3}}"#
     );
     let playground = playground(&log);
-    let said = |entries: JsValue| JSON::stringify(&entries).map(String::from).unwrap();
+    let json = |entries: JsValue| JSON::stringify(&entries).map(String::from).unwrap();
     let state: JsValue = playground.state().unwrap();
     let one = playground.cells(1.0.into(), 6.0.into(), 1.0.into(), 1.0.into()).unwrap();
-    assert_eq!(one.len(), 6, "{}", said(state));
+    assert_eq!(one.len(), 6, "{}", json(state));
     assert_eq!(one[0], 1 | NO_OP_BIT);
     assert!(one.contains(&2) && one.contains(&(2 | MEMBERS_BIT)) && one[5] == 0, "{one:?}");
     let all = playground.cells(1.0.into(), 6.0.into(), 1.0.into(), 9.0.into()).unwrap();
     assert_eq!((all.len(), &all[..6]), (18, &one[..]));
-    assert_eq!(all[12], 0, "a snapshot stands for it");
+    assert_eq!(all[12], 0, "a snapshot covers this index");
     assert_eq!(playground.cells(1.0.into(), 6.0.into(), 2.0.into(), 1.0.into()).unwrap(), all[6..12]);
     assert_eq!(playground.cells(3.0.into(), 2.0.into(), 1.0.into(), 1.0.into()).unwrap(), one[2..4]);
     assert!(playground.cells(1.0.into(), 6.0.into(), 4.0.into(), 1.0.into()).unwrap().is_empty());
     let error = playground.cells(1.0.into(), 4_097.0.into(), 1.0.into(), 1.0.into()).unwrap_err();
     assert!(error.is_instance_of::<RangeError>() && message(&error) == "count is 4097; expected at most 4096");
-    let carried = said(playground.entries(1.0.into(), 1.0.into(), 9.0.into()).unwrap());
-    assert!(carried.starts_with(r#"[{"index":1,"term":1,"command":null,"configuration":null}"#), "{carried}");
-    assert!(carried.contains(r#""command":"x=1""#), "{carried}");
-    assert_eq!(said(playground.entries(1.0.into(), 99.0.into(), 9.0.into()).unwrap()), "[]");
-    assert_eq!(said(playground.entries(7.0.into(), 1.0.into(), 9.0.into()).unwrap()), "[]");
+    let entries = json(playground.entries(1.0.into(), 1.0.into(), 9.0.into()).unwrap());
+    assert!(entries.starts_with(r#"[{"index":1,"term":1,"command":null,"configuration":null}"#), "{entries}");
+    assert!(entries.contains(r#""command":"x=1""#), "{entries}");
+    assert_eq!(json(playground.entries(1.0.into(), 99.0.into(), 9.0.into()).unwrap()), "[]");
+    assert_eq!(json(playground.entries(7.0.into(), 1.0.into(), 9.0.into()).unwrap()), "[]");
 }
 
 #[wasm_bindgen_test]
-fn what_the_page_keeps_beside_a_run_comes_along_and_is_looked_at() {
+fn encode_includes_and_validates_bookmarks() {
     let page = object(r#"{"bookmarks": [{"at_us": 5, "after_events": 1, "name": "S1 leads"}]}"#);
-    let first = playground(r#"{"page": {"bookmarks": [{"at_us": 9, "name": "as it came"}]}}"#);
+    let first = playground(r#"{"page": {"bookmarks": [{"at_us": 9, "name": "original"}]}}"#);
     let kept = |given: &JsValue| {
         let scenario = Playground::decode(&first.encode(given).unwrap().into()).unwrap();
         JSON::stringify(&Reflect::get(&scenario, &"page".into()).unwrap()).map(String::from).unwrap()
     };
     assert_eq!(kept(&page), r#"{"bookmarks":[{"at_us":5,"after_events":1,"name":"S1 leads"}]}"#);
-    assert_eq!(kept(&JsValue::UNDEFINED), r#"{"bookmarks":[{"at_us":9,"name":"as it came"}]}"#);
+    assert_eq!(kept(&JsValue::UNDEFINED), r#"{"bookmarks":[{"at_us":9,"name":"original"}]}"#);
     assert_eq!(first.encode(&object("{}")).unwrap(), playground("{}").encode(&JsValue::UNDEFINED).unwrap());
     let error = first.encode(&object(r#"{"bookmarks": [{"at_us": 5, "name": "a\u202eb"}]}"#)).unwrap_err();
-    let wrong = "page.bookmarks[0].name is a text with U+202E; expected no control or direction character";
-    assert!(error.is_instance_of::<RangeError>() && message(&error) == wrong, "{}", message(&error));
+    let expected = "page.bookmarks[0].name is a text with U+202E; expected no control or direction character";
+    assert!(error.is_instance_of::<RangeError>() && message(&error) == expected, "{}", message(&error));
     let error = first.encode(&object(r#"{"bookmark": []}"#)).unwrap_err();
     assert!(error.is_instance_of::<TypeError>());
     assert_eq!(message(&error), "bookmark is no known field; expected one of bookmarks");
@@ -395,7 +398,7 @@ fn events_come_in_order_with_their_reasons() {
 }
 
 #[wasm_bindgen_test]
-fn a_broken_rule_stops_the_run_with_its_evidence() {
+fn a_violation_stops_the_run_and_has_evidence() {
     let scenario = r#"{"servers": 4, "options": {"rules_off": ["quorum_is_more_than_half"]}, "inputs": [
         {"at_us": 1, "input": {"kind": "partition", "groups": [[1, 2], [3, 4]]}},
         {"at_us": 2, "input": {"kind": "time_out", "server": 1}},
@@ -416,9 +419,9 @@ fn a_broken_rule_stops_the_run_with_its_evidence() {
     assert_eq!(playground.time_us(), stopped, "a violated run goes no further");
 }
 
-/// Not a test of speed, which would fail on a busy machine: it says what was measured, for whoever looks.
+/// The durations are only printed, because a limit would fail on a busy machine.
 #[wasm_bindgen_test]
-fn ten_busy_minutes_are_lived_without_a_violation() {
+fn ten_busy_minutes_run_without_a_violation() {
     let window = web_sys::window().unwrap();
     let clock = window.performance().unwrap();
     let mut playground = playground(r#"{"options": {"clients": 3, "loss_ppm": 10000, "duplicate_ppm": 10000}}"#);
@@ -451,12 +454,12 @@ fn fresh_seeds_differ_and_are_safe_integers() {
 }
 
 #[wasm_bindgen_test]
-fn any_moment_can_be_visited_and_lived_differently() {
+fn an_input_after_a_seek_starts_a_branch() {
     let mut playground = playground(r#"{"seed": 5}"#);
     playground.advance(2_000_000.0.into(), None).unwrap();
-    let (then, count) = (playground.fingerprint(), playground.event_count());
+    let (fingerprint, count) = (playground.fingerprint(), playground.event_count());
     assert!(playground.step_back());
-    // The last event was before this moment, so none is undone yet.
+    // The first step back goes to the latest event, and undoes nothing.
     assert!(playground.event_count() == count && playground.time_us() < 2_000_000.0);
     assert!(playground.step_back());
     assert!(playground.event_count() < count);
@@ -464,14 +467,18 @@ fn any_moment_can_be_visited_and_lived_differently() {
     assert_eq!((playground.time_us(), playground.simulated_until_us()), (1_000_000.0, 2_000_000.0));
     let here = playground.event_count();
     let events = playground.events((here - 5.0).into(), 10.0.into()).unwrap();
-    assert_eq!((number(&events, "length"), number(&events, "4.number")), (5.0, here), "they are lived again");
+    assert_eq!(
+        (number(&events, "length"), number(&events, "4.number")),
+        (5.0, here),
+        "a replay regenerates the records"
+    );
     let beyond = playground.seek(2_000_001.0.into(), Some(0.0.into())).unwrap_err();
     assert_eq!(message(&beyond), "time_us is 2000001; expected at most 2000000, the time reached");
 
     playground.apply(object(r#"{"kind": "crash", "server": 1}"#)).unwrap();
     assert_eq!(playground.branch(), 1);
     playground.advance(1_000_000.0.into(), None).unwrap();
-    assert_ne!(playground.fingerprint(), then);
+    assert_ne!(playground.fingerprint(), fingerprint);
     playground.rename_branch(1.0.into(), &"without S1".into()).unwrap();
     let branches = playground.branches().unwrap();
     assert_eq!(text(&get(&branches, "1.name")), "without S1");
@@ -484,7 +491,7 @@ fn any_moment_can_be_visited_and_lived_differently() {
     );
 
     playground.switch_branch(0.0.into()).unwrap();
-    assert_eq!((playground.branch(), playground.fingerprint()), (0, then));
+    assert_eq!((playground.branch(), playground.fingerprint()), (0, fingerprint));
     for wrong in [
         playground.switch_branch(2.0.into()),
         playground.rename_branch(0.0.into(), &"".into()),
@@ -495,7 +502,7 @@ fn any_moment_can_be_visited_and_lived_differently() {
 }
 
 #[wasm_bindgen_test]
-fn what_happened_is_explained() {
+fn elections_and_commits_are_explained() {
     let mut playground = playground(r#"{"seed": 5}"#);
     playground.advance(2_000_000.0.into(), None).unwrap();
     let won = playground.jump(&"leader".into(), false.into()).unwrap();

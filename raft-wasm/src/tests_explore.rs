@@ -1,4 +1,4 @@
-//! The module that searches, as its worker sees it: it comes to what the same search natively comes to.
+//! The classes of the search module. Their results must equal those of the native search.
 #![allow(clippy::unwrap_used, clippy::panic, clippy::float_arithmetic)]
 
 use js_sys::{Function, RangeError, Reflect, TypeError, Uint8Array};
@@ -10,20 +10,20 @@ use wasm_bindgen_test::wasm_bindgen_test;
 use crate::explore::{Everything, Explorer};
 use crate::tests::{get, message, number, object, text};
 
-/// All states and those that are different up to each number of steps: docs/measurements.md has them natively.
+/// The native counts of visited and distinct states at the depths 6 to 8, from docs/measurements.md.
 const STATES: [(f64, f64); 3] = [(1_902.0, 984.0), (8_830.0, 4_274.0), (40_666.0, 18_347.0)];
 
 #[wasm_bindgen_test]
-fn everything_up_to_eight_steps_comes_to_the_same_numbers_as_natively() {
+fn the_exhaustive_search_has_the_native_state_counts() {
     let mut everything = Everything::new(&object(r#"{ "servers": 3, "terms": 3, "writes": 1, "depth": 8 }"#)).unwrap();
     let mut levels = Vec::new();
     let last = loop {
-        let came = everything.go_on(8.0, None).unwrap();
-        if number(&came, "beyond.0") == 0.0 {
-            levels.push((number(&came, "all"), number(&came, "unique")));
+        let progress = everything.go_on(8.0, None).unwrap();
+        if number(&progress, "beyond.0") == 0.0 {
+            levels.push((number(&progress, "all"), number(&progress, "unique")));
         }
-        if !get(&came, "ended").is_null() {
-            break came;
+        if !get(&progress, "ended").is_null() {
+            break progress;
         }
     };
     assert_eq!((levels.len(), &levels[5..]), (8, STATES.as_slice()));
@@ -33,20 +33,20 @@ fn everything_up_to_eight_steps_comes_to_the_same_numbers_as_natively() {
 }
 
 #[wasm_bindgen_test]
-fn everything_finds_the_shortest_story_that_the_command_finds() {
+fn the_exhaustive_search_finds_the_native_counterexample() {
     let bounds = r#"{ "rules_off": ["votes_of_this_term_only"], "terms": 2, "writes": 0, "depth": 12 }"#;
     let mut everything = Everything::new(&object(bounds)).unwrap();
-    let mut came = everything.go_on(1.0, None).unwrap();
-    while get(&came, "ended").is_null() {
-        came = everything.go_on(16.0, None).unwrap();
+    let mut progress = everything.go_on(1.0, None).unwrap();
+    while get(&progress, "ended").is_null() {
+        progress = everything.go_on(16.0, None).unwrap();
     }
-    assert_eq!(text(&get(&came, "ended")), "violation");
-    assert_eq!((text(&get(&came, "property")), number(&came, "depth")), ("Election Safety".into(), 6.0));
+    assert_eq!(text(&get(&progress, "ended")), "violation");
+    assert_eq!((text(&get(&progress, "property")), number(&progress, "depth")), ("Election Safety".into(), 6.0));
     let story = everything.story().unwrap();
 
     let rules = [raft_core::Rule::VotesOfThisTermOnly];
-    let mut natively = Exhaustive::new(SmallWorld { terms: 2, writes: 0, ..SmallWorld::new(3, &rules) }).unwrap();
-    let shrunk = (0..12).find_map(|_| natively.deepen()).unwrap();
+    let mut native = Exhaustive::new(SmallWorld { terms: 2, writes: 0, ..SmallWorld::new(3, &rules) }).unwrap();
+    let shrunk = (0..12).find_map(|_| native.deepen()).unwrap();
     let found = shrunk.counterexample().unwrap().unwrap();
     let bytes = Uint8Array::new(&get(&story, "bytes")).to_vec();
     assert_eq!(Scenario::from_bytes(&bytes).unwrap(), found.scenario);
@@ -54,7 +54,7 @@ fn everything_finds_the_shortest_story_that_the_command_finds() {
     assert_eq!((number(&story, "steps.length"), text(&get(&story, "steps.6"))), (7.0, text(&last_step)));
 }
 
-/// Does some work while `performance.now()` returns `time_ms`: JavaScript in which `n` counts the readings.
+/// Runs `work` with a fake `performance.now()`. It returns the JavaScript expression `time_ms`, in which `n` counts the calls.
 fn with_clock<T>(time_ms: &str, work: impl FnOnce() -> T) -> T {
     let performance = web_sys::window().unwrap().performance().unwrap();
     let now = Function::new_no_args(&format!("let n = 0; return () => (n += 1, {time_ms})")).call0(&JsValue::NULL);
@@ -70,10 +70,10 @@ const ALL_CHUNKS: f64 = 1e9;
 fn a_call_ends_with_the_first_chunk_after_its_time() {
     let states_after = |chunks: f64, max_ms: Option<f64>| {
         let mut everything = Everything::new(&object(r#"{ "terms": 3, "writes": 1, "depth": 8 }"#)).unwrap();
-        let mut came = everything.go_on(ALL_CHUNKS, None).unwrap();
-        while number(&came, "depth") < 7.0 {
-            assert!(get(&came, "ended").is_null(), "the search ended early: {}", text(&came));
-            came = everything.go_on(ALL_CHUNKS, None).unwrap();
+        let mut progress = everything.go_on(ALL_CHUNKS, None).unwrap();
+        while number(&progress, "depth") < 7.0 {
+            assert!(get(&progress, "ended").is_null(), "the search ended early: {}", text(&progress));
+            progress = everything.go_on(ALL_CHUNKS, None).unwrap();
         }
         number(&with_clock("10 * n", || everything.go_on(chunks, max_ms)).unwrap(), "beyond.0")
     };
@@ -89,11 +89,11 @@ fn the_clock_changes_the_number_of_calls_and_no_result() {
         let mut everything = Everything::new(&object(bounds)).unwrap();
         let (mut calls, mut results) = (0, Vec::new());
         loop {
-            let came = everything.go_on(ALL_CHUNKS, Some(100.0)).unwrap();
+            let progress = everything.go_on(ALL_CHUNKS, Some(100.0)).unwrap();
             calls += 1;
-            let has_ended = !get(&came, "ended").is_null();
-            if has_ended || number(&came, "beyond.0") == 0.0 {
-                results.push(text(&came));
+            let has_ended = !get(&progress, "ended").is_null();
+            if has_ended || number(&progress, "beyond.0") == 0.0 {
+                results.push(text(&progress));
             }
             if has_ended {
                 results.push(text(&everything.story().unwrap()));
@@ -111,7 +111,7 @@ fn the_clock_changes_the_number_of_calls_and_no_result() {
 }
 
 #[wasm_bindgen_test]
-fn what_cannot_be_tried_is_refused_by_its_field() {
+fn invalid_bounds_are_refused_with_their_field() {
     let refused = |json: &str| -> JsValue { Everything::new(&object(json)).map(drop).unwrap_err() };
     for (json, why) in [
         (r#"{ "servers": 5 }"#, "servers is 5; expected 1 to 4"),
@@ -125,7 +125,7 @@ fn what_cannot_be_tried_is_refused_by_its_field() {
     let error = refused(r#"{ "step": 1 }"#);
     assert!(error.is_instance_of::<TypeError>());
     assert!(message(&error).starts_with("step is no known field; expected one of servers"), "{}", message(&error));
-    assert_eq!(Bounds::default().memory, 100_000_000, "what is left open can be had");
+    assert_eq!(Bounds::default().memory, 100_000_000, "the default is within the limit");
 }
 
 #[wasm_bindgen_test]

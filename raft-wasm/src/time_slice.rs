@@ -7,7 +7,7 @@ use web_sys::Performance;
 
 #[wasm_bindgen]
 extern "C" {
-    /// Windows, workers and Node.js all have this global, while only the first has `web_sys::window`. It is read on first
+    /// Pages, workers and Node.js all have this global, but only pages have `web_sys::window`. It is read on first
     /// use, so code that starts no slice also runs in a bare V8.
     #[wasm_bindgen(thread_local_v2, js_name = performance)]
     static PERFORMANCE: Performance;
@@ -19,7 +19,6 @@ pub(crate) struct TimeSlice {
 }
 
 impl TimeSlice {
-    /// A slice that starts now.
     #[allow(clippy::float_arithmetic)] // No result depends on it.
     pub(crate) fn start(length_ms: f64) -> Self {
         Self { end_ms: now_ms() + length_ms }

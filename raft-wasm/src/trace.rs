@@ -1,4 +1,4 @@
-//! A run written down as a trace, for files: in a module of its own, since few who see the page ever want one.
+//! Exports a run as a trace. It is part of the trace module, which the page loads on demand.
 
 use raft_sim::trace::Header;
 use raft_sim::{Moment, Scenario, World};
@@ -7,55 +7,51 @@ use wasm_bindgen::prelude::*;
 use crate::arguments::whole_number;
 use crate::errors::{range_error, type_error};
 
-/// A run that is lived once more, with all that happens in it written down as `docs/trace.md` has it.
+/// A replay of a run that writes its events in the format of docs/trace.md.
 #[wasm_bindgen]
 pub struct Trace {
     world: World,
-    /// The first line, until it is fetched.
+    /// The first line. The first call of `lines` takes it.
     header: Option<Header>,
-    to: Moment,
+    target: Moment,
     done: bool,
 }
 
 #[wasm_bindgen]
 impl Trace {
-    /// The run that the bytes of `Playground.encode` stand for, up to a moment: after so many events of that microsecond.
+    /// Prepares the replay of a result of `Playground.encode`. It ends after `events` events of the microsecond `time_us`.
     ///
-    /// # Errors
-    /// `TypeError` when the bytes stand for no scenario, `RangeError` when that cannot be lived or a trace has no word for what is
-    /// done in it, or when the numbers are no moment.
+    /// @throws `TypeError` if the bytes are not an encoded scenario. `RangeError` if the scenario or a number is invalid,
+    /// or if the trace format cannot express the scenario.
     #[wasm_bindgen(constructor)]
     pub fn new(bytes: &[u8], time_us: f64, events: f64) -> Result<Self, JsValue> {
         let (time_us, events) = (whole_number(time_us, "time_us")?, whole_number(events, "events")?);
-        let to = Moment { time_us, events: u32::try_from(events).unwrap_or(u32::MAX) };
+        let target = Moment { time_us, events: u32::try_from(events).unwrap_or(u32::MAX) };
         let scenario = Scenario::from_bytes(bytes).map_err(type_error)?;
         let (mut world, header) = World::traced(scenario).map_err(range_error)?;
         world.observe(false);
-        Ok(Self { world, header: Some(header), to, done: false })
+        Ok(Self { world, header: Some(header), target, done: false })
     }
 
-    /// What at most so many further steps bring about, as lines; nothing once all is written.
-    ///
-    /// # Errors
-    /// `RangeError` unless it is a whole number from 0 to 2^53 - 1.
+    /// Simulates about `max_steps` more steps, and returns their lines. Returns `undefined` after the end.
     pub fn lines(&mut self, max_steps: f64) -> Result<Option<String>, JsValue> {
         let max_steps = whole_number(max_steps, "max_steps")?;
         if self.done {
             return Ok(None);
         }
         let mut text = self.header.take().map_or_else(String::new, |header| header.to_json() + "\n");
-        // The last microsecond is lived as a whole: it may end in the middle.
-        let there = self.to.time_us.checked_sub(1).is_none_or(|before| {
+        // `advance` cannot stop within a microsecond, so `run_until` simulates the last one, without a step limit.
+        let is_near_end = self.target.time_us.checked_sub(1).is_none_or(|before| {
             let advanced = self.world.advance(before.saturating_sub(self.world.now().0), max_steps);
-            // Only a run that has played on has a moment after its violation.
-            if advanced.violation && self.world.now().0 < self.to.time_us {
+            // The target is after the violation, so the original run must have continued with `play_on`.
+            if advanced.violation && self.world.now().0 < self.target.time_us {
                 self.world.continue_after_violation();
                 return false;
             }
             advanced.reached || advanced.violation
         });
-        if there {
-            self.world.run_until(self.to);
+        if is_near_end {
+            self.world.run_until(self.target);
             self.done = true;
         }
         for line in self.world.take_trace() {

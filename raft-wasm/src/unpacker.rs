@@ -1,4 +1,4 @@
-//! The class `Unpacker`: the files inside gzip and zip, and the lines of exports. Errors are those of `Recording`.
+//! Unpacks log files for `Recording`, and throws the same errors.
 
 use std::rc::Rc;
 
@@ -8,7 +8,7 @@ use wasm_bindgen::prelude::*;
 use crate::arguments::whole_number;
 use crate::recording::load_error;
 
-/// See [`raft_sim::trace::Unpacker`].
+/// Extracts the files of gzip and zip archives, and the lines of exported logs.
 #[wasm_bindgen]
 pub struct Unpacker(trace::Unpacker);
 
@@ -20,7 +20,7 @@ impl Unpacker {
         Ok(Self(trace::Unpacker::new(whole_number(bytes_max, "bytes_max")?)))
     }
 
-    /// `text`, `packed` (also for an export) or `other`, by the first 64 KiB of a file.
+    /// Classifies a file by its first 64 KiB: `text`, `packed` (an archive or an export) or `other`.
     #[must_use]
     pub fn contents(head: &[u8]) -> String {
         let name = match Contents::of(head) {
@@ -31,7 +31,7 @@ impl Unpacker {
         name.to_owned()
     }
 
-    /// Adds the file to read next. One that `is_found` among others is read only if it is text.
+    /// Adds the file to read next. With `is_found`, as for a file in a folder, it is skipped unless it is text.
     pub fn add(&mut self, name: &str, bytes: Vec<u8>, is_found: bool) {
         self.0.add(name, Input::Bytes(Rc::new(bytes)), is_found);
     }

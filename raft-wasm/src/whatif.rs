@@ -7,7 +7,7 @@ use crate::arguments::{small_number, whole_number};
 use crate::errors::range_error;
 use crate::hosted::{parse, text};
 use crate::time_slice::TimeSlice;
-use crate::workshop::{Interpreter, broken};
+use crate::workshop::{Interpreter, program_error};
 
 /// A changed and an unchanged Raft.
 #[wasm_bindgen]
@@ -15,20 +15,20 @@ pub struct ChangedRaft(WhatIf<Interpreter>);
 
 #[wasm_bindgen]
 impl ChangedRaft {
-    /// Each interpreter comes with its source.
+    /// `source` is the code that `changed` runs, and `base` is the code that `unchanged` runs.
     #[wasm_bindgen(constructor)]
     pub fn new(changed: Interpreter, source: &str, unchanged: Interpreter, base: &str) -> Result<Self, JsValue> {
-        WhatIf::new((changed, source), (unchanged, base)).map(Self).map_err(broken)
+        WhatIf::new((changed, source), (unchanged, base)).map(Self).map_err(program_error)
     }
 
-    /// Replays a story on both. An invalid one throws a `RangeError` that names the field.
+    /// Replays a story on both Rafts. An invalid story throws a `RangeError` that names the field.
     pub fn compare(&mut self, story: &str) -> Result<String, JsValue> {
         let story = Story::from_json(story).map_err(range_error)?;
-        self.0.compare(&story).map(|comparison| text(&comparison)).map_err(broken)
+        self.0.compare(&story).map(|comparison| text(&comparison)).map_err(program_error)
     }
 }
 
-/// A search for what a change does.
+/// A search for a run in which the change has an effect.
 #[wasm_bindgen]
 pub struct ChangeSearch(WhatIfSearch<Interpreter>);
 
@@ -41,11 +41,11 @@ impl ChangeSearch {
         WhatIfSearch::new(proposer, &servers, small_number(seed, "seed")?).map(Self).map_err(range_error)
     }
 
-    /// Does a small piece of work, and more until `max_ms` have passed or the revision rises. Returns false if none is left.
+    /// Searches until `max_ms` have passed or `revision` rises, and always makes progress. Returns false at the end.
     pub fn advance(&mut self, rafts: &mut ChangedRaft, runs_max: f64, max_ms: Option<f64>) -> Result<bool, JsValue> {
         let (runs_max, revision) = (whole_number(runs_max, "runsMax")?, self.0.revision());
         let slice = TimeSlice::start(max_ms.unwrap_or(0.0));
-        while self.0.advance(&mut rafts.0, runs_max).map_err(broken)? {
+        while self.0.advance(&mut rafts.0, runs_max).map_err(program_error)? {
             if self.0.revision() != revision || !slice.has_time_left() {
                 return Ok(true);
             }
@@ -53,7 +53,7 @@ impl ChangeSearch {
         Ok(false)
     }
 
-    /// A number that rises whenever the findings get another comparison.
+    /// A number that rises whenever `findings` has a new comparison.
     pub fn revision(&self) -> u32 {
         self.0.revision()
     }

@@ -40,14 +40,14 @@ struct StageOutline {
 /// The run of one test.
 #[derive(Serialize)]
 struct TestRun<'a> {
-    /// With `schedule`, this shows the run.
+    /// The page replays the run from this and `schedule`.
     cluster: Cluster,
     schedule: &'a Schedule,
     /// The measured election timeout.
     timeout_us: u64,
     /// Its cause also has a `text` in English, and its violation also has `details`.
     failure: Value,
-    /// For a failure: its cause, if one is known, and then the failure.
+    /// The places in the code to mark for a failure: its cause, if one is known, and then the failure itself.
     marks: Vec<Mark>,
 }
 
@@ -70,20 +70,20 @@ impl WorkshopTests {
         text(&Vec::from_iter(STAGES.iter().map(outline)))
     }
 
-    /// Measures the code's timeout. `hooked` has the same code and reports its lines; only failures use it.
+    /// Measures the code's timeout. `hooked` runs the same code and reports the executed lines, to explain failures.
     #[wasm_bindgen(constructor)]
     pub fn new(plain: Interpreter, hooked: Interpreter) -> Result<Self, JsValue> {
         let mut plain = Handlers::new(plain);
-        let workshop = Workshop::measure(&mut plain).map_err(broken)?;
+        let workshop = Workshop::measure(&mut plain).map_err(program_error)?;
         Ok(Self { workshop, plain, hooked: Handlers::new(hooked) })
     }
 
-    /// The text of the code, for the lines of marks.
+    /// Sets the source code, to which the line numbers of marks refer.
     pub fn set_source(&mut self, source: &str) {
         self.hooked.set_source(source);
     }
 
-    /// The result of a situation, or without a name, of the random schedule of a seed.
+    /// Runs the scripted test `situation`. If that is undefined, it runs the random schedule of `seed`.
     pub fn run(&mut self, stage: f64, situation: Option<String>, seed: f64) -> Result<String, JsValue> {
         let (stage, seed) = (stage_numbered(stage)?, whole_number(seed, "seed")?);
         let unknown = |name| range_error(format!("stage {} has no situation {name:?}", stage.name));
@@ -91,31 +91,31 @@ impl WorkshopTests {
             Some(name) => Test::Situation(stage.situation(&name).ok_or_else(|| unknown(&name))?, seed),
             None => Test::Random(seed),
         };
-        let outcome = self.workshop.run(&mut self.plain, stage, &test).map_err(broken)?;
+        let outcome = self.workshop.run(&mut self.plain, stage, &test).map_err(program_error)?;
         self.result(stage, &outcome)
     }
 
-    /// The search for harm after a schedule's violation; null without a violation.
+    /// Searches for harm after a schedule's violation. The JSON is null without a violation.
     pub fn harm(&mut self, stage: f64, schedule: &JsValue) -> Result<String, JsValue> {
         let search = self.workshop.search(stage_numbered(stage)?);
         let schedule = read_schedule(schedule, search.cluster.servers)?;
-        harm_after(&search, &mut self.plain, &schedule).map_err(broken)
+        harm_after(&search, &mut self.plain, &schedule).map_err(program_error)
     }
 
-    /// The names of the notes on code that passes a stage.
+    /// The names of the remarks that the page shows about code that has passed a stage.
     pub fn notes(&mut self, stage: f64) -> Result<String, JsValue> {
         let stage = small_number(stage, "stage")? as usize;
-        self.workshop.notes(&mut self.plain, stage).map(|notes| text(&notes)).map_err(broken)
+        self.workshop.notes(&mut self.plain, stage).map(|notes| text(&notes)).map_err(program_error)
     }
 
-    /// The result of a recorded schedule. With `shortens`, that of the fewest inputs that fail alike.
+    /// Replays a recorded schedule. With `shortens`, a failure is first shrunk to fewer inputs.
     pub fn replay(&mut self, stage: f64, schedule: &JsValue, shortens: bool) -> Result<String, JsValue> {
         let stage = stage_numbered(stage)?;
         let search = self.workshop.search(stage);
         let schedule = read_schedule(schedule, search.cluster.servers)?;
-        let mut outcome = search.replay(&mut self.plain, &schedule).map_err(broken)?;
+        let mut outcome = search.replay(&mut self.plain, &schedule).map_err(program_error)?;
         if let Some(failure) = outcome.failure.as_mut().filter(|_| shortens)
-            && let Some(shorter) = self.workshop.shorten(&mut self.plain, stage, failure).map_err(broken)?
+            && let Some(shorter) = self.workshop.shorten(&mut self.plain, stage, failure).map_err(program_error)?
         {
             outcome.schedule.clone_from(&shorter.schedule);
             **failure = shorter;
@@ -129,7 +129,7 @@ impl WorkshopTests {
         let search = self.workshop.search(stage);
         let mut failure = failure.clone();
         let marks =
-            failure.as_mut().map(|failure| self.hooked.explain(&search, failure)).transpose().map_err(broken)?;
+            failure.as_mut().map(|failure| self.hooked.explain(&search, failure)).transpose().map_err(program_error)?;
         let mut described = json!(failure);
         if let Some(cause) = failure.as_ref().and_then(|failure| failure.cause) {
             described["cause"]["text"] = cause.to_string().into();
@@ -148,7 +148,7 @@ impl WorkshopTests {
     }
 }
 
-/// A run for the page, in which each step has a note with its lines.
+/// A run for the page. Each step has a note with the source lines that it executed.
 #[wasm_bindgen]
 pub struct WorkshopRun {
     servers: u32,
@@ -165,10 +165,10 @@ impl WorkshopRun {
         Ok(Self { servers: cluster.servers, replayer: Replayer::new(cluster), program: Handlers::watched(hooked) })
     }
 
-    /// The lines of a schedule without the first `known`.
+    /// Runs a schedule, and returns the lines of its trace after the first `known`.
     pub fn lines(&mut self, schedule: &JsValue, known: f64) -> Result<String, JsValue> {
         let (schedule, known) = (read_schedule(schedule, self.servers)?, small_number(known, "known")? as usize);
-        self.replayer.lines(&mut self.program, &schedule, known).map(|lines| text(&lines)).map_err(broken)
+        self.replayer.lines(&mut self.program, &schedule, known).map(|lines| text(&lines)).map_err(program_error)
     }
 }
 
@@ -178,6 +178,6 @@ fn stage_numbered(number: f64) -> Result<&'static Stage, JsValue> {
 }
 
 #[allow(clippy::needless_pass_by_value)] // For `map_err`.
-pub(crate) fn broken(error: ProgramError) -> JsValue {
+pub(crate) fn program_error(error: ProgramError) -> JsValue {
     js_sys::Error::new(&error.to_string()).into()
 }

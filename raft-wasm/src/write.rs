@@ -1,5 +1,7 @@
-//! Writes plain data as JavaScript's own values. Thousands of records cross in a second of a large cluster, and most of what
-//! that takes is making texts; names that the program itself knows are therefore made once.
+//! Converts Rust data to JavaScript values.
+//!
+//! A large cluster produces thousands of records per second, and creating their strings takes most of the time.
+//! So static strings, such as field names, are created once and cached.
 
 use std::borrow::Cow;
 use std::cell::RefCell;
@@ -14,23 +16,23 @@ use crate::read::SAFE_INTEGER_MAX;
 
 #[wasm_bindgen]
 extern "C" {
-    /// A plain object. Unlike `Reflect::set`, this way of writing to it goes through no `try`.
+    /// A plain object. Unlike `Reflect::set`, its setter needs no `try` block.
     type Fields;
     #[wasm_bindgen(method, structural, indexing_setter)]
     fn set(this: &Fields, name: &JsValue, value: &JsValue);
 }
 
-/// A text of the program: where it begins, how long it is, and the same in JavaScript.
-type Known = (usize, usize, JsValue);
+/// A static string's address and length, and its JavaScript copy.
+type StaticText = (usize, usize, JsValue);
 
-/// Limits of the cache of other texts. Message names and section numbers recur in most records.
+/// The limits of the cache of other strings. Message names and section numbers recur in most records.
 const RECENT_MAX: usize = 32;
 const RECENT_BYTES_MAX: usize = 24;
 
 thread_local! {
     static RECENT: RefCell<Vec<(String, JsValue)>> = const { RefCell::new(Vec::new()) };
-    /// In the order of their addresses.
-    static KNOWN: RefCell<Vec<Known>> = const { RefCell::new(Vec::new()) };
+    /// Sorted by address and length.
+    static STATIC_TEXTS: RefCell<Vec<StaticText>> = const { RefCell::new(Vec::new()) };
 }
 
 /// Converts a value to the JavaScript form of its JSON.
@@ -38,16 +40,16 @@ pub(crate) fn to_js(data: &impl Serialize) -> Result<JsValue, JsValue> {
     value(&ValueTree::of(data).map_err(range_error)?)
 }
 
-/// A value as JavaScript has it: objects for records, null for nothing.
+/// Converts a tree to plain objects, arrays and primitives.
 ///
 /// # Errors
-/// `RangeError` when it holds a whole number that JavaScript cannot count to.
+/// `RangeError` if it has an integer above 2^53 - 1, which JavaScript would round.
 pub(crate) fn value(tree: &ValueTree) -> Result<JsValue, JsValue> {
     Ok(match tree {
         ValueTree::Nothing => JsValue::NULL,
-        ValueTree::Truth(truth) => JsValue::from_bool(*truth),
+        ValueTree::Truth(boolean) => JsValue::from_bool(*boolean),
         ValueTree::Whole(number) => {
-            #[allow(clippy::cast_precision_loss)] // It is checked right away.
+            #[allow(clippy::cast_precision_loss)] // The next line checks the range.
             let exact = *number as f64;
             if exact.abs() > SAFE_INTEGER_MAX {
                 return Err(range_error(format!("{number} is too large for JavaScript")));
@@ -77,29 +79,29 @@ pub(crate) fn value(tree: &ValueTree) -> Result<JsValue, JsValue> {
 
 fn recent_text(text: &str) -> JsValue {
     RECENT.with_borrow_mut(|recent| {
-        if let Some((_, made)) = recent.iter().find(|(known, _)| known == text) {
-            return made.clone();
+        if let Some((_, string)) = recent.iter().find(|(cached, _)| cached == text) {
+            return string.clone();
         }
-        let made = JsValue::from_str(text);
+        let string = JsValue::from_str(text);
         if recent.len() == RECENT_MAX {
             recent.clear();
         }
         if text.len() <= RECENT_BYTES_MAX {
-            recent.push((text.into(), made.clone()));
+            recent.push((text.into(), string.clone()));
         }
-        made
+        string
     })
 }
 
-/// Does something with a text as JavaScript has it.
-fn with_text<T>(text: &Text, act: impl FnOnce(&JsValue) -> T) -> T {
-    let Cow::Borrowed(text) = text else { return act(&recent_text(text)) };
-    KNOWN.with_borrow_mut(|known| {
-        let place = (text.as_ptr().addr(), text.len());
-        let at = known.binary_search_by_key(&place, |&(begins, length, _)| (begins, length)).unwrap_or_else(|at| {
-            known.insert(at, (place.0, place.1, JsValue::from_str(text)));
+/// Calls `use_text` with the JavaScript copy of a string, from a cache if possible.
+fn with_text<T>(text: &Text, use_text: impl FnOnce(&JsValue) -> T) -> T {
+    let Cow::Borrowed(text) = text else { return use_text(&recent_text(text)) };
+    STATIC_TEXTS.with_borrow_mut(|cache| {
+        let key = (text.as_ptr().addr(), text.len());
+        let at = cache.binary_search_by_key(&key, |&(address, length, _)| (address, length)).unwrap_or_else(|at| {
+            cache.insert(at, (key.0, key.1, JsValue::from_str(text)));
             at
         });
-        act(&known[at].2)
+        use_text(&cache[at].2)
     })
 }

@@ -381,7 +381,7 @@ export type ReceiverStep =
   | { readonly record: EventRecord };
 
 // prettier-ignore
-/** What a message says. Server 0 is the client. */
+/** A message's sender, receiver and fields. Server 0 is the client. */
 export type MessageContent = {
   readonly name: string;
   readonly from: number;
@@ -390,7 +390,7 @@ export type MessageContent = {
 };
 
 // prettier-ignore
-/** All that is known of one message. A recording may not know its status. */
+/** A message with its status and its reception. In a recording, the status can be unknown. */
 export type MessageReading = {
   readonly name: string;
   readonly from: number;
@@ -403,7 +403,7 @@ export type MessageReading = {
 };
 
 // prettier-ignore
-/** What the receiver does with a message. Its logs hold only the entries around the one that the message names. */
+/** The receiver's handling of a message. `before` and `after` have only the log entries near the index in the message. */
 export type Reception = {
   readonly at_us: number;
   readonly before: ServerState | null;
@@ -416,11 +416,11 @@ export type Reception = {
 };
 
 // prettier-ignore
-/** What is true of a server's log, whether the server knows it or not. */
+/** Facts about a server's log that the simulator knows, even if the server does not. */
 export type LogFacts = {
   /** Up to this index, its entries are committed in the cluster. */
   readonly committed_up_to: number;
-  /** The entries that it has just given up for a leader's. */
+  /** The entries that it has recently deleted because they conflicted with a leader's. */
   readonly lost: readonly EntryState[];
 };
 
@@ -1669,7 +1669,7 @@ export type QuizQuestion = {
 };
 
 // prettier-ignore
-/** A history, a future after it, and their run. */
+/** The terms that lead to the typed logs, the terms that follow, and a run that plays both. */
 export type PlayedRows = {
   readonly history: readonly TermStep[];
   readonly future: readonly TermStep[];

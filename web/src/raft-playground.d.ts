@@ -820,7 +820,7 @@ export type WallStops =
 /** The whole cluster at one moment. */
 export interface ClusterState {
   time_ms: number;
-  /** 16 hexadecimal digits over the whole state of the world. */
+  /** A hash of the whole simulated state, as 16 hexadecimal digits. */
   fingerprint: string;
   servers: ServerState[];
   messages_in_flight: MessageState[];
@@ -836,15 +836,9 @@ export interface ServerState {
   up: boolean;
   /** Whether it is frozen. Its inputs are queued until it resumes. */
   paused: boolean;
-  /**
-   * How long it takes for each thing that it handles; 0 is normal.
-   * The processing delay per event; 0 is normal.
-   */
+  /** The processing delay per event; 0 is normal. */
   step_ms: number;
-  /**
-   * How many things it has yet to handle.
-   * The number of queued inputs.
-   */
+  /** The number of queued inputs. */
   backlog: number;
   /** The local clock: its rate in microseconds per second, and its current time. */
   clock: { rate_ppm: number; shows_ms: number };
@@ -884,22 +878,13 @@ export interface EntryState {
   configuration: Members | null;
 }
 
-/**
- * Who counts, and who only learns.
- * A configuration: voters and learners.
- */
+/** A configuration: voters and learners. */
 export interface Members {
   voters: number[];
-  /**
-   * The old voters, while theirs is a majority that is needed too (P§6).
-   * The old voters, in joint consensus.
-   */
+  /** The old voters, in joint consensus (P§6). */
   old_voters: number[] | null;
   learners: number[];
-  /**
-   * Whether a joint configuration is left only when that is asked for.
-   * Whether joint consensus ends only on request.
-   */
+  /** Whether joint consensus ends only on request. */
   stays_joint: boolean;
 }
 

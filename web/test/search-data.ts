@@ -11,26 +11,26 @@ export type Comparisons = [
   // The bytes cross as a plain array, which the bindings accept too.
   Provides<StoryView, Omit<Story, 'bytes'> & { bytes: readonly number[] }>,
   // Only the command has a time limit.
-  Provides<CameView, Omit<Came, 'ended'> & { ended: Came['ended'] | 'time' }>,
+  Provides<ProgressView, Omit<Came, 'ended'> & { ended: Came['ended'] | 'time' }>,
   Provides<OfKind<RequestRefusal, 'invalid_goal'>, GoalRefusal>,
 ];
 
 // The rest of this file is generated from the Rust sources by tests/tests/typescript.rs.
 
 // prettier-ignore
-/** What an epoch came to. */
+/** The result of an epoch. */
 export type EpochView = {
   readonly number: number;
   readonly strategy: string;
   readonly runs: number;
   readonly actions: number;
-  /** How many states were told apart; counted only where the strategy rests on it. */
+  /** The number of distinct states. Only the coverage strategy counts them. */
   readonly states: number;
   readonly found: readonly ({ readonly run: number; readonly property: string | null; readonly steps: number })[];
 };
 
 // prettier-ignore
-/** A find made short, to be played. */
+/** A shrunk counterexample that the page can play. */
 export type StoryView = {
   readonly property: string | null;
   /** The run, as bytes for a link. */
@@ -40,25 +40,25 @@ export type StoryView = {
   readonly steps: Story['steps'];
   readonly step_us: number;
   readonly ends_us: number;
-  /** How many runs were tried to make it so short. */
+  /** The number of runs that the shrinker tried. */
   readonly replays: number;
 };
 
 // prettier-ignore
-/** How far it came. */
-export type CameView = {
-  /** Up to how many steps everything was tried. */
+/** The progress of an exhaustive search. */
+export type ProgressView = {
+  /** The number of steps up to which all runs were checked. */
   readonly depth: number;
-  /** How many states there were, each counted as often as it was come to. */
+  /** The number of states visited, including repeated visits. */
   readonly all: number;
-  /** How many of them were different. */
+  /** The number of distinct states. */
   readonly unique: number;
-  /** Of the states from which the next step leads further, how many were tried, and how many there are. */
+  /** The number of expanded states at `depth`, and the number of all states at that depth. */
   readonly beyond: readonly [number, number];
   readonly bytes: number;
-  /** Why it ended; null while it can go on. */
+  /** The reason why the search ended; null while it can continue. */
   readonly ended: 'violation' | 'depth' | 'nothing' | 'memory' | 'time' | null;
-  /** The property that is violated. */
+  /** The violated property. */
   readonly property: string | null;
 };
 

@@ -6,61 +6,64 @@ use raft_sim::recording::{MessageKind, MessageState, RecordedMessage, RecordedSe
 
 use super::{Frame, address, bit, bits, entry_lane, high, lane, low};
 use crate::records::{
-    ENTRY_SLOTS, FollowerRecord, HELD, Header, JOINT, LEARNER, LINK_BY_HAND, LINK_BY_WALL, LINK_DELAY_SHIFT,
-    LINK_FLAPS, LINK_LOSS_SHIFT, MessageRecord, NO_TIMER, OLD_VOTER, PAUSED, ServerRecord, VIOLATED, VOTER, WallRecord,
+    ENTRY_SLOTS, FollowerRecord, HELD, Header, JOINT, LEARNER, LINK_BY_WALL, LINK_CUT, LINK_DELAY_SHIFT, LINK_FLAPS,
+    LINK_LOSS_SHIFT, MessageRecord, NO_TIMER, OLD_VOTER, PAUSED, ServerRecord, VIOLATED, VOTER, WallRecord,
 };
 
 #[cfg(test)]
 mod tests;
 
-/// A message's state: the trace shows no arrival.
+/// The value of `MessageRecord::state` if the trace shows no arrival.
 const FATE_UNKNOWN: u32 = 3;
-/// In a message's flags: the trace has no messages, and this one is inferred.
+
+// Further bits of `MessageRecord::flags`.
+/// The trace has no messages, and this one is inferred.
 const INFERRED: u32 = 4;
-/// The same: its kind is not recognised.
+/// The message's kind is not recognised.
 const KIND_UNKNOWN: u32 = 8;
-/// The same: the number of its entries is unknown.
+/// The number of its entries is unknown.
 const ENTRIES_UNKNOWN: u32 = 16;
-/// A follower's flow, which traces do not show.
+
+/// The value of `FollowerRecord::flow` for every follower, because traces do not show it.
 const REPLICATES: u32 = 2;
 
-/// A frame, and one lane of unknown values for each server.
+/// A frame with one more lane per server, whose bits mark the values that the trace does not show.
 #[derive(Default)]
 pub(crate) struct RecordedFrame {
     frame: Frame,
     unknown: Vec<u32>,
-    /// The lanes of all links, by sender and receiver. They may be those of more or fewer servers than the viewed moment has.
+    /// The lanes of all links, by sender and receiver. The number of servers can differ from that of the viewed moment.
     links: Vec<u32>,
-    /// The lanes `up` and `ails` of each running server, where a trace does not show them.
+    /// The lanes `up` and `faults` of each server in a hosted run. Its trace does not show them.
     conditions: Vec<(u32, u32)>,
 }
 
 impl RecordedFrame {
     /// Sets the walls and links of all later frames.
     pub(crate) fn set_network(&mut self, walls: &[u32], links: Vec<u32>) {
-        let wall = |&[id, ax, ay, bx, by, lets]: &[u32; 6]| WallRecord { id, ax, ay, bx, by, lets };
+        let wall = |&[id, ax, ay, bx, by, openings]: &[u32; 6]| WallRecord { id, ax, ay, bx, by, openings };
         self.frame.walls = walls.as_chunks().0.iter().map(wall).collect();
         self.links = links;
     }
 
     #[cfg(any(test, feature = "hosted"))]
-    pub(crate) fn set_wiring(&mut self, wiring: &raft_sim::hosted::Wiring, usual: &raft_sim::WorldOptions) {
+    pub(crate) fn set_wiring(&mut self, wiring: &raft_sim::hosted::Wiring, defaults: &raft_sim::WorldOptions) {
         use crate::records::{CLOCK_FAST, CLOCK_SLOW};
         self.frame.walls = wiring.walls().map(super::wall_record).collect();
-        self.links = wiring.links().map(|(_, _, link)| super::link_lane(link, usual)).collect();
+        self.links = wiring.links().map(|(_, _, link)| super::link_lane(link, defaults)).collect();
         let clock =
             |rate_ppm: u32| u32::from(rate_ppm > 1_000_000) * CLOCK_FAST + u32::from(rate_ppm < 1_000_000) * CLOCK_SLOW;
         self.conditions =
             wiring.servers().map(|(_, _, paused, rate)| (if paused { PAUSED } else { 1 }, clock(rate))).collect();
     }
 
-    /// The groups at the viewed moment, by the links and pauses that were set.
+    /// The groups at the viewed moment, according to the latest links and pauses.
     pub(crate) fn groups(&self, recording: &Recording) -> Vec<Group> {
         let place = |server: ServerId| server.0 as usize - 1;
         let lane = |from, to| link_between(&self.links, place(from), place(to));
         let is_open = |from, to| {
             let link = lane(from, to);
-            link & LINK_BY_WALL == 0 && (link & LINK_BY_HAND == 0 || link & LINK_FLAPS != 0)
+            link & LINK_BY_WALL == 0 && (link & LINK_CUT == 0 || link & LINK_FLAPS != 0)
         };
         let loss_permille = |from, to| (lane(from, to) % (1 << LINK_DELAY_SHIFT)) >> LINK_LOSS_SHIFT;
         let delivers = |from, to| is_open(from, to) && loss_permille(from, to) < 1_000;
@@ -80,7 +83,7 @@ impl RecordedFrame {
         for server in recording.ids().filter_map(|id| recording.server(id)) {
             let mut record = server_record(&server);
             if let Some(&condition) = self.conditions.get(frame.servers.len()).filter(|_| server.up) {
-                (record.up, record.ails) = condition;
+                (record.up, record.faults) = condition;
             }
             let tail = Index(server.last_index.0 + 1 - u64::from(record.tail_count));
             push_entries(&mut frame.entries, recording, server.id, tail, ENTRY_SLOTS);
@@ -93,7 +96,7 @@ impl RecordedFrame {
                     next_index: lane(next.0),
                     match_index: lane(matched.0),
                     flow: REPLICATES,
-                    on_the_way: 0,
+                    in_flight: 0,
                 });
             }
         }
@@ -117,7 +120,7 @@ fn link_between(links: &[u32], from: usize, to: usize) -> u32 {
     if from.max(to) < wired { links[from * wired + to] } else { 0 }
 }
 
-/// Appends the lanes of `count` indexes of a log; 0 where there is no entry.
+/// Appends one lane for each of `count` log indexes from `first`. A missing entry is 0.
 pub(crate) fn push_entries(cells: &mut Vec<u32>, recording: &Recording, id: ServerId, first: Index, count: usize) {
     let start = cells.len();
     cells.resize(start + count, 0);
@@ -199,7 +202,7 @@ fn message_record(message: &RecordedMessage, now: Time) -> MessageRecord {
         entries: message.entries.unwrap_or(0),
         verdict: message.accepts.map_or(0, |accepts| if accepts { 1 } else { 2 }),
         since_sent: lane((if held { message.ends_at } else { now }).since(message.sent_at)),
-        whole_way: lane(message.arrives_at.since(message.sent_at)),
+        until_arrival: lane(message.arrives_at.since(message.sent_at)),
         until_end: lane(message.ends_at.since(message.sent_at)),
         state,
         since_end: lane(message.faded),

@@ -540,7 +540,7 @@ export type WallStops =
 /** The whole cluster at one moment. */
 export interface ClusterState {
   time_ms: number;
-  /** 16 hexadecimal digits over the whole state of the world. */
+  /** A hash of the whole simulated state, as 16 hexadecimal digits. */
   fingerprint: string;
   servers: ServerState[];
   messages_in_flight: MessageState[];
@@ -556,15 +556,9 @@ export interface ServerState {
   up: boolean;
   /** Whether it is frozen. Its inputs are queued until it resumes. */
   paused: boolean;
-  /**
-   * How long it takes for each thing that it handles; 0 is normal.
-   * The processing delay per event; 0 is normal.
-   */
+  /** The processing delay per event; 0 is normal. */
   step_ms: number;
-  /**
-   * How many things it has yet to handle.
-   * The number of queued inputs.
-   */
+  /** The number of queued inputs. */
   backlog: number;
   /** The local clock: its rate in microseconds per second, and its current time. */
   clock: { rate_ppm: number; shows_ms: number };
@@ -604,22 +598,13 @@ export interface EntryState {
   configuration: Members | null;
 }
 
-/**
- * Who counts, and who only learns.
- * A configuration: voters and learners.
- */
+/** A configuration: voters and learners. */
 export interface Members {
   voters: number[];
-  /**
-   * The old voters, while theirs is a majority that is needed too (P§6).
-   * The old voters, in joint consensus.
-   */
+  /** The old voters, in joint consensus (P§6). */
   old_voters: number[] | null;
   learners: number[];
-  /**
-   * Whether a joint configuration is left only when that is asked for.
-   * Whether joint consensus ends only on request.
-   */
+  /** Whether joint consensus ends only on request. */
   stays_joint: boolean;
 }
 
@@ -996,15 +981,15 @@ export type ReceiverStep =
   | { readonly reason: { readonly kind: 'term_adopted'; readonly term: number; readonly own_term: number } | { readonly kind: 'stepped_down' } | { readonly kind: 'yielded'; readonly leader: number } | { readonly kind: 'old_request'; readonly term: number; readonly own_term: number } | { readonly kind: 'heard_leader'; readonly leader: number } | { readonly kind: 'log_too_short'; readonly index: number; readonly last: number } | { readonly kind: 'other_term'; readonly index: number; readonly term: number; readonly own_term: number } | { readonly kind: 'prev_matches'; readonly index: number; readonly term: number } | { readonly kind: 'already_stored'; readonly first: number; readonly last: number } | { readonly kind: 'removed'; readonly first: number; readonly last: number; readonly term: number; readonly own_term: number } | { readonly kind: 'appended'; readonly first: number; readonly last: number } | { readonly kind: 'surplus_kept'; readonly first: number; readonly last: number } | { readonly kind: 'follower_commits'; readonly commit: number; readonly leader_commit: number; readonly verified: number } | { readonly kind: 'commit_stays'; readonly commit: number; readonly leader_commit: number; readonly verified: number } | { readonly kind: 'log_up_to_date'; readonly index: number; readonly term: number; readonly own_index: number; readonly own_term: number } | { readonly kind: 'vote_granted'; readonly candidate: number; readonly again: boolean } | { readonly kind: 'already_voted'; readonly voted: number } | { readonly kind: 'log_newer'; readonly index: number; readonly term: number; readonly own_index: number; readonly own_term: number } | { readonly kind: 'election_started'; readonly term: number; readonly last_index: number; readonly last_term: number } | { readonly kind: 'no_timer' } | { readonly kind: 'vote_counted'; readonly have: number; readonly needed: number } | { readonly kind: 'vote_denied'; readonly from: number } | { readonly kind: 'counted_already'; readonly from: number } | { readonly kind: 'elected'; readonly term: number; readonly next_index: number } | { readonly kind: 'old_reply'; readonly term: number; readonly own_term: number } | { readonly kind: 'not_candidate' } | { readonly kind: 'not_leader' } | { readonly kind: 'matched'; readonly follower: number; readonly index: number } | { readonly kind: 'match_stays'; readonly follower: number; readonly index: number } | { readonly kind: 'retries'; readonly follower: number } | { readonly kind: 'leader_commits'; readonly commit: number; readonly copies: number } | { readonly kind: 'commit_withheld'; readonly index: number; readonly term: number; readonly own_term: number } | { readonly kind: 'no_majority'; readonly index: number; readonly copies: number; readonly needed: number } | { readonly kind: 'restarted' } | { readonly kind: 'rejected'; readonly flaw: { readonly kind: 'no_such_entry'; readonly index: number; readonly term: number } | { readonly kind: 'term_falls'; readonly index: number; readonly term: number; readonly after: number } | { readonly kind: 'entry_from_the_future'; readonly term: number; readonly sender_term: number } | { readonly kind: 'second_leader'; readonly known: number } | { readonly kind: 'would_erase_committed'; readonly index: number } | { readonly kind: 'ack_past_the_end'; readonly index: number; readonly last: number } | { readonly kind: 'other'; readonly text: string } } }
   | { readonly record: EventRecord };
 
-/** What is true of a server's log, whether the server knows it or not. */
+/** Facts about a server's log that the simulator knows, even if the server does not. */
 export type LogFacts = {
   /** Up to this index, its entries are committed in the cluster. */
   readonly committed_up_to: number;
-  /** The entries that it has just given up for a leader's. */
+  /** The entries that it has recently deleted because they conflicted with a leader's. */
   readonly lost: readonly EntryState[];
 };
 
-/** All that is known of one message. A recording may not know its status. */
+/** A message with its status and its reception. In a recording, the status can be unknown. */
 export type MessageReading = {
   readonly name: string;
   readonly from: number;
@@ -1016,7 +1001,7 @@ export type MessageReading = {
   readonly reception: Reception | null;
 };
 
-/** What the receiver does with a message. Its logs hold only the entries around the one that the message names. */
+/** The receiver's handling of a message. `before` and `after` have only the log entries near the index in the message. */
 export type Reception = {
   readonly at_us: number;
   readonly before: ServerState | null;

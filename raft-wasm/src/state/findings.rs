@@ -15,7 +15,7 @@ pub(crate) struct RecordedViolationView {
     violation: ViolationView,
     id: Property,
     event: u32,
-    /// `None` outside the stretch that can be viewed.
+    /// `None` outside the viewable part of the trace.
     moment: Option<Moment>,
     source: Source,
     /// Set if a gap in the trace may have caused the violation.
@@ -48,7 +48,7 @@ pub(crate) struct CauseView {
     time_us: Time,
     /// The sentence in English.
     text: String,
-    /// This and `source` are `None` outside the stretch that can be viewed.
+    /// This and `source` are `None` outside the viewable part of the trace.
     moment: Option<Moment>,
     source: Option<Source>,
 }
@@ -67,7 +67,7 @@ impl CauseView {
     }
 }
 
-/// What a trace shows about one property.
+/// The verdict on one property in a trace.
 #[derive(Serialize)]
 pub(crate) struct VerdictView<'a> {
     verdict: &'a Outcome,

@@ -1,4 +1,4 @@
-//! One message for the page: its fields under the names of the paper and the dissertation, and what its receiver does.
+//! One message for the page: its fields under the names of the paper and the dissertation, and its receiver's decision.
 
 use std::borrow::Cow;
 
@@ -11,13 +11,13 @@ use serde::Serialize;
 use super::{EntryView, MembersView, ServerView, entries};
 use crate::frame::log;
 
-/// The receiver's log is given from this many entries before the one that the message names, and has this many entries.
+/// The excerpt of the receiver's log starts this many entries before the index in the message.
 const ENTRIES_BEFORE: u64 = 3;
 const ENTRIES_SHOWN: u64 = 12;
-/// Stands for the client, in place of a server's number.
+/// The number that represents the client as a sender or receiver.
 const CLIENT: ServerId = ServerId(0);
 
-/// What a message says. Server 0 is the client.
+/// A message's sender, receiver and fields. Server 0 is the client.
 #[derive(Serialize)]
 struct ContentView {
     name: &'static str,
@@ -26,7 +26,7 @@ struct ContentView {
     fields: ValueTree,
 }
 
-/// All that is known of one message. A recording may not know its status.
+/// A message with its status and its reception. In a recording, the status can be unknown.
 #[derive(Serialize)]
 pub(crate) struct ReadingView<'a> {
     name: &'static str,
@@ -39,7 +39,7 @@ pub(crate) struct ReadingView<'a> {
     reception: Option<ReceptionView<'a>>,
 }
 
-/// What the receiver does with a message. Its logs hold only the entries around the one that the message names.
+/// The receiver's handling of a message. `before` and `after` have only the log entries near the index in the message.
 #[derive(Serialize)]
 struct ReceptionView<'a> {
     at_us: Time,

@@ -3,8 +3,8 @@
 //! These lanes are left out, because no trace contains them:
 //!
 //! - header: the event count (a trace has other events) and the addresses; walls and links;
-//! - servers: timers, `saving`, `snapshot_bytes`, `ails`, pauses, the answers to Pre-Votes, and positions after a drag;
-//! - followers: `flow`, `on_the_way` and `next_index`, which also changes with each send, without a `progress` event;
+//! - servers: timers, `saving`, `snapshot_bytes`, `faults`, pauses, the answers to Pre-Votes, and positions after a drag;
+//! - followers: `flow`, `in_flight` and `next_index`, which also changes with each send, without a `progress` event;
 //! - messages: `entries`, the verdicts of Pre-Vote and ReadIndex replies, all that are never received, and duplicated
 //!   ones, because a trace does not show which copy arrives.
 //!
@@ -51,7 +51,7 @@ struct Traced {
     /// By message number: the number of its `send` event, and the time of its `receive`.
     sends: BTreeMap<u64, u32>,
     receives: BTreeMap<u64, Time>,
-    /// The messages that the network has copied.
+    /// The messages that the network has duplicated.
     duplicated: BTreeSet<u64>,
     recorder: Recorder,
 }
@@ -177,17 +177,17 @@ impl Comparison {
                 same!(self, run, recorded; verdict);
             }
             // A trace does not show whether a message was held, or waited at its receiver.
-            if self.now.0 + u64::from(run.whole_way) == received.0 + u64::from(run.since_sent)
+            if self.now.0 + u64::from(run.until_arrival) == received.0 + u64::from(run.since_sent)
                 && run.since_sent >= recorded.since_sent
             {
-                same!(self, run, recorded; since_sent, whole_way, since_end);
+                same!(self, run, recorded; since_sent, until_arrival, since_end);
             }
         }
     }
 }
 
 #[wasm_bindgen_test]
-fn every_lane_that_a_trace_can_know_equals_the_simulations_after_every_event() {
+fn a_recording_has_the_frames_of_its_simulation_after_every_event() {
     let mut comparison = Comparison::default();
     for seed in 0..RUNS {
         comparison.seed = seed;

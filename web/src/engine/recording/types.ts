@@ -163,7 +163,7 @@ export type RecordedServer = {
 export type RecordedViolation = {
   readonly id: Property;
   readonly event: number;
-  /** null outside the stretch that can be viewed. */
+  /** null outside the viewable part of the trace. */
   readonly moment: Moment | null;
   readonly source: Source;
   /** Set if a gap in the trace may have caused the violation. */
@@ -179,13 +179,13 @@ export type Cause = {
   readonly time_us: number;
   /** The sentence in English. */
   readonly text: string;
-  /** This and `source` are null outside the stretch that can be viewed. */
+  /** This and `source` are null outside the viewable part of the trace. */
   readonly moment: Moment | null;
   readonly source: Source | null;
 } & (DepartureKind);
 
 // prettier-ignore
-/** What a trace shows about one property. */
+/** The verdict on one property in a trace. */
 export type Verdict = {
   readonly verdict: 'holds' | 'violated' | 'not_checked';
   readonly gaps: readonly Gap[];

@@ -282,12 +282,12 @@ export type Outcome = {
   /** The number of inputs that had an effect. */
   readonly took_effect: number;
   readonly failure: Failure | null;
-  /** The settings that pass over this kind of failure, if that is possible. */
+  /** The settings for a further search that ignores this kind of failure, if that is possible. */
   readonly onward: SearchSettings | null;
 };
 
 // prettier-ignore
-/** The faults that are in force. `walls` and `links_cut` are as in a state. */
+/** The active faults. `walls` and `links_cut` have the format of `ClusterState`. */
 export type WiringView = {
   readonly walls: Standing['walls'];
   readonly links_cut: Standing['links_cut'];

@@ -113,13 +113,13 @@ export type StageOutline = {
 // prettier-ignore
 /** The run of one test. */
 export type TestRun = {
-  /** With `schedule`, this shows the run. */
+  /** The page replays the run from this and `schedule`. */
   readonly cluster: Cluster;
   readonly schedule: Schedule;
   /** The measured election timeout. */
   readonly timeout_us: number;
   /** Its cause also has a `text` in English, and its violation also has `details`. */
   readonly failure: Failure | null;
-  /** For a failure: its cause, if one is known, and then the failure. */
+  /** The places in the code to mark for a failure: its cause, if one is known, and then the failure itself. */
   readonly marks: readonly Mark[];
 };
