@@ -3,14 +3,14 @@
 //! For a parameter of type `f64`, `u32` or `bool`, wasm-bindgen coerces any value: `'x'` becomes NaN, 0 or true. A parameter
 //! of type `Number`, `JsString` or `Boolean` has the same TypeScript type, but its value arrives unchanged and is checked here.
 
-use js_sys::{Array, ArrayBuffer};
+use js_sys::{Array, ArrayBuffer, TypeError};
 use raft_core::{Index, ServerId};
-use raft_sim::format::value::{FieldError, quoted};
+use raft_sim::format::value::quoted;
 use raft_sim::reading::MessageId;
 use raft_sim::{Mark, Subject};
 use wasm_bindgen::JsValue;
 
-use crate::errors::{range_error, type_error};
+use crate::errors::{range_error, without_details};
 use crate::read::{SAFE_INTEGER_MAX, number_text};
 
 /// The most cells of one log per call. The widest screen shows fewer.
@@ -36,12 +36,16 @@ fn describe(value: &JsValue) -> String {
     description.to_owned()
 }
 
+fn error_text(value: &JsValue, name: &str, expected: &str) -> String {
+    format!("{name} is {}; expected {expected}", describe(value))
+}
+
 fn wrong_type(value: &JsValue, name: &str, expected: &str) -> JsValue {
-    type_error(FieldError::new(name, describe(value), expected))
+    without_details(TypeError::new(&error_text(value, name, expected)).into())
 }
 
 pub(crate) fn out_of_range(value: &JsValue, name: &str, expected: &str) -> JsValue {
-    range_error(FieldError::new(name, describe(value), expected))
+    range_error(error_text(value, name, expected))
 }
 
 fn number(value: &JsValue, name: &str, expected: &str, is_valid: fn(f64) -> bool) -> Result<f64, JsValue> {

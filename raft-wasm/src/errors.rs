@@ -12,7 +12,12 @@ pub(crate) fn type_error(error: Box<FieldError>) -> JsValue {
 }
 
 pub(crate) fn range_error(error: impl ToString) -> JsValue {
-    refusal(RangeError::new(&error.to_string()).into(), Ok(Object::new().into()))
+    without_details(RangeError::new(&error.to_string()).into())
+}
+
+/// A refusal that has only its English message.
+pub(crate) fn without_details(error: JsValue) -> JsValue {
+    refusal(error, Ok(Object::new().into()))
 }
 
 /// Sets the property `refusal`, which distinguishes an error from a bug. `details` is `{kind, ...values}` or empty.
