@@ -271,7 +271,7 @@ impl Recording {
 #[cfg(not(only_hosted))]
 #[wasm_bindgen]
 impl Recording {
-    /// Reads a line of any text, split by the user's regular expression.
+    /// Reads a log line in an unknown format, which the user's regular expression has split into its parts.
     pub fn push_match(&mut self, line: f64, time: &str, server: &str, text: &str) -> Result<(), JsValue> {
         let line = small_number(line, "line")?;
         self.recorder.loader().and_then(|loader| loader.push_match(line, time, server, text)).map_err(load_error)

@@ -22,7 +22,7 @@ impl Trace {
     /// Prepares the replay of a result of `Playground.encode`. It ends after `events` events of the microsecond `time_us`.
     ///
     /// @throws `TypeError` if the bytes are not an encoded scenario. `RangeError` if the scenario or a number is invalid,
-    /// or if the trace format cannot express the scenario.
+    /// or if the scenario has an `edit_disk` input, which traces cannot express.
     #[wasm_bindgen(constructor)]
     pub fn new(bytes: &[u8], time_us: f64, events: f64) -> Result<Self, JsValue> {
         let (time_us, events) = (whole_number(time_us, "time_us")?, whole_number(events, "events")?);

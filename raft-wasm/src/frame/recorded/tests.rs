@@ -8,7 +8,7 @@
 //! - messages: `entries`, the verdicts of Pre-Vote and ReadIndex replies, all that are never received, and duplicated
 //!   ones, because a trace does not show which copy arrives.
 //!
-//! Other lanes are unknown for a while. The comparisons below say when.
+//! A recording learns some other lanes late. The comparisons below skip them until then.
 #![allow(clippy::unwrap_used)]
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -148,7 +148,7 @@ impl Comparison {
                 self.differs("entries", &tails[0], &tails[1]);
             }
         }
-        // A vote shows only when it is saved, and a slow server learns of a save later than the trace does.
+        // A trace has a vote only once it is saved, and a slow server handles that save later.
         if run.saving > 0 || node.backlog() > 0 {
             return;
         }
