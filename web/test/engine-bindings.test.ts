@@ -1,8 +1,10 @@
 /** The class `Playground` as JavaScript calls it, through the glue that wasm-bindgen writes. */
 
 import assert from 'node:assert/strict';
-import { readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { spawnSync } from 'node:child_process';
+import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
 import { test } from 'node:test';
 import type { Glue, Playground } from '../src/engine/types';
 import { instantiate, PKG } from './engine-package';
@@ -38,6 +40,25 @@ test('no signature has the type any', () => {
     declaredMembers().filter((member) => /\bany\b/.test(member)),
     [],
   );
+});
+
+const PROGRAM = `import { Playground } from './raft_wasm.js';
+const cluster = new Playground();
+cluster.advance(cluster.state().servers.length);
+// @ts-expect-error
+cluster.state().servrs;
+// @ts-expect-error
+cluster.apply({ kind: 'explode' });
+`;
+
+test("wasm-bindgen's declarations are complete and strict on their own, as wasm-pack ships them", (context) => {
+  const cwd = mkdtempSync(join(tmpdir(), 'raft-playground-types-'));
+  context.after(() => rmSync(cwd, { recursive: true }));
+  copyFileSync(join(PKG, 'raft_wasm.d.ts'), join(cwd, 'raft_wasm.d.ts'));
+  writeFileSync(join(cwd, 'main.ts'), PROGRAM);
+  const tsc = [resolve('node_modules/typescript/bin/tsc'), '--noEmit', '--strict', '--lib', 'es2022,dom', 'main.ts'];
+  const { status, stdout } = spawnSync(process.execPath, tsc, { cwd, encoding: 'utf8' });
+  assert.deepEqual({ status, stdout }, { status: 0, stdout: '' });
 });
 
 /** A valid value for each parameter that is not a number. */
