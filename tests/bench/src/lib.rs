@@ -11,6 +11,7 @@ mod no_raft;
 mod omni;
 mod ours;
 mod raft_rs;
+mod reads;
 mod scenario;
 
 pub use cluster::{Cluster, Tally};
@@ -19,4 +20,5 @@ pub use heap::{Counting, Heap};
 pub use instructions::per_entry as instructions_per_entry;
 pub use measure::{Case, Cost, Spread, Summary, interleaved};
 pub use memory::bytes_per_entry;
+pub use reads::ReadCase;
 pub use scenario::{BATCH, Scenario};

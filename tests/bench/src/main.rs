@@ -2,17 +2,18 @@
 
 use std::process::ExitCode;
 
-use raft_bench::{Case, Contender, Counting, Scenario, bytes_per_entry, instructions_per_entry, interleaved};
+use raft_bench::{Case, Contender, Counting, ReadCase, Scenario, bytes_per_entry, instructions_per_entry, interleaved};
 
 #[global_allocator]
 static ALLOCATOR: Counting = Counting;
 
 const USAGE: &str = "\
-usage: cargo run --release -- [time | instructions | memory] [options]
+usage: cargo run --release -- [time | instructions | memory | reads] [options]
 
   time            CPU time, allocations and messages per entry (the default)
   instructions    instructions per entry, under valgrind
   memory          bytes that an entry keeps in each server's log
+  reads           CPU time of 1,000 and 16,000 reads that wait at once, for raft-core only
 
   --contender NAME     only this one; may be given several times. Names:
                        raft-core, raft-core-reported, raft-core-eager, raft, raft-lazy, raft-batch, raft-batch-lazy, raft-together,
@@ -38,6 +39,10 @@ fn main() -> ExitCode {
         "time" => time(&arguments),
         "instructions" => instructions(&arguments),
         "memory" => memory(&arguments),
+        "reads" => {
+            reads(arguments.repetitions.unwrap_or(15));
+            Ok(())
+        }
         "once" => once(&arguments),
         "help" => {
             println!("{USAGE}");
@@ -144,6 +149,19 @@ fn memory(arguments: &Arguments) -> Result<(), String> {
     let entries = arguments.entries.unwrap_or(100_000);
     let about = format!("Bytes kept per entry and server after {entries} entries, the command's own not counted.");
     table(arguments, &about, |case| Ok(format!("{:.1}", bytes_per_entry(case, entries))))
+}
+
+fn reads(repetitions: usize) {
+    println!("CPU time of reads that wait at once; the least of {repetitions} alternating runs.\n");
+    println!("| | 1,000 reads, ms | 16,000 reads, ms | ratio |\n| --- | ---: | ---: | ---: |");
+    for case in ReadCase::ALL {
+        let (mut few, mut many) = (f64::MAX, f64::MAX);
+        for _ in 0..repetitions {
+            few = few.min(case.cpu_ns(1_000) as f64 / 1e6);
+            many = many.min(case.cpu_ns(16_000) as f64 / 1e6);
+        }
+        println!("| {} | {few:.2} | {many:.2} | {:.1} |", case.title(), many / few);
+    }
 }
 
 /// One value for each case: a row for each contender, a column for each scenario and number of servers.
