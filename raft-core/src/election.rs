@@ -4,8 +4,8 @@ use alloc::vec::Vec;
 
 use crate::event::{Ignored, StepDown, TimerReset, VoteRefusal};
 use crate::message::at_least_as_up_to_date;
-use crate::pending::Reads;
 use crate::progress::LeaderState;
+use crate::reads::Reads;
 use crate::replication::RoundCause;
 use crate::server::{Role, Votes};
 use crate::types::Unhashed;
@@ -65,7 +65,7 @@ impl Server {
     ///
     /// With `leadership_transfer` the leader itself has asked for it.
     pub(crate) fn start_election(&mut self, now: Time, leadership_transfer: bool, effects: &mut Effects) {
-        self.leader_is_gone(effects);
+        self.fail_unanswered_reads(effects);
         self.set_term(self.current_term.next(), Some(self.id));
         self.votes = Votes::default();
         let (term, votes) = (self.current_term, self.tally(|_| false));
@@ -82,7 +82,7 @@ impl Server {
 
     /// Asks whether it could win, before anything changes: neither the term nor the vote (D§9.6).
     fn start_pre_vote(&mut self, now: Time, effects: &mut Effects) {
-        self.leader_is_gone(effects);
+        self.fail_unanswered_reads(effects);
         self.votes = Votes::default();
         self.role = Role::PreCandidate;
         let (next_term, votes) = (self.current_term.next(), self.tally(|_| false));

@@ -121,7 +121,7 @@
 //! ([`Body::ReadIndex`]) and answers from its own state machine.
 //!
 //! With [`Options::lease_reads`], the leader skips the confirmation while no other leader can have been elected. This assumes
-//! that clock drift stays within [`Options::clock_drift_ppm_max`] (D§6.4.1). See `reads.rs`.
+//! that clock drift stays within [`Options::clock_drift_ppm_max`] (D§6.4.1). See `reads.rs` and `forwarded_reads.rs`.
 //!
 //! # 10. Driving a server
 //!
@@ -326,6 +326,7 @@ mod effect;
 mod election;
 mod event;
 mod event_text;
+mod forwarded_reads;
 mod input;
 mod leader_contact;
 mod limits;

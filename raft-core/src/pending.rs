@@ -1,11 +1,11 @@
-//! State of unfinished work: saves, reads and a partly received snapshot.
+//! State of unfinished work: saves, and a partly received snapshot.
 
 use alloc::boxed::Box;
 use alloc::collections::VecDeque;
 use alloc::vec::Vec;
 
 use crate::types::Unhashed;
-use crate::{EntryId, Index, LogWrite, ReadId, Round, SaveNumber, ServerId, Term, Time};
+use crate::{EntryId, Index, LogWrite, SaveNumber, Term};
 
 /// Saves that were asked for and are not known to be done.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
@@ -50,63 +50,6 @@ impl Saves {
             }
         }
     }
-}
-
-/// What a leader keeps for reads.
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
-pub(crate) struct Reads {
-    pub(crate) waiting: Vec<Waiting>,
-    /// The latest round that a quorum has answered.
-    pub(crate) answered: Round,
-    /// When each round began that is not answered yet; only kept for leases.
-    pub(crate) began: VecDeque<(Round, Time)>,
-    /// When the latest round began that a quorum has answered.
-    pub(crate) lease_from: Option<Time>,
-    /// Whether the leadership was offered to another since.
-    pub(crate) lease_ended: bool,
-}
-
-/// A read that waits on the leader.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub(crate) struct Waiting {
-    /// This server itself, or the follower that handed the read on.
-    pub(crate) asked_by: ServerId,
-    /// The read's number here, or the follower's number for it.
-    pub(crate) number: u64,
-    /// What it must see; none until something of the leader's own term is committed.
-    pub(crate) read_index: Option<Index>,
-    /// The round that will show that the leader led after the read was asked for.
-    pub(crate) round: Round,
-    /// When it is given up.
-    pub(crate) until: Time,
-}
-
-impl Reads {
-    /// When the first of those that wait is given up.
-    pub(crate) fn earliest_end(&self) -> Option<Time> {
-        self.waiting.iter().map(|read| read.until).min()
-    }
-
-    /// No read is answered by lease any more in this leadership.
-    pub(crate) fn end_lease(&mut self) {
-        self.lease_ended = true;
-    }
-
-    /// A round begins.
-    pub(crate) fn begin_round(&mut self, round: Round, now: Time) {
-        self.began.push_back((round, now));
-    }
-}
-
-/// A read that a follower has handed on to its leader.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub(crate) struct Forwarded {
-    /// This server's number for it. Numbers never come again, so that a late answer to another read releases nothing.
-    pub(crate) context: u64,
-    pub(crate) read: ReadId,
-    /// Once the leader has said it.
-    pub(crate) read_index: Option<Index>,
-    pub(crate) until: Time,
 }
 
 /// A snapshot of which some parts have arrived.

@@ -3,7 +3,7 @@
 use alloc::collections::VecDeque;
 use alloc::vec::Vec;
 
-use crate::pending::Reads;
+use crate::reads::Reads;
 use crate::types::Unhashed;
 use crate::{Configuration, Index, Options, Round, ServerId, Snapshot, Time};
 

@@ -9,65 +9,125 @@
 //! after a restart or in a newer term. It lasts that long, less the allowed clock drift. Sending `TimeoutNow` ends the
 //! lease for the rest of the term, because that message may arrive late.
 
-use alloc::vec::Vec;
+use alloc::collections::VecDeque;
 
-use crate::event::Ignored;
-use crate::pending::{Forwarded, Reads, Waiting};
-use crate::random::draw;
 use crate::replication::RoundCause;
 use crate::server::Role;
 use crate::{Body, Effect, Effects, Event, Index, ReadFailure, ReadId, Rejected, Round, Rule, Server, ServerId, Time};
 
-/// The leader's side.
+/// A leader's open reads, and its lease.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+pub(crate) struct Reads {
+    /// Oldest first, so deadlines and rounds never decrease. The reads without a read index are at the end.
+    waiting: VecDeque<WaitingRead>,
+    /// The latest round that a quorum has replied to.
+    confirmed: Round,
+    /// The start time of each unconfirmed round. Only leases need them.
+    round_starts: VecDeque<(Round, Time)>,
+    /// The start time of the latest confirmed round.
+    lease_start: Option<Time>,
+    /// Whether this leader has sent `TimeoutNow`.
+    lease_ended: bool,
+}
+
+/// A read that waits for the confirmation of this server's leadership.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+struct WaitingRead {
+    /// This server, or the follower that forwarded the read.
+    asked_by: ServerId,
+    /// The [`ReadId`] of a local read, or the context of a forwarded one.
+    id: u64,
+    /// `None` until the leader has committed an entry of its own term.
+    read_index: Option<Index>,
+    /// The first round that starts after the read got its index.
+    round: Round,
+    deadline: Time,
+}
+
+impl WaitingRead {
+    /// The round that the read waits for, unless it still waits for its index.
+    fn awaited_round(&self) -> Option<Round> {
+        self.read_index.map(|_| self.round)
+    }
+}
+
+impl Reads {
+    pub(crate) fn earliest_deadline(&self) -> Option<Time> {
+        self.waiting.front().map(|read| read.deadline)
+    }
+
+    /// Disables lease reads for the rest of this term.
+    pub(crate) fn end_lease(&mut self) {
+        self.lease_ended = true;
+    }
+
+    pub(crate) fn record_round_start(&mut self, round: Round, now: Time) {
+        self.round_starts.push_back((round, now));
+    }
+
+    /// Whether a read waits for exactly this round.
+    fn awaits(&self, round: Round) -> bool {
+        let position = self.waiting.partition_point(|read| read.awaited_round().is_some_and(|own| own < round));
+        self.waiting.get(position).and_then(WaitingRead::awaited_round) == Some(round)
+    }
+
+    /// Records that a quorum has replied to this round, which also renews the lease.
+    fn confirm(&mut self, round: Round) {
+        if round <= self.confirmed {
+            return;
+        }
+        self.confirmed = round;
+        while let Some((_, start)) = self.round_starts.pop_front_if(|(started, _)| *started <= round) {
+            self.lease_start = Some(start);
+        }
+    }
+
+    fn pop_confirmed(&mut self) -> Option<WaitingRead> {
+        self.waiting.pop_front_if(|read| read.awaited_round().is_some_and(|round| round <= self.confirmed))
+    }
+}
+
 impl Server {
-    /// Begins a read, here or by way of the leader.
     pub(crate) fn start_read(&mut self, now: Time, read: ReadId, effects: &mut Effects) -> Result<(), Rejected> {
         match self.role {
-            Role::Leader(_) => self.lead_read(now, self.id, read.0, effects),
-            Role::Follower { leader: Some(leader), .. } => {
-                let until = now.plus(self.options.election_timeout_us_max);
-                let context = self.next_context();
-                self.forwarded.push(Forwarded { context, read, read_index: None, until });
-                effects.emit(|| Event::ReadForwarded { read, leader });
-                self.send_when_saved(leader, Body::ReadIndex { context }, effects);
-            }
+            Role::Leader(_) => self.start_read_as_leader(now, self.id, read.0, effects),
+            Role::Follower { leader: Some(leader), .. } => self.forward_read(now, read, leader, effects),
             _ => return Err(Rejected::NotLeader { leader: None }),
         }
         Ok(())
     }
 
-    pub(crate) fn answer_read_index(&mut self, now: Time, from: ServerId, context: u64, effects: &mut Effects) {
+    pub(crate) fn handle_read_index(&mut self, now: Time, from: ServerId, context: u64, effects: &mut Effects) {
         if self.is_leader() {
-            self.lead_read(now, from, context, effects);
+            self.start_read_as_leader(now, from, context, effects);
         } else {
             self.send_when_saved(from, Body::ReadIndexReply { context, read_index: None }, effects);
         }
     }
 
-    fn lead_read(&mut self, now: Time, asked_by: ServerId, number: u64, effects: &mut Effects) {
-        // A leader has all that is committed, but knows that it is only once an entry of its own term is.
-        let knows = self.log.term_at(self.commit_index) == Some(self.current_term);
-        let read_index = (knows || !self.follows(Rule::ReadAfterOwnTermCommit)).then_some(self.commit_index);
+    fn start_read_as_leader(&mut self, now: Time, asked_by: ServerId, id: u64, effects: &mut Effects) {
+        // A new leader has all committed entries, but its commit index can be too low until it commits one of its own.
+        let is_current = self.log.term_at(self.commit_index) == Some(self.current_term);
+        let read_index = (is_current || !self.follows(Rule::ReadAfterOwnTermCommit)).then_some(self.commit_index);
         if let Some(read_index) = read_index {
             if let Some(lease_until) = self.lease_until(now) {
                 effects.emit(|| Event::ReadByLease { asked_by, read_index, lease_until });
-                return self.read_ready(asked_by, number, read_index, effects);
+                return self.release_read(asked_by, id, read_index, effects);
             }
             if !self.follows(Rule::ReadNeedsFreshConfirmation) {
-                return self.read_ready(asked_by, number, read_index, effects);
+                return self.release_read(asked_by, id, read_index, effects);
             }
         }
-        let until = now.plus(self.options.election_timeout_us_max);
+        let deadline = now.plus(self.options.election_timeout_us_max);
         let Some(leading) = self.leading_mut() else { return };
-        let under_way =
-            leading.reads.waiting.iter().any(|read| read.read_index.is_some() && read.round == leading.round);
+        let is_round_in_flight = leading.reads.awaits(leading.round);
         let round = leading.round.next();
-        leading.reads.waiting.push(Waiting { asked_by, number, read_index, round, until });
+        leading.reads.waiting.push_back(WaitingRead { asked_by, id, read_index, round, deadline });
         effects.emit(|| Event::ReadWaits { asked_by, read_index, round });
-        if read_index.is_some() && !under_way {
-            self.send_heartbeats(now, RoundCause::Read, effects);
+        if read_index.is_some() && !is_round_in_flight {
+            self.send_heartbeats(now, RoundCause::Request, effects);
         }
-        self.rounds_answered(now, effects);
+        self.release_confirmed_reads(now, effects);
     }
 
     /// The end of this leader's lease, on the same clock as `now` (D§6.4.1). No other server can be elected before then.
@@ -80,186 +140,94 @@ impl Server {
         if !self.options.lease_reads || ended {
             return None;
         }
-        // Whoever answered the round holds on to this leader for the shortest election timeout of its own clock.
+        // A follower that replied grants no vote for the shortest election timeout, but its clock may run faster.
         let drift = if self.follows(Rule::LeaseRespectsDrift) { self.options.clock_drift_ppm_max } else { 0 };
-        // At most an hour, so this fits.
-        let lasts = self.options.election_timeout_us_min * 1_000_000 / (1_000_000 + drift);
-        let until = leading.reads.lease_from?.plus(lasts);
+        // The timeout is at most an hour, so the product cannot overflow.
+        let duration_us = self.options.election_timeout_us_min * 1_000_000 / (1_000_000 + drift);
+        let until = leading.reads.lease_start?.plus(duration_us);
         (now < until).then_some(until)
     }
 
-    /// An entry of the own term is committed: those that waited for it know what they must see.
-    pub(crate) fn reads_know_index(&mut self, now: Time, effects: &mut Effects) {
+    /// Gives the commit index to the reads that have waited for this leader's first commit, and starts their round.
+    pub(crate) fn assign_read_index(&mut self, now: Time, effects: &mut Effects) {
         let commit_index = self.commit_index;
         let Some(leading) = self.leading_mut() else { return };
-        let round = leading.round.next();
-        let mut some = false;
-        for read in leading.reads.waiting.iter_mut().filter(|read| read.read_index.is_none()) {
-            (read.read_index, read.round) = (Some(commit_index), round);
-            some = true;
-        }
-        if some {
-            self.send_heartbeats(now, RoundCause::Read, effects);
-            self.rounds_answered(now, effects);
-        }
-    }
-
-    /// Followers may have answered a round: if anyone wants to know, looks what comes of it.
-    #[inline]
-    pub(crate) fn rounds_answered(&mut self, now: Time, effects: &mut Effects) {
-        let Role::Leader(leading) = &self.role else { return };
-        if !leading.reads.waiting.is_empty() || self.options.lease_reads {
-            self.count_answers(now, effects);
-        }
-    }
-
-    /// Answers the reads whose round a quorum has answered, and begins the next for those that came meanwhile.
-    fn count_answers(&mut self, now: Time, effects: &mut Effects) {
-        let Role::Leader(leading) = &self.role else { return };
-        let own = (self.id, leading.round.0);
-        let answered = Round(self.reached_by_quorum(|id| {
-            if id == own.0 {
-                return own.1;
-            }
-            let followers = &leading.followers;
-            followers.iter().find(|follower| follower.id == id).map_or(0, |follower| follower.round.0)
-        }));
-        let Some(leading) = self.leading_mut() else { return };
-        let reads = &mut leading.reads;
-        if answered > reads.answered {
-            reads.answered = answered;
-            while let Some(&(round, began)) = reads.began.front()
-                && round <= answered
-            {
-                reads.lease_from = Some(began);
-                reads.began.pop_front();
-            }
-        }
-        let (answered, current) = (reads.answered, leading.round);
-        let ready = |read: &Waiting| read.read_index.is_some() && read.round <= answered;
-        let (released, waiting) = core::mem::take(&mut reads.waiting).into_iter().partition(ready);
-        reads.waiting = waiting;
-        let next_is_wanted = reads.waiting.iter().any(|read| read.read_index.is_some() && read.round > current);
-        let under_way = reads.waiting.iter().any(|read| read.read_index.is_some() && read.round <= current);
-        let released: Vec<Waiting> = released;
-        for Waiting { asked_by, number, read_index, round, .. } in released {
-            let Some(read_index) = read_index else { continue };
-            effects.emit(|| Event::ReadConfirmed { asked_by, read_index, round });
-            self.read_ready(asked_by, number, read_index, effects);
-        }
-        if next_is_wanted && !under_way {
-            self.send_heartbeats(now, RoundCause::Read, effects);
-        }
-    }
-
-    fn read_ready(&mut self, asked_by: ServerId, number: u64, read_index: Index, effects: &mut Effects) {
-        if asked_by == self.id {
-            // What is committed is applied, so nothing is left to wait for.
-            effects.push(Effect::ReadReady { read: ReadId(number), read_index });
-        } else {
-            let body = Body::ReadIndexReply { context: number, read_index: Some(read_index) };
-            self.send_now(asked_by, body, effects);
-        }
-    }
-
-    /// Gives up the reads that have waited too long.
-    pub(crate) fn give_up_reads(&mut self, now: Time, effects: &mut Effects) {
-        let Some(leading) = self.leading_mut() else { return };
-        if leading.reads.earliest_end().is_none_or(|end| end > now) {
+        let waiting = &mut leading.reads.waiting;
+        if waiting.back().is_none_or(|read| read.read_index.is_some()) {
             return;
         }
-        let late = |read: &Waiting| read.until <= now;
-        let (late, waiting) = core::mem::take(&mut leading.reads.waiting).into_iter().partition(late);
-        leading.reads.waiting = waiting;
-        self.fail(late, ReadFailure::TimedOut, effects);
+        for read in waiting.iter_mut().rev().take_while(|read| read.read_index.is_none()) {
+            (read.read_index, read.round) = (Some(commit_index), leading.round.next());
+        }
+        self.send_heartbeats(now, RoundCause::Request, effects);
+        self.release_confirmed_reads(now, effects);
     }
 
-    /// The leadership these reads were asked in is over.
-    pub(crate) fn fail_reads(&mut self, reads: Reads, effects: &mut Effects) {
-        self.fail(reads.waiting, ReadFailure::LeadershipLost, effects);
-    }
-
-    fn fail(&mut self, reads: Vec<Waiting>, reason: ReadFailure, effects: &mut Effects) {
-        for Waiting { asked_by, number, .. } in reads {
-            effects.emit(|| Event::ReadGivenUp { asked_by, reason });
-            if asked_by == self.id {
-                effects.push(Effect::ReadFailed { read: ReadId(number), reason });
-            } else {
-                // Its reason may be a newer term, which has to be durable first.
-                self.send_when_saved(asked_by, Body::ReadIndexReply { context: number, read_index: None }, effects);
-            }
+    /// Answers the reads whose round a quorum has replied to. Without reads and leases, no replies are counted.
+    #[inline]
+    pub(crate) fn release_confirmed_reads(&mut self, now: Time, effects: &mut Effects) {
+        let Role::Leader(leading) = &self.role else { return };
+        if !leading.reads.waiting.is_empty() || self.options.lease_reads {
+            self.count_round_replies(now, effects);
         }
     }
-}
 
-/// The follower's side.
-impl Server {
-    /// A number that no other read of this server has, in this life or, by its seed, in another.
-    fn next_context(&mut self) -> u64 {
-        self.contexts_used += 1;
-        // Exact in JSON and in JavaScript.
-        draw(&[self.options.seed, u64::from(self.id.0), self.contexts_used, CONTEXTS]) >> 11
-    }
-
-    pub(crate) fn take_read_index(
-        &mut self,
-        from: ServerId,
-        context: u64,
-        index: Option<Index>,
-        effects: &mut Effects,
-    ) {
-        let unique = self.follows(Rule::ReadContextIsUnique);
-        let asked = |read: &&mut Forwarded| read.read_index.is_none() && (read.context == context || !unique);
-        let Some(read) = self.forwarded.iter_mut().find(asked) else {
-            return effects.emit(|| Event::ReplyIgnored { from, reason: Ignored::NotAsked });
+    fn count_round_replies(&mut self, now: Time, effects: &mut Effects) {
+        let Role::Leader(leading) = &self.role else { return };
+        let current_round = leading.round;
+        let latest_reply = |id| match leading.place_of(id) {
+            Some(position) => leading.followers[position].round.0,
+            None if id == self.id => current_round.0,
+            None => 0,
         };
-        match index {
-            Some(read_index) => {
-                read.read_index = Some(read_index);
-                let (read, last_applied) = (read.read, self.last_applied);
-                effects.emit(|| Event::ReadIndexLearned { read, read_index, last_applied });
-                self.answer_forwarded(effects);
-            }
-            None => {
-                let context = read.context;
-                self.fail_forwarded(|read| read.context == context, ReadFailure::NotLeader, effects);
-            }
+        let confirmed = Round(self.reached_by_quorum(latest_reply));
+        if let Some(leading) = self.leading_mut() {
+            leading.reads.confirm(confirmed);
+        }
+        while let Some(WaitingRead { asked_by, id, read_index: Some(read_index), round, .. }) =
+            self.leading_mut().and_then(|leading| leading.reads.pop_confirmed())
+        {
+            effects.emit(|| Event::ReadConfirmed { asked_by, read_index, round });
+            self.release_read(asked_by, id, read_index, effects);
+        }
+        // Reads that arrived during a round share the next one. It starts when no read waits for an earlier round.
+        let oldest = self.leading().and_then(|leading| leading.reads.waiting.front());
+        if oldest.and_then(WaitingRead::awaited_round).is_some_and(|round| round > current_round) {
+            self.send_heartbeats(now, RoundCause::Request, effects);
         }
     }
 
-    /// Answers the reads whose index is applied.
-    pub(crate) fn answer_forwarded(&mut self, effects: &mut Effects) {
-        let applied = self.last_applied;
-        self.forwarded.retain(|&Forwarded { read, read_index, .. }| match read_index {
-            Some(read_index) if read_index <= applied => {
-                effects.push(Effect::ReadReady { read, read_index });
-                false
-            }
-            _ => true,
-        });
+    fn release_read(&mut self, asked_by: ServerId, id: u64, read_index: Index, effects: &mut Effects) {
+        if asked_by == self.id {
+            // Committed entries are applied at once, so the state machine has reached the read index.
+            effects.push(Effect::ReadReady { read: ReadId(id), read_index });
+        } else {
+            self.send_now(asked_by, Body::ReadIndexReply { context: id, read_index: Some(read_index) }, effects);
+        }
     }
 
-    /// The leader that reads were handed on to is not followed any more. Those whose index it has said still wait for that.
-    pub(crate) fn leader_is_gone(&mut self, effects: &mut Effects) {
-        self.fail_forwarded(|read| read.read_index.is_none(), ReadFailure::LeadershipLost, effects);
+    pub(crate) fn expire_reads(&mut self, now: Time, effects: &mut Effects) {
+        while let Some(leading) = self.leading_mut()
+            && let Some(read) = leading.reads.waiting.pop_front_if(|read| read.deadline <= now)
+        {
+            self.fail_read(read, ReadFailure::TimedOut, effects);
+        }
     }
 
-    pub(crate) fn give_up_forwarded(&mut self, now: Time, effects: &mut Effects) {
-        self.fail_forwarded(|read| read.until <= now, ReadFailure::TimedOut, effects);
+    /// Fails all reads of a leader that has stepped down.
+    pub(crate) fn fail_reads(&mut self, reads: Reads, effects: &mut Effects) {
+        for read in reads.waiting {
+            self.fail_read(read, ReadFailure::LeadershipLost, effects);
+        }
     }
 
-    fn fail_forwarded(&mut self, fails: impl Fn(&Forwarded) -> bool, reason: ReadFailure, effects: &mut Effects) {
-        let asked_by = self.id;
-        self.forwarded.retain(|read| {
-            let failed = fails(read);
-            if failed {
-                effects.emit(|| Event::ReadGivenUp { asked_by, reason });
-                effects.push(Effect::ReadFailed { read: read.read, reason });
-            }
-            !failed
-        });
+    fn fail_read(&mut self, WaitingRead { asked_by, id, .. }: WaitingRead, reason: ReadFailure, effects: &mut Effects) {
+        effects.emit(|| Event::ReadGivenUp { asked_by, reason });
+        if asked_by == self.id {
+            effects.push(Effect::ReadFailed { read: ReadId(id), reason });
+        } else {
+            // The reply may carry a newly adopted term, which must be durable first.
+            self.send_when_saved(asked_by, Body::ReadIndexReply { context: id, read_index: None }, effects);
+        }
     }
 }
-
-/// What sets the draws for reads apart from those for election timeouts.
-const CONTEXTS: u64 = 1;

@@ -41,8 +41,8 @@ const MATCH_INDEX_RULES: [Rule; 10] = [
 pub(crate) enum RoundCause {
     /// The heartbeat timer, an election or [`Input::Heartbeat`](crate::Input::Heartbeat).
     Timer,
-    /// A read needs a confirmation. Clients decide how often this happens.
-    Read,
+    /// A read or a membership change needs fresh replies. Clients decide how often this happens.
+    Request,
 }
 
 /// What a command counts towards [`Limits::uncommitted_bytes_max`].
@@ -147,7 +147,7 @@ impl Server {
         leading.round = leading.round.next();
         let (followers, round) = (leading.followers.len(), leading.round);
         if leases {
-            leading.reads.begin_round(round, now);
+            leading.reads.record_round_start(round, now);
         }
         for at in 0..followers {
             self.send_heartbeat(at, cause, effects);
@@ -265,7 +265,7 @@ impl Server {
             }
             AppendOutcome::StaleTerm => {}
         }
-        self.rounds_answered(now, effects);
+        self.release_confirmed_reads(now, effects);
     }
 
     #[cfg_attr(not(target_family = "wasm"), inline(always))]
@@ -368,7 +368,7 @@ impl Server {
         let holders = effects.are_observed().then(|| self.tally(|id| match_index(id) >= reached.0));
         let holders = holders.unwrap_or_default();
         self.commit(reached, || CommitReason::QuorumHolds { holders }, effects);
-        self.reads_know_index(now, effects);
+        self.assign_read_index(now, effects);
         if self.options.eager_commit {
             self.tell_commit(effects);
         }

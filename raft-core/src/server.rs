@@ -4,7 +4,8 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 use crate::configuration::Configurations;
-use crate::pending::{Arriving, Forwarded, Saves};
+use crate::forwarded_reads::ForwardedReads;
+use crate::pending::{Arriving, Saves};
 use crate::progress::LeaderState;
 #[cfg(feature = "rule-switches")]
 use crate::progress::Progress;
@@ -102,10 +103,7 @@ pub struct Server {
     pub(crate) saves: Saves,
     /// The snapshot that is being received.
     pub(crate) arriving: Option<Arriving>,
-    /// The reads that were handed on to the leader.
-    pub(crate) forwarded: Vec<Forwarded>,
-    /// How many numbers were given to such reads in this life.
-    pub(crate) contexts_used: u64,
+    pub(crate) forwarded: ForwardedReads,
     /// What broken rules remember of other servers' logs.
     #[cfg(feature = "rule-switches")]
     pub(crate) remembered: Vec<Progress>,

@@ -133,7 +133,7 @@ impl Server {
                 }
             }
         }
-        self.rounds_answered(now, effects);
+        self.release_confirmed_reads(now, effects);
     }
 
     /// Records the offset that a reply of `round` asks for. Returns whether it shows progress or lost chunks.
@@ -248,6 +248,6 @@ impl Server {
         self.last_applied = last_included.index;
         effects.push(Effect::Restore(snapshot));
         self.configuration_changed(NewConfiguration::Snapshot, effects);
-        self.answer_forwarded(effects);
+        self.release_forwarded_reads(effects);
     }
 }

@@ -1,10 +1,10 @@
 //! The entry points `start` and `step`, and the rules for all servers (P Fig. 2): terms, timers and applying entries.
 
 use alloc::sync::Arc;
-use alloc::vec::Vec;
 
 use crate::configuration::Configurations;
 use crate::event::{CommitReason, NewConfiguration, RoleName, StepDown, TimerReset};
+use crate::forwarded_reads::ForwardedReads;
 use crate::pending::Saves;
 use crate::random::draw;
 use crate::replication::{Append, RoundCause};
@@ -91,10 +91,9 @@ impl Server {
             log,
             snapshot,
             arriving: None,
-            forwarded: Vec::new(),
-            contexts_used: 0,
+            forwarded: ForwardedReads::default(),
             #[cfg(feature = "rule-switches")]
-            remembered: Vec::new(),
+            remembered: alloc::vec::Vec::new(),
             #[cfg(feature = "quorum-sizes")]
             quorum_sizes: Unhashed(None),
         };
@@ -168,11 +167,11 @@ impl Server {
                 if self.options.check_quorum {
                     due = due.min(leading.quorum_due);
                 }
-                leading.reads.earliest_end().map_or(due, |end| due.min(end))
+                leading.reads.earliest_deadline().map_or(due, |deadline| due.min(deadline))
             }
             Role::Follower { .. } | Role::PreCandidate | Role::Candidate { .. } => self.timer().deadline,
         };
-        self.forwarded.iter().map(|read| read.until).fold(due, Time::min)
+        self.forwarded.earliest_deadline().map_or(due, |deadline| due.min(deadline))
     }
 
     /// A lower bound for [`next_wake_up`](Self::next_wake_up) that is cheaper, because it draws no timeout for a
@@ -189,11 +188,11 @@ impl Server {
     }
 
     fn wake_up(&mut self, now: Time, effects: &mut Effects) {
-        self.give_up_forwarded(now, effects);
+        self.expire_forwarded_reads(now, effects);
         if let Role::Leader(leading) = &self.role {
             let looks = self.options.check_quorum && now >= leading.quorum_due;
             self.look_at_transfer(now, effects);
-            self.give_up_reads(now, effects);
+            self.expire_reads(now, effects);
             if looks {
                 self.look_for_quorum(now, effects);
             }
@@ -212,7 +211,7 @@ impl Server {
     fn heartbeat(&mut self, now: Time, effects: &mut Effects) {
         self.send_heartbeats(now, RoundCause::Timer, effects);
         // A single server needs nobody's answer.
-        self.rounds_answered(now, effects);
+        self.release_confirmed_reads(now, effects);
         self.look_at_catching_up(now, effects);
         self.go_on_with_transfer(effects);
     }
@@ -285,8 +284,10 @@ impl Server {
             Body::InstallSnapshotReply { last_included_index, outcome, round } => {
                 self.take_snapshot_reply(now, from, term, last_included_index, outcome, round, effects);
             }
-            Body::ReadIndex { context } => self.answer_read_index(now, from, context, effects),
-            Body::ReadIndexReply { context, read_index } => self.take_read_index(from, context, read_index, effects),
+            Body::ReadIndex { context } => self.handle_read_index(now, from, context, effects),
+            Body::ReadIndexReply { context, read_index } => {
+                self.handle_read_index_reply(from, context, read_index, effects)
+            }
         }
     }
 
@@ -325,7 +326,7 @@ impl Server {
             *heard_at = now;
             return;
         }
-        self.leader_is_gone(effects);
+        self.fail_unanswered_reads(effects);
         let (from, led) = match core::mem::replace(&mut self.role, Role::Follower { leader, heard_at: now }) {
             Role::Follower { .. } => return,
             Role::PreCandidate => (RoleName::PreCandidate, None),
@@ -373,7 +374,7 @@ impl Server {
             self.configuration_changed(NewConfiguration::Committed, effects);
         }
         if !self.forwarded.is_empty() {
-            self.answer_forwarded(effects);
+            self.release_forwarded_reads(effects);
         }
     }
 }
