@@ -33,7 +33,7 @@ pub(crate) async fn measure(mut cluster: Cluster) -> Result<Duration> {
 
 /// Starts writes at every member at a fixed rate, until one succeeds. Attempts overlap, because etcd holds a write that
 /// it has forwarded to the dead leader for seconds.
-async fn first_write(cluster: &Cluster) {
+pub(crate) async fn first_write(cluster: &Cluster) {
     let mut attempts = JoinSet::new();
     let mut ticks = interval(ATTEMPT_INTERVAL);
     loop {

@@ -8,6 +8,7 @@ mod failover;
 mod load;
 mod memory;
 mod node;
+mod removal;
 mod statistics;
 mod throughput;
 mod usage;
@@ -23,12 +24,15 @@ enum Mode {
     Compare(compare::Settings),
     /// Memory and folder size of raft-node during many writes to the same keys.
     Memory(memory::Settings),
+    /// The time without writes when raft-node's leader is removed.
+    Removal(removal::Settings),
 }
 
 async fn run(mode: Mode) -> Result<()> {
     match mode {
         Mode::Compare(settings) => compare::run(&settings).await,
         Mode::Memory(settings) => memory::run(&settings).await,
+        Mode::Removal(settings) => removal::run(&settings).await,
     }
 }
 

@@ -45,6 +45,10 @@ impl Client {
         self.call(Method::GET, &format!("/kv/{key}"), Bytes::new()).await
     }
 
+    pub(crate) async fn remove_member(&mut self, id: usize) -> Result<()> {
+        self.call(Method::DELETE, &format!("/members/{id}"), Bytes::new()).await.map(drop)
+    }
+
     pub(crate) async fn status(&mut self) -> Result<Status> {
         let body = self.call(Method::GET, "/status", Bytes::new()).await?;
         let status: serde_json::Value = serde_json::from_slice(&body)?;
