@@ -134,7 +134,7 @@ fn a_soak_without_a_version_keeps_its_runs_and_names_the_version_of_raft_node() 
     let soak = |flags: &[&str]| raft_sim(&[&["soak", "--seeds", "0..1", "--duration", "2s"], flags].concat());
     let (plain, first) = (soak(&[]), soak(&["--scenario-version", "1"]));
     assert_eq!(out(&plain), out(&first));
-    assert!(err(&plain).contains("raft-node uses, add --scenario-version 3"), "{}", err(&plain));
+    assert!(err(&plain).contains("raft-node uses, add --scenario-version 4"), "{}", err(&plain));
     assert!(!err(&first).contains("raft-node"));
 }
 

@@ -9,13 +9,13 @@ use raft_core::{
 use std::fs::{File, OpenOptions, create_dir_all};
 use std::hash::{BuildHasher, RandomState};
 use std::io::{Read, Write};
-use std::sync::mpsc::{Receiver, Sender, channel};
+use std::sync::mpsc::{Receiver, Sender, SyncSender, channel, sync_channel};
 use std::time::{Duration, Instant};
 
 type Failure = Box<dyn std::error::Error + Send + Sync>;
 const IDS: [ServerId; 3] = [ServerId(1), ServerId(2), ServerId(3)];
-/// Without a bound, a steady load could delay the sync forever.
-const JOBS_PER_SYNC_MAX: usize = 1_000;
+/// The limit for one sync and for the disk's queue. Without it, a steady load could delay a sync forever or fill the memory.
+const DISK_JOBS_MAX: usize = 1_000;
 
 /// A disk is a file with a line for each save: term, vote (0: none), where the log changes (0: nowhere), the term of the
 /// entries from there on, and these (empty: a no-op). A real one would have checksums, and after a snapshot would
@@ -73,7 +73,7 @@ enum DiskJob {
 fn run_disk(id: ServerId, file: &File, jobs: &Receiver<DiskJob>, network: &[Sender<Input>]) -> Result<(), Failure> {
     while let Ok(first) = jobs.recv() {
         let (mut written, mut held) = (None, Vec::new());
-        for job in std::iter::once(first).chain(jobs.try_iter()).take(JOBS_PER_SYNC_MAX) {
+        for job in std::iter::once(first).chain(jobs.try_iter()).take(DISK_JOBS_MAX) {
             match job {
                 DiskJob::Write(save) => {
                     write(file, &save)?;
@@ -100,7 +100,7 @@ struct Report(ServerId, bool, Vec<String>);
 
 struct Node {
     server: Server,
-    disk: Sender<DiskJob>,
+    disk: SyncSender<DiskJob>,
     /// The state machine is the list of commands. They are numbered, so that one that was sent twice is applied once (P§8).
     applied: Vec<String>,
     network: Vec<Sender<Input>>,
@@ -172,7 +172,7 @@ fn main() -> Result<(), Failure> {
         let seed = RandomState::new().hash_one(id);
         let members = Configuration::of_voters(IDS)?;
         let server = Server::start_service(id, members, Options::default(), durable, Time::ZERO, seed)?;
-        let ((disk, jobs), peers, failures) = (channel(), network.clone(), client.clone());
+        let ((disk, jobs), peers, failures) = (sync_channel(DISK_JOBS_MAX), network.clone(), client.clone());
         std::thread::spawn(move || run_disk(id, &file, &jobs, &peers).or_else(|failure| failures.send(Err(failure))));
         let mut node = Node { server, disk, applied: Vec::new(), network: network.clone(), client: client.clone() };
         std::thread::spawn(move || node.run(&inbox).or_else(|failure| node.client.send(Err(failure))));

@@ -192,6 +192,11 @@ impl Configuration {
         with_more
     }
 
+    /// The voters of `next` that are not in [`Self::voters`].
+    pub(crate) fn new_voters_in(&self, next: &Self) -> impl Iterator<Item = ServerId> {
+        next.voters.iter().copied().filter(|id| !self.voters.contains(id))
+    }
+
     /// The voters, sorted by id. In joint consensus, these are the new voters.
     #[must_use]
     pub fn voters(&self) -> &[ServerId] {

@@ -4,7 +4,7 @@ use alloc::sync::Arc;
 use core::fmt;
 
 use crate::options::InvalidOptions;
-use crate::{Configuration, EntryId, Index, Log, Save, ServerId, Term};
+use crate::{Configuration, EntryId, Index, Log, Save, SaveNumber, ServerId, Term};
 
 /// The state machine's state at an index. It replaces the log up to that index (P§7).
 ///
@@ -61,12 +61,15 @@ impl serde::Serialize for Durable {
 
 impl Durable {
     /// Checks that a server can have written this state. Terms in the log must be at least 1, never decrease, and not
-    /// exceed `current_term`. The log must begin where the snapshot ends. [`Server::start`](crate::Server::start) runs
-    /// the same check.
+    /// exceed `current_term`. The log must begin where the snapshot ends, and [`write`](Self::write) must have found no
+    /// gap. [`Server::start`](crate::Server::start) runs the same check.
     ///
     /// # Errors
     /// Returns the first inconsistency found.
     pub fn check(&self) -> Result<(), InvalidStart> {
+        if let Some(gap) = self.log.replay.gap {
+            return Err(InvalidStart::Gap(gap));
+        }
         let current_term = self.current_term;
         if current_term > Term::LIMIT {
             return Err(InvalidStart::TermOutOfRange(current_term));
@@ -95,7 +98,11 @@ impl Durable {
         Ok(())
     }
 
-    /// Applies a [`Save`] to this state.
+    /// Applies a [`Save`] to this state. Apply every save, in order.
+    ///
+    /// A save that does not follow the previous one is a [`Gap`]. It and all later saves are ignored, and the state can no
+    /// longer pass [`check`](Self::check), start a server or be serialized. Store each save with its number, because some
+    /// gaps show only there. If your format has no numbers, use [`SaveNumber::ZERO`].
     ///
     /// ```
     /// use raft_core::{Durable, Entries, Entry, LogWrite, Index, Payload, Save, SaveNumber, Term};
@@ -111,6 +118,27 @@ impl Durable {
     /// assert!(disk.log.from(Index(1)).eq([Entry::noop(Term(1)), Entry::noop(Term(2))]));
     /// ```
     pub fn write(&mut self, save: &Save) {
+        let gap = self.log.replay.gap.or_else(|| self.gap_before(save));
+        if gap.is_none() {
+            self.apply(save);
+        }
+        self.log.replay = Replay { last_save: save.number, gap };
+    }
+
+    fn gap_before(&self, save: &Save) -> Option<Gap> {
+        let (after, found) = (self.log.replay.last_save, save.number);
+        // Numbers begin at 1 after each restart, and a repeated save changes nothing.
+        if after != SaveNumber::ZERO && found > SaveNumber(1) && found != after && found != after.next() {
+            return Some(Gap::Saves { found, after });
+        }
+        let replaces_log = |last: &EntryId| last.index > self.log.base().index && !self.log.has(*last);
+        let replacing_snapshot = save.snapshot.as_ref().map(|it| it.last_included).filter(replaces_log);
+        let last_index = replacing_snapshot.map_or(self.log.last_index(), |last_included| last_included.index);
+        let from = save.log.as_ref()?.from;
+        (from > last_index.next()).then_some(Gap::Entries { from, last_index })
+    }
+
+    fn apply(&mut self, save: &Save) {
         self.current_term = save.current_term;
         self.voted_for = save.voted_for;
         if let Some(snapshot) = &save.snapshot {
@@ -118,8 +146,54 @@ impl Durable {
             self.snapshot = Some(snapshot.clone());
         }
         if let Some(write) = &save.log {
+            // A save that is replayed over a later snapshot can begin with entries that the snapshot covers.
+            let covered = self.log.first_index().since(write.from);
             self.log.truncate(write.from);
-            self.log.push(write.entries.clone());
+            self.log.push(write.entries.clone().skip(usize::try_from(covered).unwrap_or(usize::MAX)));
+        }
+    }
+}
+
+/// The state of [`Durable::write`] between two saves. The [`Log`] holds it, because callers may list all fields of
+/// [`Durable`].
+#[derive(Clone, Copy, Default)]
+pub(crate) struct Replay {
+    /// Zero if there was no save yet, or if it had no number.
+    last_save: SaveNumber,
+    pub(crate) gap: Option<Gap>,
+}
+
+/// Evidence that [`Durable::write`] was not passed every save in order. The server may have acknowledged the missing data,
+/// so treat its disk as lost.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Gap {
+    /// A save's number does not follow that of the previous save.
+    Saves {
+        /// The save's number.
+        found: SaveNumber,
+        /// The number of the previous save.
+        after: SaveNumber,
+    },
+    /// A save's entries begin beyond the end of the log.
+    Entries {
+        /// The index of the save's first entry.
+        from: Index,
+        /// The log's last index.
+        last_index: Index,
+    },
+}
+
+impl fmt::Display for Gap {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("a save is missing or out of order: ")?;
+        match *self {
+            Self::Saves { found, after } => {
+                write!(f, "save {found} follows save {after}; expected {}, or 1 after a restart", after.next())
+            }
+            Self::Entries { from, last_index } => {
+                write!(f, "the next one writes from index {from}; expected at most {}", last_index.next())
+            }
         }
     }
 }
@@ -161,6 +235,8 @@ pub enum InvalidStart {
     },
     /// The [`StartState`](crate::StartState) is invalid.
     Standing(InvalidStartState),
+    /// A save was skipped or replayed out of order.
+    Gap(Gap),
 }
 
 impl fmt::Display for InvalidStart {
@@ -182,6 +258,7 @@ impl fmt::Display for InvalidStart {
                 write!(f, "the log begins after entry {base}; the snapshot ends with {snapshot}")
             }
             Self::Standing(invalid) => invalid.fmt(f),
+            Self::Gap(gap) => gap.fmt(f),
         }
     }
 }

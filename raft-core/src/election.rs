@@ -57,6 +57,13 @@ impl Server {
             Err(reason) => {
                 effects.emit(|| Event::ElectionNotStarted { reason });
                 self.reset_timer(now, TimerReset::ElectionNotStarted, effects);
+                // No election follows, so nothing else would stop a learner from naming its silent leader.
+                if let Role::Follower { leader, .. } = &mut self.role
+                    && !self.limits.0.legacy
+                {
+                    *leader = None;
+                    self.fail_unanswered_reads(effects);
+                }
             }
         }
     }

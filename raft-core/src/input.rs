@@ -30,12 +30,12 @@ pub enum Input {
     ///
     /// With [`Change::catch_up`], new voters first catch up as learners (D§4.2.1). Adding or removing one voter takes
     /// one step (D§4.1); larger changes use joint consensus (P§6). The change is complete when a non-joint
-    /// configuration with these members is applied.
+    /// configuration with these members is applied. While existing learners catch up, no entry is appended yet.
     Reconfigure(Change),
     /// Leaves a joint configuration that was entered with [`Change::stays_joint`].
     LeaveJoint,
     /// Starts a linearizable read (D§6.4). [`Effect::ReadReady`](crate::Effect::ReadReady) reports when the state
-    /// machine can answer it. A follower gets the read index from its leader.
+    /// machine can answer it. A follower gets the read index from its leader. The id must be unique among the open reads.
     Read(ReadId),
     /// Replaces the log up to an applied index with a snapshot of the state machine (P§7).
     Compact {
@@ -87,9 +87,9 @@ pub enum Rejected {
         /// The leader of the current term, if known. Retry there.
         leader: Option<ServerId>,
     },
-    /// A leadership transfer is in progress (D§3.10).
+    /// A leadership transfer is in progress (D§3.10), or a leader that removes itself is about to start one.
     TransferUnderWay {
-        /// The target of the transfer.
+        /// The target of the transfer. A removed leader names its best candidate so far.
         to: ServerId,
     },
     /// The target of a leadership transfer must be another voter.

@@ -57,15 +57,22 @@ impl Server {
         self.check_up_to_date(candidate_last)
     }
 
+    /// Schedules the next quorum check a whole period from now.
+    pub(crate) fn postpone_quorum_check(&mut self, now: Time) {
+        let due = now.plus(self.options.election_timeout_us_max);
+        if let Some(leading) = self.leading_mut() {
+            leading.quorum_due = due;
+        }
+    }
+
     /// Steps down unless a quorum has answered since the last look (D§6.2).
     pub(crate) fn look_for_quorum(&mut self, now: Time, effects: &mut Effects) {
-        let next = now.plus(self.options.election_timeout_us_max);
         let Some(leading) = self.leading() else { return };
         let own = self.id;
         let heard = |id| id == own || leading.followers.iter().any(|follower| follower.id == id && follower.heard);
         let heard = self.tally(heard);
+        self.postpone_quorum_check(now);
         if let Some(leading) = self.leading_mut() {
-            leading.quorum_due = next;
             for follower in &mut leading.followers {
                 follower.heard = false;
             }

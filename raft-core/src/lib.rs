@@ -94,11 +94,12 @@
 //!
 //! [`Input::Reconfigure`] requests a change. Adding or removing one voter takes one step, because old and new majorities overlap
 //! (D§4.1). Other changes pass through joint consensus, C_old,new, which needs both majorities (P§6). New voters first catch up
-//! as learners, in rounds, so that they do not delay commits (D§4.2.1).
+//! as learners, in rounds, so that they do not delay commits (D§4.2.1, `catch_up.rs`).
 //!
 //! Only one change runs at a time, and only after the leader has committed an entry of its own term. Otherwise changes by two
 //! leaders could create disjoint majorities (a bug found in D§4.1 in 2015). A removed leader continues without counting itself,
-//! and steps down once the change is committed (D§4.2.2). See `configuration.rs` for quorums and `membership.rs` for the rules.
+//! and steps down once the change is committed (D§4.2.2). In a service, it first transfers leadership
+//! ([`Limits::transfer_on_removal`]). See `configuration.rs` for quorums and `membership.rs` for the rules.
 //!
 //! # 8. Snapshots
 //!
@@ -142,6 +143,7 @@
 //!
 //! A proposal or change stays open while its leader neither commits nor steps down. Without [`Options::check_quorum`], a leader that is cut
 //! off stays in this state until the partition heals. With it, the leader steps down within twice the longest election timeout.
+//! Adding a voter can extend that by one more.
 //! A network that delivers heartbeats but drops the entries also keeps proposals open, so clients need a timeout of their own.
 //!
 //! ```
@@ -263,7 +265,24 @@
 //! # 13. Building a service
 //!
 //! The crate `raft-node` in this repository is the worked example: a key-value service with TCP, a log on disk, sessions and
-//! membership changes. Its event loop is in `raft-node/src/node/mod.rs`, and `docs/node.md` is its manual. Every service has these duties:
+//! membership changes. Its event loop is in `raft-node/src/node/mod.rs`, and `docs/node.md` is its manual.
+//!
+//! ## What the caller must guarantee
+//!
+//! A server cannot check these conditions:
+//!
+//! - **The same founders.** All founding servers start with the same [`Configuration`], also after restarts and membership
+//!   changes. Different lists can elect two leaders.
+//! - **Equal lease options.** With [`Options::lease_reads`], all servers need that option and the same shortest election timeout.
+//!   Otherwise a read can be stale.
+//! - **A new random seed at every start.** Otherwise a delayed reply from before a restart can cause a stale read on a follower.
+//! - **A bounded queue of saves.** A server requests saves however slow its disk is. While your queue is full, pass it no
+//!   proposals and no messages.
+//! - **Memory for the log.** The log and the latest snapshot stay in memory, so [compact](#compaction) regularly. A service also
+//!   keeps a tail of 5,000 compacted entries or 16 MiB. On a small device, lower [`Limits::tail_entries`] and
+//!   [`Limits::tail_bytes_max`].
+//!
+//! [`Options::check_for_service`] finds doubtful timeouts.
 //!
 //! ## Storage
 //!
@@ -278,9 +297,8 @@
 //! ## Restarts
 //!
 //! - Replay the saves with [`Durable::write`]. Cut off an incomplete last record, and sync the file before the server starts.
-//! - Pass [`Server::start_service`] the same configuration as at the first start, even after membership changes.
-//! - **Pass it a new random seed at every start.** Otherwise a delayed reply from before the restart can cause a stale read
-//!   on a follower. A [`ReadId`] only has to be unique among the server's open reads.
+//! - Never skip a damaged record. [`Durable::write`] finds such a [`Gap`] between two saves, and the server does not start.
+//!   It cannot see that the last saves of an earlier start are missing, unless they leave a gap in the entries.
 //! - Restore the state machine from [`Durable::snapshot`]. All later committed entries are applied again. A state machine with
 //!   its own storage saves its last applied index and skips the entries up to it.
 //! - A server that lost its disk has lost its vote too. Replace it by a server with a new id, in a membership change.
@@ -289,7 +307,10 @@
 //!
 //! Each server decides for itself when to compact, for example every 10,000 entries. Execute all pending effects, then pass the
 //! state and [`Server::last_applied`] in [`Input::Compact`]. A joining server rejects this until it has applied a configuration
-//! or restored a snapshot; keep it running and try again later. The whole snapshot stays in memory.
+//! or restored a snapshot; keep it running and try again later.
+//!
+//! Let servers compact at different moments. Replies to heartbeats wait for earlier saves, so a leader steps down if a majority
+//! saves snapshots for longer than an election timeout.
 //!
 //! ## Network and clock
 //!
@@ -304,7 +325,8 @@
 //! 1. Start the new server with [`Configuration::unknown`] and an empty disk.
 //! 2. Pass the leader [`Input::Reconfigure`] with all members. [`Change::to_voters`] removes any learner that it does not list.
 //! 3. After [`Effect::ChangeAbandoned`] or [`Effect::LeadershipLost`], repeat the request at the current leader. A change is abandoned
-//!    if a catch-up round takes ten times the longest election timeout. The new server stays a learner and continues to catch up.
+//!    after ten slow catch-up rounds, or ten of the longest election timeouts without progress. [`Server::abandon_catch_up`] ends
+//!    it sooner. The new server stays a learner.
 //! 4. Stop a removed server yourself once the change is applied. It may never receive the entry that removes it.
 // `inline(always)` stands at functions that each entry passes through: a call costs as much as what some of them do. It is
 // measured by `instructions` in tests/bench. In the page's wasm size counts for more.
@@ -318,6 +340,7 @@ extern crate alloc;
 
 #[cfg(feature = "serde")]
 mod byte_string;
+mod catch_up;
 mod configuration;
 mod deprecated;
 mod durability;
@@ -350,9 +373,10 @@ mod tail;
 mod transfer;
 mod types;
 
+pub use catch_up::{CatchUp, CatchingUp};
 pub use configuration::{Configuration, InvalidConfiguration, Majority, Members, Tally};
 pub use deprecated::*;
-pub use durable::{Durable, InvalidStart, InvalidStartState, Snapshot};
+pub use durable::{Durable, Gap, InvalidStart, InvalidStartState, Snapshot};
 pub use effect::{Effect, Effects, LogWrite, ReadFailure, Save};
 pub use event::{
     AppendRefusal, CommitReason, Event, Ignored, NewConfiguration, RoleName, StepDown, TimerReset, VoteRefusal,
@@ -362,7 +386,7 @@ pub use limits::Limits;
 pub use log::{Command, Entries, Entry, Log, Payload};
 pub use message::{AppendOutcome, Body, Message, SnapshotOutcome, at_least_as_up_to_date};
 pub use options::{InvalidOptions, Options};
-pub use progress::{CatchUp, CatchingUp, Flow, LeaderState, Progress, Transfer};
+pub use progress::{Flow, LeaderState, Progress, Transfer};
 #[cfg(feature = "rule-switches")]
 pub use rule::RuleSet;
 pub use rule::{Rule, Section};

@@ -1,8 +1,8 @@
-//! Memory and bandwidth that a server may spend on uncommitted commands and on followers that lag.
+//! The memory and bandwidth that a server may spend, and its behaviour beyond the paper.
 //!
 //! These values are separate from `Options`, because callers may list all fields of that type.
 
-/// Memory and bandwidth that a server may spend on uncommitted commands and on followers that lag. A
+/// The memory and bandwidth that a server may spend, and its behaviour beyond the paper. A
 /// [service](crate::Server::start_service) starts with [`Limits::RECOMMENDED`]. Pass a changed copy to
 /// [`Server::with_limits`](crate::Server::with_limits).
 ///
@@ -40,6 +40,20 @@ pub struct Limits {
     ///   [`tail_entries`](Self::tail_entries). They must fit into [`tail_bytes_max`](Self::tail_bytes_max), each with
     ///   [`COMMAND_OVERHEAD_BYTES`](Self::COMMAND_OVERHEAD_BYTES). If that limit is `None`, the tail does not grow.
     pub adaptive_tail: bool,
+    /// Whether a leader that removes itself transfers leadership, so that the cluster need not wait for an election
+    /// timeout. It rejects proposals with [`TransferUnderWay`](crate::Rejected::TransferUnderWay) from the moment at which it
+    /// appends its removal.
+    pub transfer_on_removal: bool,
+    /// Whether the server keeps these faults, on which stored runs depend:
+    ///
+    /// - A crashed learner can count as caught up, and one that makes slow progress is abandoned.
+    /// - CheckQuorum can count a new voter before it could reply.
+    /// - A learner names its leader however long that is silent.
+    /// - An abandoned snapshot stays in memory.
+    /// - After a probe, a follower waits for a heartbeat despite [`eager_commit`](crate::Options::eager_commit).
+    ///
+    /// **Warning:** enable this only to replay scenarios of versions 1 to 3.
+    pub legacy: bool,
 }
 
 impl Limits {
@@ -51,10 +65,12 @@ impl Limits {
         snapshot_chunks_ahead: 0,
         heartbeats_repeat_data: false,
         adaptive_tail: false,
+        transfer_on_removal: false,
+        legacy: false,
     };
 
     /// 64 MiB of uncommitted commands, an adaptive tail of 5,000 entries and at most 16 MiB, and 64 chunks in flight (4 MiB
-    /// at the default chunk size).
+    /// at the default chunk size). A removed leader transfers leadership.
     pub const RECOMMENDED: Self = Self {
         uncommitted_bytes_max: Some(64 << 20),
         tail_entries: 5_000,
@@ -62,6 +78,8 @@ impl Limits {
         snapshot_chunks_ahead: 63,
         heartbeats_repeat_data: false,
         adaptive_tail: true,
+        transfer_on_removal: true,
+        legacy: false,
     };
 
     /// The memory of a log entry (24 bytes) and of its command's reference counts (16), on a 64-bit target.

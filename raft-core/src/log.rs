@@ -11,6 +11,7 @@ use core::fmt;
 use core::hash::{Hash, Hasher};
 use core::slice;
 
+use crate::durable::Replay;
 use crate::{Configuration, EntryId, Index, Term};
 
 /// A command for the replicated state machine. Raft does not interpret it. Cloning shares the bytes.
@@ -328,6 +329,7 @@ pub struct Log {
     runs: Vec<Run>,
     /// The place of the first loose run. They are all of the log's last term.
     loose: usize,
+    pub(crate) replay: Replay,
 }
 
 /// So many entries that come together are never loose.
@@ -708,6 +710,10 @@ mod log_serde {
 
     impl serde::Serialize for Log {
         fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+            // The serialized form has no place for the gap, so it would be read back as a valid log.
+            if let Some(gap) = self.replay.gap {
+                return Err(serde::ser::Error::custom(gap));
+            }
             Plain { base: self.base(), entries: self.from(Index::ZERO).collect() }.serialize(serializer)
         }
     }

@@ -9,14 +9,10 @@ use alloc::vec::Vec;
 
 use crate::configuration::Members;
 use crate::event::{NewConfiguration, StepDown};
-use crate::progress::{CatchUp, CatchingUp, Progress};
+use crate::progress::Progress;
 use crate::{
-    Change, Configuration, Effect, Effects, Entries, EntryId, Event, Index, Payload, Rejected, Rule, Server, ServerId,
-    Time,
+    Change, Configuration, Effects, Entries, EntryId, Event, Index, Payload, Rejected, Rule, Server, ServerId, Time,
 };
-
-/// How many rounds a learner has to catch up (D§4.2.1).
-const ROUNDS_MAX: u32 = 10;
 
 impl Server {
     /// Begins a change of members. The entry that was appended for it, if one was.
@@ -45,30 +41,15 @@ impl Server {
         if to == *self.configuration {
             return Err(Rejected::NothingToChange);
         }
-        let voters_now = self.configuration.voters();
-        let newcomers: Vec<ServerId> = to.voters().iter().copied().filter(|id| !voters_now.contains(id)).collect();
-        if newcomers.is_empty() || !catch_up {
-            return Ok(Some(self.begin_change(&to, stays_joint, effects)));
-        }
-        effects.emit(|| Event::CatchUpStarted { learners: newcomers.len() });
-        let strangers = newcomers.iter().copied().filter(|&id| !self.configuration.is_member(id));
-        let strangers: Vec<ServerId> = strangers.collect();
-        let appended = (!strangers.is_empty()).then(|| {
-            let with_learners = self.configuration.with_learners(strangers);
-            self.append_configuration(with_learners, effects)
-        });
-        let upto = self.log.last_index();
-        let learners = newcomers.iter().map(|&learner| CatchUp { learner, round: 1, upto, began: now }).collect();
-        if let Some(leading) = self.leading_mut() {
-            leading.catching_up = Some(CatchingUp { to, stays_joint, learners });
-        }
-        self.send_new_entries(effects);
-        // Those who learn already may have everything; then the change itself begins.
+        let new_voters: Vec<ServerId> = self.configuration.new_voters_in(&to).collect();
         let next = EntryId { index: self.log.last_index().next(), term };
-        for learner in newcomers {
-            self.learner_has_come(now, learner, effects);
+        if new_voters.is_empty() || !catch_up {
+            self.begin_change(now, &to, stays_joint, effects);
+            return Ok(Some(next));
         }
-        Ok(appended.or_else(|| self.log.has(next).then_some(next)))
+        effects.emit(|| Event::CatchUpStarted { learners: new_voters.len() });
+        self.start_catch_up(now, &new_voters, to, stays_joint, effects);
+        Ok(self.log.has(next).then_some(next))
     }
 
     /// Leaves a joint configuration.
@@ -95,18 +76,21 @@ impl Server {
         Ok(entry)
     }
 
-    /// Appends what leads to these members: at once if one voter at most comes or goes, else by way of both majorities.
-    fn begin_change(&mut self, to: &Configuration, stays_joint: bool, effects: &mut Effects) -> EntryId {
-        let now = self.configuration.voters();
-        let come = to.voters().iter().filter(|id| !now.contains(id)).count();
-        let go = now.iter().filter(|id| !to.voters().contains(id)).count();
-        let next = if come + go <= 1 { to.clone() } else { Configuration::joint(&self.configuration, to, stays_joint) };
-        let entry = self.append_configuration(next, effects);
+    /// Appends `to` itself if it adds or removes at most one voter. Otherwise it appends the joint configuration.
+    pub(crate) fn begin_change(&mut self, now: Time, to: &Configuration, stays_joint: bool, effects: &mut Effects) {
+        let added = self.configuration.new_voters_in(to).count();
+        let removed = to.new_voters_in(&self.configuration).count();
+        if added > 0 && !self.limits.0.legacy {
+            // A new voter needs time to reply before CheckQuorum counts it.
+            self.postpone_quorum_check(now);
+        }
+        let is_single_step = added + removed <= 1;
+        let next = if is_single_step { to.clone() } else { Configuration::joint(&self.configuration, to, stays_joint) };
+        self.append_configuration(next, effects);
         self.send_new_entries(effects);
-        entry
     }
 
-    fn append_configuration(&mut self, configuration: Configuration, effects: &mut Effects) -> EntryId {
+    pub(crate) fn append_configuration(&mut self, configuration: Configuration, effects: &mut Effects) -> EntryId {
         self.append_to_own_log(Payload::Configuration(Arc::new(configuration)), effects)
     }
 
@@ -164,18 +148,14 @@ impl Server {
 
     /// The commit index of this leader has risen: a change may be done, or its next step due.
     #[cfg_attr(not(target_family = "wasm"), inline(always))]
-    pub(crate) fn go_on_with_change(&mut self, now: Time, effects: &mut Effects) {
+    pub(crate) fn continue_change(&mut self, now: Time, effects: &mut Effects) {
         let (index, _) = self.configurations.latest();
         let Some(leading) = self.leading() else { return };
         if index > self.commit_index || self.check_log_has_room(1).is_err() {
             return;
         }
-        if let Some(ready) = leading.catching_up.as_ref().filter(|catching_up| catching_up.learners.is_empty()) {
-            let (to, stays_joint) = (ready.to.clone(), ready.stays_joint);
-            if let Some(leading) = self.leading_mut() {
-                leading.catching_up = None;
-            }
-            self.begin_change(&to, stays_joint, effects);
+        if leading.catching_up.as_ref().is_some_and(|catching_up| catching_up.learners.is_empty()) {
+            self.finish_catch_up(now, effects);
         } else if self.configuration.is_joint() {
             if !self.configuration.stays_joint() {
                 let left = self.configuration.left();
@@ -183,57 +163,12 @@ impl Server {
                 self.send_new_entries(effects);
             }
         } else if !self.configuration.is_voter(self.id) {
-            // It has led a cluster that it is no part of, until that could do without it (D§4.2.2).
+            // A removed leader has continued until its removal was committed (D§4.2.2).
+            if self.limits.0.transfer_on_removal {
+                self.transfer_to_successor(effects);
+            }
             self.become_follower(now, None, StepDown::Removed { index }, effects);
         }
-    }
-
-    /// A learner has acknowledged something: it may have come to the end of a round.
-    pub(crate) fn learner_has_come(&mut self, now: Time, learner: ServerId, effects: &mut Effects) {
-        let short = self.options.election_timeout_us_min;
-        let last = self.log.last_index();
-        let Some(leading) = self.leading_mut() else { return };
-        let Some(catching_up) = &mut leading.catching_up else { return };
-        let Some(match_index) = leading.followers.iter().find(|f| f.id == learner).map(|f| f.match_index) else {
-            return;
-        };
-        let Some(at) = catching_up.learners.iter().position(|catch_up| catch_up.learner == learner) else { return };
-        let catch_up = &mut catching_up.learners[at];
-        if match_index < catch_up.upto {
-            return;
-        }
-        let (round, took_us) = (catch_up.round, now.since(catch_up.began));
-        let caught_up = took_us < short;
-        effects.emit(|| Event::CatchUpRound { learner, round, took_us, caught_up });
-        if caught_up {
-            catching_up.learners.remove(at);
-            self.go_on_with_change(now, effects);
-        } else if round == ROUNDS_MAX {
-            self.abandon_change(learner, round, effects);
-        } else {
-            *catch_up = CatchUp { learner, round: round + 1, upto: last, began: now };
-            // It may have come to the end of this round already, and would not be heard of again while nobody writes.
-            self.learner_has_come(now, learner, effects);
-        }
-    }
-
-    /// Gives a change up whose learner does not get on: it may be crashed, or cut off.
-    pub(crate) fn look_at_catching_up(&mut self, now: Time, effects: &mut Effects) {
-        let long = self.options.election_timeout_us_max.saturating_mul(u64::from(ROUNDS_MAX));
-        let Some(catching_up) = self.leading().and_then(|leading| leading.catching_up.as_ref()) else { return };
-        let slow = catching_up.learners.iter().find(|catch_up| now.since(catch_up.began) >= long);
-        if let Some(&CatchUp { learner, round, .. }) = slow {
-            self.abandon_change(learner, round, effects);
-        }
-    }
-
-    /// The learners stay learners.
-    fn abandon_change(&mut self, learner: ServerId, round: u32, effects: &mut Effects) {
-        if let Some(leading) = self.leading_mut() {
-            leading.catching_up = None;
-        }
-        effects.emit(|| Event::CatchUpAbandoned { learner, round });
-        effects.push(Effect::ChangeAbandoned { learner });
     }
 
     /// One entry, at the end of the own log.

@@ -29,7 +29,7 @@ pub struct Options {
     /// The maximum number of snapshot bytes in one message.
     pub snapshot_chunk_bytes: usize,
     /// Whether a new leader appends a no-op, so that it can commit entries of earlier terms without waiting for a
-    /// client (P§8, D§6.4).
+    /// client (P§8, D§6.4). Without it, reads and membership changes fail until the new leader has committed a proposal.
     pub noop_on_election: bool,
     /// Whether a server checks that it could win an election before it increments its term (D§9.6). An isolated server
     /// then rejoins without deposing the leader.
@@ -45,6 +45,12 @@ pub struct Options {
     /// Whether a leader answers reads without a round of heartbeats while no other leader can have been elected
     /// (D§6.4.1). Requires [`check_quorum`](Self::check_quorum), which makes servers ignore vote requests for the
     /// shortest election timeout after contact with a leader.
+    ///
+    /// **Warning:** all servers need the same value here and the same [shortest timeout](Self::election_timeout_us_min),
+    /// or a read can be stale. Disable leases on all servers before you change the timeout.
+    ///
+    /// Enable [`eager_commit`](Self::eager_commit) too if followers answer reads. Otherwise a read after a write waits
+    /// for the next heartbeat.
     pub lease_reads: bool,
     /// The maximum rate by which one server's clock runs faster than another's, in parts per million. Lease reads are
     /// safe only within this bound.
@@ -113,13 +119,6 @@ impl Options {
     /// # Errors
     /// Returns the first option that is out of range.
     pub fn check(&self) -> Result<(), InvalidOptions> {
-        let within = |option, found, at_least, at_most| {
-            if (at_least..=at_most).contains(&found) {
-                Ok(())
-            } else {
-                Err(InvalidOptions { option, found, at_least, at_most })
-            }
-        };
         within("election_timeout_us_min", self.election_timeout_us_min, 1, Self::TIME_US_MAX)?;
         let longest = self.election_timeout_us_max;
         within("election_timeout_us_max", longest, self.election_timeout_us_min, Self::TIME_US_MAX)?;
@@ -130,7 +129,37 @@ impl Options {
         within("bytes_in_flight_max", self.bytes_in_flight_max as u64, 1, 1 << 30)?;
         within("snapshot_chunk_bytes", self.snapshot_chunk_bytes as u64, 1, 1 << 30)?;
         within("clock_drift_ppm_max", self.clock_drift_ppm_max, 0, 1_000_000)?;
-        // A lease rests on servers that hold on to their leader.
+        // A lease relies on followers that refuse votes while they hear from their leader.
         within("lease_reads", self.lease_reads.into(), 0, self.check_quorum.into())
+    }
+
+    /// Checks the options of a [service](crate::Server::start_service), and also refuses those that work only by luck.
+    /// Call it on options that come from a user.
+    ///
+    /// - The heartbeat interval must be below the shortest election timeout, or followers depose an idle leader.
+    /// - The longest timeout must exceed the shortest by a tenth, or elections can split again and again (P§9.3).
+    /// - [`noop_on_election`](Self::noop_on_election) must be enabled, or reads fail on an idle cluster.
+    ///
+    /// # Errors
+    /// Returns the first option that is out of range.
+    pub fn check_for_service(&self) -> Result<(), InvalidOptions> {
+        Self { check_quorum: true, ..self.clone() }.check()?;
+        let (shortest, longest) = (self.election_timeout_us_min, self.election_timeout_us_max);
+        within("heartbeat_us", self.heartbeat_us, 1, shortest - 1)?;
+        within("election_timeout_us_max", longest, shortest + shortest.div_ceil(10), Self::TIME_US_MAX)?;
+        within("noop_on_election", self.noop_on_election.into(), 1, 1)
+    }
+
+    /// CheckQuorum deposes an idle leader that sends no heartbeat for the longest election timeout.
+    pub(crate) fn check_keeps_leader(&self) -> Result<(), InvalidOptions> {
+        within("heartbeat_us", self.heartbeat_us, 1, self.election_timeout_us_max)
+    }
+}
+
+fn within(option: &'static str, found: u64, at_least: u64, at_most: u64) -> Result<(), InvalidOptions> {
+    if (at_least..=at_most).contains(&found) {
+        Ok(())
+    } else {
+        Err(InvalidOptions { option, found, at_least, at_most })
     }
 }

@@ -5,7 +5,7 @@ use alloc::vec::Vec;
 
 use crate::reads::Reads;
 use crate::types::Unhashed;
-use crate::{Configuration, Index, Options, Round, ServerId, Snapshot, Time};
+use crate::{CatchingUp, Index, Options, Round, ServerId, Snapshot, Time};
 
 /// The state that only a leader has.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -29,9 +29,16 @@ pub struct LeaderState {
 }
 
 impl LeaderState {
-    /// The place of a follower in the list.
     pub(crate) fn place_of(&self, id: ServerId) -> Option<usize> {
         self.followers.iter().position(|follower| follower.id == id)
+    }
+
+    pub(crate) fn follower(&self, id: ServerId) -> Option<&Progress> {
+        self.followers.iter().find(|follower| follower.id == id)
+    }
+
+    pub(crate) fn follower_mut(&mut self, id: ServerId) -> Option<&mut Progress> {
+        self.followers.iter_mut().find(|follower| follower.id == id)
     }
 }
 
@@ -81,6 +88,10 @@ pub struct Progress {
     pub(crate) sent_data: Unhashed<SentData>,
     /// Whether it was sent a snapshot, and has not reached the usual tail since. See `tail.rs`.
     pub(crate) extends_tail: Unhashed<bool>,
+    /// The time of the follower's latest acknowledgement. It is updated only while a change waits for learners.
+    pub(crate) replied_at: Unhashed<Time>,
+    /// The time at which it last acknowledged new entries or snapshot bytes. Only catch-up reads it.
+    pub(crate) advanced_at: Unhashed<Time>,
 }
 
 /// The probe or the snapshot chunks that a follower was sent. Only the heartbeat timer makes them count as lost.
@@ -154,6 +165,8 @@ impl Progress {
             bytes_in_flight: 0,
             snapshot: None,
             extends_tail: Unhashed(false),
+            replied_at: Unhashed(Time::ZERO),
+            advanced_at: Unhashed(Time::ZERO),
         }
     }
 
@@ -253,27 +266,4 @@ impl Progress {
         self.snapshot = None;
         self.sent_data.0 = SentData::up_to(0);
     }
-}
-
-/// A membership change that waits for its new voters to catch up (D§4.2.1).
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub struct CatchingUp {
-    /// The requested configuration.
-    pub to: Configuration,
-    pub(crate) stays_joint: bool,
-    /// The new voters that have not caught up yet.
-    pub learners: Vec<CatchUp>,
-}
-
-/// A learner's current catch-up round. Each round replicates the entries that the leader had when it began.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub struct CatchUp {
-    /// The learner.
-    pub learner: ServerId,
-    /// The number of the round, counted from 1.
-    pub round: u32,
-    /// The index that the learner must reach to complete the round.
-    pub upto: Index,
-    /// The time at which the round began.
-    pub began: Time,
 }

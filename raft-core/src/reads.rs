@@ -175,8 +175,8 @@ impl Server {
     fn count_round_replies(&mut self, now: Time, effects: &mut Effects) {
         let Role::Leader(leading) = &self.role else { return };
         let current_round = leading.round;
-        let latest_reply = |id| match leading.place_of(id) {
-            Some(position) => leading.followers[position].round.0,
+        let latest_reply = |id| match leading.follower(id) {
+            Some(follower) => follower.round.0,
             None if id == self.id => current_round.0,
             None => 0,
         };

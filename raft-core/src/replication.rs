@@ -74,6 +74,11 @@ impl Server {
         if let Some(transfer) = leading.transfer {
             return Err(Rejected::TransferUnderWay { to: transfer.to });
         }
+        if self.limits.0.transfer_on_removal
+            && let Some(successor) = self.successor()
+        {
+            return Err(Rejected::TransferUnderWay { to: successor.id });
+        }
         if count == 0 || count > Entries::LEN_MAX {
             return Err(Rejected::BatchSize { found: count });
         }
@@ -274,7 +279,7 @@ impl Server {
         let follower = &mut leading.followers[at];
         let id = follower.id;
         let news = follower.matches(match_index, leading.round);
-        let probe = follower.sent_data.0;
+        let (probe, was_replicating) = (follower.sent_data.0, follower.flow == Flow::Replicate);
         match follower.flow {
             // A snapshot goes on being sent until what it stands for has come.
             Flow::Snapshot { last_included_index, .. } if follower.match_index < last_included_index => {}
@@ -285,18 +290,25 @@ impl Server {
             Flow::Probe { .. } | Flow::Snapshot { .. } => follower.begin(Flow::Replicate, follower.match_index.next()),
             Flow::Replicate => {}
         }
+        let commit_index_before = self.commit_index;
         if news {
             effects.emit(|| Event::FollowerMatches { follower: id, match_index });
             if match_index > self.commit_index {
                 self.advance_commit(now, effects);
             }
-            if self.leading().is_some_and(|leading| leading.catching_up.is_some()) {
-                self.learner_has_come(now, id, effects);
-            }
+        }
+        if self.leading().is_some_and(|leading| leading.catching_up.is_some()) {
+            self.continue_catch_up(now, id, news, effects);
         }
         // It may lead no more: its removal may just have been committed.
         let Some(at) = self.leading().and_then(|leading| leading.place_of(id)) else { return };
-        self.send_appends(at, effects);
+        // An eager commit skips the followers that are probed or get a snapshot.
+        let missed_commit = !was_replicating && self.commit_index == commit_index_before;
+        if missed_commit && self.options.eager_commit && !self.limits.0.legacy {
+            self.send_commit_index(at, effects);
+        } else {
+            self.send_appends(at, effects);
+        }
         if news && self.leading().is_some_and(|leading| leading.transfer.is_some()) {
             self.go_on_with_transfer(effects);
         }
@@ -370,24 +382,19 @@ impl Server {
         self.commit(reached, || CommitReason::QuorumHolds { holders }, effects);
         self.assign_read_index(now, effects);
         if self.options.eager_commit {
-            self.tell_commit(effects);
+            for at in 0..self.leading().map_or(0, |leading| leading.followers.len()) {
+                self.send_commit_index(at, effects);
+            }
         }
-        self.go_on_with_change(now, effects);
+        self.continue_change(now, effects);
     }
 
-    /// Tells those at once that are sent nothing else.
-    fn tell_commit(&mut self, effects: &mut Effects) {
-        let followers = self.leading().map_or(0, |leading| leading.followers.len());
-        for at in 0..followers {
-            self.send_appends(at, effects);
-            let last = self.log.last_index();
-            let all_sent = |leading: &crate::LeaderState| {
-                let follower = &leading.followers[at];
-                follower.flow == Flow::Replicate && follower.next_index > last
-            };
-            if self.leading().is_some_and(all_sent) {
-                self.send_append(at, (0, 0), effects);
-            }
+    /// Sends a follower its missing entries. If all are sent then, an empty append follows with the commit index.
+    fn send_commit_index(&mut self, at: usize, effects: &mut Effects) {
+        self.send_appends(at, effects);
+        let Some(follower) = self.leading().map(|leading| &leading.followers[at]) else { return };
+        if follower.flow == Flow::Replicate && follower.next_index > self.log.last_index() {
+            self.send_append(at, (0, 0), effects);
         }
     }
 }

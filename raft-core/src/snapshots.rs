@@ -126,7 +126,7 @@ impl Server {
         match outcome {
             SnapshotOutcome::Installed => self.follower_matches(now, at, last_included_index, effects),
             SnapshotOutcome::Wants { offset } => {
-                if self.take_offset(at, last_included_index, offset, round) {
+                if self.take_offset(now, at, last_included_index, offset, round) {
                     self.send_next_chunks(at, offset, effects);
                 } else {
                     effects.emit(|| Event::ReplyIgnored { from, reason: Ignored::AnsweredAlready });
@@ -137,7 +137,7 @@ impl Server {
     }
 
     /// Records the offset that a reply of `round` asks for. Returns whether it shows progress or lost chunks.
-    fn take_offset(&mut self, at: usize, snapshot_index: Index, offset: u64, round: Round) -> bool {
+    fn take_offset(&mut self, now: Time, at: usize, snapshot_index: Index, offset: u64, round: Round) -> bool {
         let repeats_data = self.limits.0.heartbeats_repeat_data;
         let Some(leading) = self.leading_mut() else { return false };
         let follower = &mut leading.followers[at];
@@ -147,6 +147,9 @@ impl Server {
             if repeats_data { offset == 0 && *acknowledged > 0 } else { follower.sent_data.0.is_overdue(round) };
         if *last_included_index != snapshot_index || (offset <= *acknowledged && !is_lost) {
             return false;
+        }
+        if offset > *acknowledged {
+            follower.advanced_at.0 = now;
         }
         *acknowledged = offset;
         if is_lost {

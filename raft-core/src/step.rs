@@ -3,6 +3,7 @@
 use alloc::sync::Arc;
 
 use crate::configuration::Configurations;
+use crate::durable::Replay;
 use crate::event::{CommitReason, NewConfiguration, RoleName, StepDown, TimerReset};
 use crate::forwarded_reads::ForwardedReads;
 use crate::pending::Saves;
@@ -26,7 +27,8 @@ impl Server {
     /// [`start`](Self::start).
     ///
     /// # Errors
-    /// When an option is out of range, or `durable` fails [`Durable::check`].
+    /// When an option is out of range, or `durable` fails [`Durable::check`]. Unless the cluster has a single voter, the
+    /// heartbeat interval may not exceed the longest election timeout. [`Options::check_for_service`] is stricter.
     pub fn start_service(
         id: ServerId,
         configuration: Configuration,
@@ -36,7 +38,11 @@ impl Server {
         seed: u64,
     ) -> Result<Self, InvalidStart> {
         let options = Options { seed, pre_vote: true, check_quorum: true, ..options };
-        Ok(Self::start(id, configuration, options, durable, now)?.with_limits(Limits::RECOMMENDED))
+        let server = Self::start(id, configuration, options, durable, now)?;
+        if server.configuration.voters().len() != 1 {
+            server.options.check_keeps_leader().map_err(InvalidStart::Options)?;
+        }
+        Ok(server.with_limits(Limits::RECOMMENDED))
     }
 
     /// Starts a server from its durable state. Pass `Durable::default()` at the first start.
@@ -59,7 +65,9 @@ impl Server {
     ) -> Result<Self, InvalidStart> {
         options.check().map_err(InvalidStart::Options)?;
         durable.check()?;
-        let Durable { current_term, voted_for, snapshot, log } = durable;
+        let Durable { current_term, voted_for, snapshot, mut log } = durable;
+        // Save numbers begin anew, also for a caller that builds a `Durable` from a copy of this log.
+        log.replay = Replay::default();
         let base = snapshot.as_ref().map_or_else(|| Arc::new(configuration), |snapshot| snapshot.configuration.clone());
         let mut configurations = Configurations::starting_with(base);
         for (index, _, payload) in log.iter_from(Index::ZERO) {
@@ -212,7 +220,7 @@ impl Server {
         self.send_heartbeats(now, RoundCause::Timer, effects);
         // A single server needs nobody's answer.
         self.release_confirmed_reads(now, effects);
-        self.look_at_catching_up(now, effects);
+        self.expire_catch_up(now, effects);
         self.go_on_with_transfer(effects);
     }
 
@@ -305,6 +313,10 @@ impl Server {
     pub(crate) fn set_term(&mut self, term: Term, voted_for: Option<ServerId>) {
         self.current_term = term;
         self.set_vote(voted_for);
+        if !self.limits.0.legacy {
+            // Another leader starts its snapshot from the first byte, or needs to send none.
+            self.arriving = None;
+        }
     }
 
     pub(crate) fn set_vote(&mut self, voted_for: Option<ServerId>) {
@@ -372,6 +384,10 @@ impl Server {
         }
         if !self.follows(Rule::ConfigurationInForceWhenAppended) {
             self.configuration_changed(NewConfiguration::Committed, effects);
+        }
+        if self.arriving.as_ref().is_some_and(|arriving| arriving.last_included.index <= to) && !self.limits.0.legacy {
+            // Delayed appends have made the snapshot unnecessary.
+            self.arriving = None;
         }
         if !self.forwarded.is_empty() {
             self.release_forwarded_reads(effects);

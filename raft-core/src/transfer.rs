@@ -1,6 +1,6 @@
 //! Leadership transfer (D§3.10).
 
-use crate::{Body, Effects, Event, Rejected, Server, ServerId, Time, Transfer};
+use crate::{Body, Effects, Event, Progress, Rejected, Server, ServerId, Time, Transfer};
 
 impl Server {
     pub(crate) fn start_transfer(&mut self, now: Time, to: ServerId, effects: &mut Effects) -> Result<(), Rejected> {
@@ -32,6 +32,29 @@ impl Server {
         if match_index == last {
             // From now on another server may be elected without waiting for anything, however late this arrives.
             leading.reads.end_lease();
+            effects.emit(|| Event::TransferReady { to, match_index });
+            self.send_now(to, Body::TimeoutNow, effects);
+        }
+    }
+
+    /// The voter that is to follow this leader, if the leader has appended its own removal.
+    ///
+    /// Such a leader accepts no more proposals. When its last entry commits, a majority therefore has its whole log, and
+    /// any server of that majority can win at once. It must first have an entry of its own term, or it could never commit.
+    pub(crate) fn successor(&self) -> Option<&Progress> {
+        if self.configuration.is_voter(self.id) || self.log.last().term != self.current_term {
+            return None;
+        }
+        let leading = self.leading()?;
+        // Two elections at once could split the vote, so a requested target wins a tie.
+        let is_target = |id| leading.transfer.is_some_and(|transfer| transfer.to == id);
+        let voters = leading.followers.iter().filter(|follower| self.configuration.is_voter(follower.id));
+        voters.max_by_key(|follower| (follower.match_index, is_target(follower.id)))
+    }
+
+    /// Saves the cluster an election timeout when its removed leader steps down.
+    pub(crate) fn transfer_to_successor(&mut self, effects: &mut Effects) {
+        if let Some(&Progress { id: to, match_index, .. }) = self.successor() {
             effects.emit(|| Event::TransferReady { to, match_index });
             self.send_now(to, Body::TimeoutNow, effects);
         }

@@ -45,6 +45,17 @@ fn a_removed_follower_and_a_removed_leader_say_so_and_end() {
 }
 
 #[test]
+fn a_removed_leader_is_replaced_although_no_other_server_times_out() {
+    let mut cluster = Cluster::prepare("removed-leader", 3);
+    cluster.start(1);
+    [2, 3].into_iter().for_each(|id| cluster.start_with(id, cluster.command(id, &[NO_ELECTIONS])));
+    assert_eq!(cluster.put("x", "0"), 1);
+    cluster.remove(1);
+    assert_ne!(cluster.put("x", "1"), 1);
+    cluster.wait_for_exit(1, 0);
+}
+
+#[test]
 fn a_server_that_was_removed_while_it_was_down_ends_after_its_start() {
     let (mut cluster, [_, down, _]) = settled("removed-down");
     cluster.kill(down);

@@ -19,9 +19,6 @@ use crate::settings::Peer;
 use crate::store::Operation;
 use crate::{Observer, report};
 
-/// A new member may be silent for this many of the shortest election timeouts.
-const SILENT_TIMEOUTS_MAX: u64 = 20;
-
 /// The error with which [`run`](crate::run) returns after its server was removed from the cluster.
 #[derive(Debug)]
 pub struct Removed {
@@ -60,9 +57,6 @@ struct Requested {
 enum Stage {
     /// A removal waits for answers from a majority of the remaining voters.
     Confirming,
-    /// A new member is a learner until it has the log up to this index. raft-core could wait for that too, but it
-    /// accepts no other change meanwhile, even if the server cannot be reached.
-    Learning(ServerId, Index),
     /// A refused learner is removed once the change that added it is committed.
     Withdrawing,
     /// raft-core has accepted the change.
@@ -114,13 +108,12 @@ impl<O: Observer> Node<O> {
     /// The address precedes the configuration in the log, so every later leader can reach the new member.
     pub(super) fn add_member(&mut self, Peer { id: server, address }: Peer, reply: Reply) -> Result<(), Error> {
         let command = Operation::SetAddress { server, address }.encode()?;
-        let before = self.server.configuration().voters().to_vec();
-        let Err(position) = before.binary_search(&server) else {
+        let mut voters = self.server.configuration().voters().to_vec();
+        let Err(position) = voters.binary_search(&server) else {
             // Only the address changes.
             self.waiting.batch.push((command, reply));
             return Ok(());
         };
-        let mut voters = before.clone();
         voters.insert(position, server);
         let accepted = match self.make_way(server, &voters) {
             Ok(()) => self.step(Input::Propose(command))?,
@@ -130,11 +123,9 @@ impl<O: Observer> Node<O> {
             self.reject(reply, rejected);
             return Ok(());
         }
-        if !self.server.configuration().is_member(server) {
-            self.step(Input::Reconfigure(Change { learners: vec![server], ..Change::to_voters(before) }))??;
-        }
-        let stage = Stage::Learning(server, self.server.log().last_index());
-        self.membership.request = Some(Requested { voters, stage, since: self.clock.now(), reply, refusal: None });
+        self.step(Input::Reconfigure(Change::to_voters(voters.clone())))??;
+        let (stage, since) = (Stage::Started, self.clock.now());
+        self.membership.request = Some(Requested { voters, stage, since, reply, refusal: None });
         Ok(())
     }
 
@@ -167,20 +158,30 @@ impl<O: Observer> Node<O> {
         if !self.server.is_leader() {
             return Err(Rejected::NotLeader { leader: self.server.leader() });
         }
-        // The copy shares the entries, and its effects are discarded.
-        self.server.clone().step(now, Input::Reconfigure(change), &mut Effects::new())?;
         let timeout_us = self.server.options().election_timeout_us_min;
-        match self.membership.stage() {
-            None => {}
-            Some(Stage::Learning(learner, _))
-                if (learner == server && !voters.contains(&server))
-                    || self.membership.silence_us(learner, now) >= timeout_us =>
-            {
-                self.membership.fail(Failure::Superseded(learner));
-            }
-            Some(_) => return Err(Rejected::ChangeUnderWay { index: self.server.configuration_index() }),
+        let superseded = self.awaited_learner().filter(|&learner| {
+            (learner == server && !voters.contains(&server)) || self.membership.silence_us(learner, now) >= timeout_us
+        });
+        // The copy shares the entries, and its effects are discarded.
+        let mut trial = self.server.clone();
+        if superseded.is_some() {
+            trial.abandon_catch_up();
         }
-        Ok(())
+        trial.step(now, Input::Reconfigure(change), &mut Effects::new())?;
+        if let Some(learner) = superseded {
+            self.server.abandon_catch_up();
+            self.membership.fail(Failure::Superseded(learner));
+        }
+        match self.membership.request {
+            Some(_) => Err(Rejected::ChangeUnderWay { index: self.server.configuration_index() }),
+            None => Ok(()),
+        }
+    }
+
+    /// The new member that raft-core waits for, before it makes that server a voter.
+    fn awaited_learner(&self) -> Option<ServerId> {
+        let Role::Leader(leading) = self.server.role() else { return None };
+        Some(leading.catching_up.as_ref()?.learners.first()?.learner)
     }
 
     /// Passes the requested change to raft-core once its condition holds, or fails it after its deadline.
@@ -200,12 +201,6 @@ impl<O: Observer> Node<O> {
                 let silent: Vec<_> = voters.iter().copied().filter(|&id| !is_live(id)).collect();
                 let is_late = now.since(*since) >= options.election_timeout_us_max;
                 (2 * silent.len() < voters.len(), is_late, Failure::NoMajority(silent))
-            }
-            Stage::Learning(learner, upto) => {
-                let has_log = self.progress(learner).is_some_and(|(matched, _)| matched >= upto);
-                let silence_us_max = SILENT_TIMEOUTS_MAX * options.election_timeout_us_min;
-                let is_late = self.membership.silence_us(learner, now) >= silence_us_max;
-                (has_log && self.server.commit_index() >= upto, is_late, Failure::DidNotCatchUp(learner))
             }
         };
         if is_ready {
@@ -252,9 +247,10 @@ impl<O: Observer> Node<O> {
             bail!(mismatch);
         }
         self.check_for_fork(&mismatch)?;
-        if let Some(request) = &mut self.membership.request
-            && matches!(request.stage, Stage::Learning(learner, _) if learner == mismatch.peer)
+        if self.awaited_learner() == Some(mismatch.peer)
+            && let Some(request) = &mut self.membership.request
         {
+            self.server.abandon_catch_up();
             request.voters.retain(|&voter| voter != mismatch.peer);
             request.stage = Stage::Withdrawing;
             request.refusal = Some(mismatch);

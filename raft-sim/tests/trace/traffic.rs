@@ -1,4 +1,4 @@
-//! Scenarios of versions 2 and 3, and the check that a follower gets little more than it lacked.
+//! Scenarios of versions 2 to 4, and the check that a follower gets little more than it lacked.
 
 use raft_sim::soak::profiles::Plan;
 use raft_sim::trace::{Limits, OnError, read};
@@ -94,13 +94,14 @@ fn random_runs_of_version_2_pass_all_checks() {
 }
 
 #[test]
-fn random_runs_of_version_3_pass_all_checks() {
+fn random_runs_of_versions_3_and_4_pass_all_checks() {
     assert_runs_hold(3, 0..10);
+    assert_runs_hold(4, 0..10);
 }
 
 #[test]
 fn traces_of_later_versions_pass_the_trace_check() {
-    for (version, seed) in (0..8).flat_map(|seed| [(2, seed), (3, seed)]) {
+    for (version, seed) in (0..8).flat_map(|seed| [(2, seed), (3, seed), (4, seed)]) {
         let scenario = Scenario { version, ..Plan::Hunt.run(seed, 8_000_000, &[]).scenario };
         let (mut world, header) = World::traced(scenario).unwrap();
         world.advance(2_000_000, u64::MAX);
@@ -118,12 +119,13 @@ fn manual_many_random_runs_of_version_2_pass_all_checks() {
 
 #[test]
 #[ignore = "slow"]
-fn more_random_runs_of_version_3_pass_all_checks() {
-    assert_runs_hold(3, 10..40);
+fn more_random_runs_of_version_4_pass_all_checks() {
+    assert_runs_hold(4, 10..40);
 }
 
 #[test]
 #[ignore = "a long search"]
-fn manual_many_random_runs_of_version_3_pass_all_checks() {
-    assert_runs_hold(3, 40..200);
+fn manual_many_random_runs_of_versions_3_and_4_pass_all_checks() {
+    assert_runs_hold(3, 10..200);
+    assert_runs_hold(4, 40..200);
 }

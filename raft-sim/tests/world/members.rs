@@ -239,3 +239,44 @@ fn a_scenario_can_name_servers_that_it_adds_and_replays() {
     scenario.inputs.push(timed(800_000, Input::Crash { server: ServerId(5), written: 0 }));
     assert_eq!(scenario.check().unwrap_err().to_string(), "inputs[4].input.server is 5; expected 1 to 4");
 }
+
+/// S1 leads S1 to S3, and S4 is a learner with the whole log.
+fn with_a_learner(version: u32) -> World {
+    let mut world = World::new(Scenario { version, servers: 3, ..Scenario::default() }).unwrap();
+    let learner = Input::SetMembers {
+        voters: of(&[1, 2, 3]),
+        learners: of(&[4]),
+        server: None,
+        catch_up: true,
+        stays_joint: false,
+    };
+    for input in [Input::TimeOut { server: S1 }, Input::NewServer {}, learner] {
+        world.apply(input).unwrap();
+        world.advance(500_000, u64::MAX);
+    }
+    world
+}
+
+#[test]
+fn only_version_4_keeps_a_crashed_learner_from_voting() {
+    let voters_after_promotion = |version| {
+        let mut world = with_a_learner(version);
+        world.apply(Input::Crash { server: S4, written: None }).unwrap();
+        world.advance(5_000_000, u64::MAX);
+        world.apply(set_voters(&[1, 2, 3, 4])).unwrap();
+        world.advance(1_000_000, u64::MAX);
+        world.servers()[0].server().unwrap().configuration().voters().len()
+    };
+    assert_eq!([3, 4].map(voters_after_promotion), [4, 3]);
+}
+
+#[test]
+fn only_version_4_replaces_a_removed_leader_before_an_election_timeout() {
+    let has_next_leader = |version| {
+        let mut world = with_a_learner(version);
+        world.apply(set_voters(&[2, 3])).unwrap();
+        world.advance(149_000, u64::MAX);
+        world.servers()[1..].iter().any(|node| node.server().unwrap().is_leader())
+    };
+    assert_eq!([3, 4].map(has_next_leader), [false, true]);
+}

@@ -11,7 +11,7 @@ fn message(scenario: Scenario) -> String {
 fn every_field_out_of_its_range_is_named_with_what_was_found_and_expected() {
     type Change = fn(&mut Scenario);
     let table: [(Change, &str); 40] = [
-        (|s| s.version = 4, "version is 4; expected 1 to 3"),
+        (|s| s.version = 5, "version is 5; expected 1 to 4"),
         (|s| s.seed = 1 << 53, "seed is 9007199254740992; expected 0 to 9007199254740991"),
         (|s| s.servers = 0, "servers is 0; expected 1 to 50"),
         (|s| s.servers = 51, "servers is 51; expected 1 to 50"),

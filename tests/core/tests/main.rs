@@ -3,6 +3,7 @@
 //! They are one program, so that generic code is compiled once and slow tests run beside each other.
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
+mod availability;
 mod commitment;
 mod elections;
 mod leadership;
@@ -23,6 +24,7 @@ mod repeated_data;
 mod replication;
 mod request_outcomes;
 mod rules;
+mod save_gaps;
 mod saved_at_once;
 mod service;
 mod snapshots;

@@ -114,11 +114,13 @@ fn a_new_voter_learns_first_and_is_promoted_when_it_has_caught_up() {
 }
 
 #[test]
-fn a_learner_that_is_up_to_date_is_promoted_at_once() {
+fn a_learner_that_is_up_to_date_is_promoted_after_one_reply() {
     let mut cluster = led(3, 1, &Options::default());
     cluster.change(1, to(&[1, 2, 3], &[4])).unwrap();
     cluster.deliver(|_| true);
-    assert_eq!(cluster.change(1, promoting(&[1, 2, 3, 4])), Ok(Some(EntryId::new(3, 1))));
+    assert_eq!(cluster.change(1, promoting(&[1, 2, 3, 4])), Ok(None));
+    cluster.deliver_one(|message| message.to.0 == 4);
+    cluster.deliver_one(|message| message.from.0 == 4);
     assert_eq!(cluster.configuration(1), "1 2 3 4");
     assert_eq!(rounds(&cluster, 4), [(1, 0, true)]);
 }
@@ -136,12 +138,11 @@ fn promoting_a_busy_learner() -> Cluster {
 
 /// A round takes S4 so long, and meanwhile a client writes.
 fn round_of(cluster: &mut Cluster, took_us: u64) {
-    cluster.deliver_one(|message| message.to.0 == 4);
+    cluster.deliver(|message| message.to.0 == 4);
     cluster.propose(1, "more").unwrap();
     let began = rounds(cluster, 4).iter().map(|&(_, took_us, _)| took_us).sum::<u64>() + 75_000;
     cluster.pass(1, Time(began + took_us));
-    cluster.deliver_one(|message| message.from.0 == 4);
-    cluster.deliver(|message| message.to.0 != 4 && message.from.0 != 4);
+    cluster.deliver(|message| message.to.0 != 4);
 }
 
 #[test]
@@ -171,6 +172,7 @@ fn a_learner_that_is_slow_for_ten_rounds_is_given_up_and_stays_a_learner() {
     // Another change may follow, or this one be asked for again.
     cluster.deliver(|_| true);
     cluster.change(1, promoting(&[1, 2, 3, 4])).unwrap();
+    cluster.deliver(|_| true);
     assert_eq!(cluster.configuration(1), "1 2 3 4");
 }
 
@@ -261,7 +263,9 @@ fn a_new_leader_knows_nothing_of_a_change_that_waited_for_learners() {
     cluster.beat(2);
     assert_eq!(cluster.configuration(2), "1 2 3 + 4");
     assert!(cluster.told.iter().any(|(id, told)| *id == 1 && matches!(told, Effect::LeadershipLost { .. })));
-    assert_eq!(cluster.change(2, promoting(&[1, 2, 3, 4])), Ok(Some(EntryId::new(4, 2))));
+    cluster.change(2, promoting(&[1, 2, 3, 4])).unwrap();
+    cluster.deliver(|_| true);
+    assert_eq!((cluster.configuration(2).as_str(), cluster.server(2).log().last()), ("1 2 3 4", EntryId::new(4, 2)));
 }
 
 /// etcd issue 10998: S3 is promoted and does not know it yet, and S1 fails. Whether S2 can be elected.
@@ -270,7 +274,7 @@ fn promoted_unknowingly(options: &Options) -> bool {
     cluster.change(1, to(&[1, 2], &[3])).unwrap();
     cluster.deliver(|_| true);
     cluster.beat(1);
-    cluster.change(1, promoting(&[1, 2, 3])).unwrap();
+    cluster.change(1, to(&[1, 2, 3], &[])).unwrap();
     cluster.deliver_among(&[1, 2]);
     assert_eq!((cluster.server(1).commit_index(), cluster.configuration(3)), (Index(3), "1 2 + 3".to_owned()));
     cluster.crash(1);

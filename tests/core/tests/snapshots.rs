@@ -463,7 +463,7 @@ fn worlds_moved_at_random_show_what_each_rule_guards_against() {
     let table = [
         (Rule::SnapshotCarriesConfiguration, &members, 380, "State Machine Safety"),
         (Rule::OlderSnapshotIgnored, &careful, 7, "State Machine Safety"),
-        (Rule::SnapshotEdgeChecked, &members, 5_868, "Log Matching"),
+        (Rule::SnapshotEdgeChecked, &members, 21_092, "Log Matching"),
     ];
     for (rule, journey, seed, property) in table {
         let Some((found, broken)) = journey.broken_without(rule, seed..seed + 6_000).unwrap() else {

@@ -48,7 +48,7 @@ pub(crate) struct Soak {
     /// Names of the rules to disable on all servers.
     #[arg(long, value_name = "RULE,...", value_delimiter = ',', value_parser = rule)]
     rules_off: Vec<Rule>,
-    /// Version of the scenarios. With 3, servers replicate as those of raft-node do. From 2, repeated data fails a run.
+    /// Version of the scenarios. With 4, servers behave as those of raft-node do. From 2, repeated data fails a run.
     /// Default: 1, so that a seed keeps its run.
     #[arg(long, value_name = "N")]
     #[arg(value_parser = clap::value_parser!(u32).range(1..=i64::from(raft_sim::Scenario::VERSION_MAX)))]
@@ -66,14 +66,14 @@ impl Soak {
 
 /// The default cannot follow raft-node: released shards with the same arguments must stay one experiment.
 const DEFAULT_VERSION_NOTE: &str =
-    "These runs have scenario version 1. To test the replication that raft-node uses, add --scenario-version 3.";
+    "These runs have scenario version 1. To test the behaviour that raft-node uses, add --scenario-version 4.";
 
 const HELP: &str = "\
 Prints one line of JSON per run, with its verdict. With --out, an interrupted soak resumes where it stopped. \
 A file of other settings or of another version is refused. If no run fails but one is undecided, the exit code is 2.";
 
 fn help() -> String {
-    let examples = shards::examples("soak", "--seeds 0..1000000 --scenario-version 3", "merge --seeds 0..1000000");
+    let examples = shards::examples("soak", "--seeds 0..1000000 --scenario-version 4", "merge --seeds 0..1000000");
     format!("{HELP}\n\n{examples}")
 }
 

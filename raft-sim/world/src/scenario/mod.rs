@@ -42,8 +42,9 @@ use crate::util::limits;
 #[serde(try_from = "ValueTree")]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(!try_from, default, deny_unknown_fields))]
 pub struct Scenario {
-    /// The version, 1 (the default) to 3. In version 1, heartbeats repeat unacknowledged probes and snapshot chunks. In
-    /// version 2, they are empty. In version 3, a leader also avoids needless snapshots, as those of raft-node do.
+    /// The version, 1 (the default) to 4. In version 1, heartbeats repeat unacknowledged probes and snapshot chunks. In
+    /// version 2, they are empty. In version 3, a leader also avoids needless snapshots. In version 4, changes of members
+    /// also keep the cluster available, as in raft-node.
     pub version: u32,
     /// The name, 1 to 64 characters.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -303,7 +304,7 @@ impl Scenario {
     /// The default version of a scenario, and the version of the link encoding.
     pub const VERSION: u32 = 1;
     /// The latest version of a scenario.
-    pub const VERSION_MAX: u32 = 3;
+    pub const VERSION_MAX: u32 = 4;
     /// Maximum number of servers.
     pub const SERVERS_MAX: u32 = limits::SERVERS_MAX;
     /// Maximum number of inputs.
@@ -355,6 +356,8 @@ impl Scenario {
             limits.adaptive_tail = true;
             limits.tail_bytes_max = Some(16 << 20);
         }
+        limits.transfer_on_removal = self.version >= 4;
+        limits.legacy = self.version < 4;
         limits
     }
 

@@ -80,8 +80,20 @@ impl Disk {
     /// The first save under way is done.
     pub(crate) fn finish(&mut self) -> Option<SaveNumber> {
         let save = self.under_way.pop_front()?;
+        let number = save.number;
+        self.write(save);
+        Some(number)
+    }
+
+    /// With a disabled snapshot rule, a server's log and its disk can begin and end at different indexes. Its entries then
+    /// go to the nearest position, so that the run shows the damage instead of refusing the restart.
+    fn write(&mut self, mut save: Save) {
+        let write = save.log.take();
         self.durable.write(&save);
-        Some(save.number)
+        if let Some(LogWrite { from, entries }) = write {
+            let from = from.clamp(self.durable.log.first_index(), self.durable.log.last_index().next());
+            self.durable.write(&Save { snapshot: None, log: Some(LogWrite { from, entries }), ..save });
+        }
     }
 
     /// The power fails when so many more pieces are written; the rest of what is under way is gone. Returns how many were
@@ -91,7 +103,7 @@ impl Disk {
         for save in std::mem::take(&mut self.under_way) {
             let count = pieces(&save).min(written);
             if count > 0 {
-                self.durable.write(&first_pieces(save, count));
+                self.write(first_pieces(save, count));
             }
             written -= count;
         }

@@ -352,3 +352,27 @@ fn absurd_snapshots_and_answers_are_refused_by_name_and_change_nothing() {
         assert_eq!(cluster.server(to).last_applied(), Index(3));
     }
 }
+
+#[test]
+fn an_abandoned_snapshot_is_freed() {
+    const CHUNK_BYTES: usize = 100_000;
+    // The debug output lists the bytes of a partly received snapshot.
+    let holds_chunk = |cluster: &Cluster| format!("{:?}", cluster.server(2)).len() > CHUNK_BYTES;
+    let next_leader = message(3, 2, 4, append((1, 1), Entries::NONE, 1));
+    let delayed_append = message(1, 2, 3, append((1, 1), entries_of(2, 2..=3), 3));
+    for (limits, is_freed) in [(raft_core::Limits::PAPER, true), (crate::availability::legacy(), false)] {
+        for ending in [&next_leader, &delayed_append] {
+            let mut cluster = follower(&[1], 1);
+            cluster.set_limits(limits);
+            let mut chunk = install((3, 2), &[]);
+            if let Body::InstallSnapshot { data, done, .. } = &mut chunk {
+                (*data, *done) = (vec![0; CHUNK_BYTES].into(), false);
+            }
+            cluster.step(2, Input::Receive(message(1, 2, 3, chunk))).unwrap();
+            cluster.step(2, Input::Receive(message(1, 2, 3, append((1, 1), entries_of(2, 2..=2), 2)))).unwrap();
+            assert!(holds_chunk(&cluster), "the snapshot is still needed");
+            cluster.step(2, Input::Receive(ending.clone())).unwrap();
+            assert_eq!(!holds_chunk(&cluster), is_freed, "{ending:?}");
+        }
+    }
+}

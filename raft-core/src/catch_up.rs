@@ -1,0 +1,163 @@
+//! New voters catch up as learners before they count towards a quorum (D§4.2.1).
+//!
+//! Each round replicates the entries that the leader had when the round began. A learner has caught up when a round takes
+//! less than the shortest election timeout. A crashed learner can have the whole log too, so a round also needs a reply
+//! that is newer than the request. The reply acknowledges the entry that adds the learners, or else a later heartbeat.
+
+use alloc::vec::Vec;
+
+use crate::replication::RoundCause;
+use crate::types::Unhashed;
+use crate::{Configuration, Effect, Effects, Event, Index, Round, Server, ServerId, Time};
+
+/// The number of rounds in which a learner must catch up (D§4.2.1).
+const ROUNDS_MAX: u32 = 10;
+
+/// A learner may go without progress for this many of the longest election timeouts.
+const STALL_TIMEOUTS_MAX: u64 = 10;
+
+/// A membership change that waits for its new voters to catch up (D§4.2.1).
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct CatchingUp {
+    /// The requested configuration.
+    pub to: Configuration,
+    pub(crate) stays_joint: bool,
+    /// The new voters that have not caught up yet.
+    pub learners: Vec<CatchUp>,
+    /// The first round of heartbeats whose replies show that these learners are running.
+    heartbeat_round: Unhashed<Round>,
+}
+
+/// A learner's current catch-up round. Each round replicates the entries that the leader had when it began.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct CatchUp {
+    /// The learner.
+    pub learner: ServerId,
+    /// The number of the round, counted from 1.
+    pub round: u32,
+    /// The index that the learner must reach to complete the round.
+    pub upto: Index,
+    /// The time at which the round began.
+    pub began: Time,
+}
+
+impl Server {
+    /// Abandons the membership change that waits for learners to catch up, so that another change can start at once.
+    ///
+    /// The learners stay learners, and no effect reports this. Returns `false` if no such change was waiting.
+    pub fn abandon_catch_up(&mut self) -> bool {
+        self.leading_mut().and_then(|leading| leading.catching_up.take()).is_some()
+    }
+
+    /// Adds the learners that are new, and starts the first round of all. The change to `to` begins when all of them have caught up.
+    pub(crate) fn start_catch_up(
+        &mut self,
+        now: Time,
+        learners: &[ServerId],
+        to: Configuration,
+        stays_joint: bool,
+        effects: &mut Effects,
+    ) {
+        let new_members: Vec<ServerId> =
+            learners.iter().copied().filter(|&id| !self.configuration.is_member(id)).collect();
+        let needs_heartbeats = new_members.is_empty() && !self.limits.0.legacy;
+        if !new_members.is_empty() {
+            self.append_configuration(self.configuration.with_learners(new_members), effects);
+        }
+        let upto = self.log.last_index();
+        let Some(leading) = self.leading_mut() else { return };
+        leading.catching_up = Some(CatchingUp {
+            to,
+            stays_joint,
+            learners: learners.iter().map(|&learner| CatchUp { learner, round: 1, upto, began: now }).collect(),
+            heartbeat_round: Unhashed(if needs_heartbeats { leading.round.next() } else { Round::ZERO }),
+        });
+        if needs_heartbeats {
+            self.send_heartbeats(now, RoundCause::Request, effects);
+        } else {
+            self.send_new_entries(effects);
+        }
+        if self.limits.0.legacy {
+            learners.iter().for_each(|&learner| self.check_catch_up_round(now, learner, effects));
+        }
+    }
+
+    /// Handles a follower's acknowledgement while a change waits for learners. `advanced`: its match index has risen.
+    pub(crate) fn continue_catch_up(&mut self, now: Time, follower: ServerId, advanced: bool, effects: &mut Effects) {
+        if let Some(progress) = self.leading_mut().and_then(|leading| leading.follower_mut(follower)) {
+            progress.replied_at.0 = now;
+            if advanced {
+                progress.advanced_at.0 = now;
+            }
+        }
+        if advanced || !self.limits.0.legacy {
+            self.check_catch_up_round(now, follower, effects);
+        }
+    }
+
+    /// Ends a learner's round if it is complete. The learner has then caught up, gets another round, or is too slow.
+    fn check_catch_up_round(&mut self, now: Time, learner: ServerId, effects: &mut Effects) {
+        let (timeout_us, last_index) = (self.options.election_timeout_us_min, self.log.last_index());
+        let Some(leading) = self.leading_mut() else { return };
+        let Some((match_index, replied_round)) = leading.follower(learner).map(|it| (it.match_index, it.round)) else {
+            return;
+        };
+        let Some(catching_up) = &mut leading.catching_up else { return };
+        let Some(position) = catching_up.learners.iter().position(|it| it.learner == learner) else { return };
+        let CatchUp { round, upto, began, .. } = catching_up.learners[position];
+        if match_index < upto || replied_round < catching_up.heartbeat_round.0 {
+            return;
+        }
+        let took_us = now.since(began);
+        let caught_up = took_us < timeout_us;
+        effects.emit(|| Event::CatchUpRound { learner, round, took_us, caught_up });
+        if caught_up {
+            catching_up.learners.remove(position);
+            self.continue_change(now, effects);
+        } else if round == ROUNDS_MAX {
+            self.fail_catch_up(learner, round, effects);
+        } else {
+            catching_up.learners[position] = CatchUp { learner, round: round + 1, upto: last_index, began: now };
+            // Without new entries, the next round is complete already.
+            self.check_catch_up_round(now, learner, effects);
+        }
+    }
+
+    /// Begins the change that has waited for its learners, unless one of them has fallen silent since it caught up.
+    pub(crate) fn finish_catch_up(&mut self, now: Time, effects: &mut Effects) {
+        let Some(CatchingUp { to, stays_joint, .. }) = self.leading_mut().and_then(|it| it.catching_up.take()) else {
+            return;
+        };
+        let is_silent = |&learner: &ServerId| {
+            let progress = self.leading().and_then(|leading| leading.follower(learner));
+            progress.is_none_or(|it| now.since(it.replied_at.0) >= self.options.election_timeout_us_min)
+        };
+        let silent: Vec<ServerId> = self.configuration.new_voters_in(&to).filter(is_silent).collect();
+        if silent.is_empty() || self.limits.0.legacy {
+            self.begin_change(now, &to, stays_joint, effects);
+        } else {
+            self.start_catch_up(now, &silent, to, stays_joint, effects);
+        }
+    }
+
+    /// Abandons a change whose learner makes no progress, for example because it has crashed or is cut off.
+    pub(crate) fn expire_catch_up(&mut self, now: Time, effects: &mut Effects) {
+        let limit_us = self.options.election_timeout_us_max.saturating_mul(STALL_TIMEOUTS_MAX);
+        let Some(leading) = self.leading() else { return };
+        let Some(catching_up) = &leading.catching_up else { return };
+        let is_stalled = |catch_up: &&CatchUp| {
+            let progress = leading.follower(catch_up.learner).filter(|_| !self.limits.0.legacy);
+            let advanced_at = progress.map_or(Time::ZERO, |it| it.advanced_at.0);
+            now.since(catch_up.began.max(advanced_at)) >= limit_us
+        };
+        if let Some(&CatchUp { learner, round, .. }) = catching_up.learners.iter().find(is_stalled) {
+            self.fail_catch_up(learner, round, effects);
+        }
+    }
+
+    fn fail_catch_up(&mut self, learner: ServerId, round: u32, effects: &mut Effects) {
+        self.abandon_catch_up();
+        effects.emit(|| Event::CatchUpAbandoned { learner, round });
+        effects.push(Effect::ChangeAbandoned { learner });
+    }
+}
