@@ -8,38 +8,13 @@ use alloc::vec::Vec;
 
 use crate::replication::RoundCause;
 use crate::types::Unhashed;
-use crate::{Configuration, Effect, Effects, Event, Index, Round, Server, ServerId, Time};
+use crate::{CatchUp, CatchingUp, Configuration, Effect, Effects, Event, Round, Server, ServerId, Time};
 
 /// The number of rounds in which a learner must catch up (D§4.2.1).
 const ROUNDS_MAX: u32 = 10;
 
 /// A learner may go without progress for this many of the longest election timeouts.
 const STALL_TIMEOUTS_MAX: u64 = 10;
-
-/// A membership change that waits for its new voters to catch up (D§4.2.1).
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub struct CatchingUp {
-    /// The requested configuration.
-    pub to: Configuration,
-    pub(crate) stays_joint: bool,
-    /// The new voters that have not caught up yet.
-    pub learners: Vec<CatchUp>,
-    /// The first round of heartbeats whose replies show that these learners are running.
-    heartbeat_round: Unhashed<Round>,
-}
-
-/// A learner's current catch-up round. Each round replicates the entries that the leader had when it began.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub struct CatchUp {
-    /// The learner.
-    pub learner: ServerId,
-    /// The number of the round, counted from 1.
-    pub round: u32,
-    /// The index that the learner must reach to complete the round.
-    pub upto: Index,
-    /// The time at which the round began.
-    pub began: Time,
-}
 
 impl Server {
     /// Abandons the membership change that waits for learners to catch up, so that another change can start at once.
@@ -82,7 +57,8 @@ impl Server {
         }
     }
 
-    /// Handles a follower's acknowledgement while a change waits for learners. `advanced`: its match index has risen.
+    /// Handles a follower's acknowledgement while a change waits for learners. `advanced` is true if its match index
+    /// rose.
     pub(crate) fn continue_catch_up(&mut self, now: Time, follower: ServerId, advanced: bool, effects: &mut Effects) {
         if let Some(progress) = self.leading_mut().and_then(|leading| leading.follower_mut(follower)) {
             progress.replied_at.0 = now;

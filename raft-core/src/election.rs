@@ -5,7 +5,7 @@ use alloc::vec::Vec;
 use crate::event::{Ignored, StepDown, TimerReset, VoteRefusal};
 use crate::message::at_least_as_up_to_date;
 use crate::progress::LeaderState;
-use crate::reads::Reads;
+use crate::read_queues::Reads;
 use crate::replication::RoundCause;
 use crate::server::{Role, Votes};
 use crate::types::Unhashed;

@@ -362,6 +362,7 @@ mod pending;
 mod progress;
 mod quorum;
 pub mod random;
+mod read_queues;
 mod reads;
 mod replication;
 mod rule;
@@ -373,7 +374,6 @@ mod tail;
 mod transfer;
 mod types;
 
-pub use catch_up::{CatchUp, CatchingUp};
 pub use configuration::{Configuration, InvalidConfiguration, Majority, Members, Tally};
 pub use deprecated::*;
 pub use durable::{Durable, Gap, InvalidStart, InvalidStartState, Snapshot};
@@ -386,7 +386,7 @@ pub use limits::Limits;
 pub use log::{Command, Entries, Entry, Log, Payload};
 pub use message::{AppendOutcome, Body, Message, SnapshotOutcome, at_least_as_up_to_date};
 pub use options::{InvalidOptions, Options};
-pub use progress::{Flow, LeaderState, Progress, Transfer};
+pub use progress::{CatchUp, CatchingUp, Flow, LeaderState, Progress, Transfer};
 #[cfg(feature = "rule-switches")]
 pub use rule::RuleSet;
 pub use rule::{Rule, Section};

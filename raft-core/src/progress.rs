@@ -3,9 +3,9 @@
 use alloc::collections::VecDeque;
 use alloc::vec::Vec;
 
-use crate::reads::Reads;
+use crate::read_queues::Reads;
 use crate::types::Unhashed;
-use crate::{CatchingUp, Index, Options, Round, ServerId, Snapshot, Time};
+use crate::{Configuration, Index, Options, Round, ServerId, Snapshot, Time};
 
 /// The state that only a leader has.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -266,4 +266,29 @@ impl Progress {
         self.snapshot = None;
         self.sent_data.0 = SentData::up_to(0);
     }
+}
+
+/// A membership change that waits for its new voters to catch up (D§4.2.1).
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct CatchingUp {
+    /// The requested configuration.
+    pub to: Configuration,
+    pub(crate) stays_joint: bool,
+    /// The new voters that have not caught up yet.
+    pub learners: Vec<CatchUp>,
+    /// The first round of heartbeats whose replies show that these learners are running.
+    pub(crate) heartbeat_round: Unhashed<Round>,
+}
+
+/// A learner's current catch-up round. Each round replicates the entries that the leader had when it began.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct CatchUp {
+    /// The learner.
+    pub learner: ServerId,
+    /// The number of the round, counted from 1.
+    pub round: u32,
+    /// The index that the learner must reach to complete the round.
+    pub upto: Index,
+    /// The time at which the round began.
+    pub began: Time,
 }

@@ -9,83 +9,10 @@
 //! after a restart or in a newer term. It lasts that long, less the allowed clock drift. Sending `TimeoutNow` ends the
 //! lease for the rest of the term, because that message may arrive late.
 
-use alloc::collections::VecDeque;
-
+use crate::read_queues::{Reads, WaitingRead};
 use crate::replication::RoundCause;
 use crate::server::Role;
 use crate::{Body, Effect, Effects, Event, Index, ReadFailure, ReadId, Rejected, Round, Rule, Server, ServerId, Time};
-
-/// A leader's open reads, and its lease.
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
-pub(crate) struct Reads {
-    /// Oldest first, so deadlines and rounds never decrease. The reads without a read index are at the end.
-    waiting: VecDeque<WaitingRead>,
-    /// The latest round that a quorum has replied to.
-    confirmed: Round,
-    /// The start time of each unconfirmed round. Only leases need them.
-    round_starts: VecDeque<(Round, Time)>,
-    /// The start time of the latest confirmed round.
-    lease_start: Option<Time>,
-    /// Whether this leader has sent `TimeoutNow`.
-    lease_ended: bool,
-}
-
-/// A read that waits for the confirmation of this server's leadership.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-struct WaitingRead {
-    /// This server, or the follower that forwarded the read.
-    asked_by: ServerId,
-    /// The [`ReadId`] of a local read, or the context of a forwarded one.
-    id: u64,
-    /// `None` until the leader has committed an entry of its own term.
-    read_index: Option<Index>,
-    /// The first round that starts after the read got its index.
-    round: Round,
-    deadline: Time,
-}
-
-impl WaitingRead {
-    /// The round that the read waits for, unless it still waits for its index.
-    fn awaited_round(&self) -> Option<Round> {
-        self.read_index.map(|_| self.round)
-    }
-}
-
-impl Reads {
-    pub(crate) fn earliest_deadline(&self) -> Option<Time> {
-        self.waiting.front().map(|read| read.deadline)
-    }
-
-    /// Disables lease reads for the rest of this term.
-    pub(crate) fn end_lease(&mut self) {
-        self.lease_ended = true;
-    }
-
-    pub(crate) fn record_round_start(&mut self, round: Round, now: Time) {
-        self.round_starts.push_back((round, now));
-    }
-
-    /// Whether a read waits for exactly this round.
-    fn awaits(&self, round: Round) -> bool {
-        let position = self.waiting.partition_point(|read| read.awaited_round().is_some_and(|own| own < round));
-        self.waiting.get(position).and_then(WaitingRead::awaited_round) == Some(round)
-    }
-
-    /// Records that a quorum has replied to this round, which also renews the lease.
-    fn confirm(&mut self, round: Round) {
-        if round <= self.confirmed {
-            return;
-        }
-        self.confirmed = round;
-        while let Some((_, start)) = self.round_starts.pop_front_if(|(started, _)| *started <= round) {
-            self.lease_start = Some(start);
-        }
-    }
-
-    fn pop_confirmed(&mut self) -> Option<WaitingRead> {
-        self.waiting.pop_front_if(|read| read.awaited_round().is_some_and(|round| round <= self.confirmed))
-    }
-}
 
 impl Server {
     pub(crate) fn start_read(&mut self, now: Time, read: ReadId, effects: &mut Effects) -> Result<(), Rejected> {

@@ -4,12 +4,12 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 use crate::configuration::Configurations;
-use crate::forwarded_reads::ForwardedReads;
 use crate::pending::{Arriving, Saves};
 use crate::progress::LeaderState;
 #[cfg(feature = "rule-switches")]
 use crate::progress::Progress;
 use crate::random::{draw_on, scaled};
+use crate::read_queues::ForwardedReads;
 use crate::types::Unhashed;
 use crate::{Configuration, Index, Limits, Log, Options, Rule, SaveNumber, ServerId, Snapshot, Term, Time};
 

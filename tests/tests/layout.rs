@@ -31,9 +31,10 @@ const SIM_LAYERS: [(&str, &[&str]); 4] = [
 /// The modules of raft-core, in the same order.
 const CORE_LAYERS: &[&str] = &[
     // Rules.
-    "step election replication durability membership snapshots tail reads transfer leader_contact message_checks start_state",
+    "step election replication durability membership catch_up snapshots tail reads forwarded_reads transfer \
+     leader_contact message_checks start_state",
     // State.
-    "server quorum progress pending",
+    "server quorum progress pending read_queues",
     // API: the values that callers pass and receive.
     "input effect event event_text message byte_string options limits rule types log configuration durable random",
 ];

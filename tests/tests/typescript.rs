@@ -143,7 +143,7 @@ const KNOWN: &[(&str, &str)] = &[
 
 const PUBLIC_FIELDS: &[(&str, &str)] = &[
     // The parsers have defaults for these.
-    ("Scenario.version", "?1 | 2 | 3"),
+    ("Scenario.version", "?1 | 2 | 3 | 4"),
     ("Scenario.seed", "?"),
     ("Scenario.servers", "?"),
     ("Scenario.options", "?Partial<WorldOptions>"),

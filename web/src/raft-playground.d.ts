@@ -304,8 +304,9 @@ export type InitialRun = number | readonly [number, ...(number | string | Initia
 /** A scenario with its expectations, as in a file (docs/scenario.md). */
 export interface Scenario {
   /**
-   * The version, 1 (the default) to 3. In version 1, heartbeats repeat unacknowledged probes and snapshot chunks. In
-   * version 2, they are empty. In version 3, a leader also avoids needless snapshots, as those of raft-node do.
+   * The version, 1 (the default) to 4. In version 1, heartbeats repeat unacknowledged probes and snapshot chunks. In
+   * version 2, they are empty. In version 3, a leader also avoids needless snapshots. In version 4, changes of members
+   * also keep the cluster available, as in raft-node.
    */
   version?: 1 | 2 | 3;
   /** The name, 1 to 64 characters. */

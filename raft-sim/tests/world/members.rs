@@ -261,7 +261,7 @@ fn with_a_learner(version: u32) -> World {
 fn only_version_4_keeps_a_crashed_learner_from_voting() {
     let voters_after_promotion = |version| {
         let mut world = with_a_learner(version);
-        world.apply(Input::Crash { server: S4, written: None }).unwrap();
+        world.apply(Input::Crash { server: S4, written: 0 }).unwrap();
         world.advance(5_000_000, u64::MAX);
         world.apply(set_voters(&[1, 2, 3, 4])).unwrap();
         world.advance(1_000_000, u64::MAX);
