@@ -1,7 +1,7 @@
-//! Three servers that drive raft-core for real: a server thread and a disk thread each, channels for a network, files for disks.
-//! `cargo run -p raft-core --example three_threads -- DIRECTORY x=1 y=2` elects a leader, sends it the commands and ends when
-//! all three servers have applied them. Kill it at any moment and run it again with the same directory: the servers go on from
-//! what their disks hold, and whatever was committed is there.
+//! Three servers with real threads and files. Each has a server thread and a disk thread, and channels are the network.
+//! `cargo run -p raft-core --example three_threads -- DIRECTORY x=1 y=2` elects a leader, sends it the commands and
+//! ends when all three servers have applied them. Kill it at any moment and run it again with the same directory: every
+//! committed command is still there.
 use raft_core::{
     Command, Configuration, Durable, Effect, Effects, Entries, Index, Input, LogWrite, Message, Options, Payload, Save,
     SaveNumber, Server, ServerId, Term, Time,
@@ -17,20 +17,21 @@ const IDS: [ServerId; 3] = [ServerId(1), ServerId(2), ServerId(3)];
 /// The limit for one sync and for the disk's queue. Without it, a steady load could delay a sync forever or fill the memory.
 const DISK_JOBS_MAX: usize = 1_000;
 
-/// A disk is a file with a line for each save: term, vote (0: none), where the log changes (0: nowhere), the term of the
-/// entries from there on, and these (empty: a no-op). A real one would have checksums, and after a snapshot would
-/// replace the file with the whole `Durable`. See "Building a service" in the crate documentation.
+/// Replays a server's file, which has one line per save. Its fields are the term, the vote, the first changed index,
+/// the term of the new entries, and their commands. Zero means no vote or no change, and an empty command is a no-op. A
+/// real format also needs checksums, save numbers and snapshots: see "Building a service" in the crate documentation.
 fn open(path: &str) -> Result<(File, Durable), Failure> {
     let mut file = OpenOptions::new().read(true).append(true).create(true).open(path)?;
     let (mut bytes, mut durable) = (Vec::new(), Durable::default());
     file.read_to_end(&mut bytes)?;
-    // A line without its end was being written when the program died, and was never reported as saved: it goes as a whole.
+    // An incomplete last line was never reported as saved, so it can be discarded.
     bytes.truncate(bytes.iter().rposition(|&byte| byte == b'\n').map_or(0, |at| at + 1));
     file.set_len(bytes.len() as u64)?;
     for line in std::str::from_utf8(&bytes)?.lines() {
         durable.write(&parsed(line).ok_or_else(|| format!("{path}: `{line}` is no save"))?);
     }
-    // The last process may have died between a write and its sync. The server treats all that it starts from as durable.
+    // The last process may have died between a write and its sync, but a server assumes that its initial state is
+    // durable.
     file.sync_all()?;
     Ok((file, durable))
 }
@@ -95,7 +96,7 @@ fn send(network: &[Sender<Input>], message: Message) -> Result<(), Failure> {
     Ok(network[message.to.0 as usize - 1].send(Input::Receive(message))?)
 }
 
-/// What the client is told when a server applies a command, or leads and has applied all that was committed before.
+/// Sent to the client for each applied entry: the server, whether it has just become a ready leader, and its commands.
 struct Report(ServerId, bool, Vec<String>);
 
 struct Node {
@@ -112,10 +113,10 @@ impl Node {
         let (began, mut effects) = (Instant::now(), Effects::new());
         let now = || Time(began.elapsed().as_micros() as u64);
         loop {
-            // What is due comes before what has arrived, however much that is.
+            // A due timer goes first, so that a full inbox cannot delay it.
             let idle = Duration::from_micros(self.server.next_wake_up().since(now()));
             let input = if idle.is_zero() { Input::WakeUp } else { inbox.recv_timeout(idle).unwrap_or(Input::WakeUp) };
-            // What a server refuses because it does not lead any more, the client sends to the next leader.
+            // A former leader rejects proposals. The client sends them again to the next leader.
             let _ = self.server.step(now(), input, &mut effects);
             effects.drain().try_for_each(|effect| self.carry_out(effect))?;
         }
@@ -134,7 +135,7 @@ impl Node {
                         let text = String::from_utf8_lossy(command.bytes()).into_owned();
                         self.applied.extend(Some(text).filter(|text| text.starts_with(&next)));
                     }
-                    // A leader begins its term with an entry of its own: once that is committed, so is all before it (P§8).
+                    // When a leader's own no-op is committed, so are all entries of earlier terms (P§8).
                     let leads = own && *payload == Payload::Noop;
                     self.client.send(Ok(Report(self.server.id(), leads, self.applied.clone())))?;
                 }
@@ -177,7 +178,8 @@ fn main() -> Result<(), Failure> {
         let mut node = Node { server, disk, applied: Vec::new(), network: network.clone(), client: client.clone() };
         std::thread::spawn(move || node.run(&inbox).or_else(|failure| node.client.send(Err(failure))));
     }
-    // The client numbers its commands behind those that the first leader has applied, and sends each leader what it lacks.
+    // The client numbers its commands after those that the first leader has applied. Each new leader gets the missing
+    // ones.
     let (mut before, mut states) = (None, IDS.map(|_| Vec::new()));
     while before.is_none_or(|before| states.iter().any(|state| state.len() < before + puts.len())) {
         let Report(server, leads, applied) = reports.recv()??;

@@ -56,8 +56,8 @@ impl fmt::Display for InvalidConfiguration {
 
 impl core::error::Error for InvalidConfiguration {}
 
-/// Servers in rising order, each once.
-fn in_order(servers: impl IntoIterator<Item = ServerId>) -> Result<Vec<ServerId>, InvalidConfiguration> {
+/// Sorts the servers, and rejects duplicates.
+fn sorted_unique(servers: impl IntoIterator<Item = ServerId>) -> Result<Vec<ServerId>, InvalidConfiguration> {
     let mut ordered = Vec::new();
     for server in servers {
         if !insert(&mut ordered, server) {
@@ -67,7 +67,7 @@ fn in_order(servers: impl IntoIterator<Item = ServerId>) -> Result<Vec<ServerId>
     Ok(ordered)
 }
 
-/// Puts a server in its place, unless it is there.
+/// Inserts a server into a sorted list. Returns `false` if it is already listed.
 fn insert(servers: &mut Vec<ServerId>, server: ServerId) -> bool {
     let place = servers.binary_search(&server);
     if let Err(at) = place {
@@ -76,12 +76,7 @@ fn insert(servers: &mut Vec<ServerId>, server: ServerId) -> bool {
     place.is_err()
 }
 
-fn holds(servers: &[ServerId], server: ServerId) -> bool {
-    // They are few.
-    servers.contains(&server)
-}
-
-/// How many of a list of servers make a majority: more than half, so that any two share a server (P§5.2).
+/// The size of a majority: more than half, so that any two share a server (P§5.2).
 const fn majority(servers: &[ServerId]) -> usize {
     servers.len() / 2 + 1
 }
@@ -151,11 +146,11 @@ impl Configuration {
         voters: impl IntoIterator<Item = ServerId>,
         learners: impl IntoIterator<Item = ServerId>,
     ) -> Result<Self, InvalidConfiguration> {
-        let (voters, learners) = (in_order(voters)?, in_order(learners)?);
+        let (voters, learners) = (sorted_unique(voters)?, sorted_unique(learners)?);
         if voters.is_empty() {
             return Err(InvalidConfiguration::Empty);
         }
-        if let Some(&server) = learners.iter().find(|&&learner| holds(&voters, learner)) {
+        if let Some(&server) = learners.iter().find(|&&learner| voters.contains(&learner)) {
             return Err(InvalidConfiguration::VoterAndLearner { server });
         }
         Ok(Self { voters, old: None, learners, stays_joint: false })
@@ -178,12 +173,11 @@ impl Configuration {
         Self { old: Some(old.voters.clone()), stays_joint, ..new.clone() }
     }
 
-    /// What remains of a joint configuration when it is left: C_new.
-    pub(crate) fn left(&self) -> Self {
+    /// C_new, the configuration that follows this joint one.
+    pub(crate) fn without_old_voters(&self) -> Self {
         Self { old: None, stays_joint: false, ..self.clone() }
     }
 
-    /// This one with more learners.
     pub(crate) fn with_learners(&self, more: impl IntoIterator<Item = ServerId>) -> Self {
         let mut with_more = self.clone();
         for learner in more {
@@ -230,13 +224,13 @@ impl Configuration {
     /// Whether this server is a voter. In joint consensus, this includes the old voters.
     #[must_use]
     pub fn is_voter(&self, server: ServerId) -> bool {
-        holds(&self.voters, server) || self.old.as_ref().is_some_and(|old| holds(old, server))
+        self.voters.contains(&server) || self.old.as_ref().is_some_and(|old| old.contains(&server))
     }
 
     /// Whether this server is a voter or a learner.
     #[must_use]
     pub fn is_member(&self, server: ServerId) -> bool {
-        self.is_voter(server) || holds(&self.learners, server)
+        self.is_voter(server) || self.learners.contains(&server)
     }
 
     /// All voters, old voters and learners, sorted by id.
@@ -274,18 +268,18 @@ impl Configuration {
 /// The largest number that at least `count` of these servers have reached.
 #[cfg_attr(not(target_family = "wasm"), inline(always))]
 pub(crate) fn reached_by(servers: &[ServerId], count: usize, reached: &impl Fn(ServerId) -> u64) -> u64 {
-    // It is asked with every acknowledgement, so it takes no memory for clusters of the usual sizes.
+    // This runs for every acknowledgement, so clusters of up to nine voters avoid an allocation.
     match count {
         0..=5 => reached_by_in(&mut [0; 5][..count], servers, reached),
         many => reached_by_in(&mut vec![0; many], servers, reached),
     }
 }
 
-/// As above, with a zero for each server that has to be there.
+/// Collects the largest values in `largest`, which starts as zeros, and returns the smallest of them.
 #[inline]
 fn reached_by_in(largest: &mut [u64], servers: &[ServerId], reached: &impl Fn(ServerId) -> u64) -> u64 {
     for &server in servers {
-        // The largest comes first; each number pushes a smaller one out of its place.
+        // An insertion sort in descending order, which drops the smallest value.
         let mut number = reached(server);
         for place in &mut *largest {
             if *place < number {
@@ -318,11 +312,11 @@ impl From<&Configuration> for Members {
     }
 }
 
-/// The configurations of a log: the one that its beginning rests on, and those that stand in it.
+/// The configuration at the base of a log, and those in its entries.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub(crate) struct Configurations {
     base: Arc<Configuration>,
-    /// By rising index.
+    /// Sorted by index.
     in_log: Vec<(Index, Arc<Configuration>)>,
 }
 
@@ -331,7 +325,7 @@ impl Configurations {
         Self { base, in_log: Vec::new() }
     }
 
-    /// The configuration of the log up to an index, and the index at which it stands: zero for what it began with.
+    /// The latest configuration at or before `index`, and its own index. The base has index zero.
     pub(crate) fn at(&self, index: Index) -> (Index, &Arc<Configuration>) {
         let upto = self.in_log.partition_point(|&(at, _)| at <= index);
         match self.in_log[..upto].last() {
@@ -340,7 +334,6 @@ impl Configurations {
         }
     }
 
-    /// The latest one, and where it stands.
     pub(crate) fn latest(&self) -> (Index, &Arc<Configuration>) {
         self.at(Index(u64::MAX))
     }
@@ -349,21 +342,21 @@ impl Configurations {
         self.in_log.push((index, configuration));
     }
 
-    /// Undoes those from an index on. Whether there were some.
+    /// Removes the configurations from this index on. Returns whether there were any.
     pub(crate) fn truncate(&mut self, from: Index) -> bool {
         let before = self.in_log.len();
         self.in_log.retain(|&(at, _)| at < from);
         self.in_log.len() < before
     }
 
-    /// A snapshot now stands for all up to an index.
+    /// Makes the configuration at `upto` the base, because a snapshot now covers that index.
     pub(crate) fn compact(&mut self, upto: Index) {
         self.base = self.at(upto).1.clone();
         self.in_log.retain(|&(at, _)| at > upto);
     }
 
-    /// The beginning is now this one, and what stands behind an index stays.
-    pub(crate) fn rest_on(&mut self, base: Arc<Configuration>, upto: Index) {
+    /// Sets the base from a received snapshot, and removes the configurations up to `upto`.
+    pub(crate) fn replace_base(&mut self, base: Arc<Configuration>, upto: Index) {
         self.in_log.retain(|&(at, _)| at > upto);
         self.base = base;
     }
@@ -433,7 +426,7 @@ mod tests {
         Configuration::of_voters((1..=voters).map(ServerId)).unwrap()
     }
 
-    /// The servers of a set of bits: the lowest is S1.
+    /// The servers whose bits are set. The lowest bit is S1.
     fn set(bits: u32) -> Vec<ServerId> {
         (0..32).filter(|bit| bits >> bit & 1 == 1).map(|bit| ServerId(bit + 1)).collect()
     }
@@ -459,14 +452,13 @@ mod tests {
         }
     }
 
-    /// Voters in a half; Miri is a thousand times slower.
-    const MOST: u32 = if cfg!(miri) { 3 } else { 5 };
+    /// The largest number of old or new voters. It is lower under Miri, which is much slower.
+    const VOTERS_MAX: u32 = if cfg!(miri) { 3 } else { 5 };
 
-    /// All pairs of up to five old and up to five new voters, up to the names of the servers: how many there are of the
-    /// old alone, of the new alone and of both.
+    /// Pairs of old and new voters, as sets of bits: one pair for each two sizes and each size of their overlap.
     fn halves() -> impl Iterator<Item = (u32, u32)> {
         let counts = |(old, new): (u32, u32)| (0..=old.min(new)).map(move |both| (old, new, both));
-        let sizes = (1..=MOST).flat_map(|old| (1..=MOST).map(move |new| (old, new)));
+        let sizes = (1..=VOTERS_MAX).flat_map(|old| (1..=VOTERS_MAX).map(move |new| (old, new)));
         sizes.flat_map(counts).map(|(old, new, both)| {
             let bits = |from: u32, count: u32| ((1_u32 << count) - 1) << from;
             (bits(0, old), bits(old - both, new))
@@ -478,10 +470,11 @@ mod tests {
         let majority_of = |half: u32, servers: u32| (half & servers).count_ones() * 2 > half.count_ones();
         for (old, new) in halves() {
             let configuration = joint(old, new);
-            for servers in 0..1_u32 << (2 * MOST) {
+            for servers in 0..1_u32 << (2 * VOTERS_MAX) {
                 let expected = majority_of(old, servers) && majority_of(new, servers);
                 assert_eq!(is_quorum(&configuration, servers), expected, "{old:b} to {new:b}: {servers:b}");
-                // So it shares a server with every quorum of either half alone: with its complement in a half there is none.
+                // The other servers are a majority of neither side, so this quorum overlaps every old and every new
+                // majority.
                 if expected {
                     assert!(!majority_of(old, !servers) && !majority_of(new, !servers));
                 }
@@ -490,11 +483,11 @@ mod tests {
     }
 
     #[test]
-    fn what_a_joint_quorum_has_reached_is_found_for_all_positions_and_all_halves_of_up_to_five_voters() {
+    fn the_value_of_a_joint_quorum_is_right_for_up_to_five_old_and_new_voters() {
         for (old, new) in halves() {
             let configuration = joint(old, new);
             let servers = (old | new).count_ones();
-            // All positions of up to seven servers; for more, each server at one of two.
+            // Up to seven servers take each of three values. Larger clusters take two, to limit the time.
             let positions: u64 = if servers <= 7 && !cfg!(miri) { 3 } else { 2 };
             for code in 0..positions.pow(servers) {
                 let reached = |id: ServerId| code / positions.pow(id.0 - 1) % positions;
@@ -508,8 +501,8 @@ mod tests {
     }
 
     #[test]
-    fn what_a_quorum_has_reached_is_found_for_all_positions_of_up_to_five_voters() {
-        for count in 1..=MOST {
+    fn the_value_of_a_quorum_is_right_for_up_to_five_voters() {
+        for count in 1..=VOTERS_MAX {
             let configuration = of(count);
             for code in 0..4_u64.pow(count) {
                 let reached = |id: ServerId| code / 4_u64.pow(id.0 - 1) % 4;
@@ -535,14 +528,14 @@ mod tests {
     }
 
     #[test]
-    fn nobody_decides_in_a_configuration_that_knows_nobody() {
+    fn the_unknown_configuration_has_no_quorum() {
         let unknown = Configuration::unknown();
         assert!(!unknown.tally(|_| true).reached() && !unknown.is_voter(ServerId(1)));
         assert_eq!(unknown.reached_by_quorum(|_| 9), 0);
     }
 
     #[test]
-    fn a_configuration_in_a_log_counts_until_it_is_truncated_and_beyond_being_compacted() {
+    fn a_configuration_is_removed_by_truncation_and_survives_compaction() {
         let [start, first, second] = [1, 2, 3].map(|count| Arc::new(of(count)));
         let mut configurations = Configurations::starting_with(start.clone());
         configurations.push(Index(4), first.clone());

@@ -12,22 +12,22 @@ use crate::{
 };
 
 impl Server {
-    /// Appends to the own log; whoever counts in it from then on counts at once (P§6).
+    /// Appends entries to the log and to the next save. A configuration among them takes effect at once (P§6).
     #[cfg_attr(not(target_family = "wasm"), inline(always))]
     pub(crate) fn push_entries(&mut self, entries: Entries, effects: &mut Effects) {
         if entries.is_empty() {
             return;
         }
         let first = self.log.last_index().next();
-        let mut configured = false;
+        let mut has_configuration = false;
         for (index, payload) in (first.0..).map(Index).zip(entries.payloads()) {
             if let Payload::Configuration(configuration) = payload {
                 self.configurations.push(index, configuration.clone());
-                configured = true;
+                has_configuration = true;
             }
         }
         match &mut self.saves.log_changed {
-            // The entries take the place of what was just cut off.
+            // One save can contain a truncation and the entries that replace the removed ones.
             Some(write) if write.entries.is_empty() && write.from == first => write.entries = entries.clone(),
             Some(_) => {
                 self.save(effects);
@@ -36,7 +36,7 @@ impl Server {
             none => *none = Some(LogWrite { from: first, entries: entries.clone() }),
         }
         self.log.push(entries);
-        if configured {
+        if has_configuration {
             self.configuration_changed(NewConfiguration::Appended, effects);
         }
     }
@@ -47,36 +47,37 @@ impl Server {
             self.save(effects);
         }
         self.log.truncate(from);
-        let marks_nothing = self.follows(Rule::OverwrittenWriteMarksNothing);
-        self.saves.overwritten_after(from.previous(), marks_nothing);
+        let limits_unfinished = self.follows(Rule::OverwrittenWriteMarksNothing);
+        self.saves.overwritten_after(from.previous(), limits_unfinished);
         self.saves.log_changed = Some(LogWrite { from, entries: Entries::NONE });
         if self.follows(Rule::ConfigurationUndoneWhenTruncated) && self.configurations.truncate(from) {
             self.configuration_changed(NewConfiguration::Truncated, effects);
         }
     }
 
-    /// The snapshot now stands for the log up to its last entry; the log is cut off there, or begins anew.
+    /// Discards the entries that a new snapshot covers, or the whole log if it lacks the snapshot's last entry.
     pub(crate) fn snapshot_changed(&mut self, last_included: EntryId, effects: &mut Effects) {
         if self.saves.log_changed.is_some() {
             self.save(effects);
         }
-        let blindly = !self.follows(Rule::SnapshotEdgeChecked);
-        let held = self.log.has(last_included);
+        let skips_check = !self.follows(Rule::SnapshotEdgeChecked);
+        let has_last_included = self.log.has(last_included);
         #[cfg(feature = "rule-switches")]
-        if blindly {
-            self.log.compact_blindly(last_included);
+        if skips_check {
+            self.log.compact_unchecked(last_included);
         }
-        if !blindly {
+        if !skips_check {
             self.log.compact(last_included);
-            if !held {
-                // What was being written is of another log. The snapshot's own save makes what it stands for durable.
+            if !has_last_included {
+                // Unfinished saves contain discarded entries. Only the snapshot's own save can raise the durable index
+                // again.
                 self.saves.overwritten_after(self.commit_index, true);
             }
         }
         self.saves.snapshot_changed = true;
     }
 
-    /// Asks for what has changed to be made durable, in one save.
+    /// Requests one save with all unsaved changes, if there are any.
     #[inline]
     pub(crate) fn save(&mut self, effects: &mut Effects) {
         if self.saves.log_changed.is_some() || self.saves.state_changed || self.saves.snapshot_changed {
@@ -90,67 +91,68 @@ impl Server {
         let vote_persisted = term_persisted && self.follows(Rule::VotePersisted);
         if self.saves.state_changed && self.current_term > self.saves.term_saved {
             if !self.follows(Rule::TermAndVoteInOneWrite) && self.voted_for.is_some() {
-                self.issue(self.saves.term_saved, self.voted_for, effects);
+                self.request_save(self.saves.term_saved, self.voted_for, effects);
             }
             self.saves.term_saved = self.current_term;
         }
         self.saves.state_changed = false;
-        // No server could start again from a term older than its log's.
+        // Even with this rule disabled, the saved term must reach that of the last entry, or the server could not
+        // restart.
         let current_term = if term_persisted { self.current_term } else { self.log.last().term };
-        self.issue(current_term, if vote_persisted { self.voted_for } else { None }, effects);
+        self.request_save(current_term, if vote_persisted { self.voted_for } else { None }, effects);
     }
 
-    fn issue(&mut self, current_term: Term, voted_for: Option<ServerId>, effects: &mut Effects) {
+    fn request_save(&mut self, current_term: Term, voted_for: Option<ServerId>, effects: &mut Effects) {
         let snapshot = core::mem::take(&mut self.saves.snapshot_changed).then(|| self.snapshot.clone()).flatten();
         self.saves.issued = self.saves.issued.next();
         let number = self.saves.issued;
         if effects.are_saved_at_once() {
-            // What stands behind it in the list is carried out when it is done.
+            // The caller completes this save before it executes any later effect.
             self.saves.durable_index = self.log.last_index();
         } else if self.saves.log_changed.is_some() || snapshot.is_some() {
-            self.saves.under_way.push_back((number, self.log.last_index()));
+            self.saves.unfinished.push_back((number, self.log.last_index()));
         }
         let log = self.saves.log_changed.take();
         effects.push(Effect::Save(Save { number, current_term, voted_for, snapshot, log }));
     }
 
-    /// The number of the save that will hold all changes so far, asking for it if need be.
+    /// Returns the number of a save that covers all changes so far, and requests it if necessary.
     pub(crate) fn save_number(&mut self, effects: &mut Effects) -> SaveNumber {
         self.save(effects);
         self.saves.issued
     }
 
-    /// All saves up to `number` are done.
+    /// Records that all saves up to `number` are durable.
     pub(crate) fn saved(&mut self, now: Time, number: SaveNumber, effects: &mut Effects) -> Result<(), Rejected> {
         if number > self.saves.issued {
             return Err(Rejected::UnknownSave { claimed: number, issued: self.saves.issued });
         }
         self.saves.done = self.saves.done.max(number);
-        while let Some(&(save, durable_then)) = self.saves.under_way.front() {
+        while let Some(&(save, last_index)) = self.saves.unfinished.front() {
             if save > number {
                 break;
             }
-            self.saves.durable_index = self.saves.durable_index.max(durable_then);
-            self.saves.under_way.pop_front();
+            self.saves.durable_index = self.saves.durable_index.max(last_index);
+            self.saves.unfinished.pop_front();
         }
-        self.own_save_counts(now, effects);
+        self.count_own_save(now, effects);
         Ok(())
     }
 
-    /// The caller makes durable what it is asked to before it does anything else. What follows from that may have to be saved
-    /// in its turn.
+    /// Completes all saves for a caller that saves synchronously. A completed save can win an election, which needs
+    /// another save.
     #[inline]
     pub(crate) fn saved_at_once(&mut self, now: Time, effects: &mut Effects) {
         while self.saves.done < self.saves.issued {
             self.saves.done = self.saves.issued;
-            self.own_save_counts(now, effects);
+            self.count_own_save(now, effects);
             self.save(effects);
         }
     }
 
-    /// What this server has just made durable counts: its own vote, its own copy of entries.
+    /// Counts a candidate's own vote, or a leader's own copy of entries, now that it is durable.
     #[inline]
-    fn own_save_counts(&mut self, now: Time, effects: &mut Effects) {
+    fn count_own_save(&mut self, now: Time, effects: &mut Effects) {
         match self.role {
             Role::Candidate { own_vote } if self.saves.done >= own_vote && !self.votes.granted.contains(&self.id) => {
                 self.count_vote(now, self.id, effects);
@@ -160,18 +162,19 @@ impl Server {
         }
     }
 
-    /// Whether what a leader has just made durable can be what a quorum lacked. Mostly it is not: its disk is done before any
-    /// follower answers, and it is the answer that commits.
+    /// Whether the leader's own save can complete a quorum. Usually the save ends before any follower replies, and
+    /// counting is skipped.
     fn own_save_may_commit(&self) -> bool {
         let Some(leading) = self.leading() else { return false };
-        let others = leading.followers.iter().any(|follower| follower.match_index > self.commit_index);
+        let follower_is_ahead = leading.followers.iter().any(|follower| follower.match_index > self.commit_index);
         let needs_others = self.configuration.voters().len() > 1 && self.follows(Rule::QuorumIsMoreThanHalf);
         #[cfg(feature = "quorum-sizes")]
         let needs_others = needs_others && self.quorum_size() != Some(1);
-        self.saves.durable_index > self.commit_index && (others || !needs_others)
+        self.saves.durable_index > self.commit_index && (follower_is_ahead || !needs_others)
     }
 
-    /// Sends a message that promises nothing beyond the term, which is durable since the election.
+    /// Sends a leader's message without waiting for a save. It depends only on the term, which is durable since the
+    /// election.
     #[inline]
     pub(crate) fn send_now(&mut self, to: ServerId, body: Body, effects: &mut Effects) {
         self.save(effects);
@@ -179,7 +182,7 @@ impl Server {
         effects.push(Effect::Send { message, after: None });
     }
 
-    /// Sends a message that may leave only when everything this server has changed so far is durable.
+    /// Sends a message once all changes so far are durable.
     #[cfg_attr(not(target_family = "wasm"), inline(always))]
     pub(crate) fn send_when_saved(&mut self, to: ServerId, body: Body, effects: &mut Effects) {
         let number = self.save_number(effects);

@@ -156,17 +156,15 @@ impl Effects {
         self.list.push(effect);
     }
 
-    /// Whether events are noted at all.
     pub(crate) const fn are_observed(&self) -> bool {
         self.observed
     }
 
-    /// Whether a save that is asked for is as good as done.
     pub(crate) const fn are_saved_at_once(&self) -> bool {
         self.saved_at_once
     }
 
-    /// Notes an event; it is not even made when nobody observes.
+    /// Adds an event. Unless events are collected, the closure is not called.
     pub(crate) fn emit(&mut self, event: impl FnOnce() -> Event) {
         if self.observed {
             self.list.push(Effect::Event(event()));

@@ -1,4 +1,4 @@
-//! Leader election (P§5.2), with the restriction that keeps committed entries (P§5.4.1).
+//! Leader election (P§5.2), with the restriction that protects committed entries (P§5.4.1).
 
 use alloc::vec::Vec;
 
@@ -12,12 +12,11 @@ use crate::types::Unhashed;
 use crate::{Body, Effects, EntryId, Event, Payload, Rejected, Round, Rule, Server, ServerId, Term, Time};
 
 impl Server {
-    /// Lets the election timer run out because it was asked for.
     pub(crate) fn time_out_now(&mut self, now: Time, effects: &mut Effects) -> Result<(), Rejected> {
         if self.is_leader() {
             return Err(Rejected::LeaderHasNoElectionTimer);
         }
-        if let Some(VoteRefusal::LeaseMayRun { us_ago }) = self.lease_may_run(now) {
+        if let Some(VoteRefusal::LeaseMayRun { us_ago }) = self.refusal_for_lease(now) {
             return Err(Rejected::LeaseMayRun { us_ago });
         }
         self.may_campaign()?;
@@ -32,7 +31,7 @@ impl Server {
     }
 
     pub(crate) fn may_campaign(&self) -> Result<(), Rejected> {
-        if !self.configuration.is_voter(self.id) && !self.may_still_be_needed() {
+        if !self.configuration.is_voter(self.id) && !self.has_uncommitted_removal() {
             Err(Rejected::NotAVoter)
         } else if self.current_term >= Term::LIMIT {
             Err(Rejected::TermsUsedUp)
@@ -41,9 +40,9 @@ impl Server {
         }
     }
 
-    /// A server that is a voter no more still stands, without counting its own vote, until that is committed: the others may
-    /// not have heard of it, and its log may be the newest (D§4.2.2, Fig. 4.6).
-    fn may_still_be_needed(&self) -> bool {
+    /// Whether this server was a voter before the latest configuration, which is not committed yet. It may have the
+    /// newest log, so it still starts elections, without counting its own vote (D§4.2.2, Fig. 4.6).
+    fn has_uncommitted_removal(&self) -> bool {
         let (index, _) = self.configurations.latest();
         index > self.commit_index && self.configurations.at(index.previous()).1.is_voter(self.id)
     }
@@ -70,7 +69,7 @@ impl Server {
 
     /// "Increment currentTerm, vote for self, reset election timer, send RequestVote to all other servers" (Fig. 2).
     ///
-    /// With `leadership_transfer` the leader itself has asked for it.
+    /// `leadership_transfer` marks an election that the leader has requested.
     pub(crate) fn start_election(&mut self, now: Time, leadership_transfer: bool, effects: &mut Effects) {
         self.fail_unanswered_reads(effects);
         self.set_term(self.current_term.next(), Some(self.id));
@@ -78,7 +77,7 @@ impl Server {
         let (term, votes) = (self.current_term, self.tally(|_| false));
         effects.emit(|| Event::BecameCandidate { term, votes });
         self.reset_timer(now, TimerReset::StartedElection, effects);
-        // The own vote counts like any other: only once it is durable.
+        // Like any other vote, its own counts only once it is durable.
         self.role = Role::Candidate { own_vote: self.save_number(effects) };
         let last = self.log.last();
         for peer in self.other_voters() {
@@ -87,7 +86,7 @@ impl Server {
         }
     }
 
-    /// Asks whether it could win, before anything changes: neither the term nor the vote (D§9.6).
+    /// Asks the voters whether this server could win an election. Its term and vote stay unchanged (D§9.6).
     fn start_pre_vote(&mut self, now: Time, effects: &mut Effects) {
         self.fail_unanswered_reads(effects);
         self.votes = Votes::default();
@@ -103,7 +102,7 @@ impl Server {
         self.count_vote(now, self.id, effects);
     }
 
-    pub(crate) fn answer_pre_vote(
+    pub(crate) fn handle_pre_vote(
         &mut self,
         now: Time,
         candidate: ServerId,
@@ -128,7 +127,7 @@ impl Server {
         self.send_when_saved(candidate, body, effects);
     }
 
-    pub(crate) fn take_pre_vote(
+    pub(crate) fn handle_pre_vote_reply(
         &mut self,
         now: Time,
         from: ServerId,
@@ -144,10 +143,10 @@ impl Server {
             let reason = Ignored::OlderTerm { reply_term: next_term, current_term };
             return effects.emit(|| Event::ReplyIgnored { from, reason });
         }
-        self.take_answer(now, from, vote_granted, effects);
+        self.count_reply(now, from, vote_granted, effects);
     }
 
-    pub(crate) fn answer_vote_request(
+    pub(crate) fn handle_vote_request(
         &mut self,
         now: Time,
         candidate: ServerId,
@@ -177,10 +176,10 @@ impl Server {
         self.send_when_saved(candidate, Body::RequestVoteReply { vote_granted: decision.is_ok() }, effects);
     }
 
-    /// Whether this server votes for a candidate: Figure 2's receiver rules, in their order.
+    /// Decides on a vote request by the receiver's rules of Figure 2, in their order.
     ///
-    /// Whether it knows the candidate, or that it is a voter itself, plays no part: its configuration may be an old one
-    /// (D§4.2.1).
+    /// The configuration is not consulted, because it may be outdated. So a server also votes for a candidate that it
+    /// does not know, and while it is not a voter (D§4.2.1).
     fn decide_vote(
         &self,
         now: Time,
@@ -198,7 +197,7 @@ impl Server {
         {
             return Err(VoteRefusal::AlreadyVoted { voted_for });
         }
-        if !leadership_transfer && let Some(reason) = self.lease_may_run(now) {
+        if !leadership_transfer && let Some(reason) = self.refusal_for_lease(now) {
             return Err(reason);
         }
         if !self.follows(Rule::PromotedLearnerVotes) && !self.configuration.is_voter(self.id) {
@@ -207,7 +206,7 @@ impl Server {
         self.check_up_to_date(candidate_last)
     }
 
-    /// A vote goes only to a log at least as up-to-date as the own one (P§5.4.1).
+    /// Checks that the candidate's log is at least as up-to-date as this server's (P§5.4.1).
     pub(crate) fn check_up_to_date(&self, candidate_last: EntryId) -> Result<(), VoteRefusal> {
         let own_last = self.log.last();
         let up_to_date = if !self.follows(Rule::VoteOnlyForUpToDateLog) {
@@ -225,7 +224,7 @@ impl Server {
         Ok(())
     }
 
-    pub(crate) fn take_vote(
+    pub(crate) fn handle_vote_reply(
         &mut self,
         now: Time,
         from: ServerId,
@@ -240,11 +239,11 @@ impl Server {
         if !matches!(self.role, Role::Candidate { .. }) {
             return effects.emit(|| Event::ReplyIgnored { from, reason: Ignored::NotCandidate });
         }
-        self.take_answer(now, from, vote_granted, effects);
+        self.count_reply(now, from, vote_granted, effects);
     }
 
-    /// Counts an answer to the election or Pre-Vote under way.
-    fn take_answer(&mut self, now: Time, from: ServerId, vote_granted: bool, effects: &mut Effects) {
+    /// Counts a reply in the current election or Pre-Vote.
+    fn count_reply(&mut self, now: Time, from: ServerId, vote_granted: bool, effects: &mut Effects) {
         if !self.configuration.is_voter(from) {
             return effects.emit(|| Event::ReplyIgnored { from, reason: Ignored::NotAVoter });
         }
@@ -283,15 +282,15 @@ impl Server {
     }
 
     fn become_leader(&mut self, now: Time, effects: &mut Effects) {
-        self.begin_to_lead(now);
+        self.enter_leader_role(now);
         if self.options.noop_on_election && self.check_log_has_room(1).is_ok() {
             self.append_to_own_log(Payload::Noop, effects);
         }
         self.send_heartbeats(now, RoundCause::Timer, effects);
     }
 
-    /// Leads, as at an election, and has done nothing with it yet.
-    pub(crate) fn begin_to_lead(&mut self, now: Time) {
+    /// Initializes the leader's state, without appending or sending anything.
+    pub(crate) fn enter_leader_role(&mut self, now: Time) {
         self.role = Role::Leader(LeaderState {
             followers: Vec::new(),
             heartbeat_due: now,
@@ -302,11 +301,11 @@ impl Server {
             reads: Reads::default(),
             uncommitted_bytes: Unhashed(0),
         });
-        // Nothing is known of the followers' logs; the leader starts from the guess that they equal its own (P§5.3).
-        self.keep_progress_of_members();
+        // A new leader assumes that each follower's log equals its own, until a probe fails (P§5.3).
+        self.update_followers();
     }
 
-    /// Yields to whoever has shown to lead this term.
+    /// Follows the sender of an append or a snapshot, and resets the election timer.
     pub(crate) fn follow(&mut self, now: Time, leader: ServerId, effects: &mut Effects) {
         self.last_contact = now;
         if !self.follows(Rule::VoteKeptWithinItsTerm) && self.leader() != Some(leader) {
@@ -319,7 +318,7 @@ impl Server {
         self.reset_timer(now, TimerReset::HeardFromLeader { leader }, effects);
     }
 
-    /// All other voters, of both halves while they are changing.
+    /// All other voters, including the old ones of a joint configuration.
     fn other_voters(&self) -> Vec<ServerId> {
         let members = self.configuration.members().into_iter();
         members.filter(|&id| id != self.id && self.configuration.is_voter(id)).collect()

@@ -9,9 +9,9 @@ use crate::server::Role;
 use crate::{Effects, EntryId, Event, Server, ServerId, Term, Time};
 
 impl Server {
-    /// The leader that this server hears from, and how long ago that was, in microseconds: itself when it leads, and
-    /// nobody once the shortest election timeout has passed.
-    pub(crate) fn living_leader(&self, now: Time) -> Option<(ServerId, u64)> {
+    /// The leader and the microseconds since its last message, unless the shortest election timeout has passed. A
+    /// leader returns itself.
+    pub(crate) fn active_leader(&self, now: Time) -> Option<(ServerId, u64)> {
         match self.role {
             Role::Leader(_) => Some((self.id, 0)),
             Role::Follower { leader: Some(leader), heard_at } => {
@@ -22,26 +22,26 @@ impl Server {
         }
     }
 
-    /// Why a request for a vote in a newer term is disregarded, if it is: neither answered, nor its term believed. A server that was
-    /// removed, or that hears nothing, could otherwise depose a leader that works (D§4.2.3).
-    pub(crate) fn holds_on_to_leader(&self, now: Time, leadership_transfer: bool) -> Option<VoteRefusal> {
+    /// The reason to ignore a vote request of a newer term, if there is one. A removed or isolated server could
+    /// otherwise depose a working leader (D§4.2.3).
+    pub(crate) fn reason_to_ignore_vote_request(&self, now: Time, leadership_transfer: bool) -> Option<VoteRefusal> {
         if !self.options.check_quorum || leadership_transfer {
             return None;
         }
-        let alive = self.living_leader(now);
+        let alive = self.active_leader(now);
         let reason = alive.map(|(leader, heard_us_ago)| VoteRefusal::LeaderAlive { leader, heard_us_ago });
-        reason.or_else(|| self.lease_may_run(now))
+        reason.or_else(|| self.refusal_for_lease(now))
     }
 
-    /// Whether a leader, of whichever term, may still answer reads because this server has answered it. A server that has
-    /// entered another term since, or has been restarted, is no longer sure whom it heard from.
-    pub(crate) fn lease_may_run(&self, now: Time) -> Option<VoteRefusal> {
+    /// Refuses a vote while a leader's lease may rely on this server. This also covers leaders of earlier terms, and
+    /// one that this server replied to before a restart.
+    pub(crate) fn refusal_for_lease(&self, now: Time) -> Option<VoteRefusal> {
         let us_ago = now.since(self.last_contact);
         let may_run = self.options.lease_reads && !self.is_leader() && us_ago < self.options.election_timeout_us_min;
         may_run.then_some(VoteRefusal::LeaseMayRun { us_ago })
     }
 
-    /// Whether this server would vote for another in a term that neither has entered (D§9.6).
+    /// Decides whether this server would vote for the requester in `next_term` (D§9.6).
     pub(crate) fn decide_pre_vote(
         &self,
         now: Time,
@@ -51,7 +51,7 @@ impl Server {
         if next_term <= self.current_term {
             return Err(VoteRefusal::OlderTerm { candidate_term: next_term, current_term: self.current_term });
         }
-        if let Some((leader, heard_us_ago)) = self.living_leader(now) {
+        if let Some((leader, heard_us_ago)) = self.active_leader(now) {
             return Err(VoteRefusal::LeaderAlive { leader, heard_us_ago });
         }
         self.check_up_to_date(candidate_last)
@@ -65,8 +65,8 @@ impl Server {
         }
     }
 
-    /// Steps down unless a quorum has answered since the last look (D§6.2).
-    pub(crate) fn look_for_quorum(&mut self, now: Time, effects: &mut Effects) {
+    /// Steps down unless a quorum has replied since the last check (D§6.2).
+    pub(crate) fn check_quorum(&mut self, now: Time, effects: &mut Effects) {
         let Some(leading) = self.leading() else { return };
         let own = self.id;
         let heard = |id| id == own || leading.followers.iter().any(|follower| follower.id == id && follower.heard);

@@ -328,8 +328,8 @@
 //!    after ten slow catch-up rounds, or ten of the longest election timeouts without progress. [`Server::abandon_catch_up`] ends
 //!    it sooner. The new server stays a learner.
 //! 4. Stop a removed server yourself once the change is applied. It may never receive the entry that removes it.
-// `inline(always)` stands at functions that each entry passes through: a call costs as much as what some of them do. It is
-// measured by `instructions` in tests/bench. In the page's wasm size counts for more.
+// The functions that every entry passes through are `inline(always)`, because a call costs as much as some of their
+// bodies. `instructions` in tests/bench measures this. WebAssembly is exempt, to keep the download small.
 #![no_std]
 #![forbid(unsafe_code)]
 

@@ -123,17 +123,17 @@ impl Entry {
 /// Consecutive entries of one term. Cloning and slicing share the memory.
 #[derive(Clone, Default)]
 pub struct Entries {
-    /// Zero when there is none.
+    /// Zero if there are no entries.
     term: Term,
-    held: Held,
-    /// Which of those held: from here to there, the latter not included.
+    storage: Storage,
+    /// The range `from..to` selects these entries within `storage`.
     from: u32,
     to: u32,
 }
 
-/// What a handle holds. An entry that is proposed alone needs no memory of its own until it is gathered with others.
+/// The memory behind [`Entries`]. A single entry is stored inline, which saves an allocation per proposal.
 #[derive(Clone, Default)]
-enum Held {
+enum Storage {
     #[default]
     Nothing,
     One(Payload),
@@ -142,7 +142,7 @@ enum Held {
 
 impl Entries {
     /// No entries, as in a heartbeat.
-    pub const NONE: Self = Self { term: Term::ZERO, held: Held::Nothing, from: 0, to: 0 };
+    pub const NONE: Self = Self { term: Term::ZERO, storage: Storage::Nothing, from: 0, to: 0 };
 
     /// The maximum number of entries in one batch.
     pub const LEN_MAX: usize = 1 << 30;
@@ -154,13 +154,13 @@ impl Entries {
     }
 
     pub(crate) const fn one(term: Term, payload: Payload) -> Self {
-        Self { term, held: Held::One(payload), from: 0, to: 1 }
+        Self { term, storage: Storage::One(payload), from: 0, to: 1 }
     }
 
     fn of(term: Term, shared: Arc<[Payload]>) -> Self {
         match u32::try_from(shared.len()).unwrap_or(u32::MAX) {
             0 => Self::NONE,
-            to => Self { term, held: Held::Many(shared), from: 0, to },
+            to => Self { term, storage: Storage::Many(shared), from: 0, to },
         }
     }
 
@@ -185,10 +185,10 @@ impl Entries {
     /// The payloads, in order.
     #[must_use]
     pub fn payloads(&self) -> &[Payload] {
-        match &self.held {
-            Held::Nothing => &[],
-            Held::One(payload) => slice::from_ref(payload),
-            Held::Many(shared) => &shared[self.from as usize..self.to as usize],
+        match &self.storage {
+            Storage::Nothing => &[],
+            Storage::One(payload) => slice::from_ref(payload),
+            Storage::Many(shared) => &shared[self.from as usize..self.to as usize],
         }
     }
 
@@ -203,7 +203,7 @@ impl Entries {
         if count >= self.len() {
             return Self::NONE;
         }
-        // Less than a length that fits.
+        // `count` is below the length, so it fits into a `u32`.
         self.from += count as u32;
         self
     }
@@ -226,20 +226,20 @@ impl Entries {
         self.payloads().iter().map(Payload::bytes).sum()
     }
 
-    /// As many as fit into so many bytes, at least one, and how much they weigh.
-    fn fitting(self, limit: usize) -> (Self, usize) {
+    /// Returns the first entries within the byte limit, at least one, and their size.
+    fn limit_bytes(self, limit: usize) -> (Self, usize) {
         let all = self.bytes();
         if all <= limit {
             return (self, all);
         }
-        let (mut count, mut weight) = (0, 0_usize);
+        let (mut count, mut size) = (0, 0_usize);
         for bytes in self.payloads().iter().map(Payload::bytes) {
-            if count > 0 && weight.saturating_add(bytes) > limit {
+            if count > 0 && size.saturating_add(bytes) > limit {
                 break;
             }
-            (count, weight) = (count + 1, weight.saturating_add(bytes));
+            (count, size) = (count + 1, size.saturating_add(bytes));
         }
-        (self.take(count), weight)
+        (self.take(count), size)
     }
 }
 
@@ -295,7 +295,7 @@ mod entries_serde {
     }
 }
 
-/// Entries with the index of their first.
+/// Consecutive entries of one term, and the index of the first.
 #[derive(Clone, Default)]
 struct Run {
     first: Index,
@@ -303,12 +303,12 @@ struct Run {
 }
 
 impl Run {
-    /// The index after the last.
+    /// The index after the last entry.
     fn end(&self) -> Index {
         self.first.plus(self.entries.len() as u64)
     }
 
-    /// What stands from an index that is here to another, as far as it is here.
+    /// This run's entries from `from` to `to`, inclusive. `from` must lie within the run.
     fn between(&self, from: Index, to: Index) -> Entries {
         let (skipped, count) = (from.since(self.first), to.next().since(from));
         self.entries.clone().skip(skipped as usize).take(count as usize)
@@ -322,24 +322,24 @@ impl Run {
 /// little more memory than its payload.
 #[derive(Clone, Default)]
 pub struct Log {
-    /// The last entry that a snapshot stands for; [`EntryId::START`] without one.
+    /// The last entry that a snapshot covers, or [`EntryId::START`] without one.
     base: EntryId,
     last: EntryId,
-    /// By rising index, without holes.
+    /// Sorted by index, without gaps.
     runs: Vec<Run>,
-    /// The place of the first loose run. They are all of the log's last term.
-    loose: usize,
+    /// The position of the first small run that is not merged yet. All runs from there on have the log's last term.
+    first_unmerged: usize,
     pub(crate) replay: Replay,
 }
 
-/// So many entries that come together are never loose.
-const MANY: usize = 32;
+/// A run with at least this many entries is never merged.
+const LARGE_RUN: usize = 32;
 
-/// So many entries in loose runs are gathered.
-const LOOSE_MAX: u64 = 64;
+/// Small runs are merged once they have this many entries in total.
+const UNMERGED_ENTRIES_MAX: u64 = 64;
 
-/// So many runs at the end are looked at one by one before others are searched for by halves.
-const NEAR: usize = 4;
+/// The number of runs that a lookup scans from the end, before it uses a binary search.
+const SCANNED_RUNS_MAX: usize = 4;
 
 impl Log {
     /// Creates an empty log that begins after `base`, the last entry of a snapshot.
@@ -391,15 +391,15 @@ impl Log {
         size_of_val(self.runs.as_slice())
     }
 
-    /// Which run holds the entry at an index, if it is there.
+    /// The position of the run that contains `index`, if that entry is stored.
     #[cfg_attr(not(target_family = "wasm"), inline(always))]
     fn run_of(&self, index: Index) -> Option<usize> {
         if index <= self.base.index || index > self.last.index {
             return None;
         }
-        // Nearly always it is about the end of the log.
+        // Most lookups are for the latest entries.
         let mut at = self.runs.len().checked_sub(1)?;
-        let farthest = at.saturating_sub(NEAR);
+        let farthest = at.saturating_sub(SCANNED_RUNS_MAX);
         while self.runs[at].first > index {
             if at == farthest {
                 return self.runs[..at].partition_point(|run| run.first <= index).checked_sub(1);
@@ -447,25 +447,26 @@ impl Log {
         })
     }
 
-    /// One handle on the entries from one index to another, both included, as far as they are there and of one term with
-    /// the first.
+    /// Returns the entries from `from` to `to`, inclusive, without copying them. The result ends early if their run
+    /// does.
     #[cfg_attr(not(target_family = "wasm"), inline(always))]
     pub(crate) fn share(&mut self, from: Index, to: Index) -> Entries {
         match self.run_of(from).map(|at| &self.runs[at]) {
-            // Mostly it is one whole run.
+            // Usually the range is exactly one run.
             Some(run) if run.first == from && run.end() == to.next() => run.entries.clone(),
             _ => self.share_part(from, to),
         }
     }
 
-    /// As above, when it is a part of a run, or of loose ones.
+    /// The slow path of [`Self::share`], for a range that is not exactly one run.
     fn share_part(&mut self, from: Index, to: Index) -> Entries {
         let Some(mut at) = self.run_of(from) else { return Entries::NONE };
         let end = self.runs[at].end();
-        if at >= self.loose && end <= to && end <= self.last.index {
-            // Whoever asks next is likely to want the same.
-            self.gather();
-            at = self.loose;
+        if at >= self.first_unmerged && end <= to && end <= self.last.index {
+            // The range spans several small runs. Merging them also serves the next follower, which usually needs the
+            // same range.
+            self.merge_small_runs();
+            at = self.first_unmerged;
         }
         self.runs[at].between(from, to)
     }
@@ -495,7 +496,7 @@ impl Log {
         if term == self.base.term {
             return self.base.index.max(Index(1));
         }
-        // Terms never fall, so the start can be searched for by halves.
+        // Terms never decrease, so a binary search finds the start.
         let first = self.runs.partition_point(|run| run.entries.term() < term);
         self.runs.get(first).map_or(index, |run| run.first).min(index)
     }
@@ -515,21 +516,20 @@ impl Log {
         }
     }
 
-    /// Entries from `from` on to be sent together, and their weight: of one term, at least one if there is one, and no more
-    /// than the limits allow.
+    /// Returns the entries for one append, from `from` on, and their size. The first entry may exceed the byte limit.
     #[cfg_attr(not(target_family = "wasm"), inline(always))]
     pub(crate) fn batch(&mut self, from: Index, count: usize, bytes: usize) -> (Entries, usize) {
         let to = from.previous().plus(count as u64).min(self.last.index);
-        self.share(from, to).fitting(bytes)
+        self.share(from, to).limit_bytes(bytes)
     }
 
-    /// How many of these entries, to stand after `prev`, are there already, counted up to the first that differs.
+    /// Counts the leading `entries` that this log already has after index `prev`. Index and term are compared.
     #[cfg_attr(not(target_family = "wasm"), inline(always))]
     pub(crate) fn known(&self, prev: Index, entries: &Entries) -> usize {
         if entries.is_empty() || prev >= self.last.index {
             return 0;
         }
-        // What a snapshot stands for is committed, so it is what any leader has.
+        // Entries that a snapshot covers are committed, so they equal those of any later leader.
         let in_snapshot = self.base.index.since(prev) as usize;
         let mut known = in_snapshot.min(entries.len());
         let in_runs = self.run_of(prev.plus(known as u64).next()).unwrap_or(self.runs.len());
@@ -537,13 +537,13 @@ impl Log {
             if known == entries.len() || run.entries.term() != entries.term() {
                 break;
             }
-            let there = run.end().since(prev.plus(known as u64).next()) as usize;
-            known = known.saturating_add(there).min(entries.len());
+            let stored = run.end().since(prev.plus(known as u64).next()) as usize;
+            known = known.saturating_add(stored).min(entries.len());
         }
         known
     }
 
-    /// The first of these entries, to stand after `prev`, that is there by its index and term and carries something else.
+    /// Finds the first of `entries`, placed after index `prev`, that is stored with the same term but another payload.
     #[cfg_attr(not(target_family = "wasm"), inline(always))]
     pub(crate) fn contradicts(&self, prev: Index, entries: &Entries) -> Option<EntryId> {
         if prev >= self.last.index {
@@ -556,45 +556,44 @@ impl Log {
         both.filter(differs).map(|((index, term, _), _)| EntryId { index, term }).next()
     }
 
-    /// Appends entries.
     #[cfg_attr(not(target_family = "wasm"), inline(always))]
     pub(crate) fn push(&mut self, entries: Entries) {
         if entries.is_empty() {
             return;
         }
         let first = self.last.index.next();
-        let many = entries.len() >= MANY;
-        if many || entries.term() != self.last.term {
-            self.close();
+        let is_large = entries.len() >= LARGE_RUN;
+        if is_large || entries.term() != self.last.term {
+            self.seal_runs();
         }
         self.last = EntryId { index: self.last.index.plus(entries.len() as u64), term: entries.term() };
         self.runs.push(Run { first, entries });
-        if many || self.last.index.next().since(self.runs[self.loose].first) >= LOOSE_MAX {
-            self.close();
+        if is_large || self.last.index.next().since(self.runs[self.first_unmerged].first) >= UNMERGED_ENTRIES_MAX {
+            self.seal_runs();
         }
     }
 
-    /// No run is loose any more.
-    fn close(&mut self) {
-        self.gather();
-        self.loose = self.runs.len();
+    /// Merges the small runs at the end, and excludes the result from later merges.
+    fn seal_runs(&mut self) {
+        self.merge_small_runs();
+        self.first_unmerged = self.runs.len();
     }
 
-    /// The loose runs become one.
-    fn gather(&mut self) {
-        let [first, _, ..] = &self.runs[self.loose..] else { return };
+    /// Merges the small runs at the end into one.
+    fn merge_small_runs(&mut self) {
+        let [first, _, ..] = &self.runs[self.first_unmerged..] else { return };
         let first = first.first;
         let mut payloads = Vec::with_capacity(self.last.index.next().since(first) as usize);
-        for run in self.runs.drain(self.loose..) {
-            match run.entries.held {
-                Held::One(payload) => payloads.push(payload),
+        for run in self.runs.drain(self.first_unmerged..) {
+            match run.entries.storage {
+                Storage::One(payload) => payloads.push(payload),
                 _ => payloads.extend_from_slice(run.entries.payloads()),
             }
         }
         self.runs.push(Run { first, entries: Entries::of(self.last.term, payloads.into()) });
     }
 
-    /// Forgets the entry at `from` and all after it. What a snapshot stands for stays.
+    /// Removes the stored entries from `from` on.
     pub(crate) fn truncate(&mut self, from: Index) {
         let from = from.max(self.first_index());
         let Some(at) = self.run_of(from) else { return };
@@ -602,13 +601,13 @@ impl Log {
         run.entries = core::mem::take(&mut run.entries).take(from.since(run.first) as usize);
         let kept = usize::from(!run.entries.is_empty());
         self.runs.truncate(at + kept);
-        self.loose = self.loose.min(self.runs.len());
+        self.first_unmerged = self.first_unmerged.min(self.runs.len());
         let term = self.runs.last().map_or(self.base.term, |run| run.entries.term());
         self.last = EntryId { index: from.previous(), term };
     }
 
-    /// A snapshot now stands for all entries up to this one. Those after it stay if the log holds it, and go otherwise:
-    /// they would stand behind an entry that is not theirs (P Fig. 13, 6).
+    /// Removes the entries up to `base`, which a snapshot covers. If the log lacks that entry, its later entries belong
+    /// to another history and are removed too (P Fig. 13, steps 6 and 7).
     pub(crate) fn compact(&mut self, base: EntryId) {
         if base.index <= self.base.index {
             return;
@@ -617,9 +616,9 @@ impl Log {
             *self = Self::after(base);
             return;
         }
-        let gone = self.runs.partition_point(|run| run.end() <= base.index.next());
-        self.runs.drain(..gone);
-        self.loose = self.loose.saturating_sub(gone);
+        let removed = self.runs.partition_point(|run| run.end() <= base.index.next());
+        self.runs.drain(..removed);
+        self.first_unmerged = self.first_unmerged.saturating_sub(removed);
         if let Some(run) = self.runs.first_mut()
             && run.first <= base.index
         {
@@ -632,9 +631,10 @@ impl Log {
         self.base = base;
     }
 
-    /// As [`Self::compact`], but what stands behind stays whatever it stood behind: the rule that is broken here.
+    /// Like [`Self::compact`] with `SnapshotEdgeChecked` disabled: later entries stay even if the term at `base`
+    /// differs.
     #[cfg(feature = "rule-switches")]
-    pub(crate) fn compact_blindly(&mut self, base: EntryId) {
+    pub(crate) fn compact_unchecked(&mut self, base: EntryId) {
         if let Some(term) = self.term_at(base.index) {
             self.compact(EntryId { index: base.index, term });
             self.base = base;
@@ -745,7 +745,7 @@ mod tests {
         let most = if cfg!(miri) { 3 } else { 6 };
         for code in 0..4_u64.pow(most) {
             let digits = (0..most).map(|at| code / 4_u64.pow(at) % 4);
-            // Zero ends the log, so that all lengths come up.
+            // A zero ends the log, so that every length occurs.
             let terms: Vec<u64> = digits.take_while(|&term| term > 0).collect();
             if !terms.is_sorted() {
                 continue;
@@ -781,7 +781,7 @@ mod tests {
         assert_eq!(log.get(Index(u64::MAX)), None);
     }
 
-    /// What a log should be: a list of numbered entries behind a base.
+    /// The reference for tests: a base and a plain list of entries.
     #[derive(Clone, Debug)]
     struct Model {
         base: EntryId,
@@ -826,7 +826,7 @@ mod tests {
 
     #[test]
     #[ignore = "slow"]
-    fn whatever_is_done_to_a_log_it_is_a_list_of_entries() {
+    fn a_log_equals_a_list_of_entries_after_random_operations() {
         let (seeds, steps) = if cfg!(miri) { (1, 3) } else { (60, 60) };
         for seed in 0..seeds {
             let (mut log, mut term, mut number) = (Log::default(), 1, 0);
@@ -864,10 +864,10 @@ mod tests {
                     _ => {
                         let from = model.base.index.0 + 1 + chance(8, model.entries.len() as u64 + 2);
                         let (count, bytes) = (1 + chance(9, 40) as usize, chance(10, 40) as usize);
-                        let (batch, weight) = log.batch(Index(from), count, bytes);
+                        let (batch, size) = log.batch(Index(from), count, bytes);
                         let at = (from - model.base.index.0 - 1) as usize;
                         let expected = model.entries.get(at..).unwrap_or(&[]);
-                        assert_eq!(batch.bytes(), weight);
+                        assert_eq!(batch.bytes(), size);
                         assert!(batch.len() <= count && (batch.bytes() <= bytes || batch.len() == 1));
                         assert_eq!(batch.is_empty(), expected.is_empty());
                         assert!(batch.iter().eq(expected.iter().take(batch.len()).cloned()), "step {step}");
@@ -889,7 +889,7 @@ mod tests {
     impl ExtendInto<Entry> for Log {}
 
     #[test]
-    fn what_is_known_of_new_entries_ends_at_the_first_that_differs() {
+    fn known_entries_end_at_the_first_that_differs() {
         let own = log(&[1, 1, 2, 2, 3]);
         let known = |prev, term, count| own.known(Index(prev), &Entries::new(Term(term), vec![Payload::Noop; count]));
         assert_eq!([known(0, 1, 1), known(0, 1, 2), known(0, 1, 3), known(2, 2, 2), known(2, 2, 3)], [1, 2, 2, 2, 2]);
@@ -910,7 +910,7 @@ mod tests {
             for _ in 0..count / together {
                 log.push(Entries::new(Term(1), vec![payload.clone(); together]));
             }
-            // The counts of an Arc take two words.
+            // The reference counts of an `Arc` take 16 bytes.
             let of_run = |run: &Run| size_of::<Run>() + 16 + size_of_val(run.entries.payloads());
             let of_runs: usize = log.runs.iter().map(of_run).sum();
             assert!(of_runs <= 32 * log.len(), "{together} at a time: {} bytes an entry", of_runs / log.len());
@@ -918,7 +918,7 @@ mod tests {
     }
 
     #[test]
-    fn entries_are_sliced_without_end() {
+    fn entries_can_be_sliced_repeatedly() {
         let three = Entries::new(Term(1), vec![Payload::Noop; 3]);
         assert_eq!((three.clone().skip(1).len(), three.clone().take(2).len(), three.clone().take(9).len()), (2, 2, 3));
         assert_eq!((three.clone().skip(3), three.clone().take(0)), (Entries::NONE, Entries::NONE));

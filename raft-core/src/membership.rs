@@ -15,7 +15,7 @@ use crate::{
 };
 
 impl Server {
-    /// Begins a change of members. The entry that was appended for it, if one was.
+    /// Starts a membership change. Returns the first entry appended for it, if any.
     pub(crate) fn start_change(
         &mut self,
         now: Time,
@@ -29,8 +29,8 @@ impl Server {
             return Err(Rejected::TransferUnderWay { to: transfer.to });
         }
         let index = self.configurations.latest().0;
-        let under_way = index > self.commit_index || self.configuration.is_joint() || leading.catching_up.is_some();
-        if under_way && self.follows(Rule::OneChangeAtATime) {
+        let is_changing = index > self.commit_index || self.configuration.is_joint() || leading.catching_up.is_some();
+        if is_changing && self.follows(Rule::OneChangeAtATime) {
             return Err(Rejected::ChangeUnderWay { index });
         }
         let term = self.current_term;
@@ -52,7 +52,6 @@ impl Server {
         Ok(self.log.has(next).then_some(next))
     }
 
-    /// Leaves a joint configuration.
     pub(crate) fn leave_joint(&mut self, effects: &mut Effects) -> Result<EntryId, Rejected> {
         let Some(leading) = self.leading() else { return Err(Rejected::NotLeader { leader: self.leader() }) };
         if let Some(transfer) = leading.transfer {
@@ -70,8 +69,7 @@ impl Server {
             return Err(Rejected::NothingCommittedInTerm { term });
         }
         self.check_log_has_room(1)?;
-        let left = self.configuration.left();
-        let entry = self.append_configuration(left, effects);
+        let entry = self.append_configuration(self.configuration.without_old_voters(), effects);
         self.send_new_entries(effects);
         Ok(entry)
     }
@@ -94,59 +92,60 @@ impl Server {
         self.append_to_own_log(Payload::Configuration(Arc::new(configuration)), effects)
     }
 
-    /// Another configuration may be in force: looks which one is, and acts on it.
+    /// Updates the current configuration after a change of the log, and reports it if it differs.
     pub(crate) fn configuration_changed(&mut self, reason: NewConfiguration, effects: &mut Effects) {
         let before = self.configuration.clone();
-        let index = self.find_configuration_in_force();
+        let index = self.select_configuration();
         if self.configuration == before {
             return;
         }
         let members = Members::from(&*self.configuration);
         effects.emit(|| Event::ConfigurationInForce { index, members, reason });
-        self.keep_progress_of_members();
+        self.update_followers();
     }
 
-    /// The configuration in force is the latest of the log, committed or not (P§6).
-    pub(crate) fn find_configuration_in_force(&mut self) -> Index {
+    /// Selects the latest configuration in the log, committed or not (P§6), and returns its index.
+    pub(crate) fn select_configuration(&mut self) -> Index {
         let in_force = self.follows(Rule::ConfigurationInForceWhenAppended);
         let upto = if in_force { self.log.last_index() } else { self.commit_index };
-        // What is cut off is out of the list; with that rule broken it still counts.
+        // With this rule disabled, truncated configurations stay in the list and still count.
         let upto = if self.follows(Rule::ConfigurationUndoneWhenTruncated) { upto } else { Index::LIMIT };
         let (index, configuration) = self.configurations.at(upto);
         self.configuration = configuration.clone();
         index
     }
 
-    /// A leader keeps what it knows of those who are still members, and nothing of the others: a server that was removed
-    /// and is added again may have an empty disk.
-    pub(crate) fn keep_progress_of_members(&mut self) {
+    /// Gives a leader one progress record for each other member. It discards those of removed servers, which may return
+    /// with an empty disk.
+    pub(crate) fn update_followers(&mut self) {
         let own = self.id;
         let next_index = self.log.last_index().next();
         #[cfg(feature = "rule-switches")]
-        let (remembered, remembers) = (self.remembered.clone(), !self.follows(Rule::ProgressFreshOnReAdding));
+        let (stale_progress, keeps_stale) = (self.stale_progress.clone(), !self.follows(Rule::ProgressFreshOnReAdding));
         let members = self.configuration.members();
         let Some(leading) = self.leading_mut() else { return };
-        let known = core::mem::take(&mut leading.followers);
+        let previous = core::mem::take(&mut leading.followers);
         #[cfg(feature = "rule-switches")]
-        let gone = known.iter().filter(|follower| remembers && !members.contains(&follower.id)).cloned();
+        let removed = previous.iter().filter(|follower| keeps_stale && !members.contains(&follower.id)).cloned();
         #[cfg(feature = "rule-switches")]
-        let gone: Vec<Progress> = gone.collect();
+        let removed: Vec<Progress> = removed.collect();
         let fresh = |id| {
             #[cfg(feature = "rule-switches")]
-            if let Some(old) = remembered.iter().find(|old| old.id == id) {
+            if let Some(old) = stale_progress.iter().find(|old| old.id == id) {
                 let mut progress = Progress::fresh(id, next_index);
                 progress.match_index = old.match_index;
                 return progress;
             }
             Progress::fresh(id, next_index)
         };
-        let progress = |&id: &ServerId| known.iter().find(|known| known.id == id).cloned().unwrap_or_else(|| fresh(id));
+        let progress =
+            |&id: &ServerId| previous.iter().find(|progress| progress.id == id).cloned().unwrap_or_else(|| fresh(id));
         leading.followers = members.iter().filter(|&&id| id != own).map(progress).collect();
         #[cfg(feature = "rule-switches")]
-        self.remembered.extend(gone);
+        self.stale_progress.extend(removed);
     }
 
-    /// The commit index of this leader has risen: a change may be done, or its next step due.
+    /// Takes the next step of a membership change, once the latest configuration is committed.
     #[cfg_attr(not(target_family = "wasm"), inline(always))]
     pub(crate) fn continue_change(&mut self, now: Time, effects: &mut Effects) {
         let (index, _) = self.configurations.latest();
@@ -158,8 +157,7 @@ impl Server {
             self.finish_catch_up(now, effects);
         } else if self.configuration.is_joint() {
             if !self.configuration.stays_joint() {
-                let left = self.configuration.left();
-                self.append_configuration(left, effects);
+                self.append_configuration(self.configuration.without_old_voters(), effects);
                 self.send_new_entries(effects);
             }
         } else if !self.configuration.is_voter(self.id) {
@@ -171,7 +169,6 @@ impl Server {
         }
     }
 
-    /// One entry, at the end of the own log.
     pub(crate) fn append_to_own_log(&mut self, payload: Payload, effects: &mut Effects) -> EntryId {
         self.append_all_to_own_log(Entries::one(self.current_term, payload), effects)
     }

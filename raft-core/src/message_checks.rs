@@ -1,7 +1,7 @@
 //! Validation of incoming messages.
 //!
 //! Raft assumes that all servers follow the protocol, but real ones can be misconfigured, outdated or faulty. Their
-//! messages must cost no more than time, so each message is fully validated first. If no correct server could have sent
+//! messages must not damage this server, so each message is fully validated first. If no correct server could have sent
 //! it, it is rejected with the reason and changes nothing.
 
 use crate::{
@@ -19,7 +19,7 @@ impl Server {
             return Err(Rejected::FromItself);
         }
         within("term", term.0, Term::LIMIT.0)?;
-        if is_from_a_member(body) && !self.configuration.is_member(from) && !self.is_awaited_read_reply(message) {
+        if needs_member_as_sender(body) && !self.configuration.is_member(from) && !self.is_awaited_read_reply(message) {
             return Err(Rejected::UnknownSender { from });
         }
         match *body {
@@ -46,17 +46,12 @@ impl Server {
                     _ => Ok(()),
                 }
             }
-            // It names a round of an earlier leadership in a later term.
+            // The round belongs to an earlier term of this server, so it cannot be compared with the current round.
             Body::AppendEntriesReply { outcome: AppendOutcome::StaleTerm, round } => {
                 within("round", round.0, Round::LIMIT.0)
             }
             Body::AppendEntriesReply { outcome, round } => {
-                if outcome == AppendOutcome::StaleTerm {
-                    // The round is one of the older term, and nothing is made of it.
-                    within("round", round.0, Round::LIMIT.0)?;
-                } else {
-                    self.check_round(term, round)?;
-                }
+                self.check_round(term, round)?;
                 self.check_append_reply(term, outcome)
             }
             Body::InstallSnapshot {
@@ -79,7 +74,7 @@ impl Server {
                 within("offset", offset.saturating_add(data.len() as u64), Index::LIMIT.0)?;
                 within("round", round.0, Round::LIMIT.0)?;
                 self.check_leader(from, term)?;
-                self.check_snapshot_is_of_this_log(last_included, term)
+                self.check_snapshot_fits_log(last_included, term)
             }
             Body::InstallSnapshotReply { last_included_index, outcome, round } => {
                 self.check_round(term, round)?;
@@ -100,7 +95,7 @@ impl Server {
         self.leader() == Some(message.from) && self.forwarded.has_context(context)
     }
 
-    /// A round that this leader has not begun cannot be answered.
+    /// Rejects a reply to a round that this leader has not started.
     fn check_round(&self, term: Term, round: Round) -> Result<(), Rejected> {
         let begun = match self.leading() {
             Some(leading) if term == self.current_term => leading.round,
@@ -109,14 +104,14 @@ impl Server {
         within("round", round.0, begun.0)
     }
 
-    /// What is committed here is in every leader's log (P§5.4.3), so no snapshot can stand for anything else.
-    fn check_snapshot_is_of_this_log(&self, last_included: EntryId, term: Term) -> Result<(), Rejected> {
+    /// Rejects a snapshot that contradicts a committed entry. Every later leader has those entries (P§5.4.3).
+    fn check_snapshot_fits_log(&self, last_included: EntryId, term: Term) -> Result<(), Rejected> {
         let EntryId { index, term: included } = last_included;
         let differs = self.log.term_at(index).is_some_and(|own| own != included);
         if term >= self.current_term && index <= self.commit_index && differs {
             return Err(Rejected::WouldEraseCommitted { index, commit_index: self.commit_index });
         }
-        // Terms never fall along a log, so behind what is committed there is no older one.
+        // Terms in a log never decrease, so no entry after the commit index can have an older term.
         let after = self.log.term_at(self.commit_index).unwrap_or_default();
         if term >= self.current_term && index > self.commit_index && included < after {
             return Err(Rejected::TermFalls { index, found: included, after });
@@ -129,7 +124,7 @@ impl Server {
         if !self.is_leader() || term != self.current_term {
             return Ok(());
         }
-        // A leader only sends snapshots of what it has applied.
+        // A leader's snapshot covers only applied entries.
         if index > self.last_applied {
             return Err(Rejected::AckPastTheEnd { claimed: index, last: self.last_applied });
         }
@@ -142,7 +137,7 @@ impl Server {
         }
     }
 
-    /// A term has one leader (P§5.2).
+    /// Rejects a second leader in the current term (P§5.2).
     #[cfg_attr(not(target_family = "wasm"), inline(always))]
     fn check_leader(&self, from: ServerId, term: Term) -> Result<(), Rejected> {
         match self.leader() {
@@ -153,7 +148,7 @@ impl Server {
         }
     }
 
-    /// A leader has all committed entries (P§5.4.3), so no append of it can differ from one of them.
+    /// Rejects an append that differs from a committed entry. Every later leader has those entries (P§5.4.3).
     #[cfg_attr(not(target_family = "wasm"), inline(always))]
     fn check_nothing_committed_is_replaced(
         &self,
@@ -161,8 +156,8 @@ impl Server {
         entries: &Entries,
         term: Term,
     ) -> Result<(), Rejected> {
-        // Entries behind all that is committed replace none of it. An append of an older term is refused as a whole, and
-        // one whose prev does not match replaces nothing.
+        // These appends replace no committed entry: one that begins after the commit index, one from an older term, and
+        // one that fails the consistency check.
         if prev.index >= self.commit_index || term < self.current_term {
             return Ok(());
         }
@@ -170,7 +165,7 @@ impl Server {
         if prev.index >= base && !self.log.has(prev) {
             return Ok(());
         }
-        // Of what the snapshot stands for only the last entry's term is known.
+        // Among the compacted entries, only the term of the last one is known.
         if prev.index < base && prev.index.plus(entries.len() as u64) >= base && entries.term() != base_term {
             return Err(Rejected::WouldEraseCommitted { index: base, commit_index: self.commit_index });
         }
@@ -194,15 +189,16 @@ impl Server {
         };
         within("match_index", named.0, Index::LIMIT.0)?;
         if let Some((conflict_term, conflict_index)) = hint {
-            // A log that is too short ends before the entry; a term that conflicts starts at or before it.
-            let absurd = conflict_index == Index::ZERO
+            // The hint is the end of a short log or the start of the conflicting term. Both are at most
+            // `prev_log_index`.
+            let is_invalid = conflict_index == Index::ZERO
                 || conflict_index > named
                 || conflict_term.is_some_and(|conflict_term| conflict_term == Term::ZERO || conflict_term > term);
-            if absurd {
+            if is_invalid {
                 return Err(Rejected::AbsurdConflict { prev_log_index: named, conflict_index });
             }
         }
-        // Only a leader knows what it can have sent; to anyone else the reply says nothing anyway.
+        // Only the leader of this term can check the index against its log. Other servers ignore the reply.
         if term == self.current_term
             && self.is_leader()
             && named > self.log.last_index()
@@ -218,7 +214,7 @@ fn within(field: &'static str, found: u64, limit: u64) -> Result<(), Rejected> {
     if found > limit { Err(Rejected::OutOfRange { field, found, limit }) } else { Ok(()) }
 }
 
-/// An entry that a server in this term can have.
+/// Checks that a sender with this term can have the entry.
 fn check_entry_id(entry: EntryId, sender: Term) -> Result<(), Rejected> {
     within("log_index", entry.index.0, Index::LIMIT.0)?;
     if (entry.index == Index::ZERO) != (entry.term == Term::ZERO) {
@@ -230,7 +226,7 @@ fn check_entry_id(entry: EntryId, sender: Term) -> Result<(), Rejected> {
     Ok(())
 }
 
-/// Entries that can stand behind `prev` in the log of a leader of this term.
+/// Checks that these entries can follow `prev` in the log of a leader of term `sender`.
 #[cfg_attr(not(target_family = "wasm"), inline(always))]
 fn check_entries(prev: EntryId, entries: &Entries, sender: Term) -> Result<(), Rejected> {
     if entries.is_empty() {
@@ -244,19 +240,18 @@ fn check_entries(prev: EntryId, entries: &Entries, sender: Term) -> Result<(), R
     if found > sender {
         return Err(Rejected::EntryFromTheFuture { found, sender });
     }
-    let undecided =
+    let has_no_voters =
         |payload: &Payload| matches!(payload, Payload::Configuration(members) if members.voters().is_empty());
-    if entries.payloads().iter().any(undecided) {
+    if entries.payloads().iter().any(has_no_voters) {
         return Err(Rejected::ConfigurationWithoutVoters);
     }
     Ok(())
 }
 
-/// Whether only a server that this one has sent something, or that has a leader in it, sends such a message.
+/// Whether the sender must be in this server's configuration. This holds for replies and forwarded reads.
 ///
-/// The others may come from anyone: a server that is behind does not know who counts by now, and one that is to be added
-/// knows nobody (D§4.1).
-const fn is_from_a_member(body: &Body) -> bool {
+/// Other requests are accepted from any server, because a lagging or joining server does not know all members (D§4.1).
+const fn needs_member_as_sender(body: &Body) -> bool {
     matches!(
         body,
         Body::RequestVoteReply { .. }

@@ -22,14 +22,13 @@ pub struct LeaderState {
     pub catching_up: Option<CatchingUp>,
     /// The latest round of heartbeats.
     pub round: Round,
-    /// The reads that wait for an answer, and what answers them.
     pub(crate) reads: Reads,
     /// The size of the uncommitted commands of this term. It is counted only if it has a limit.
     pub(crate) uncommitted_bytes: Unhashed<usize>,
 }
 
 impl LeaderState {
-    pub(crate) fn place_of(&self, id: ServerId) -> Option<usize> {
+    pub(crate) fn position_of(&self, id: ServerId) -> Option<usize> {
         self.followers.iter().position(|follower| follower.id == id)
     }
 
@@ -51,9 +50,8 @@ pub struct Transfer {
     pub until: Time,
 }
 
-/// How many appends may be on their way to a follower after one of those that follow each other did not fit. With one, a
-/// follower that is far behind where messages overtake each other gains an append's entries with every round trip; with all,
-/// each conflict sends a whole window again.
+/// The number of appends in flight after a pipelined append was refused. With one, a lagging follower would gain only
+/// one append per round trip. Without a limit, each refusal would resend the whole window.
 const WINDOW_AFTER_CONFLICT: u32 = 8;
 
 /// A leader's record of one follower's log.
@@ -76,41 +74,44 @@ pub struct Progress {
     pub heard: bool,
     /// The latest round that the follower has replied to.
     pub round: Round,
-    /// How many appends may be on their way. Where they get lost or overtake each other, few are sent again at a time: each
-    /// of them may be answered by a conflict, and were all sent again at each, one window would bring forth many.
+    /// The maximum number of appends in flight. A refusal lowers it, and each acknowledgement raises it by one. On a
+    /// link that loses or reorders messages, each resent append can cause another refusal, so the traffic would
+    /// otherwise multiply.
     window: u32,
-    /// What is on its way, unacknowledged, oldest first: the last index of each append, and its bytes.
+    /// The last index and the size of each unacknowledged append, oldest first.
     in_flight: VecDeque<(Index, usize)>,
     bytes_in_flight: usize,
-    /// The snapshot that it is being sent. It is sent to its end, whatever the leader's latest is by then: where snapshots are
-    /// taken faster than they travel, none would ever arrive.
+    /// The snapshot in transfer. It is completed even if the leader takes a newer one: otherwise frequent snapshots
+    /// would restart a slow transfer forever.
     pub(crate) snapshot: Option<Snapshot>,
     pub(crate) sent_data: Unhashed<SentData>,
-    /// Whether it was sent a snapshot, and has not reached the usual tail since. See `tail.rs`.
+    /// Whether the leader keeps extra entries for this follower, which has not caught up since its snapshot. See
+    /// `tail.rs`.
     pub(crate) extends_tail: Unhashed<bool>,
     /// The time of the follower's latest acknowledgement. It is updated only while a change waits for learners.
     pub(crate) replied_at: Unhashed<Time>,
-    /// The time at which it last acknowledged new entries or snapshot bytes. Only catch-up reads it.
+    /// The time at which it last acknowledged new entries or snapshot bytes. It is current only while a change waits
+    /// for learners.
     pub(crate) advanced_at: Unhashed<Time>,
 }
 
-/// The probe or the snapshot chunks that a follower was sent. Only the heartbeat timer makes them count as lost.
+/// Tracks the probe or the snapshot chunks in flight to a follower. They count as lost after two heartbeat intervals.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct SentData {
-    /// The probe's last index, or the offset at which the window of chunks ends. Zero for a probe that heartbeats may
-    /// repeat, and for a chunk that travels alone.
+    /// The probe's last index, or the end offset of the sent chunks. Zero for a probe that heartbeats may repeat, and
+    /// while only one chunk is in flight.
     pub(crate) end: u64,
-    /// How often the heartbeat timer has fired since the latest data left, up to [`Self::TIMEOUTS`].
+    /// The number of heartbeat timeouts since the latest data was sent, up to [`Self::TIMEOUTS`].
     timeouts: u8,
     /// The round that the last of those timeouts started.
     round: Round,
 }
 
 impl SentData {
-    /// The first heartbeat may leave directly after the data, and overtake it.
+    /// One timeout proves nothing: that heartbeat can be sent directly after the data, and overtake it.
     const TIMEOUTS: u8 = 2;
 
-    /// Data that has just left.
+    /// Starts tracking data that was just sent.
     pub(crate) const fn up_to(end: u64) -> Self {
         Self { end, timeouts: 0, round: Round::ZERO }
     }
@@ -149,7 +150,7 @@ pub enum Flow {
 }
 
 impl Progress {
-    /// Nothing is known; the guess is that the log equals the leader's (P§5.3).
+    /// The progress of a follower whose log is unknown. The first probe starts at `next_index` (P§5.3).
     pub(crate) const fn fresh(id: ServerId, next_index: Index) -> Self {
         Self {
             id,
@@ -170,13 +171,13 @@ impl Progress {
         }
     }
 
-    /// Whether an append that did not fit, with this entry before its own, says what is not known yet.
-    pub(crate) fn is_conflict(&self, prev_log_index: Index) -> bool {
+    /// Whether the refusal of an append with this `prev_log_index` is new information, and not an outdated reply.
+    pub(crate) fn is_new_conflict(&self, prev_log_index: Index) -> bool {
         prev_log_index > self.match_index
             && match self.flow {
-                // A probe is answered once.
+                // Only the reply to the latest probe counts.
                 Flow::Probe { .. } => prev_log_index.next() == self.next_index,
-                // Of appends that follow each other, any may be the first that does not fit.
+                // Any append in flight can be the first that is refused.
                 Flow::Replicate => prev_log_index < self.next_index,
                 Flow::Snapshot { .. } => false,
             }
@@ -190,12 +191,12 @@ impl Progress {
         prev_log_index <= self.match_index && round > self.match_round.0 && !matches!(self.flow, Flow::Snapshot { .. })
     }
 
-    /// Goes back to where the logs may agree.
-    pub(crate) fn go_back(&mut self, next_index: Index) {
+    /// Switches to probing after a refusal.
+    pub(crate) fn probe_from(&mut self, next_index: Index) {
         if self.flow == Flow::Replicate {
             self.window = WINDOW_AFTER_CONFLICT;
         }
-        self.begin(Flow::Probe { asked: false }, next_index);
+        self.switch_to(Flow::Probe { asked: false }, next_index);
     }
 
     /// The number of unacknowledged entries in flight. Zero unless the mode is [`Flow::Replicate`].
@@ -207,7 +208,7 @@ impl Progress {
         }
     }
 
-    /// How many entries, and how many bytes, the next append may hold; none when nothing may be sent now.
+    /// The limits in entries and bytes for the next append, or `None` if none may be sent now.
     pub(crate) fn room(&self, last: Index, options: &Options) -> Option<(usize, usize)> {
         match self.flow {
             Flow::Snapshot { .. } | Flow::Probe { asked: true } => None,
@@ -217,18 +218,19 @@ impl Progress {
                 let entries = options.entries_in_flight_max.checked_sub(self.entries_in_flight())?;
                 let bytes = options.bytes_in_flight_max.checked_sub(self.bytes_in_flight)?;
                 let waiting = last.next().since(self.next_index) as usize;
-                // When more waits than there is room for, it goes in larger parts, not in driblets with every answer.
-                let driblet = entries < waiting && entries * 2 < options.entries_in_flight_max;
-                let room = entries > 0 && !driblet && (bytes > 0 || self.in_flight.is_empty());
+                // With a backlog, wait until half of the window is free. Otherwise each reply would trigger a tiny
+                // append.
+                let is_too_small = entries < waiting && entries * 2 < options.entries_in_flight_max;
+                let room = entries > 0 && !is_too_small && (bytes > 0 || self.in_flight.is_empty());
                 room.then(|| (entries.min(options.entries_per_append_max), bytes.min(options.bytes_per_append_max)))
             }
         }
     }
 
-    /// An append with so many entries, of so many bytes, leaves.
-    pub(crate) fn sent(&mut self, entries: usize, bytes: usize) {
+    /// Records that an append was sent.
+    pub(crate) fn record_sent(&mut self, entries: usize, bytes: usize) {
         match &mut self.flow {
-            // What was guessed stays guessed until it is answered.
+            // `next_index` is a guess, so it stays until the reply confirms it.
             Flow::Probe { asked } => *asked = true,
             Flow::Replicate if entries > 0 => {
                 self.next_index = self.next_index.plus(entries as u64);
@@ -240,9 +242,9 @@ impl Progress {
     }
 
     /// Records an acknowledgement that arrives in the leader's `current_round`. Returns whether `match_index` rose.
-    pub(crate) fn matches(&mut self, match_index: Index, current_round: Round) -> bool {
-        let news = match_index > self.match_index;
-        if news {
+    pub(crate) fn acknowledge(&mut self, match_index: Index, current_round: Round) -> bool {
+        let advanced = match_index > self.match_index;
+        if advanced {
             self.match_round.0 = current_round;
             self.window = self.window.saturating_add(1);
         }
@@ -254,11 +256,11 @@ impl Progress {
             self.bytes_in_flight -= bytes;
             self.in_flight.pop_front();
         }
-        news
+        advanced
     }
 
-    /// Changes how the follower is sent the log, beginning with this entry. What is on its way counts no longer.
-    pub(crate) fn begin(&mut self, flow: Flow, next_index: Index) {
+    /// Switches to this mode at `next_index`, and stops tracking the data in flight.
+    pub(crate) fn switch_to(&mut self, flow: Flow, next_index: Index) {
         self.flow = flow;
         self.next_index = next_index;
         self.in_flight.clear();

@@ -18,7 +18,7 @@ impl Server {
         self
     }
 
-    /// The size of the quorums that this server counts in its role, unless they are majorities.
+    /// The fixed quorum size for this server's role, or `None` if it counts majorities.
     pub(crate) fn quorum_size(&self) -> Option<usize> {
         let [commit, election] = self.quorum_sizes.0?;
         Some(if self.is_leader() { commit } else { election }.get().into())
@@ -32,7 +32,7 @@ impl Configuration {
         disabled.iter().fold(self.tally(is_there), |tally, &rule| self.without_rule(tally, rule))
     }
 
-    /// The same count for a server that does not follow a rule. Most rules do not affect it.
+    /// Adjusts a tally for a disabled rule. Most rules do not affect it.
     fn without_rule(&self, mut tally: Tally, rule: Rule) -> Tally {
         match rule {
             Rule::JointNeedsBothMajorities => tally.old = None,
@@ -44,7 +44,7 @@ impl Configuration {
 }
 
 impl Server {
-    /// How many of those who count are there, and how many are needed.
+    /// Counts the voters for which `is_there` returns true, taking disabled rules and fixed quorum sizes into account.
     pub(crate) fn tally(&self, is_there: impl Fn(ServerId) -> bool) -> Tally {
         let mut tally = self.configuration.tally(is_there);
         if !self.follows(Rule::JointNeedsBothMajorities) {
@@ -87,7 +87,7 @@ impl Server {
         !self.follows(Rule::RemovedLeaderCountsNot) && !self.configuration.is_voter(self.id)
     }
 
-    /// The largest number that a quorum has reached.
+    /// Like [`Configuration::reached_by_quorum`], taking disabled rules and fixed quorum sizes into account.
     pub(crate) fn reached_by_quorum(&self, reached: impl Fn(ServerId) -> u64) -> u64 {
         let voters = self.configuration.voters();
         #[cfg(feature = "quorum-sizes")]

@@ -53,7 +53,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn draws_are_what_they_have_always_been() {
+    fn draws_match_their_recorded_values() {
         // A changed draw would change every recorded run.
         assert_eq!(draw(&[]), 0x9e37_79b9_7f4a_7c15);
         const DRAWS: [u64; 3] = [17_782_338_546_857_308_674, 9_307_261_025_309_213_834, 18_031_672_716_684_953_657];

@@ -45,7 +45,7 @@ pub(crate) enum RoundCause {
     Request,
 }
 
-/// What a command counts towards [`Limits::uncommitted_bytes_max`].
+/// The size of a command for [`Limits::uncommitted_bytes_max`].
 fn counted_bytes(command: &Command) -> usize {
     command.bytes().len() + Limits::COMMAND_OVERHEAD_BYTES
 }
@@ -115,13 +115,13 @@ impl Server {
         }
     }
 
-    /// Whether so many entries may still be appended.
+    /// Checks that appending `count` entries stays within [`Index::LIMIT`].
     pub(crate) fn check_log_has_room(&self, count: u64) -> Result<(), Rejected> {
         let (found, limit) = (self.log.last_index().plus(count).0, Index::LIMIT.0);
         if found > limit { Err(Rejected::OutOfRange { field: "last_log_index", found, limit }) } else { Ok(()) }
     }
 
-    /// Entries at the end of the own log. The first of them.
+    /// Appends entries to the leader's log, and returns the id of the first.
     #[cfg_attr(not(target_family = "wasm"), inline(always))]
     pub(crate) fn append_all_to_own_log(&mut self, entries: Entries, effects: &mut Effects) -> EntryId {
         let first = EntryId { index: self.log.last_index().next(), term: entries.term() };
@@ -131,16 +131,16 @@ impl Server {
         first
     }
 
-    /// Sends every follower what it has not been sent, as far as its window allows.
+    /// Sends each follower its missing entries, as far as its window allows.
     #[cfg_attr(not(target_family = "wasm"), inline(always))]
     pub(crate) fn send_new_entries(&mut self, effects: &mut Effects) {
         let followers = self.leading().map_or(0, |leading| leading.followers.len());
-        for at in 0..followers {
-            self.send_appends(at, effects);
+        for position in 0..followers {
+            self.send_appends(position, effects);
         }
     }
 
-    /// Starts a round of heartbeats. They show that this leader is alive, and their replies show what has arrived.
+    /// Starts a round of heartbeats. They reset the followers' timers, and the replies reveal lost appends.
     pub(crate) fn send_heartbeats(&mut self, now: Time, cause: RoundCause, effects: &mut Effects) {
         let due = now.plus(self.options.heartbeat_us);
         let (leases, repeats_data) = (self.options.lease_reads, self.limits.0.heartbeats_repeat_data);
@@ -154,78 +154,80 @@ impl Server {
         if leases {
             leading.reads.record_round_start(round, now);
         }
-        for at in 0..followers {
-            self.send_heartbeat(at, cause, effects);
+        for position in 0..followers {
+            self.send_heartbeat(position, cause, effects);
         }
     }
 
-    fn send_heartbeat(&mut self, at: usize, cause: RoundCause, effects: &mut Effects) {
+    fn send_heartbeat(&mut self, position: usize, cause: RoundCause, effects: &mut Effects) {
         let repeats_data = self.limits.0.heartbeats_repeat_data;
         let Some(leading) = self.leading_mut() else { return };
-        let follower = &mut leading.followers[at];
+        let follower = &mut leading.followers[position];
         if cause == RoundCause::Timer {
             follower.sent_data.0.count_timeout(leading.round);
         }
         match &mut follower.flow {
             // The consistency check gives the same result without the entries.
-            Flow::Probe { .. } if follower.sent_data.0.end > 0 => drop(self.send_append(at, (0, 0), effects)),
+            Flow::Probe { .. } if follower.sent_data.0.end > 0 => drop(self.send_append(position, (0, 0), effects)),
             Flow::Probe { asked } => {
                 *asked = false;
-                self.send_appends(at, effects);
+                self.send_appends(position, effects);
             }
             Flow::Replicate => {
-                // Behind all that was sent: the answer says whether it has arrived.
-                self.send_appends(at, effects);
-                self.send_append(at, (0, 0), effects);
+                // The empty append follows all sent entries, so its consistency check fails if one of them was lost.
+                self.send_appends(position, effects);
+                self.send_append(position, (0, 0), effects);
             }
-            Flow::Snapshot { .. } if repeats_data => self.send_snapshot(at, effects),
+            Flow::Snapshot { .. } if repeats_data => self.send_snapshot(position, effects),
             // An empty chunk. The reply names the offset that the follower needs.
-            Flow::Snapshot { .. } => self.send_chunk(at, 0, 0, effects),
+            Flow::Snapshot { .. } => self.send_chunk(position, 0, 0, effects),
         }
     }
 
-    /// Sends a follower, by its place, one append after another as its window allows.
+    /// Sends appends to the follower at this position, until it has been sent all entries or its window is full.
     #[inline]
-    pub(crate) fn send_appends(&mut self, at: usize, effects: &mut Effects) {
-        while let Some(room) = self.room(at)
-            && self.send_append(at, room, effects)
+    pub(crate) fn send_appends(&mut self, position: usize, effects: &mut Effects) {
+        while let Some(room) = self.room(position)
+            && self.send_append(position, room, effects)
         {}
     }
 
-    /// How many entries and bytes the next append to a follower may hold, if one may be sent now.
+    /// The limits in entries and bytes for the follower's next append, or `None` if none may be sent now.
     #[cfg_attr(not(target_family = "wasm"), inline(always))]
-    fn room(&self, at: usize) -> Option<(usize, usize)> {
-        self.leading()?.followers[at].room(self.log.last_index(), &self.options)
+    fn room(&self, position: usize) -> Option<(usize, usize)> {
+        self.leading()?.followers[position].room(self.log.last_index(), &self.options)
     }
 
-    /// Sends one append with as many entries and bytes at most. False when the follower needs the snapshot instead.
+    /// Sends one append within these limits. If the entries are compacted, it sends the snapshot instead and returns
+    /// `false`.
     #[cfg_attr(not(target_family = "wasm"), inline(always))]
-    fn send_append(&mut self, at: usize, (entries, bytes): (usize, usize), effects: &mut Effects) -> bool {
+    fn send_append(&mut self, position: usize, (entries, bytes): (usize, usize), effects: &mut Effects) -> bool {
         let Role::Leader(leading) = &mut self.role else { return false };
         let round = leading.round;
-        let follower = &mut leading.followers[at];
+        let follower = &mut leading.followers[position];
         let (to, next) = (follower.id, follower.next_index);
         let prev_log_index = next.previous();
         let log = if next <= self.tail.0.last_index() { &mut self.tail.0 } else { &mut self.log };
-        // next_index is at most one past the end; but what comes before it may be gone.
+        // `next_index` is at most one past the end, so a missing term means that the previous entry is compacted.
         let Some(prev_log_term) = log.term_at(prev_log_index) else {
-            self.send_snapshot(at, effects);
+            self.send_snapshot(position, effects);
             return false;
         };
         let (entries, bytes) = log.batch(next, entries, bytes);
         if matches!(follower.flow, Flow::Probe { .. }) && bytes > 0 && !self.limits.0.heartbeats_repeat_data {
             follower.sent_data.0 = SentData::up_to(prev_log_index.plus(entries.len() as u64).0);
         }
-        follower.sent(entries.len(), bytes);
+        follower.record_sent(entries.len(), bytes);
         let leader_commit = self.commit_index;
         let body = Body::AppendEntries { prev_log_index, prev_log_term, entries, leader_commit, round };
         self.send_now(to, body, effects);
         true
     }
 
-    /// Whose answer this is, by place, if it is one to this leadership; it shows then that the follower still follows.
+    /// Records that a follower has replied, and returns its position. Returns `None` if the reply is not for this
+    /// term's leader.
     #[cfg_attr(not(target_family = "wasm"), inline(always))]
-    pub(crate) fn answered_by(
+    pub(crate) fn record_reply(
         &mut self,
         from: ServerId,
         reply_term: Term,
@@ -242,14 +244,14 @@ impl Server {
             effects.emit(|| Event::ReplyIgnored { from, reason: Ignored::NotLeader });
             return None;
         };
-        let at = leading.place_of(from)?;
-        let follower = &mut leading.followers[at];
+        let position = leading.position_of(from)?;
+        let follower = &mut leading.followers[position];
         follower.heard = true;
         follower.round = follower.round.max(if unique { round } else { leading.round });
-        Some(at)
+        Some(position)
     }
 
-    pub(crate) fn take_append_reply(
+    pub(crate) fn handle_append_reply(
         &mut self,
         now: Time,
         from: ServerId,
@@ -258,15 +260,15 @@ impl Server {
         round: Round,
         effects: &mut Effects,
     ) {
-        // It refuses an append of an older term of this server's; the term itself has been looked at before.
+        // This refuses an append from an earlier term. `receive` has already adopted the reply's term.
         if outcome == AppendOutcome::StaleTerm {
             return effects.emit(|| Event::ReplyIgnored { from, reason: Ignored::AnsweredAlready });
         }
-        let Some(at) = self.answered_by(from, reply_term, round, effects) else { return };
+        let Some(position) = self.record_reply(from, reply_term, round, effects) else { return };
         match outcome {
-            AppendOutcome::Success { match_index } => self.follower_matches(now, at, match_index, effects),
+            AppendOutcome::Success { match_index } => self.handle_match(now, position, match_index, effects),
             AppendOutcome::Conflict { prev_log_index, conflict_term, conflict_index } => {
-                self.follower_conflicts(at, prev_log_index, conflict_term, conflict_index, round, effects);
+                self.handle_conflict(position, prev_log_index, conflict_term, conflict_index, round, effects);
             }
             AppendOutcome::StaleTerm => {}
         }
@@ -274,50 +276,52 @@ impl Server {
     }
 
     #[cfg_attr(not(target_family = "wasm"), inline(always))]
-    pub(crate) fn follower_matches(&mut self, now: Time, at: usize, match_index: Index, effects: &mut Effects) {
+    pub(crate) fn handle_match(&mut self, now: Time, position: usize, match_index: Index, effects: &mut Effects) {
         let Some(leading) = self.leading_mut() else { return };
-        let follower = &mut leading.followers[at];
+        let follower = &mut leading.followers[position];
         let id = follower.id;
-        let news = follower.matches(match_index, leading.round);
+        let advanced = follower.acknowledge(match_index, leading.round);
         let (probe, was_replicating) = (follower.sent_data.0, follower.flow == Flow::Replicate);
         match follower.flow {
-            // A snapshot goes on being sent until what it stands for has come.
+            // The transfer continues until the follower has everything that the snapshot covers.
             Flow::Snapshot { last_included_index, .. } if follower.match_index < last_included_index => {}
-            // An answer from before the probe says nothing about it.
+            // This replies to an append from before the probe.
             Flow::Probe { .. } if match_index < follower.next_index.previous() => {}
             // The reply to a heartbeat: the probe's entries may still be in flight.
             Flow::Probe { .. } if match_index.0 < probe.end && !probe.is_overdue(follower.round) => {}
-            Flow::Probe { .. } | Flow::Snapshot { .. } => follower.begin(Flow::Replicate, follower.match_index.next()),
+            Flow::Probe { .. } | Flow::Snapshot { .. } => {
+                follower.switch_to(Flow::Replicate, follower.match_index.next())
+            }
             Flow::Replicate => {}
         }
         let commit_index_before = self.commit_index;
-        if news {
+        if advanced {
             effects.emit(|| Event::FollowerMatches { follower: id, match_index });
             if match_index > self.commit_index {
                 self.advance_commit(now, effects);
             }
         }
         if self.leading().is_some_and(|leading| leading.catching_up.is_some()) {
-            self.continue_catch_up(now, id, news, effects);
+            self.continue_catch_up(now, id, advanced, effects);
         }
-        // It may lead no more: its removal may just have been committed.
-        let Some(at) = self.leading().and_then(|leading| leading.place_of(id)) else { return };
+        // The commit may have changed the members, or completed this leader's own removal.
+        let Some(position) = self.leading().and_then(|leading| leading.position_of(id)) else { return };
         // An eager commit skips the followers that are probed or get a snapshot.
         let missed_commit = !was_replicating && self.commit_index == commit_index_before;
         if missed_commit && self.options.eager_commit && !self.limits.0.legacy {
-            self.send_commit_index(at, effects);
+            self.send_commit_index(position, effects);
         } else {
-            self.send_appends(at, effects);
+            self.send_appends(position, effects);
         }
-        if news && self.leading().is_some_and(|leading| leading.transfer.is_some()) {
-            self.go_on_with_transfer(effects);
+        if advanced && self.leading().is_some_and(|leading| leading.transfer.is_some()) {
+            self.continue_transfer(effects);
         }
     }
 
-    /// Goes back to where the logs may agree, skipping the whole conflicting term in one step (P§5.3, end).
-    fn follower_conflicts(
+    /// Lowers nextIndex after a refused append, skipping the whole conflicting term in one step (P§5.3, end).
+    fn handle_conflict(
         &mut self,
-        at: usize,
+        position: usize,
         prev_log_index: Index,
         conflict_term: Option<Term>,
         conflict_index: Index,
@@ -329,18 +333,18 @@ impl Server {
         let hint_is_no_match = self.follows(Rule::HintIsNoMatch);
         let may_repair = MATCH_INDEX_RULES.iter().all(|&rule| self.follows(rule));
         let Some(leading) = self.leading_mut() else { return };
-        let follower = &mut leading.followers[at];
+        let follower = &mut leading.followers[position];
         let (id, before) = (follower.id, follower.next_index);
         if may_repair && follower.needs_repair(prev_log_index, round) {
             // The disk may have changed anywhere, so no earlier acknowledgement counts towards a commit any more.
             let match_index_before = core::mem::replace(&mut follower.match_index, Index::ZERO);
             effects.emit(|| Event::FollowerLostEntries { follower: id, match_index_before });
-        } else if !follower.is_conflict(prev_log_index) {
+        } else if !follower.is_new_conflict(prev_log_index) {
             return effects.emit(|| Event::ReplyIgnored { from: id, reason: Ignored::AnsweredAlready });
         }
-        // A hint only ever moves back, and never behind what is known to match: whatever it says, this ends.
+        // Whatever the hint is, nextIndex falls and stays above matchIndex. The search therefore ends.
         let next_index = hint.min(prev_log_index).max(follower.match_index.next());
-        follower.go_back(next_index);
+        follower.probe_from(next_index);
         if !hint_is_no_match {
             follower.match_index = next_index.previous();
         }
@@ -351,20 +355,20 @@ impl Server {
             next_index_before: before,
             next_index,
         });
-        self.send_appends(at, effects);
+        self.send_appends(position, effects);
     }
 
     /// "If there exists an N such that N > commitIndex, a majority of matchIndex[i] >= N, and log[N].term == currentTerm:
     /// set commitIndex = N" (Fig. 2).
     pub(crate) fn advance_commit(&mut self, now: Time, effects: &mut Effects) {
         let Role::Leader(leading) = &self.role else { return };
-        // The leader counts itself with what it has made durable (D§10.2.1).
+        // The leader's own copy counts only as far as it is durable (D§10.2.1).
         let own = (self.id, self.durable_index());
         let match_index = |id: ServerId| {
             if id == own.0 {
                 return own.1.0;
             }
-            leading.followers.iter().find(|follower| follower.id == id).map_or(0, |follower| follower.match_index.0)
+            leading.follower(id).map_or(0, |follower| follower.match_index.0)
         };
         let reached = Index(self.reached_by_quorum(match_index)).min(self.log.last_index());
         if reached <= self.commit_index {
@@ -382,24 +386,24 @@ impl Server {
         self.commit(reached, || CommitReason::QuorumHolds { holders }, effects);
         self.assign_read_index(now, effects);
         if self.options.eager_commit {
-            for at in 0..self.leading().map_or(0, |leading| leading.followers.len()) {
-                self.send_commit_index(at, effects);
+            for position in 0..self.leading().map_or(0, |leading| leading.followers.len()) {
+                self.send_commit_index(position, effects);
             }
         }
         self.continue_change(now, effects);
     }
 
     /// Sends a follower its missing entries. If all are sent then, an empty append follows with the commit index.
-    fn send_commit_index(&mut self, at: usize, effects: &mut Effects) {
-        self.send_appends(at, effects);
-        let Some(follower) = self.leading().map(|leading| &leading.followers[at]) else { return };
+    fn send_commit_index(&mut self, position: usize, effects: &mut Effects) {
+        self.send_appends(position, effects);
+        let Some(follower) = self.leading().map(|leading| &leading.followers[position]) else { return };
         if follower.flow == Flow::Replicate && follower.next_index > self.log.last_index() {
-            self.send_append(at, (0, 0), effects);
+            self.send_append(position, (0, 0), effects);
         }
     }
 }
 
-/// What an append carries, and whose it is.
+/// An AppendEntries request, with its sender.
 pub(crate) struct Append {
     pub(crate) leader: ServerId,
     pub(crate) leader_term: Term,
@@ -411,7 +415,7 @@ pub(crate) struct Append {
 
 /// The follower's side.
 impl Server {
-    pub(crate) fn answer_append(&mut self, now: Time, append: Append, effects: &mut Effects) {
+    pub(crate) fn handle_append(&mut self, now: Time, append: Append, effects: &mut Effects) {
         let Append { leader, leader_term, prev, round, .. } = append;
         if leader_term < self.current_term && self.follows(Rule::OldTermAppendRefused) {
             let reason = AppendRefusal::OlderTerm { leader_term, current_term: self.current_term };
@@ -438,9 +442,9 @@ impl Server {
         }
     }
 
-    /// The consistency check: the log must hold the entry before the new ones, from the same term (P§5.3).
+    /// The consistency check: the log must contain the entry before the new ones, with the same term (P§5.3).
     fn find_conflict(&self, prev: EntryId) -> Option<(AppendRefusal, AppendOutcome)> {
-        // What a snapshot stands for is committed, and the same in the log of any leader (P§7).
+        // Entries that a snapshot covers are committed, so every later leader has them too (P§7).
         if prev.index < self.log.base().index || !self.follows(Rule::PreviousEntryChecked) {
             return None;
         }
@@ -468,8 +472,9 @@ impl Server {
         let match_index = prev.index.plus(carried as u64);
         let known = self.log.known(prev.index, &entries);
         let first_new = prev.index.plus(known as u64).next();
-        // "If an existing entry conflicts with a new one (same index but different terms), delete the existing entry and
-        // all that follow it" (Fig. 2). Only then: the append may be old, and the log have grown since.
+        // "If an existing entry conflicts with a new one (same index but different terms), delete the existing entry
+        // and all that follow it" (Fig. 2). Nothing is deleted otherwise: a delayed append must not remove newer
+        // entries.
         let conflicts = known < carried || !self.follows(Rule::TruncateOnlyOnConflict);
         if conflicts
             && first_new <= self.log.last_index()
@@ -484,12 +489,12 @@ impl Server {
         self.push_entries(entries.skip(known), effects);
         let appended = carried - known;
         effects.emit(|| Event::AppendAccepted { leader, prev, carried, appended, match_index });
-        // What lies behind the entries of this append may be someone else's, and the leader's commit says nothing of it.
+        // Entries after those of this append may come from another leader, so `leader_commit` does not apply to them.
         let verified = if self.follows(Rule::CommitOnlyWhatWasVerified) { match_index } else { self.log.last_index() };
         let reason = || CommitReason::LeaderCommitted { leader_commit, verified };
         self.commit(leader_commit.min(verified), reason, effects);
-        let names_what_was_reached = self.follows(Rule::AckNamesWhatAppendReached);
-        let match_index = if names_what_was_reached { match_index } else { self.log.last_index() };
+        let acknowledges_this_append = self.follows(Rule::AckNamesWhatAppendReached);
+        let match_index = if acknowledges_this_append { match_index } else { self.log.last_index() };
         AppendOutcome::Success { match_index }
     }
 }

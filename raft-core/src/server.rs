@@ -4,7 +4,7 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 use crate::configuration::Configurations;
-use crate::pending::{Arriving, Saves};
+use crate::pending::{IncomingSnapshot, Saves};
 use crate::progress::LeaderState;
 #[cfg(feature = "rule-switches")]
 use crate::progress::Progress;
@@ -14,7 +14,7 @@ use crate::types::Unhashed;
 use crate::{Configuration, Index, Limits, Log, Options, Rule, SaveNumber, ServerId, Snapshot, Term, Time};
 
 /// A server's role, with the state of that role.
-#[allow(clippy::large_enum_variant)] // There is one in each server, and the largest is the one that works.
+#[allow(clippy::large_enum_variant)] // A server has only one, and a box would slow down the leader.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Role {
     /// Replies to leaders and candidates.
@@ -77,7 +77,7 @@ pub struct Server {
     pub(crate) current_term: Term,
     pub(crate) voted_for: Option<ServerId>,
     pub(crate) log: Log,
-    /// What stands for the log before its first entry (P§7).
+    /// Covers the log before its first entry (P§7).
     pub(crate) snapshot: Option<Snapshot>,
     /// The last compacted entries ([`Limits::tail_entries`]). It ends where `log` begins, or at index 0.
     pub(crate) tail: Unhashed<Log>,
@@ -88,25 +88,24 @@ pub struct Server {
     pub(crate) role: Role,
     pub(crate) votes: Votes,
 
-    /// The one in force: the latest of the log.
+    /// The current configuration: the latest one in the log.
     pub(crate) configuration: Arc<Configuration>,
     pub(crate) configurations: Configurations,
 
-    /// When the election timer was set.
+    /// The time of the election timer's last reset.
     pub(crate) timer_started: Time,
-    /// What all draws of this server's election timeouts have in common.
-    pub(crate) timeouts: u64,
-    /// How often the timer was set anew: the rest of the address at which its timeout is drawn.
+    /// The seed of this server's election timeouts.
+    pub(crate) timeout_seed: u64,
+    /// The number of timer resets. With `timeout_seed`, it determines the current timeout.
     pub(crate) timer_resets: u64,
-    /// When a leader, of whichever term, was last heard from; at first, when this server started.
+    /// The time of the last contact with a leader of any term, or else of this server's start.
     pub(crate) last_contact: Time,
     pub(crate) saves: Saves,
-    /// The snapshot that is being received.
-    pub(crate) arriving: Option<Arriving>,
+    pub(crate) incoming_snapshot: Option<IncomingSnapshot>,
     pub(crate) forwarded: ForwardedReads,
-    /// What broken rules remember of other servers' logs.
+    /// Outdated progress of followers, which is reused when a rule that resets it is disabled.
     #[cfg(feature = "rule-switches")]
-    pub(crate) remembered: Vec<Progress>,
+    pub(crate) stale_progress: Vec<Progress>,
     /// The sizes of the quorums that commit and that elect, in place of majorities.
     #[cfg(feature = "quorum-sizes")]
     pub(crate) quorum_sizes: Unhashed<Option<[core::num::NonZeroU8; 2]>>,
@@ -260,11 +259,10 @@ impl Server {
         }
     }
 
-    /// The election timer as it was set last. Its timeout is drawn when someone looks: a follower sets its timer anew with
-    /// every append, and most of them are never looked at.
+    /// The election timer. Its timeout is drawn on demand, because a follower resets the timer with every append.
     pub(crate) fn timer(&self) -> ElectionTimer {
         let Options { election_timeout_us_min: min, election_timeout_us_max: max, .. } = self.options;
-        let timeout = scaled(min, max, draw_on(self.timeouts, self.timer_resets));
+        let timeout = scaled(min, max, draw_on(self.timeout_seed, self.timer_resets));
         ElectionTimer { started: self.timer_started, deadline: self.timer_started.plus(timeout) }
     }
 }

@@ -8,7 +8,7 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 use crate::event::{AppendRefusal, Ignored, NewConfiguration};
-use crate::pending::{Arriving, Chunk};
+use crate::pending::{Chunk, IncomingSnapshot};
 use crate::progress::{Flow, SentData};
 use crate::types::Unhashed;
 use crate::{
@@ -16,8 +16,8 @@ use crate::{
     ServerId, Snapshot, SnapshotOutcome, Term, Time,
 };
 
-/// What an InstallSnapshot carries.
-pub(crate) struct Part {
+/// The fields of an InstallSnapshot request.
+pub(crate) struct SnapshotRequest {
     pub(crate) last_included: EntryId,
     pub(crate) configuration: Arc<Configuration>,
     pub(crate) offset: u64,
@@ -26,19 +26,20 @@ pub(crate) struct Part {
     pub(crate) round: Round,
 }
 
-/// The leader's side, and every server's own snapshots.
+/// Compaction on any server, and the leader's side of a transfer.
 impl Server {
-    /// The state machine's state stands for the log from now on.
+    /// Replaces the log up to `upto` with a snapshot of the state machine.
     pub(crate) fn compact(&mut self, upto: Index, data: Arc<[u8]>, effects: &mut Effects) -> Result<(), Rejected> {
         let before = self.log.base().index;
         if upto <= before || upto > self.last_applied {
             return Err(Rejected::CannotCompact { upto, snapshot: before, applied: self.last_applied });
         }
-        // What is applied and is not in the snapshot before is there.
+        // The entry is applied and not yet compacted, so the log has it.
         let Some(term) = self.log.term_at(upto) else { return Ok(()) };
         let last_included = EntryId { index: upto, term };
         let configuration = self.configurations.at(upto).1.clone();
-        // A server that joins applies what comes before the entry that adds it, and does not know the members of then.
+        // A joining server does not know the initial configuration, so it has none for the entries before the first
+        // change.
         if configuration.voters().is_empty() {
             return Err(Rejected::ConfigurationWithoutVoters);
         }
@@ -52,29 +53,29 @@ impl Server {
     }
 
     /// Starts a transfer to the follower at this position, or sends its first unacknowledged chunk.
-    pub(crate) fn send_snapshot(&mut self, at: usize, effects: &mut Effects) {
+    pub(crate) fn send_snapshot(&mut self, position: usize, effects: &mut Effects) {
         let (Role::Leader(leading), Some(latest)) = (&mut self.role, &self.snapshot) else { return };
-        let Some(follower) = leading.followers.get_mut(at) else { return };
+        let Some(follower) = leading.followers.get_mut(position) else { return };
         let (snapshot, offset) = match (follower.flow, follower.snapshot.take()) {
-            (Flow::Snapshot { offset, .. }, Some(under_way)) => (under_way, offset),
+            (Flow::Snapshot { offset, .. }, Some(in_transfer)) => (in_transfer, offset),
             _ => (latest.clone(), 0),
         };
         let last_included_index = snapshot.last_included.index;
-        follower.begin(Flow::Snapshot { last_included_index, offset }, last_included_index.next());
+        follower.switch_to(Flow::Snapshot { last_included_index, offset }, last_included_index.next());
         follower.snapshot = Some(snapshot);
         follower.extends_tail.0 = true;
-        self.send_chunk(at, offset, self.options.snapshot_chunk_bytes, effects);
+        self.send_chunk(position, offset, self.options.snapshot_chunk_bytes, effects);
     }
 
     /// Fills the window after a reply has asked for `offset`.
-    fn send_next_chunks(&mut self, at: usize, offset: u64, effects: &mut Effects) {
+    fn send_next_chunks(&mut self, position: usize, offset: u64, effects: &mut Effects) {
         let (chunk, ahead) = (self.options.snapshot_chunk_bytes, u64::from(self.limits.0.snapshot_chunks_ahead));
         // The first chunk travels alone, because the follower may be down or may not need the snapshot any more.
         if offset == 0 || ahead == 0 {
-            return self.send_snapshot(at, effects);
+            return self.send_snapshot(position, effects);
         }
         let Some(leading) = self.leading_mut() else { return };
-        let follower = &mut leading.followers[at];
+        let follower = &mut leading.followers[position];
         let Some(snapshot) = &follower.snapshot else { return };
         let mut next = follower.sent_data.0.end.max(offset);
         let end = offset.saturating_add((ahead + 1) * chunk as u64).min(snapshot.data.len() as u64);
@@ -82,29 +83,35 @@ impl Server {
             follower.sent_data.0 = SentData::up_to(end);
         }
         while next < end {
-            self.send_chunk(at, next, chunk, effects);
+            self.send_chunk(position, next, chunk, effects);
             next += chunk as u64;
         }
     }
 
     /// Sends at most `bytes_max` bytes of the follower's snapshot. With zero, the message is a heartbeat.
-    pub(crate) fn send_chunk(&mut self, at: usize, from: u64, bytes_max: usize, effects: &mut Effects) {
+    pub(crate) fn send_chunk(&mut self, position: usize, from: u64, bytes_max: usize, effects: &mut Effects) {
         let Some(leading) = self.leading() else { return };
-        let (follower, round) = (&leading.followers[at], leading.round);
+        let (follower, round) = (&leading.followers[position], leading.round);
         let Some(Snapshot { last_included, configuration, data }) = follower.snapshot.clone() else { return };
-        let part = data.get(from as usize..).unwrap_or(&[]);
-        let part = &part[..part.len().min(bytes_max)];
-        let done = from as usize + part.len() == data.len();
+        let chunk = data.get(from as usize..).unwrap_or(&[]);
+        let chunk = &chunk[..chunk.len().min(bytes_max)];
+        let done = from as usize + chunk.len() == data.len();
         let to = follower.id;
         if bytes_max > 0 {
-            effects.emit(|| Event::SnapshotSent { follower: to, last_included, offset: from, bytes: part.len(), done });
+            effects.emit(|| Event::SnapshotSent {
+                follower: to,
+                last_included,
+                offset: from,
+                bytes: chunk.len(),
+                done,
+            });
         }
         let body = Body::InstallSnapshot {
             last_included_index: last_included.index,
             last_included_term: last_included.term,
             configuration,
             offset: from,
-            data: part.into(),
+            data: chunk.into(),
             done,
             round,
         };
@@ -112,7 +119,7 @@ impl Server {
     }
 
     #[allow(clippy::too_many_arguments)] // They are the fields of one message.
-    pub(crate) fn take_snapshot_reply(
+    pub(crate) fn handle_snapshot_reply(
         &mut self,
         now: Time,
         from: ServerId,
@@ -122,12 +129,12 @@ impl Server {
         round: Round,
         effects: &mut Effects,
     ) {
-        let Some(at) = self.answered_by(from, reply_term, round, effects) else { return };
+        let Some(position) = self.record_reply(from, reply_term, round, effects) else { return };
         match outcome {
-            SnapshotOutcome::Installed => self.follower_matches(now, at, last_included_index, effects),
+            SnapshotOutcome::Installed => self.handle_match(now, position, last_included_index, effects),
             SnapshotOutcome::Wants { offset } => {
-                if self.take_offset(now, at, last_included_index, offset, round) {
-                    self.send_next_chunks(at, offset, effects);
+                if self.record_offset(now, position, last_included_index, offset, round) {
+                    self.send_next_chunks(position, offset, effects);
                 } else {
                     effects.emit(|| Event::ReplyIgnored { from, reason: Ignored::AnsweredAlready });
                 }
@@ -137,12 +144,13 @@ impl Server {
     }
 
     /// Records the offset that a reply of `round` asks for. Returns whether it shows progress or lost chunks.
-    fn take_offset(&mut self, now: Time, at: usize, snapshot_index: Index, offset: u64, round: Round) -> bool {
+    fn record_offset(&mut self, now: Time, position: usize, snapshot_index: Index, offset: u64, round: Round) -> bool {
         let repeats_data = self.limits.0.heartbeats_repeat_data;
         let Some(leading) = self.leading_mut() else { return false };
-        let follower = &mut leading.followers[at];
+        let follower = &mut leading.followers[position];
         let Flow::Snapshot { last_included_index, offset: acknowledged } = &mut follower.flow else { return false };
-        // Where heartbeats repeat chunks, only a restart of the follower needs a repair.
+        // If heartbeats repeat chunks, they repair every loss except that of a restarted follower, which asks for
+        // offset zero.
         let is_lost =
             if repeats_data { offset == 0 && *acknowledged > 0 } else { follower.sent_data.0.is_overdue(round) };
         if *last_included_index != snapshot_index || (offset <= *acknowledged && !is_lost) {
@@ -165,15 +173,15 @@ impl Server {
 
 /// The follower's side.
 impl Server {
-    pub(crate) fn answer_snapshot(
+    pub(crate) fn handle_snapshot(
         &mut self,
         now: Time,
         leader: ServerId,
         leader_term: Term,
-        part: Part,
+        request: SnapshotRequest,
         effects: &mut Effects,
     ) {
-        let round = part.round;
+        let round = request.round;
         if leader_term < self.current_term {
             let reason = AppendRefusal::OlderTerm { leader_term, current_term: self.current_term };
             effects.emit(|| Event::AppendRefused { leader, reason });
@@ -181,45 +189,47 @@ impl Server {
             return self.send_when_saved(leader, body, effects);
         }
         self.follow(now, leader, effects);
-        let (last_included, commit_index) = (part.last_included, self.commit_index);
+        let (last_included, commit_index) = (request.last_included, self.commit_index);
         let outcome = if last_included.index <= commit_index && self.follows(Rule::OlderSnapshotIgnored) {
             effects.emit(|| Event::SnapshotIgnored { leader, last_included, commit_index });
-            if self.arriving.as_ref().is_some_and(|arriving| arriving.last_included.index <= commit_index) {
-                self.arriving = None;
+            if self.incoming_snapshot.as_ref().is_some_and(|incoming| incoming.last_included.index <= commit_index) {
+                self.incoming_snapshot = None;
             }
             SnapshotOutcome::Installed
         } else {
-            self.take_part(leader, part, effects)
+            self.receive_chunk(leader, request, effects)
         };
         let last_included_index = last_included.index;
         let body = Body::InstallSnapshotReply { last_included_index, outcome, round };
         self.send_when_saved(leader, body, effects);
     }
 
-    fn take_part(&mut self, leader: ServerId, part: Part, effects: &mut Effects) -> SnapshotOutcome {
-        let Part { last_included, configuration, offset, data, done, round: _ } = part;
+    fn receive_chunk(&mut self, leader: ServerId, request: SnapshotRequest, effects: &mut Effects) -> SnapshotOutcome {
+        let SnapshotRequest { last_included, configuration, offset, data, done, round: _ } = request;
         let term = self.current_term;
-        let same = |arriving: &Arriving| arriving.term == term && arriving.last_included == last_included;
-        let newer = |arriving: &Arriving| arriving.term == term && arriving.last_included.index > last_included.index;
-        if self.arriving.as_ref().is_some_and(newer) {
-            // A late part: the leader has gone on to the newer snapshot.
+        let same = |incoming: &IncomingSnapshot| incoming.term == term && incoming.last_included == last_included;
+        let newer =
+            |incoming: &IncomingSnapshot| incoming.term == term && incoming.last_included.index > last_included.index;
+        if self.incoming_snapshot.as_ref().is_some_and(newer) {
+            // This chunk is delayed: the leader has since started a newer snapshot.
             effects.emit(|| Event::SnapshotPartTaken { leader, last_included, upto: 0, was_next: false });
             return SnapshotOutcome::Wants { offset: 0 };
         }
-        if !self.arriving.as_ref().is_some_and(same) {
-            self.arriving = Some(Arriving { term, last_included, data: Vec::new(), early: Unhashed::default() });
+        if !self.incoming_snapshot.as_ref().is_some_and(same) {
+            self.incoming_snapshot =
+                Some(IncomingSnapshot { term, last_included, data: Vec::new(), early: Unhashed::default() });
         }
-        let Some(arriving) = &mut self.arriving else { return SnapshotOutcome::Wants { offset: 0 } };
-        let was_next = offset == arriving.data.len() as u64;
+        let Some(incoming) = &mut self.incoming_snapshot else { return SnapshotOutcome::Wants { offset: 0 } };
+        let was_next = offset == incoming.data.len() as u64;
         let (ahead, chunk_bytes) = (self.limits.0.snapshot_chunks_ahead, self.options.snapshot_chunk_bytes);
-        let is_complete = arriving.add(Chunk { offset, data, done }, ahead, chunk_bytes);
-        let upto = arriving.data.len() as u64;
+        let is_complete = incoming.add(Chunk { offset, data, done }, ahead, chunk_bytes);
+        let upto = incoming.data.len() as u64;
         effects.emit(|| Event::SnapshotPartTaken { leader, last_included, upto, was_next });
         if !is_complete {
             return SnapshotOutcome::Wants { offset: upto };
         }
-        let data = core::mem::take(&mut arriving.data);
-        self.arriving = None;
+        let data = core::mem::take(&mut incoming.data);
+        self.incoming_snapshot = None;
         self.install(leader, Snapshot { last_included, configuration, data: data.into() }, effects);
         SnapshotOutcome::Installed
     }
@@ -229,18 +239,18 @@ impl Server {
     /// configuration)" (Fig. 13).
     fn install(&mut self, leader: ServerId, snapshot: Snapshot, effects: &mut Effects) {
         let last_included = snapshot.last_included;
-        let held = self.log.has(last_included) || !self.follows(Rule::SnapshotEdgeChecked);
+        let keeps_later_entries = self.log.has(last_included) || !self.follows(Rule::SnapshotEdgeChecked);
         let configuration = if self.follows(Rule::SnapshotCarriesConfiguration) {
             snapshot.configuration.clone()
         } else {
             self.configurations.latest().1.clone()
         };
-        let keep_upto = if held { last_included.index } else { Index::LIMIT };
-        self.configurations.rest_on(configuration.clone(), keep_upto);
+        let discard_upto = if keeps_later_entries { last_included.index } else { Index::LIMIT };
+        self.configurations.replace_base(configuration.clone(), discard_upto);
         self.snapshot = Some(Snapshot { configuration, ..snapshot.clone() });
         #[cfg(feature = "rule-switches")]
         if last_included.index < self.log.base().index {
-            // Only with a broken rule: back to an older state.
+            // With `OlderSnapshotIgnored` disabled, an old snapshot takes the server back to an earlier state.
             self.log = crate::Log::after(EntryId::START);
         }
         self.snapshot_changed(last_included, effects);

@@ -53,9 +53,9 @@ impl Server {
     /// let ids = [1, 2, 3].map(ServerId);
     /// let log = [Entry::command(Term(1), "x=1"), Entry::command(Term(2), "x=2")].into_iter().collect();
     /// let disk = Durable { current_term: Term(2), voted_for: Some(ids[0]), log, ..Durable::default() };
-    /// let standing = StartState { commit_index: Index(1), role: StartRole::Leader };
+    /// let state = StartState { commit_index: Index(1), role: StartRole::Leader };
     /// let members = Configuration::of_voters(ids)?;
-    /// let leader = Server::start_as(ids[0], members, Options::default(), disk, standing, Time(0))?;
+    /// let leader = Server::start_as(ids[0], members, Options::default(), disk, state, Time(0))?;
     /// assert!(leader.is_leader() && leader.commit_index() == Index(1) && leader.log().last_index() == Index(2));
     /// # Ok::<(), Box<dyn std::error::Error>>(())
     /// ```
@@ -67,11 +67,11 @@ impl Server {
         configuration: Configuration,
         options: Options,
         durable: Durable,
-        standing: StartState,
+        state: StartState,
         now: Time,
     ) -> Result<Self, InvalidStart> {
         let mut server = Self::start(id, configuration, options, durable, now)?;
-        server.stand(standing, now).map_err(InvalidStart::Standing)?;
+        server.apply_start_state(state, now).map_err(InvalidStart::Standing)?;
         Ok(server)
     }
 
@@ -82,17 +82,21 @@ impl Server {
     /// When the state contradicts the server's disk or configuration.
     #[cfg(feature = "rule-switches")]
     pub fn with_start_state(mut self, state: StartState, now: Time) -> Result<Self, InvalidStart> {
-        self.stand(state, now).map_err(InvalidStart::Standing)?;
+        self.apply_start_state(state, now).map_err(InvalidStart::Standing)?;
         Ok(self)
     }
 
-    fn stand(&mut self, StartState { commit_index, role }: StartState, now: Time) -> Result<(), InvalidStartState> {
+    fn apply_start_state(
+        &mut self,
+        StartState { commit_index, role }: StartState,
+        now: Time,
+    ) -> Result<(), InvalidStartState> {
         let (at_least, at_most) = (self.commit_index, self.log.last_index());
         if commit_index < at_least || commit_index > at_most {
             return Err(InvalidStartState::CommitIndex { found: commit_index, at_least, at_most });
         }
         (self.commit_index, self.last_applied) = (commit_index, commit_index);
-        self.find_configuration_in_force();
+        self.select_configuration();
         match role {
             StartRole::Follower { leader } => {
                 if let Some(leader) = leader.filter(|&leader| leader == self.id || self.current_term == Term::ZERO) {
@@ -101,7 +105,7 @@ impl Server {
                 self.role = Role::Follower { leader, heard_at: now };
             }
             StartRole::Candidate { votes } => {
-                self.check_has_stood()?;
+                self.check_could_campaign()?;
                 let mut granted: Vec<ServerId> =
                     self.configuration.is_voter(self.id).then_some(self.id).into_iter().collect();
                 for from in votes {
@@ -116,19 +120,19 @@ impl Server {
                     return Err(InvalidStartState::VotesEnough);
                 }
                 self.votes = Votes { granted, refused: Vec::new() };
-                // Its own vote is counted, so no save has to be waited for.
+                // Its own vote is already counted, so it waits for no save.
                 self.role = Role::Candidate { own_vote: SaveNumber::ZERO };
             }
             StartRole::Leader => {
-                self.check_has_stood()?;
-                self.begin_to_lead(now);
+                self.check_could_campaign()?;
+                self.enter_leader_role(now);
             }
         }
         Ok(())
     }
 
-    /// Whether it can have asked for votes in its current term.
-    fn check_has_stood(&self) -> Result<(), InvalidStartState> {
+    /// Checks that this server can have started an election in its current term.
+    fn check_could_campaign(&self) -> Result<(), InvalidStartState> {
         if self.voted_for != Some(self.id) {
             return Err(InvalidStartState::VotedForAnother { voted_for: self.voted_for });
         }

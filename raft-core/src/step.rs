@@ -10,7 +10,7 @@ use crate::random::draw;
 use crate::read_queues::ForwardedReads;
 use crate::replication::{Append, RoundCause};
 use crate::server::{Role, Server, Votes};
-use crate::snapshots::Part;
+use crate::snapshots::SnapshotRequest;
 use crate::types::Unhashed;
 use crate::{
     Body, Configuration, Durable, Effect, Effects, EntryId, Event, Index, Input, InvalidStart, Limits, Message,
@@ -66,7 +66,7 @@ impl Server {
         options.check().map_err(InvalidStart::Options)?;
         durable.check()?;
         let Durable { current_term, voted_for, snapshot, mut log } = durable;
-        // Save numbers begin anew, also for a caller that builds a `Durable` from a copy of this log.
+        // Save numbers restart at 1. A caller may later build a `Durable` from a copy of this log, at any number.
         log.replay = Replay::default();
         let base = snapshot.as_ref().map_or_else(|| Arc::new(configuration), |snapshot| snapshot.configuration.clone());
         let mut configurations = Configurations::starting_with(base);
@@ -75,7 +75,7 @@ impl Server {
                 configurations.push(index, configuration.clone());
             }
         }
-        let timeouts = draw(&[options.seed, u64::from(id.0)]);
+        let timeout_seed = draw(&[options.seed, u64::from(id.0)]);
         let mut server = Self {
             id,
             options,
@@ -92,20 +92,20 @@ impl Server {
             configuration: configurations.latest().1.clone(),
             configurations,
             timer_started: now,
-            timeouts,
+            timeout_seed,
             timer_resets: 0,
             last_contact: now,
             saves: Saves::all_done(current_term, log.last_index()),
             log,
             snapshot,
-            arriving: None,
+            incoming_snapshot: None,
             forwarded: ForwardedReads::default(),
             #[cfg(feature = "rule-switches")]
-            remembered: alloc::vec::Vec::new(),
+            stale_progress: alloc::vec::Vec::new(),
             #[cfg(feature = "quorum-sizes")]
             quorum_sizes: Unhashed(None),
         };
-        server.find_configuration_in_force();
+        server.select_configuration();
         Ok(server)
     }
 
@@ -125,7 +125,7 @@ impl Server {
         #[cfg(not(feature = "mutations"))]
         let disabled = &mut self.disabled_rules;
         *disabled = rules;
-        self.find_configuration_in_force();
+        self.select_configuration();
         self
     }
 
@@ -138,19 +138,19 @@ impl Server {
     /// # Errors
     /// When the input is rejected. The server and `effects` are then unchanged.
     pub fn step(&mut self, now: Time, input: Input, effects: &mut Effects) -> Result<Option<EntryId>, Rejected> {
-        let mut answer = None;
+        let mut appended = None;
         match input {
             Input::WakeUp => self.wake_up(now, effects),
             Input::Receive(message) => {
                 self.check(&message)?;
                 self.receive(now, message, effects);
             }
-            Input::Propose(command) => answer = Some(self.propose(command, effects)?),
-            Input::ProposeBatch(commands) => answer = Some(self.propose_batch(commands, effects)?),
+            Input::Propose(command) => appended = Some(self.propose(command, effects)?),
+            Input::ProposeBatch(commands) => appended = Some(self.propose_batch(commands, effects)?),
             Input::Saved(number) => self.saved(now, number, effects)?,
             Input::Transfer(to) => self.start_transfer(now, to, effects)?,
-            Input::Reconfigure(change) => answer = self.start_change(now, change, effects)?,
-            Input::LeaveJoint => answer = Some(self.leave_joint(effects)?),
+            Input::Reconfigure(change) => appended = self.start_change(now, change, effects)?,
+            Input::LeaveJoint => appended = Some(self.leave_joint(effects)?),
             Input::Read(read) => self.start_read(now, read, effects)?,
             Input::Compact { upto, data } => self.compact(upto, data, effects)?,
             Input::TimeOut => self.time_out_now(now, effects)?,
@@ -160,7 +160,7 @@ impl Server {
         if effects.are_saved_at_once() {
             self.saved_at_once(now, effects);
         }
-        Ok(answer)
+        Ok(appended)
     }
 
     /// The time at which to pass the next [`Input::WakeUp`]. A late wake-up is safe.
@@ -198,11 +198,11 @@ impl Server {
     fn wake_up(&mut self, now: Time, effects: &mut Effects) {
         self.expire_forwarded_reads(now, effects);
         if let Role::Leader(leading) = &self.role {
-            let looks = self.options.check_quorum && now >= leading.quorum_due;
-            self.look_at_transfer(now, effects);
+            let is_quorum_check_due = self.options.check_quorum && now >= leading.quorum_due;
+            self.expire_transfer(now, effects);
             self.expire_reads(now, effects);
-            if looks {
-                self.look_for_quorum(now, effects);
+            if is_quorum_check_due {
+                self.check_quorum(now, effects);
             }
         }
         match &self.role {
@@ -218,13 +218,12 @@ impl Server {
 
     fn heartbeat(&mut self, now: Time, effects: &mut Effects) {
         self.send_heartbeats(now, RoundCause::Timer, effects);
-        // A single server needs nobody's answer.
+        // A single voter confirms its own rounds, without any reply.
         self.release_confirmed_reads(now, effects);
         self.expire_catch_up(now, effects);
-        self.go_on_with_transfer(effects);
+        self.continue_transfer(effects);
     }
 
-    /// Sends heartbeats because it was asked for.
     fn heartbeat_now(&mut self, now: Time, effects: &mut Effects) -> Result<(), Rejected> {
         if !self.is_leader() {
             return Err(Rejected::NotLeader { leader: self.leader() });
@@ -233,18 +232,18 @@ impl Server {
         Ok(())
     }
 
-    /// Acts on a message that has been checked.
+    /// Handles a message that has passed validation.
     #[cfg_attr(not(target_family = "wasm"), inline(always))]
     fn receive(&mut self, now: Time, message: Message, effects: &mut Effects) {
         let Message { from, term, body, .. } = message;
-        // "If RPC request or response contains term T > currentTerm: set currentTerm = T, convert to follower" (Fig. 2),
-        // before anything else is looked at: a vote of the older term must not stand in the way of the new one's.
+        // "If RPC request or response contains term T > currentTerm: set currentTerm = T, convert to follower" (Fig.
+        // 2). This comes first, so that a vote in the older term cannot block a vote in the new one.
         if term > self.current_term {
             match body {
-                // Nobody's term changes by a Pre-Vote, neither the asker's nor that of the asked.
+                // A Pre-Vote request changes no term (D§9.6).
                 Body::PreVote { .. } => {}
                 Body::RequestVote { leadership_transfer, .. } => {
-                    if let Some(reason) = self.holds_on_to_leader(now, leadership_transfer) {
+                    if let Some(reason) = self.reason_to_ignore_vote_request(now, leadership_transfer) {
                         return effects.emit(|| Event::VoteRefused { candidate: from, reason });
                     }
                     self.adopt_term(now, term, from, effects);
@@ -255,26 +254,26 @@ impl Server {
         match body {
             Body::PreVote { next_term, last_log_index, last_log_term } => {
                 let last = EntryId { index: last_log_index, term: last_log_term };
-                self.answer_pre_vote(now, from, next_term, last, effects);
+                self.handle_pre_vote(now, from, next_term, last, effects);
             }
             Body::RequestVote { leadership_transfer, last_log_index, last_log_term } => {
                 let last = EntryId { index: last_log_index, term: last_log_term };
-                self.answer_vote_request(now, from, term, last, leadership_transfer, effects);
+                self.handle_vote_request(now, from, term, last, leadership_transfer, effects);
             }
-            Body::RequestVoteReply { vote_granted } => self.take_vote(now, from, term, vote_granted, effects),
+            Body::RequestVoteReply { vote_granted } => self.handle_vote_reply(now, from, term, vote_granted, effects),
             Body::PreVoteReply { next_term, vote_granted } => {
-                self.take_pre_vote(now, from, next_term, vote_granted, effects);
+                self.handle_pre_vote_reply(now, from, next_term, vote_granted, effects);
             }
-            Body::TimeoutNow if term == self.current_term => self.told_to_time_out(now, from, effects),
-            // It was sent in a term that is over.
+            Body::TimeoutNow if term == self.current_term => self.handle_timeout_now(now, from, effects),
+            // The request is from an older term.
             Body::TimeoutNow => {}
             Body::AppendEntries { prev_log_index, prev_log_term, entries, leader_commit, round } => {
                 let prev = EntryId { index: prev_log_index, term: prev_log_term };
                 let append = Append { leader: from, leader_term: term, prev, entries, leader_commit, round };
-                self.answer_append(now, append, effects);
+                self.handle_append(now, append, effects);
             }
             Body::AppendEntriesReply { outcome, round } => {
-                self.take_append_reply(now, from, term, outcome, round, effects);
+                self.handle_append_reply(now, from, term, outcome, round, effects);
             }
             Body::InstallSnapshot {
                 last_included_index,
@@ -286,11 +285,11 @@ impl Server {
                 round,
             } => {
                 let last_included = EntryId { index: last_included_index, term: last_included_term };
-                let part = Part { last_included, configuration, offset, data, done, round };
-                self.answer_snapshot(now, from, term, part, effects);
+                let request = SnapshotRequest { last_included, configuration, offset, data, done, round };
+                self.handle_snapshot(now, from, term, request, effects);
             }
             Body::InstallSnapshotReply { last_included_index, outcome, round } => {
-                self.take_snapshot_reply(now, from, term, last_included_index, outcome, round, effects);
+                self.handle_snapshot_reply(now, from, term, last_included_index, outcome, round, effects);
             }
             Body::ReadIndex { context } => self.handle_read_index(now, from, context, effects),
             Body::ReadIndexReply { context, read_index } => {
@@ -309,13 +308,13 @@ impl Server {
         self.become_follower(now, None, StepDown::HigherTerm { seen_from: from }, effects);
     }
 
-    /// Enters a term; the vote goes with it (P§5.2).
+    /// Enters a new term. A vote is valid for one term only, so it is replaced too (P§5.2).
     pub(crate) fn set_term(&mut self, term: Term, voted_for: Option<ServerId>) {
         self.current_term = term;
         self.set_vote(voted_for);
         if !self.limits.0.legacy {
             // Another leader starts its snapshot from the first byte, or needs to send none.
-            self.arriving = None;
+            self.incoming_snapshot = None;
         }
     }
 
@@ -324,7 +323,7 @@ impl Server {
         self.saves.state_changed();
     }
 
-    /// Follows `leader`, or nobody yet. Whoever was no follower has a reason to tell.
+    /// Becomes a follower of `leader`, if one is known. `reason` is reported only if the role changes.
     pub(crate) fn become_follower(
         &mut self,
         now: Time,
@@ -339,7 +338,7 @@ impl Server {
             return;
         }
         self.fail_unanswered_reads(effects);
-        let (from, led) = match core::mem::replace(&mut self.role, Role::Follower { leader, heard_at: now }) {
+        let (from, leader_state) = match core::mem::replace(&mut self.role, Role::Follower { leader, heard_at: now }) {
             Role::Follower { .. } => return,
             Role::PreCandidate => (RoleName::PreCandidate, None),
             Role::Candidate { .. } => (RoleName::Candidate, None),
@@ -347,14 +346,14 @@ impl Server {
         };
         let term = self.current_term;
         effects.emit(|| Event::BecameFollower { from, term, reason });
-        if let Some(leading) = led {
+        if let Some(leading) = leader_state {
             effects.push(Effect::LeadershipLost { uncertain_from: self.commit_index.next(), last: self.log.last() });
             self.fail_reads(leading.reads, effects);
             #[cfg(feature = "rule-switches")]
             if !self.follows(Rule::MatchStartsAtZero) {
-                self.remembered = leading.followers;
+                self.stale_progress = leading.followers;
             }
-            // A leader had no timer. A candidate's goes on running: only a leader's word or a vote given sets it anew.
+            // Only a former leader starts its election timer here. A candidate's timer keeps running (Fig. 2).
             self.reset_timer(now, TimerReset::NoLongerLeads, effects);
         }
     }
@@ -366,9 +365,9 @@ impl Server {
         effects.emit(|| Event::TimerReset { deadline: self.timer().deadline, reason });
     }
 
-    /// Raises the commit index and hands out what it now covers.
+    /// Advances the commit index, and passes the newly committed entries to the caller.
     pub(crate) fn commit(&mut self, to: Index, reason: impl FnOnce() -> CommitReason, effects: &mut Effects) {
-        // The log's end bounds it whatever was claimed: nothing can be applied that is not there.
+        // Only stored entries can be applied, whatever a message claims.
         let to = to.min(self.log.last_index());
         if to <= self.commit_index {
             return;
@@ -385,9 +384,11 @@ impl Server {
         if !self.follows(Rule::ConfigurationInForceWhenAppended) {
             self.configuration_changed(NewConfiguration::Committed, effects);
         }
-        if self.arriving.as_ref().is_some_and(|arriving| arriving.last_included.index <= to) && !self.limits.0.legacy {
+        if self.incoming_snapshot.as_ref().is_some_and(|incoming| incoming.last_included.index <= to)
+            && !self.limits.0.legacy
+        {
             // Delayed appends have made the snapshot unnecessary.
-            self.arriving = None;
+            self.incoming_snapshot = None;
         }
         if !self.forwarded.is_empty() {
             self.release_forwarded_reads(effects);

@@ -33,7 +33,7 @@ impl Server {
         }
     }
 
-    /// Returns the base of a tail from which followers can go on after their snapshots.
+    /// Lowers the tail's base so that each follower can continue with entries after its snapshot.
     ///
     /// If a transfer takes longer than the time between two compactions, the usual tail has moved on when the snapshot
     /// arrives. The follower would then need one snapshot after another.
@@ -53,7 +53,7 @@ impl Server {
                 Flow::Snapshot { last_included_index, .. } => last_included_index,
                 Flow::Probe { .. } | Flow::Replicate => follower.match_index,
             };
-            // A part of the entries would not save the next snapshot, so all or none are kept.
+            // With only some of these entries, the follower would still need another snapshot. So all or none are kept.
             if follower.extends_tail.0 && can_keep_all_after(&self.tail.0, resumes_after, bytes_max) {
                 base = base.min(resumes_after);
             }
@@ -77,7 +77,7 @@ fn can_keep_all_after(tail: &Log, base: Index, bytes_max: usize) -> bool {
     }
     let mut bytes = 0;
     for (_, entries) in tail.between(base.next(), tail.last_index()) {
-        // No number of entries applies here, so empty commands must count too.
+        // The limit on the number of entries does not apply here, so empty commands must count too.
         bytes += entries.bytes() + entries.len() * Limits::COMMAND_OVERHEAD_BYTES;
     }
     bytes <= bytes_max

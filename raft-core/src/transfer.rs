@@ -18,19 +18,19 @@ impl Server {
         }
         leading.transfer = Some(Transfer { to, until });
         effects.emit(|| Event::TransferStarted { to });
-        self.go_on_with_transfer(effects);
+        self.continue_transfer(effects);
         Ok(())
     }
 
-    /// Asks the server that is to lead to start its election, once it has every entry.
-    pub(crate) fn go_on_with_transfer(&mut self, effects: &mut Effects) {
+    /// Sends `TimeoutNow` to the target of a transfer, once it has every entry.
+    pub(crate) fn continue_transfer(&mut self, effects: &mut Effects) {
         let last = self.log.last_index();
         let Some(leading) = self.leading_mut() else { return };
         let Some(Transfer { to, .. }) = leading.transfer else { return };
-        let Some(follower) = leading.followers.iter().find(|follower| follower.id == to) else { return };
+        let Some(follower) = leading.follower(to) else { return };
         let match_index = follower.match_index;
         if match_index == last {
-            // From now on another server may be elected without waiting for anything, however late this arrives.
+            // The target can be elected during the lease, however late this message arrives.
             leading.reads.end_lease();
             effects.emit(|| Event::TransferReady { to, match_index });
             self.send_now(to, Body::TimeoutNow, effects);
@@ -60,8 +60,8 @@ impl Server {
         }
     }
 
-    /// Gives a hand-over up whose time is over.
-    pub(crate) fn look_at_transfer(&mut self, now: Time, effects: &mut Effects) {
+    /// Aborts a leadership transfer after its deadline.
+    pub(crate) fn expire_transfer(&mut self, now: Time, effects: &mut Effects) {
         if let Some(leading) = self.leading_mut()
             && let Some(Transfer { to, until }) = leading.transfer
             && now >= until
@@ -71,8 +71,8 @@ impl Server {
         }
     }
 
-    /// The leader wants this server to lead: it starts an election at once, as if its timer had run out.
-    pub(crate) fn told_to_time_out(&mut self, now: Time, leader: ServerId, effects: &mut Effects) {
+    /// Starts an election at the leader's request, without a Pre-Vote.
+    pub(crate) fn handle_timeout_now(&mut self, now: Time, leader: ServerId, effects: &mut Effects) {
         effects.emit(|| Event::ToldToTimeOut { leader });
         match self.may_campaign() {
             Ok(()) => self.start_election(now, true, effects),

@@ -1,4 +1,4 @@
-//! The example `three_threads`, as a process: it ends by itself, survives being killed, and says what is wrong with a disk.
+//! Runs the example `three_threads` as a process: it ends by itself, survives being killed, and reports a damaged file.
 
 #![allow(clippy::unwrap_used, reason = "a test that unwraps nothing has failed, which is the point")]
 
@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::time::Duration;
 
-/// `cargo test` builds a crate's examples beside its tests; no variable says where.
+/// `cargo test` builds the examples beside the tests, but no environment variable has their path.
 fn example() -> Command {
     let program = std::env::current_exe().unwrap();
     let program = program.parent().unwrap().with_file_name("examples").join("three_threads");
@@ -30,7 +30,7 @@ fn directory(name: &str) -> PathBuf {
     path
 }
 
-/// Runs it to its end; its lines.
+/// Runs the example to its end, and returns the lines of its output.
 fn lines(directory: &Path, puts: &[&str]) -> Vec<String> {
     let output = example().arg(directory).args(puts).output().unwrap();
     let text = String::from_utf8(output.stdout).unwrap();
@@ -38,7 +38,7 @@ fn lines(directory: &Path, puts: &[&str]) -> Vec<String> {
     text.lines().map(str::to_owned).collect()
 }
 
-/// The commands that it says are committed, in order.
+/// The commands that the output reports as committed, in order.
 fn committed(lines: &[String]) -> Vec<&str> {
     lines.iter().filter_map(|line| line.strip_prefix("committed: ")).collect()
 }
@@ -66,7 +66,7 @@ fn what_was_committed_before_it_was_killed_is_there_afterwards() {
     for life in 0..4 {
         let mut child = example().arg(&directory).args(&puts).stdout(Stdio::piped()).spawn().unwrap();
         let mut output = BufReader::new(child.stdout.take().unwrap()).lines().map(Result::unwrap);
-        // Whoever leads has applied, and said so, what was committed in the lives before. Now it is sent the commands.
+        // A leader is announced after it has printed the commands of earlier runs. It then gets the new commands.
         let mut seen: Vec<String> = output.by_ref().take_while(|line| !line.ends_with(" leads")).collect();
         std::thread::sleep(Duration::from_millis(120 * life));
         // On a fast disk it may have ended already, which does no harm.
