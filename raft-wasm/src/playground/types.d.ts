@@ -28,7 +28,7 @@ export interface Scenario {
    * version 2, they are empty. In version 3, a leader also avoids needless snapshots. In version 4, changes of members
    * also keep the cluster available, as in raft-node.
    */
-  version?: 1 | 2 | 3;
+  version?: 1 | 2 | 3 | 4;
   /** The name, 1 to 64 characters. */
   title?: string;
   /** A description, 1 to 1,000 characters. */
