@@ -449,9 +449,9 @@ export type Difference = {
 export type TimelineMark = {
   /** The kind of the event. */
   readonly kind: JumpKind;
-  /** The moment right after the event, for `History::seek`. */
+  /** The moment right after the event, for `seek`. */
   readonly moment: Moment;
-  /** Whether it is an input that was passed to `History::apply`. False for inputs of the scenario. */
+  /** Whether it is an input that was passed to `apply`. False for inputs of the scenario. */
   readonly manual: boolean;
   readonly record: EventRecord;
 };

@@ -940,7 +940,7 @@ export interface ClientOperation {
   answered_us: number | null;
 }
 
-/** The status of the linearizability check (`World::linearizability`). */
+/** The status of the linearizability check of the client history. */
 export interface Linearizability {
   /** Number of operations that clients requested. */
   asked: number;
@@ -951,7 +951,7 @@ export interface Linearizability {
   /**
    * Number of times that the search for a linearization was too large to finish. Each time, one key's earlier
    * operations stop constraining its later ones. With 0, either all answers so far are linearizable or
-   * `World::violation` reports the one that is not.
+   * the run's violation reports the one that is not.
    */
   undecided: number;
   /** The time of the first such unfinished search. */

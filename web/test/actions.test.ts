@@ -123,6 +123,10 @@ test('a change of members that would change nothing, or cannot begin, says why',
   assert.equal(refusal('join', [leader]), 'S1 is already in the cluster.');
   assert.equal(refusal('learn', [server(2, { membership: 'learner' })], [leader]), 'S2 is already a learner.');
   assert.equal(refusal('leave', [server(2, { membership: 'none' }), server(3, { membership: 'none' })], [leader]), 'S2 and S3 are already outside the cluster.');
+  const crashedLearner = server(2, { membership: 'learner', up: false });
+  assert.equal(refusal('join', [crashedLearner], [leader]), 'A crashed learner cannot catch up. Restart S2 first.');
+  assert.equal(refusal('leave', [crashedLearner], [leader]), null);
+  assert.equal(refusal('join', [server(2, { membership: 'learner' })], [leader]), null);
   assert.equal(refusal('leave', []), 'Select a server first.');
   assert.equal(refusal('leave', [server(1)]), 'There is no leader: only a leader changes the members.');
   assert.equal(refusal('add-server', [], [server(1, { role: 'leader', up: false })]), 'There is no leader: only a leader changes the members.');

@@ -660,7 +660,7 @@ export interface ClientOperation {
   answered_us: number | null;
 }
 
-/** The status of the linearizability check (`World::linearizability`). */
+/** The status of the linearizability check of the client history. */
 export interface Linearizability {
   /** Number of operations that clients requested. */
   asked: number;
@@ -671,7 +671,7 @@ export interface Linearizability {
   /**
    * Number of times that the search for a linearization was too large to finish. Each time, one key's earlier
    * operations stop constraining its later ones. With 0, either all answers so far are linearizable or
-   * `World::violation` reports the one that is not.
+   * the run's violation reports the one that is not.
    */
   undecided: number;
   /** The time of the first such unfinished search. */
@@ -921,9 +921,9 @@ export type Difference = {
 export type TimelineMark = {
   /** The kind of the event. */
   readonly kind: JumpKind;
-  /** The moment right after the event, for `History::seek`. */
+  /** The moment right after the event, for `seek`. */
   readonly moment: Moment;
-  /** Whether it is an input that was passed to `History::apply`. False for inputs of the scenario. */
+  /** Whether it is an input that was passed to `apply`. False for inputs of the scenario. */
   readonly manual: boolean;
   readonly record: EventRecord;
 };

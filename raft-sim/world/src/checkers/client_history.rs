@@ -18,7 +18,7 @@ use crate::util::sorted_map::SortedMap;
 #[doc(hidden)]
 pub type Which = (u32, u64);
 
-/// The status of the linearizability check ([`World::linearizability`](crate::World::linearizability)).
+/// The status of the linearizability check of the client history.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default, Serialize)]
 pub struct Linearizability {
     /// Number of operations that clients requested.
@@ -29,7 +29,7 @@ pub struct Linearizability {
     pub unknown: u64,
     /// Number of times that the search for a linearization was too large to finish. Each time, one key's earlier
     /// operations stop constraining its later ones. With 0, either all answers so far are linearizable or
-    /// [`World::violation`](crate::World::violation) reports the one that is not.
+    /// the run's violation reports the one that is not.
     pub undecided: u64,
     /// The time of the first such unfinished search.
     pub undecided_since_us: Option<Time>,

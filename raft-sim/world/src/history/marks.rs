@@ -52,9 +52,9 @@ impl Mark {
 pub struct TimelineMark {
     /// The kind of the event.
     pub kind: Mark,
-    /// The moment right after the event, for [`History::seek`].
+    /// The moment right after the event, for [`seek`](History::seek).
     pub moment: Moment,
-    /// Whether it is an input that was passed to [`History::apply`]. False for inputs of the scenario.
+    /// Whether it is an input that was passed to [`apply`](History::apply). False for inputs of the scenario.
     pub manual: bool,
     /// The event.
     pub record: Record,
