@@ -10,11 +10,28 @@ use crate::{Body, Effect, Effects, Event, Index, ReadFailure, ReadId, Rule, Serv
 /// Separates the random draws for contexts from those for election timeouts.
 const CONTEXT_DOMAIN: u64 = 1;
 
+/// Contexts have 53 bits, so that they are exact in JSON and JavaScript.
+const CONTEXT_MASK: u64 = (1 << 53) - 1;
+
 impl Server {
+    /// Contexts count up from a random number. The seed therefore separates those of different starts, and a reply finds
+    /// its read without a search.
+    fn context_of(&self, serial: u64) -> u64 {
+        let random = |word| draw(&[self.options.seed, u64::from(self.id.0), word, CONTEXT_DOMAIN]) >> 11;
+        if self.limits.0.legacy { random(serial) } else { (random(0) + serial) & CONTEXT_MASK }
+    }
+
+    /// The open read with this context, and its serial number.
+    pub(crate) fn find_forwarded_read(&self, context: u64) -> Option<(u64, &ForwardedRead)> {
+        if self.limits.0.legacy {
+            return self.forwarded.iter().find(|(_, read)| read.context == context);
+        }
+        let serial = context.wrapping_sub(self.context_of(0)) & CONTEXT_MASK;
+        Some((serial, self.forwarded.get(serial)?)).filter(|(_, read)| read.context == context)
+    }
+
     pub(crate) fn forward_read(&mut self, now: Time, read: ReadId, leader: ServerId, effects: &mut Effects) {
-        let serial = self.forwarded.next_serial();
-        // The seed separates the contexts of different starts. With 53 bits, they are exact in JSON and JavaScript.
-        let context = draw(&[self.options.seed, u64::from(self.id.0), serial, CONTEXT_DOMAIN]) >> 11;
+        let context = self.context_of(self.forwarded.next_serial());
         let deadline = now.plus(self.options.election_timeout_us_max);
         self.forwarded.push(ForwardedRead { context, read, read_index: None, deadline });
         effects.emit(|| Event::ReadForwarded { read, leader });
@@ -28,20 +45,19 @@ impl Server {
         read_index: Option<Index>,
         effects: &mut Effects,
     ) {
-        let serial = if self.follows(Rule::ReadContextIsUnique) {
-            self.forwarded.find_unanswered(context)
+        let found = if self.follows(Rule::ReadContextIsUnique) {
+            self.find_forwarded_read(context)
         } else {
-            self.forwarded.unanswered().next()
+            self.forwarded.iter().find(|(_, read)| read.read_index.is_none())
         };
-        let Some(serial) = serial else {
+        let Some((serial, &ForwardedRead { read, read_index: None, .. })) = found else {
             return effects.emit(|| Event::ReplyIgnored { from, reason: Ignored::NotAsked });
         };
         let Some(read_index) = read_index else {
             return self.fail_forwarded_read(serial, ReadFailure::NotLeader, effects);
         };
-        if let Some(read) = self.forwarded.set_read_index(serial, read_index) {
-            effects.emit(|| Event::ReadIndexLearned { read, read_index, last_applied: self.last_applied });
-        }
+        self.forwarded.set_read_index(serial, read_index);
+        effects.emit(|| Event::ReadIndexLearned { read, read_index, last_applied: self.last_applied });
         self.release_forwarded_reads(effects);
     }
 
@@ -56,13 +72,15 @@ impl Server {
 
     /// Fails the reads that the previous leader has not answered. A read index that it has sent stays valid.
     pub(crate) fn fail_unanswered_reads(&mut self, effects: &mut Effects) {
-        for serial in self.forwarded.unanswered().collect::<Vec<_>>() {
+        let unanswered = self.forwarded.iter().filter(|(_, read)| read.read_index.is_none());
+        for serial in unanswered.map(|(serial, _)| serial).collect::<Vec<_>>() {
             self.fail_forwarded_read(serial, ReadFailure::LeadershipLost, effects);
         }
     }
 
     pub(crate) fn expire_forwarded_reads(&mut self, now: Time, effects: &mut Effects) {
-        while let Some(serial) = self.forwarded.first_expired(now) {
+        let expired = self.forwarded.iter().take_while(|(_, read)| read.deadline <= now);
+        for serial in expired.map(|(serial, _)| serial).collect::<Vec<_>>() {
             self.fail_forwarded_read(serial, ReadFailure::TimedOut, effects);
         }
     }

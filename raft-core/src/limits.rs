@@ -49,7 +49,7 @@ pub struct Limits {
     /// - A crashed learner can count as caught up, and one that makes slow progress is abandoned.
     /// - CheckQuorum can count a new voter before it could reply.
     /// - A learner names its leader however long that is silent.
-    /// - An abandoned snapshot stays in memory.
+    /// - An abandoned snapshot stays in memory, and a follower searches all its open reads for each reply.
     /// - After a probe, a follower waits for a heartbeat despite [`eager_commit`](crate::Options::eager_commit).
     ///
     /// **Warning:** enable this only to replay scenarios of versions 1 to 3.

@@ -92,7 +92,7 @@ impl Server {
     /// configuration: it leads until its own removal is committed (D§4.2.2), or this server lacks the entry that added it.
     fn is_awaited_read_reply(&self, message: &Message) -> bool {
         let Body::ReadIndexReply { context, .. } = message.body else { return false };
-        self.leader() == Some(message.from) && self.forwarded.has_context(context)
+        self.leader() == Some(message.from) && self.find_forwarded_read(context).is_some()
     }
 
     /// Rejects a reply to a round that this leader has not started.

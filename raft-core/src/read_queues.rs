@@ -1,6 +1,6 @@
 //! The open reads of a leader and of a follower. Adding, answering or expiring a read never scans the others.
 
-use alloc::collections::{BTreeMap, BTreeSet, VecDeque};
+use alloc::collections::VecDeque;
 use alloc::vec::Vec;
 use core::hash::{Hash, Hasher};
 
@@ -89,88 +89,86 @@ pub(crate) struct ForwardedRead {
     pub(crate) deadline: Time,
 }
 
-/// A follower's open reads. Replies arrive in any order, so each way to end a read has its own lookup.
+/// A follower's open reads. Each has a serial number, counted from 1 after a start.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(crate) struct ForwardedReads {
-    /// The reads by serial number, which is also the order of their deadlines.
-    by_serial: BTreeMap<u64, ForwardedRead>,
-    /// The serial number of each context.
-    by_context: BTreeMap<u64, u64>,
-    /// The read index and serial number of each read that waits for its index to be applied.
-    by_read_index: BTreeSet<(Index, u64)>,
-    /// The number of reads forwarded since this server started.
-    count: u64,
+    /// Oldest first, so deadlines never decrease. A read that ends before an older one leaves `None`.
+    slots: VecDeque<Option<ForwardedRead>>,
+    /// The number of slots that were removed from the front.
+    removed: u64,
+    /// The read index and serial number of each read that has its reply, sorted. Replies mostly arrive in this order.
+    answered: VecDeque<(Index, u64)>,
 }
 
-/// The fingerprints of stored runs hash the list of reads, followed by the count.
+/// The fingerprints of stored runs hash the list of open reads, followed by the number of all reads.
 impl Hash for ForwardedReads {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        self.by_serial.values().collect::<Vec<_>>().hash(state);
-        self.count.hash(state);
+        self.iter().count().hash(state);
+        self.iter().for_each(|(_, read)| read.hash(state));
+        (self.next_serial() - 1).hash(state);
     }
 }
 
 impl ForwardedReads {
     pub(crate) fn is_empty(&self) -> bool {
-        self.by_serial.is_empty()
+        self.slots.is_empty()
     }
 
-    pub(crate) fn has_context(&self, context: u64) -> bool {
-        self.by_context.contains_key(&context)
+    pub(crate) fn next_serial(&self) -> u64 {
+        self.removed + self.slots.len() as u64 + 1
+    }
+
+    /// The open reads with their serial numbers, oldest first.
+    pub(crate) fn iter(&self) -> impl Iterator<Item = (u64, &ForwardedRead)> {
+        (self.removed + 1..).zip(&self.slots).filter_map(|(serial, slot)| Some((serial, slot.as_ref()?)))
+    }
+
+    fn position_of(&self, serial: u64) -> Option<usize> {
+        usize::try_from(serial.checked_sub(self.removed + 1)?).ok()
+    }
+
+    pub(crate) fn get(&self, serial: u64) -> Option<&ForwardedRead> {
+        self.slots.get(self.position_of(serial)?)?.as_ref()
     }
 
     pub(crate) fn earliest_deadline(&self) -> Option<Time> {
-        self.by_serial.first_key_value().map(|(_, read)| read.deadline)
-    }
-
-    /// The serial number of the next read.
-    pub(crate) const fn next_serial(&self) -> u64 {
-        self.count + 1
+        self.slots.front()?.map(|read| read.deadline)
     }
 
     pub(crate) fn push(&mut self, read: ForwardedRead) {
-        self.count += 1;
-        self.by_serial.insert(self.count, read);
-        self.by_context.insert(read.context, self.count);
+        self.slots.push_back(Some(read));
     }
 
-    /// The serial number of the read with this context, unless the leader has already replied to it.
-    pub(crate) fn find_unanswered(&self, context: u64) -> Option<u64> {
-        let serial = *self.by_context.get(&context)?;
-        self.by_serial.get(&serial)?.read_index.is_none().then_some(serial)
+    /// Stores the leader's reply to an open read.
+    pub(crate) fn set_read_index(&mut self, serial: u64, read_index: Index) {
+        if let Some(Some(read)) = self.position_of(serial).and_then(|position| self.slots.get_mut(position)) {
+            read.read_index = Some(read_index);
+            self.answered.insert(self.answered_before(read_index, serial), (read_index, serial));
+        }
     }
 
-    /// Stores the leader's reply, and returns the id of the read.
-    pub(crate) fn set_read_index(&mut self, serial: u64, read_index: Index) -> Option<ReadId> {
-        let read = self.by_serial.get_mut(&serial)?;
-        read.read_index = Some(read_index);
-        self.by_read_index.insert((read_index, serial));
-        Some(read.read)
+    fn answered_before(&self, read_index: Index, serial: u64) -> usize {
+        self.answered.partition_point(|&other| other < (read_index, serial))
     }
 
     /// The serial numbers of the reads whose index is applied, oldest first.
     pub(crate) fn applied(&self, last_applied: Index) -> Vec<u64> {
-        let applied = self.by_read_index.iter().take_while(|(read_index, _)| *read_index <= last_applied);
-        let mut serials: Vec<u64> = applied.map(|&(_, serial)| serial).collect();
-        serials.sort_unstable();
+        let mut serials = Vec::new();
+        for &(_, serial) in self.answered.iter().take_while(|(read_index, _)| *read_index <= last_applied) {
+            // This nearly always appends: only reordered requests give a later read a lower index.
+            serials.insert(serials.partition_point(|&other| other < serial), serial);
+        }
         serials
     }
 
-    /// The serial number of the oldest read, if its deadline has passed.
-    pub(crate) fn first_expired(&self, now: Time) -> Option<u64> {
-        self.by_serial.first_key_value().filter(|(_, read)| read.deadline <= now).map(|(&serial, _)| serial)
-    }
-
-    /// The serial numbers of the reads without a reply, oldest first.
-    pub(crate) fn unanswered(&self) -> impl Iterator<Item = u64> {
-        self.by_serial.iter().filter(|(_, read)| read.read_index.is_none()).map(|(&serial, _)| serial)
-    }
-
     pub(crate) fn remove(&mut self, serial: u64) -> Option<ForwardedRead> {
-        let read = self.by_serial.remove(&serial)?;
-        self.by_context.remove(&read.context);
+        let position = self.position_of(serial)?;
+        let read = self.slots.get_mut(position)?.take()?;
         if let Some(read_index) = read.read_index {
-            self.by_read_index.remove(&(read_index, serial));
+            self.answered.remove(self.answered_before(read_index, serial));
+        }
+        while self.slots.pop_front_if(|slot| slot.is_none()).is_some() {
+            self.removed += 1;
         }
         Some(read)
     }
