@@ -1,6 +1,5 @@
 //! How a world that is being lived writes its trace: the facts that its checkers are told, and what is seen besides.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use raft_core::{
@@ -15,6 +14,7 @@ use crate::scenario::input::Input;
 use crate::scenario::{Scenario, ScenarioError};
 use crate::trace_format::event::{Begin, Header, Line, Observed, OnDisk, TraceEvent};
 use crate::util::kv_store::Wanted;
+use crate::util::sorted_map::SortedMap;
 use crate::world::World;
 
 /// What was written down of a server last.
@@ -37,7 +37,7 @@ pub struct Tracer {
     lines: Vec<Line>,
     written: Vec<Written>,
     /// For each duplicate that has not arrived, the number in the `send` of its message.
-    originals: BTreeMap<u64, u64>,
+    originals: SortedMap<u64, u64>,
 }
 
 impl Clone for Tracer {

@@ -2,12 +2,13 @@
 //!
 //! Simulated links have no bandwidth, so repeated data delays nothing, and no other check notices it.
 
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::collections::{BTreeSet, VecDeque};
 use std::fmt;
 
 use raft_core::{Body, Index, Message, ServerId, Term, Time};
 
 use crate::util::index_of;
+use crate::util::sorted_map::SortedMap;
 use crate::world::World;
 
 /// A failure of the traffic check.
@@ -98,7 +99,7 @@ impl Direction {
 /// The state of the check.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Traffic {
-    directions: BTreeMap<(ServerId, ServerId), Direction>,
+    directions: SortedMap<(ServerId, ServerId), Direction>,
     excess: Option<ExcessTraffic>,
 }
 
@@ -118,7 +119,7 @@ impl World {
     /// Notes a message that the network is about to get.
     pub(super) fn note_sent_traffic(&mut self, message: &Message) {
         if let Some(traffic) = &mut self.traffic {
-            let direction = traffic.directions.entry((message.from, message.to)).or_default();
+            let direction = traffic.directions.get_or_insert_with(&(message.from, message.to), Direction::default);
             direction.expected.push_back(self.network.next_number());
         }
     }
@@ -127,13 +128,14 @@ impl World {
     pub(super) fn count_traffic(&mut self, number: u64, message: &Message) {
         let Some(Traffic { directions, excess: excess @ None }) = self.traffic.as_deref_mut() else { return };
         let &Message { from, to, term, ref body } = message;
-        if !directions.entry((from, to)).or_default().arrives_in_order(number) {
+        if !directions.get_or_insert_with(&(from, to), Direction::default).arrives_in_order(number) {
             for ends in [(from, to), (to, from)] {
                 let first_number = self.network.next_number();
-                directions.entry(ends).or_default().stretch = Stretch { first_number, ..Stretch::default() };
+                directions.get_or_insert_with(&ends, Direction::default).stretch =
+                    Stretch { first_number, ..Stretch::default() };
             }
         }
-        let stretch = &mut directions.entry((from, to)).or_default().stretch;
+        let stretch = &mut directions.get_or_insert_with(&(from, to), Direction::default).stretch;
         if number < stretch.first_number {
             return;
         }
