@@ -14,12 +14,13 @@ use std::time::{Duration, Instant};
 
 type Failure = Box<dyn std::error::Error + Send + Sync>;
 const IDS: [ServerId; 3] = [ServerId(1), ServerId(2), ServerId(3)];
-/// The limit for one sync and for the disk's queue. Without it, a steady load could delay a sync forever or fill the memory.
+/// The maximum number of jobs in a disk's queue, and of jobs handled per sync. Without these limits, a steady load
+/// could fill the memory or delay a sync forever.
 const DISK_JOBS_MAX: usize = 1_000;
 
-/// Replays a server's file, which has one line per save. Its fields are the term, the vote, the first changed index,
-/// the term of the new entries, and their commands. Zero means no vote or no change, and an empty command is a no-op. A
-/// real format also needs checksums, save numbers and snapshots: see "Building a service" in the crate documentation.
+/// Replays a server's file, which has one line per save. A line's fields are the term, the vote, the first changed
+/// index, the term of the new entries, and their commands. Zero means no vote or no change, and an empty command is a
+/// no-op. A real format also needs checksums, save numbers and snapshots: see "Building a service" in `lib.rs`.
 fn open(path: &str) -> Result<(File, Durable), Failure> {
     let mut file = OpenOptions::new().read(true).append(true).create(true).open(path)?;
     let (mut bytes, mut durable) = (Vec::new(), Durable::default());
@@ -30,8 +31,8 @@ fn open(path: &str) -> Result<(File, Durable), Failure> {
     for line in std::str::from_utf8(&bytes)?.lines() {
         durable.write(&parsed(line).ok_or_else(|| format!("{path}: `{line}` is no save"))?);
     }
-    // The last process may have died between a write and its sync, but a server assumes that its initial state is
-    // durable.
+    // The previous process may have died between a write and its sync. Sync now, because a server assumes that the
+    // state it starts from is durable.
     file.sync_all()?;
     Ok((file, durable))
 }
@@ -96,13 +97,14 @@ fn send(network: &[Sender<Input>], message: Message) -> Result<(), Failure> {
     Ok(network[message.to.0 as usize - 1].send(Input::Receive(message))?)
 }
 
-/// Sent to the client for each applied entry: the server, whether it has just become a ready leader, and its commands.
+/// Sent to the client for each applied entry. The fields are the server, whether the entry is that server's own no-op
+/// as leader, and all commands applied so far.
 struct Report(ServerId, bool, Vec<String>);
 
 struct Node {
     server: Server,
     disk: SyncSender<DiskJob>,
-    /// The state machine is the list of commands. They are numbered, so that one that was sent twice is applied once (P§8).
+    /// The state machine is the list of commands. Each has a number, so a resent command is applied once (P§8).
     applied: Vec<String>,
     network: Vec<Sender<Input>>,
     client: Sender<Result<Report, Failure>>,
@@ -140,7 +142,7 @@ impl Node {
                     self.client.send(Ok(Report(self.server.id(), leads, self.applied.clone())))?;
                 }
             }
-            // The client sends its open commands to the next leader.
+            // Nothing to do: the client resends its unapplied commands to the next leader.
             Effect::LeadershipLost { .. } | Effect::Event(_) => {}
             Effect::Restore(_)
             | Effect::ReadReady { .. }
@@ -178,8 +180,8 @@ fn main() -> Result<(), Failure> {
         let mut node = Node { server, disk, applied: Vec::new(), network: network.clone(), client: client.clone() };
         std::thread::spawn(move || node.run(&inbox).or_else(|failure| node.client.send(Err(failure))));
     }
-    // The client numbers its commands after those that the first leader has applied. Each new leader gets the missing
-    // ones.
+    // This thread is the client. Its command numbers continue after the `before` commands that the first leader has
+    // applied. It sends each new leader the commands that this leader has not applied.
     let (mut before, mut states) = (None, IDS.map(|_| Vec::new()));
     while before.is_none_or(|before| states.iter().any(|state| state.len() < before + puts.len())) {
         let Report(server, leads, applied) = reports.recv()??;

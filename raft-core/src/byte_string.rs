@@ -1,4 +1,4 @@
-//! Serializes bytes as a byte string. Text formats have no such type and get a list of numbers. Both forms can be read.
+//! Serializes bytes as a byte string. Text formats get a list of numbers instead. Both forms deserialize.
 
 use alloc::vec::Vec;
 use core::fmt;
@@ -12,7 +12,7 @@ pub(crate) fn serialize<S: Serializer>(bytes: &[u8], serializer: S) -> Result<S:
 }
 
 pub(crate) fn deserialize<'de, D: Deserializer<'de>, T: From<Vec<u8>>>(deserializer: D) -> Result<T, D::Error> {
-    // Inside a caller's tagged enum, serde buffers the input and calls it human-readable even if it has byte strings.
+    // Accept both forms: within a tagged enum, serde reports even a binary format as human-readable.
     let bytes = if deserializer.is_human_readable() {
         deserializer.deserialize_any(BytesVisitor)
     } else {

@@ -1,8 +1,9 @@
 //! New voters catch up as learners before they count towards a quorum (D§4.2.1).
 //!
-//! Each round replicates the entries that the leader had when the round began. A learner has caught up when a round takes
-//! less than the shortest election timeout. A crashed learner can have the whole log too, so a round also needs a reply
-//! that is newer than the request. The reply acknowledges the entry that adds the learners, or else a later heartbeat.
+//! Each catch-up round replicates the entries that the leader had when the round began. A learner has caught up when a
+//! round takes less than the shortest election timeout. A crashed learner can have the whole log too, so each learner
+//! must also reply after the change was requested. That reply acknowledges the entry that adds the learners or, if all
+//! were members already, a new heartbeat.
 
 use alloc::vec::Vec;
 
@@ -10,21 +11,23 @@ use crate::replication::RoundCause;
 use crate::types::Unhashed;
 use crate::{CatchUp, CatchingUp, Configuration, Effect, Effects, Event, Round, Server, ServerId, Time};
 
-/// The number of rounds in which a learner must catch up (D§4.2.1).
+/// The leader abandons a membership change if a learner has not caught up after this many rounds (D§4.2.1).
 const ROUNDS_MAX: u32 = 10;
 
-/// A learner may go without progress for this many of the longest election timeouts.
+/// The leader abandons a change if a learner makes no progress for this many times `election_timeout_us_max`.
 const STALL_TIMEOUTS_MAX: u64 = 10;
 
 impl Server {
     /// Abandons the membership change that waits for learners to catch up, so that another change can start at once.
     ///
-    /// The learners stay learners, and no effect reports this. Returns `false` if no such change was waiting.
+    /// The learners stay learners, and no [`Effect::ChangeAbandoned`] follows. Returns `false` if no such change was
+    /// waiting.
     pub fn abandon_catch_up(&mut self) -> bool {
         self.leading_mut().and_then(|leading| leading.catching_up.take()).is_some()
     }
 
-    /// Adds the learners that are new, and starts the first round of all. The change to `to` begins when all of them have caught up.
+    /// Adds those `learners` that are not members yet, and starts the first catch-up round of every learner. The change
+    /// to the configuration `to` begins once all have caught up.
     pub(crate) fn start_catch_up(
         &mut self,
         now: Time,
@@ -57,8 +60,8 @@ impl Server {
         }
     }
 
-    /// Handles a follower's acknowledgement while a change waits for learners. `advanced` is true if its match index
-    /// rose.
+    /// Handles an acknowledgement while a membership change waits for learners to catch up. `advanced` is true if the
+    /// acknowledgement raised the follower's matchIndex.
     pub(crate) fn continue_catch_up(&mut self, now: Time, follower: ServerId, advanced: bool, effects: &mut Effects) {
         if let Some(progress) = self.leading_mut().and_then(|leading| leading.follower_mut(follower)) {
             progress.replied_at.0 = now;
@@ -71,7 +74,8 @@ impl Server {
         }
     }
 
-    /// Ends a learner's round if it is complete. The learner has then caught up, gets another round, or is too slow.
+    /// Ends a learner's catch-up round if it is complete. After a fast round the learner has caught up. After a slow
+    /// one it starts another round, or the change is abandoned at `ROUNDS_MAX`.
     fn check_catch_up_round(&mut self, now: Time, learner: ServerId, effects: &mut Effects) {
         let (timeout_us, last_index) = (self.options.election_timeout_us_min, self.log.last_index());
         let Some(leading) = self.leading_mut() else { return };
@@ -94,12 +98,13 @@ impl Server {
             self.fail_catch_up(learner, round, effects);
         } else {
             catching_up.learners[position] = CatchUp { learner, round: round + 1, upto: last_index, began: now };
-            // Without new entries, the next round is complete already.
+            // If the learner already has the leader's whole log, the new round is complete at once.
             self.check_catch_up_round(now, learner, effects);
         }
     }
 
-    /// Begins the change that has waited for its learners, unless one of them has fallen silent since it caught up.
+    /// Begins the membership change whose learners have all caught up. If some have not replied within the shortest
+    /// election timeout, those must catch up again first.
     pub(crate) fn finish_catch_up(&mut self, now: Time, effects: &mut Effects) {
         let Some(CatchingUp { to, stays_joint, .. }) = self.leading_mut().and_then(|it| it.catching_up.take()) else {
             return;

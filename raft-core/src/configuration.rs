@@ -1,4 +1,4 @@
-//! Members and quorums. The [`Configuration`] computes every quorum; a count of servers alone is not enough.
+//! Members and quorums. [`Configuration`] computes every quorum, because joint consensus needs two majorities.
 
 use alloc::sync::Arc;
 use alloc::vec;
@@ -12,8 +12,8 @@ use crate::{Index, ServerId};
 /// A change of more than one voter uses joint consensus, C_old,new: a quorum needs a majority of the old voters and one
 /// of the new (P§6). Learners receive the log but are in no quorum. They are the paper's non-voting members (D§4.2.1).
 ///
-/// Invariants: each list is sorted and has no duplicates. No server is both a voter and a learner, but an old voter may
-/// already be a learner. There are old voters only if there are new ones.
+/// Invariants: each list is sorted and has no duplicates. No server is in both `voters` and `learners`, but an old
+/// voter may be in `learners`. A joint configuration has at least one new voter.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Configuration {
     voters: Vec<ServerId>,
@@ -76,7 +76,7 @@ fn insert(servers: &mut Vec<ServerId>, server: ServerId) -> bool {
     place.is_err()
 }
 
-/// The size of a majority: more than half, so that any two share a server (P§5.2).
+/// The size of a majority: more than half, so that any two majorities share a server (P§5.2).
 const fn majority(servers: &[ServerId]) -> usize {
     servers.len() / 2 + 1
 }
@@ -166,8 +166,8 @@ impl Configuration {
     /// Creates the joint configuration from `old` to `new`, which needs both majorities (P§6). Both must have voters,
     /// and neither may be joint.
     ///
-    /// With `stays_joint`, it lasts until [`Input::LeaveJoint`](crate::Input::LeaveJoint). Otherwise the leader leaves
-    /// it as soon as it is committed.
+    /// With `stays_joint`, the joint configuration lasts until [`Input::LeaveJoint`](crate::Input::LeaveJoint).
+    /// Otherwise the leader appends C_new as soon as the joint configuration is committed.
     #[must_use]
     pub fn joint(old: &Self, new: &Self, stays_joint: bool) -> Self {
         Self { old: Some(old.voters.clone()), stays_joint, ..new.clone() }
@@ -221,13 +221,13 @@ impl Configuration {
         self.stays_joint
     }
 
-    /// Whether this server is a voter. In joint consensus, this includes the old voters.
+    /// Whether `server` is a voter. In joint consensus, this includes the old voters.
     #[must_use]
     pub fn is_voter(&self, server: ServerId) -> bool {
         self.voters.contains(&server) || self.old.as_ref().is_some_and(|old| old.contains(&server))
     }
 
-    /// Whether this server is a voter or a learner.
+    /// Whether `server` is a voter or a learner.
     #[must_use]
     pub fn is_member(&self, server: ServerId) -> bool {
         self.is_voter(server) || self.learners.contains(&server)
@@ -254,7 +254,7 @@ impl Configuration {
     }
 
     /// The largest value that a quorum has reached. `reached` returns each voter's value, such as its matchIndex
-    /// (P§5.3) or the latest round that it replied to (D§6.4).
+    /// (P§5.3) or the latest heartbeat round that it replied to (D§6.4).
     #[must_use]
     pub fn reached_by_quorum(&self, reached: impl Fn(ServerId) -> u64) -> u64 {
         let new = reached_by(&self.voters, majority(&self.voters), &reached);
@@ -275,7 +275,7 @@ pub(crate) fn reached_by(servers: &[ServerId], count: usize, reached: &impl Fn(S
     }
 }
 
-/// Collects the largest values in `largest`, which starts as zeros, and returns the smallest of them.
+/// Fills `largest`, initially all zeros, with the servers' largest `reached` values. Returns the smallest one kept.
 #[inline]
 fn reached_by_in(largest: &mut [u64], servers: &[ServerId], reached: &impl Fn(ServerId) -> u64) -> u64 {
     for &server in servers {
@@ -312,7 +312,7 @@ impl From<&Configuration> for Members {
     }
 }
 
-/// The configuration at the base of a log, and those in its entries.
+/// All configurations of a log: `base` applies before the first stored entry, and `in_log` lists those in entries.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub(crate) struct Configurations {
     base: Arc<Configuration>,
@@ -325,7 +325,7 @@ impl Configurations {
         Self { base, in_log: Vec::new() }
     }
 
-    /// The latest configuration at or before `index`, and its own index. The base has index zero.
+    /// The latest configuration at or before `index`, and the index of its entry (zero for `base`).
     pub(crate) fn at(&self, index: Index) -> (Index, &Arc<Configuration>) {
         let upto = self.in_log.partition_point(|&(at, _)| at <= index);
         match self.in_log[..upto].last() {
@@ -362,7 +362,7 @@ impl Configurations {
     }
 }
 
-/// Only text formats omit empty fields: binary formats may identify fields by their position.
+/// Omits empty fields in text formats only, because binary formats may identify fields by their position.
 #[cfg(feature = "serde")]
 impl serde::Serialize for Configuration {
     fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
@@ -455,7 +455,7 @@ mod tests {
     /// The largest number of old or new voters. It is lower under Miri, which is much slower.
     const VOTERS_MAX: u32 = if cfg!(miri) { 3 } else { 5 };
 
-    /// Pairs of old and new voters, as sets of bits: one pair for each two sizes and each size of their overlap.
+    /// Pairs of old and new voters, as bit sets: one pair for each combination of old size, new size and overlap.
     fn halves() -> impl Iterator<Item = (u32, u32)> {
         let counts = |(old, new): (u32, u32)| (0..=old.min(new)).map(move |both| (old, new, both));
         let sizes = (1..=VOTERS_MAX).flat_map(|old| (1..=VOTERS_MAX).map(move |new| (old, new)));
@@ -473,8 +473,7 @@ mod tests {
             for servers in 0..1_u32 << (2 * VOTERS_MAX) {
                 let expected = majority_of(old, servers) && majority_of(new, servers);
                 assert_eq!(is_quorum(&configuration, servers), expected, "{old:b} to {new:b}: {servers:b}");
-                // The other servers are a majority of neither side, so this quorum overlaps every old and every new
-                // majority.
+                // The servers outside a joint quorum form no old or new majority, so it overlaps all of those.
                 if expected {
                     assert!(!majority_of(old, !servers) && !majority_of(new, !servers));
                 }
@@ -487,7 +486,7 @@ mod tests {
         for (old, new) in halves() {
             let configuration = joint(old, new);
             let servers = (old | new).count_ones();
-            // Up to seven servers take each of three values. Larger clusters take two, to limit the time.
+            // Each server reaches one of three values, or one of two in larger clusters, to keep the test fast.
             let positions: u64 = if servers <= 7 && !cfg!(miri) { 3 } else { 2 };
             for code in 0..positions.pow(servers) {
                 let reached = |id: ServerId| code / positions.pow(id.0 - 1) % positions;

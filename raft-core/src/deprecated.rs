@@ -1,7 +1,7 @@
 //! Names from earlier releases, kept so that existing programs compile.
 //!
-//! Enums are hidden re-exports, because variants cannot be imported through a type alias. Using them gives no warning:
-//! `#[deprecated]` has no effect on `pub use` (rust-lang/rust#30827).
+//! Renamed enums are re-exported, because variants cannot be imported through a type alias. Their old names give no
+//! warning: `#[deprecated]` has no effect on `pub use` (rust-lang/rust#30827).
 #![allow(missing_docs, reason = "each deprecation note names the documented replacement")]
 
 use crate::{Server, Time};

@@ -1,7 +1,8 @@
 //! Durability: requested saves, completed saves, and the messages that wait for them.
 //!
-//! Each save has a number, and its completion is an input. A leader counts itself towards a commit only for entries
-//! that were reported as durable. A completed save does not mark entries that were replaced in the meantime.
+//! A save is a numbered disk write, and the caller reports its completion with `Input::Saved`. A leader counts itself
+//! towards a commit only for entries that were reported as durable. If entries are replaced while their save is
+//! running, its completion does not make the replacements count as durable.
 
 use crate::effect::LogWrite;
 use crate::event::NewConfiguration;
@@ -55,7 +56,7 @@ impl Server {
         }
     }
 
-    /// Discards the entries that a new snapshot covers, or the whole log if it lacks the snapshot's last entry.
+    /// Discards the entries that a new snapshot covers, or all entries if the log lacks the snapshot's last entry.
     pub(crate) fn snapshot_changed(&mut self, last_included: EntryId, effects: &mut Effects) {
         if self.saves.log_changed.is_some() {
             self.save(effects);
@@ -69,8 +70,7 @@ impl Server {
         if !skips_check {
             self.log.compact(last_included);
             if !has_last_included {
-                // Unfinished saves contain discarded entries. Only the snapshot's own save can raise the durable index
-                // again.
+                // The log was discarded, so saves that are still running must not count beyond `commit_index`.
                 self.saves.overwritten_after(self.commit_index, true);
             }
         }
@@ -96,7 +96,7 @@ impl Server {
             self.saves.term_saved = self.current_term;
         }
         self.saves.state_changed = false;
-        // Even with this rule disabled, the saved term must reach that of the last entry, or the server could not
+        // With `TermPersisted` disabled, save the last entry's term: `Durable::check` would reject a lower one at
         // restart.
         let current_term = if term_persisted { self.current_term } else { self.log.last().term };
         self.request_save(current_term, if vote_persisted { self.voted_for } else { None }, effects);
@@ -116,7 +116,7 @@ impl Server {
         effects.push(Effect::Save(Save { number, current_term, voted_for, snapshot, log }));
     }
 
-    /// Returns the number of a save that covers all changes so far, and requests it if necessary.
+    /// Returns the number of a save that covers all changes so far, after requesting that save if necessary.
     pub(crate) fn save_number(&mut self, effects: &mut Effects) -> SaveNumber {
         self.save(effects);
         self.saves.issued
@@ -139,8 +139,8 @@ impl Server {
         Ok(())
     }
 
-    /// Completes all saves for a caller that saves synchronously. A completed save can win an election, which needs
-    /// another save.
+    /// Marks all saves as complete, for a caller that saves synchronously. It loops because a single voter wins its
+    /// election once its vote is saved, and then saves a no-op.
     #[inline]
     pub(crate) fn saved_at_once(&mut self, now: Time, effects: &mut Effects) {
         while self.saves.done < self.saves.issued {
@@ -150,7 +150,7 @@ impl Server {
         }
     }
 
-    /// Counts a candidate's own vote, or a leader's own copy of entries, now that it is durable.
+    /// After a save completes, counts a candidate's own vote or a leader's own copy of the saved entries.
     #[inline]
     fn count_own_save(&mut self, now: Time, effects: &mut Effects) {
         match self.role {
@@ -162,8 +162,8 @@ impl Server {
         }
     }
 
-    /// Whether the leader's own save can complete a quorum. Usually the save ends before any follower replies, and
-    /// counting is skipped.
+    /// Whether the leader's completed save could advance the commit index. This check avoids counting the quorum in the
+    /// usual case, where the save completes before any follower acknowledges the entries.
     fn own_save_may_commit(&self) -> bool {
         let Some(leading) = self.leading() else { return false };
         let follower_is_ahead = leading.followers.iter().any(|follower| follower.match_index > self.commit_index);
@@ -173,8 +173,8 @@ impl Server {
         self.saves.durable_index > self.commit_index && (follower_is_ahead || !needs_others)
     }
 
-    /// Sends a leader's message without waiting for a save. It depends only on the term, which is durable since the
-    /// election.
+    /// Sends a message without waiting for a save. This is safe for a leader: its messages need only its term to be
+    /// durable, and the term was saved before it won the election.
     #[inline]
     pub(crate) fn send_now(&mut self, to: ServerId, body: Body, effects: &mut Effects) {
         self.save(effects);

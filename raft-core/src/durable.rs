@@ -42,7 +42,7 @@ pub struct Durable {
     pub log: Log,
 }
 
-/// Only text formats omit a missing snapshot: binary formats may identify fields by their position.
+/// Omits a missing snapshot in text formats only, because binary formats may identify fields by their position.
 #[cfg(feature = "serde")]
 impl serde::Serialize for Durable {
     fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
@@ -60,9 +60,9 @@ impl serde::Serialize for Durable {
 }
 
 impl Durable {
-    /// Checks that a server can have written this state. Terms in the log must be at least 1, never decrease, and not
-    /// exceed `current_term`. The log must begin where the snapshot ends, and [`write`](Self::write) must have found no
-    /// gap. [`Server::start`](crate::Server::start) runs the same check.
+    /// Checks that a correct server could have written this state. Terms in the log must be at least 1, never decrease,
+    /// and not exceed `current_term`. The log must begin where the snapshot ends, and [`write`](Self::write) must have
+    /// found no gap. [`Server::start`](crate::Server::start) runs the same check.
     ///
     /// # Errors
     /// Returns the first inconsistency found.
@@ -100,9 +100,9 @@ impl Durable {
 
     /// Applies a [`Save`] to this state. Apply every save, in order.
     ///
-    /// A save that does not follow the previous one is a [`Gap`]. It and all later saves are ignored, and the state can no
-    /// longer pass [`check`](Self::check), start a server or be serialized. Store each save with its number, because some
-    /// gaps show only there. If your format has no numbers, use [`SaveNumber::ZERO`].
+    /// A skipped or reordered save causes a [`Gap`]. From then on all saves are ignored, and the state cannot pass
+    /// [`check`](Self::check), start a server or be serialized. Store each save with its number, because some gaps show
+    /// only in the numbers. If your format has no numbers, use [`SaveNumber::ZERO`].
     ///
     /// ```
     /// use raft_core::{Durable, Entries, Entry, LogWrite, Index, Payload, Save, SaveNumber, Term};
@@ -154,8 +154,8 @@ impl Durable {
     }
 }
 
-/// The state of [`Durable::write`] between two saves. The [`Log`] holds it, because callers may list all fields of
-/// [`Durable`].
+/// The state that [`Durable::write`] keeps to detect a missing save. It is stored in the [`Log`], because a new field
+/// in [`Durable`] would break callers' struct literals.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Replay {
     /// Zero if there was no save yet, or if it had no number.
@@ -163,8 +163,8 @@ pub(crate) struct Replay {
     pub(crate) gap: Option<Gap>,
 }
 
-/// Evidence that [`Durable::write`] was not passed every save in order. The server may have acknowledged the missing data,
-/// so treat its disk as lost.
+/// Evidence that [`Durable::write`] was not passed every save in order. The server may have acknowledged the missing
+/// data, so treat its disk as lost.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum Gap {
@@ -287,7 +287,7 @@ pub enum InvalidStartState {
         /// The vote on its disk.
         voted_for: Option<ServerId>,
     },
-    /// A leader or candidate must be a voter, or a former voter whose removal is not yet committed.
+    /// A leader or candidate is neither a voter nor a former voter whose removal is still uncommitted.
     NotAVoter,
     /// A candidate has a vote from a server that is not a voter in its configuration.
     VoteOfNoVoter {

@@ -14,13 +14,13 @@ pub enum Effect {
     Send {
         /// The message.
         message: Message,
-        /// The save that must be durable before the message is sent, because the message depends on it (P Fig. 2:
-        /// "updated on stable storage before responding"). With `None`, send at once. A leader's appends never wait, so
-        /// it writes its disk while they are in flight (D§10.2.1).
+        /// The save that must be durable before the message is sent (P Fig. 2: "updated on stable storage before
+        /// responding"). With `None`, send at once. A leader's appends never wait, so its own disk write runs in
+        /// parallel with replication (D§10.2.1).
         after: Option<SaveNumber>,
     },
-    /// Apply these committed entries to the state machine. Each index comes once between restarts, in order. The only
-    /// gaps are those that a [`Restore`](Self::Restore) covers.
+    /// Apply these committed entries to the state machine. Between restarts, each index is delivered once, in order.
+    /// Indexes are skipped only if a [`Restore`](Self::Restore) covers them.
     Apply {
         /// The index of the first entry.
         first: Index,
@@ -67,7 +67,7 @@ pub enum Effect {
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize), serde(rename_all = "snake_case"))]
 pub enum ReadFailure {
-    /// The leader stepped down, or this server stopped following it, before the read was confirmed.
+    /// Before the read was confirmed, the leader stepped down or this follower stopped following that leader.
     LeadershipLost,
     /// The read was not ready within the longest election timeout. The quorum or the leader did not reply, or this
     /// follower did not reach the read index.
@@ -86,10 +86,10 @@ pub struct Save {
     pub current_term: Term,
     /// The candidate that this server voted for in that term, if any.
     pub voted_for: Option<ServerId>,
-    /// A snapshot that replaces the previous one and the log up to its last entry. Apply it before `log`.
+    /// A new snapshot. It replaces the previous snapshot and the entries that it covers. Apply it before `log`.
     ///
-    /// If the stored log has that entry (same index and term), keep the later entries: this save does not repeat them.
-    /// Otherwise discard the whole log. [`Durable::write`](crate::Durable::write) handles both cases.
+    /// If the stored log has the snapshot's last entry (same index and term), keep the later entries: this save does
+    /// not repeat them. Otherwise discard the whole log. [`Durable::write`](crate::Durable::write) handles both cases.
     pub snapshot: Option<Snapshot>,
     /// The change to the log, if there is one.
     pub log: Option<LogWrite>,
@@ -114,7 +114,7 @@ pub struct Effects {
 }
 
 impl Effects {
-    /// Creates an empty list that collects no events. The server then does not compute them.
+    /// Creates an empty list that collects no [`Event`]s, which saves the cost of building them.
     #[must_use]
     pub fn new() -> Self {
         Self::default()
@@ -129,8 +129,9 @@ impl Effects {
     /// Configures the list for a caller that saves synchronously. The caller must execute all effects in order before
     /// the server's next step, and make each save durable before it continues.
     ///
-    /// Saves then need no report. No message names a save to wait for, because that save precedes it in the list. A
-    /// leader's appends are sent only after its own write. To overlap the two (D§10.2.1), report saves instead.
+    /// The caller then passes no [`Input::Saved`](crate::Input::Saved). `after` in [`Effect::Send`] is always `None`,
+    /// because the required save comes earlier in the list. A leader's appends are thus sent only after its own disk
+    /// write. To run both in parallel (D§10.2.1), do not use this mode.
     #[must_use]
     pub fn saved_at_once(self) -> Self {
         Self { saved_at_once: true, ..self }

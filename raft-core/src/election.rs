@@ -40,8 +40,8 @@ impl Server {
         }
     }
 
-    /// Whether this server was a voter before the latest configuration, which is not committed yet. It may have the
-    /// newest log, so it still starts elections, without counting its own vote (D§4.2.2, Fig. 4.6).
+    /// Whether the latest configuration is uncommitted and this server was a voter in the previous one. Such a server
+    /// may have the newest log, so it still starts elections, without counting its own vote (D§4.2.2, Fig. 4.6).
     fn has_uncommitted_removal(&self) -> bool {
         let (index, _) = self.configurations.latest();
         index > self.commit_index && self.configurations.at(index.previous()).1.is_voter(self.id)
@@ -56,7 +56,7 @@ impl Server {
             Err(reason) => {
                 effects.emit(|| Event::ElectionNotStarted { reason });
                 self.reset_timer(now, TimerReset::ElectionNotStarted, effects);
-                // No election follows, so nothing else would stop a learner from naming its silent leader.
+                // A voter clears `leader` by starting an election. A learner starts none, so clear it here.
                 if let Role::Follower { leader, .. } = &mut self.role
                     && !self.limits.0.legacy
                 {
@@ -77,7 +77,7 @@ impl Server {
         let (term, votes) = (self.current_term, self.tally(|_| false));
         effects.emit(|| Event::BecameCandidate { term, votes });
         self.reset_timer(now, TimerReset::StartedElection, effects);
-        // Like any other vote, its own counts only once it is durable.
+        // Like any other vote, the candidate's own vote counts only once it is durable.
         self.role = Role::Candidate { own_vote: self.save_number(effects) };
         let last = self.log.last();
         for peer in self.other_voters() {
@@ -86,7 +86,7 @@ impl Server {
         }
     }
 
-    /// Asks the voters whether this server could win an election. Its term and vote stay unchanged (D§9.6).
+    /// Asks the voters whether this server could win an election. The server's term and vote stay unchanged (D§9.6).
     fn start_pre_vote(&mut self, now: Time, effects: &mut Effects) {
         self.fail_unanswered_reads(effects);
         self.votes = Votes::default();
@@ -178,8 +178,8 @@ impl Server {
 
     /// Decides on a vote request by the receiver's rules of Figure 2, in their order.
     ///
-    /// The configuration is not consulted, because it may be outdated. So a server also votes for a candidate that it
-    /// does not know, and while it is not a voter (D§4.2.1).
+    /// The configuration is not consulted, because it may be outdated. A server may therefore vote even if its
+    /// configuration lists neither the candidate nor itself as a voter (D§4.2.1).
     fn decide_vote(
         &self,
         now: Time,
@@ -301,11 +301,11 @@ impl Server {
             reads: Reads::default(),
             uncommitted_bytes: Unhashed(0),
         });
-        // A new leader assumes that each follower's log equals its own, until a probe fails (P§5.3).
+        // Each follower's nextIndex starts after the leader's last entry, and falls if an append is refused (P§5.3).
         self.update_followers();
     }
 
-    /// Follows the sender of an append or a snapshot, and resets the election timer.
+    /// Accepts the sender of an append or a snapshot chunk as leader, and resets the election timer.
     pub(crate) fn follow(&mut self, now: Time, leader: ServerId, effects: &mut Effects) {
         self.last_contact = now;
         if !self.follows(Rule::VoteKeptWithinItsTerm) && self.leader() != Some(leader) {

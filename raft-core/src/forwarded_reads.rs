@@ -1,4 +1,5 @@
-//! Reads at a follower (D§6.4): it gets the read index from its leader, and answers once it has applied that index.
+//! Reads at a follower (D§6.4). The follower gets the read index from its leader, and answers once it has applied that
+//! index. A context is the id that matches a `ReadIndex` request with its reply.
 
 use alloc::vec::Vec;
 
@@ -7,21 +8,21 @@ use crate::random::draw;
 use crate::read_queues::ForwardedRead;
 use crate::{Body, Effect, Effects, Event, Index, ReadFailure, ReadId, Rule, Server, ServerId, Time};
 
-/// Separates the random draws for contexts from those for election timeouts.
+/// An extra input to `draw`, so that the random ids of forwarded reads are independent of the election timeouts.
 const CONTEXT_DOMAIN: u64 = 1;
 
-/// Contexts have 53 bits, so that they are exact in JSON and JavaScript.
+/// The ids (contexts) of forwarded reads have 53 bits, so that they are exact in JSON and JavaScript.
 const CONTEXT_MASK: u64 = (1 << 53) - 1;
 
 impl Server {
-    /// Contexts count up from a random number. The seed therefore separates those of different starts, and a reply finds
-    /// its read without a search.
+    /// The request id (context) of the forwarded read number `serial`: a random base plus `serial`. The base comes from
+    /// the seed, so ids differ after a restart. Subtracting it from a reply's id finds the read without a search.
     fn context_of(&self, serial: u64) -> u64 {
         let random = |word| draw(&[self.options.seed, u64::from(self.id.0), word, CONTEXT_DOMAIN]) >> 11;
         if self.limits.0.legacy { random(serial) } else { (random(0) + serial) & CONTEXT_MASK }
     }
 
-    /// The open read with this context, and its serial number.
+    /// The serial number and state of the unfinished forwarded read whose request id is `context`.
     pub(crate) fn find_forwarded_read(&self, context: u64) -> Option<(u64, &ForwardedRead)> {
         if self.limits.0.legacy {
             return self.forwarded.iter().find(|(_, read)| read.context == context);
@@ -70,7 +71,7 @@ impl Server {
         }
     }
 
-    /// Fails the reads that the previous leader has not answered. A read index that it has sent stays valid.
+    /// Fails the forwarded reads that have no read index yet. A read index stays valid when the leader changes.
     pub(crate) fn fail_unanswered_reads(&mut self, effects: &mut Effects) {
         let unanswered = self.forwarded.iter().filter(|(_, read)| read.read_index.is_none());
         for serial in unanswered.map(|(serial, _)| serial).collect::<Vec<_>>() {

@@ -22,20 +22,21 @@ pub enum Input {
     ProposeBatch(Vec<Command>),
     /// Reports that all saves up to and including this one are durable.
     Saved(SaveNumber),
-    /// Transfers leadership to this server (D§3.10). The leader brings it up to date, then asks it to start an election
-    /// at once. Proposals are rejected meanwhile. After the longest election timeout, the leader aborts the transfer
-    /// and continues to lead.
+    /// Transfers leadership to the given server (D§3.10). The leader brings that server up to date, then asks it to
+    /// start an election at once. Proposals are rejected meanwhile. After the longest election timeout, the leader
+    /// aborts the transfer and continues to lead.
     Transfer(ServerId),
     /// Changes the members. Only a leader accepts it.
     ///
     /// With [`Change::catch_up`], new voters first catch up as learners (D§4.2.1). Adding or removing one voter takes
     /// one step (D§4.1); larger changes use joint consensus (P§6). The change is complete when a non-joint
-    /// configuration with these members is applied. While existing learners catch up, no entry is appended yet.
+    /// configuration with these members is applied. If all new voters are learners already, the first entry is appended
+    /// only after they have caught up.
     Reconfigure(Change),
     /// Leaves a joint configuration that was entered with [`Change::stays_joint`].
     LeaveJoint,
     /// Starts a linearizable read (D§6.4). [`Effect::ReadReady`](crate::Effect::ReadReady) reports when the state
-    /// machine can answer it. A follower gets the read index from its leader. The id must be unique among the open reads.
+    /// machine can answer it. A follower gets the read index from its leader. Pending reads must have distinct ids.
     Read(ReadId),
     /// Replaces the log up to an applied index with a snapshot of the state machine (P§7).
     Compact {
@@ -44,16 +45,16 @@ pub enum Input {
         /// The serialized state machine at that index.
         data: Arc<[u8]>,
     },
-    /// Expires the election timer now. This is as safe as a fast clock (P§5.2). Leases assume bounded clock drift, so
-    /// with [`Options::lease_reads`](crate::Options::lease_reads) it is rejected while a leader's lease may depend on
-    /// this server.
+    /// Expires the election timer now. Raft's safety does not depend on timing (P§5.2), but lease reads do. With
+    /// [`Options::lease_reads`](crate::Options::lease_reads), this input is therefore rejected while a leader's lease
+    /// may depend on this server.
     TimeOut,
     /// Sends heartbeats to all followers now, before they are due (P§5.2). The replies reveal lost appends. Only a
     /// leader accepts it.
     Heartbeat,
 }
 
-/// A membership change, given as the complete list of members after it.
+/// A membership change, given as the complete list of members after the change.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Change {
@@ -61,8 +62,8 @@ pub struct Change {
     pub voters: Vec<ServerId>,
     /// The learners, in any order.
     pub learners: Vec<ServerId>,
-    /// Whether new voters first catch up as learners (D§4.2.1). Otherwise they vote at once, and commits may have to
-    /// wait for them.
+    /// Whether new voters first catch up as learners (D§4.2.1). Otherwise they count towards quorums at once, and
+    /// commits may stall until they have the log.
     pub catch_up: bool,
     /// Whether joint consensus, if it is needed, lasts until [`Input::LeaveJoint`].
     pub stays_joint: bool,
@@ -89,7 +90,7 @@ pub enum Rejected {
     },
     /// A leadership transfer is in progress (D§3.10), or a leader that removes itself is about to start one.
     TransferUnderWay {
-        /// The target of the transfer. A removed leader names its best candidate so far.
+        /// The target of the transfer. A leader that removes itself names the voter with the highest matchIndex.
         to: ServerId,
     },
     /// The target of a leadership transfer must be another voter.
@@ -99,7 +100,7 @@ pub enum Rejected {
     },
     /// [`Input::TimeOut`] was passed to a leader, which has no election timer (P§5.2).
     LeaderHasNoElectionTimer,
-    /// A leader's lease may still depend on this server, which recently heard from a leader or started (D§6.4.1).
+    /// This server heard from a leader, or started, so recently that a leader's lease may still be valid (D§6.4.1).
     LeaseMayRun {
         /// The time since that contact or start, in microseconds.
         us_ago: u64,
@@ -114,7 +115,7 @@ pub enum Rejected {
         index: Index,
     },
     /// The leader has not yet committed an entry of its own term. A membership change now could give two leaders
-    /// disjoint majorities (the bug found in 2015 in D§4.1).
+    /// disjoint majorities (a bug in D§4.1, found in 2015).
     NothingCommittedInTerm {
         /// The leader's term.
         term: Term,
@@ -161,8 +162,8 @@ pub enum Rejected {
         /// The message's sender.
         from: ServerId,
     },
-    /// A snapshot or an entry has no voters. A joining server also rejects [`Input::Compact`] this way until it has applied
-    /// a configuration or restored a snapshot.
+    /// The configuration in a snapshot or an entry has no voters. A joining server also returns this for
+    /// [`Input::Compact`] until it has applied a configuration or restored a snapshot.
     ConfigurationWithoutVoters,
     /// A follower requests an offset beyond the end of the snapshot.
     AbsurdOffset {
@@ -171,7 +172,7 @@ pub enum Rejected {
         /// The size of the snapshot, in bytes.
         at_most: u64,
     },
-    /// A number exceeds its limit, such as [`Term::LIMIT`], [`Index::LIMIT`] or the leader's latest round.
+    /// A number exceeds its limit, such as [`Term::LIMIT`], [`Index::LIMIT`] or the leader's latest heartbeat round.
     OutOfRange {
         /// The name of the field.
         field: &'static str,
@@ -180,7 +181,7 @@ pub enum Rejected {
         /// The largest accepted value.
         limit: u64,
     },
-    /// A message names an impossible entry: its index or its term is zero, but not both, or a snapshot ends at index
+    /// A message names an impossible entry: exactly one of its index and term is zero, or a snapshot ends at index
     /// zero.
     NoSuchEntry {
         /// The named entry.
@@ -229,16 +230,16 @@ pub enum Rejected {
         /// The leader's last index or, for a snapshot reply, its last applied index.
         last: Index,
     },
-    /// The hint in a refused append is invalid. Its index must be from 1 to `prev_log_index`, and its term from 1 to
-    /// the message's term.
+    /// The reply that refuses an append has an invalid hint. `conflict_index` must be from 1 to `prev_log_index`, and
+    /// `conflict_term` from 1 to the message's term.
     AbsurdConflict {
         /// The index at which the logs differ.
         prev_log_index: Index,
         /// The index in the hint.
         conflict_index: Index,
     },
-    /// The proposal exceeds [`Limits::uncommitted_bytes_max`](crate::Limits::uncommitted_bytes_max). The leader is overloaded
-    /// or has no quorum.
+    /// The proposal would exceed [`Limits::uncommitted_bytes_max`](crate::Limits::uncommitted_bytes_max). The leader is
+    /// overloaded or has no quorum.
     TooMuchUncommitted {
         /// The uncommitted bytes including this proposal.
         found: usize,

@@ -1,16 +1,16 @@
-//! Leader stability: followers protect a working leader, and a leader without a quorum steps down (D§6.2, D§4.2.3,
-//! D§9.6).
+//! Leader stability: a working leader's followers refuse votes (D§4.2.3, D§9.6), and a leader without a quorum steps
+//! down (D§6.2).
 //!
-//! A Pre-Vote carries the proposed term beside its sender's current term. The proposed term is never adopted, so the
-//! rule for higher terms needs no exception.
+//! A Pre-Vote carries the proposed term in `next_term`, and its sender's current term in `Message::term`. Servers adopt
+//! only `Message::term`, so a granted Pre-Vote reply cannot raise a term to the proposed one.
 
 use crate::event::{StepDown, VoteRefusal};
 use crate::server::Role;
 use crate::{Effects, EntryId, Event, Server, ServerId, Term, Time};
 
 impl Server {
-    /// The leader and the microseconds since its last message, unless the shortest election timeout has passed. A
-    /// leader returns itself.
+    /// The current leader and the microseconds since its last message. `None` if no leader was heard within the
+    /// shortest election timeout. A leader returns its own id and zero.
     pub(crate) fn active_leader(&self, now: Time) -> Option<(ServerId, u64)> {
         match self.role {
             Role::Leader(_) => Some((self.id, 0)),
@@ -33,8 +33,8 @@ impl Server {
         reason.or_else(|| self.refusal_for_lease(now))
     }
 
-    /// Refuses a vote while a leader's lease may rely on this server. This also covers leaders of earlier terms, and
-    /// one that this server replied to before a restart.
+    /// The reason to refuse a vote while a leader's lease may rely on this server, if any. The lease may belong to a
+    /// leader of an earlier term, or date from before this server's restart.
     pub(crate) fn refusal_for_lease(&self, now: Time) -> Option<VoteRefusal> {
         let us_ago = now.since(self.last_contact);
         let may_run = self.options.lease_reads && !self.is_leader() && us_ago < self.options.election_timeout_us_min;
@@ -57,7 +57,7 @@ impl Server {
         self.check_up_to_date(candidate_last)
     }
 
-    /// Schedules the next quorum check a whole period from now.
+    /// Schedules the next CheckQuorum for `election_timeout_us_max` after `now`.
     pub(crate) fn postpone_quorum_check(&mut self, now: Time) {
         let due = now.plus(self.options.election_timeout_us_max);
         if let Some(leading) = self.leading_mut() {

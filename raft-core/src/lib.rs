@@ -20,9 +20,9 @@
 //!
 //! # 1. Purpose and guarantees
 //!
-//! Several servers keep copies of one log, and each applies its commands in order to a state machine. While the logs agree, the
-//! cluster acts as one machine that survives the loss of a minority (P§2). Raft guarantees five properties (P Fig. 3), even if
-//! servers restart and messages are lost, delayed, duplicated or reordered:
+//! Several servers keep copies of one log, and each applies its commands in order to a state machine. As long as the
+//! logs agree, the cluster acts as one machine that survives the loss of a minority (P§2). Raft guarantees five
+//! properties (P Fig. 3), even if servers restart and messages are lost, delayed, duplicated or reordered:
 //!
 //! - Election Safety: a term has at most one leader.
 //! - Leader Append-Only: a leader only appends to its log.
@@ -34,117 +34,125 @@
 //!
 //! # 2. Terms and elections
 //!
-//! Time is divided into numbered [`Term`]s (P§5.1). A [`Server`] starts as a follower ([`Role`]). If its election timeout expires
-//! without contact from a leader, it becomes a candidate in a new term and sends [`Body::RequestVote`]. Each server votes once per
-//! term, and a candidate with a majority becomes leader (P§5.2). Any two majorities overlap, so a term has at most one leader.
+//! Time is divided into numbered [`Term`]s (P§5.1). A [`Server`] starts as a follower ([`Role`]). If its election
+//! timeout expires without contact from a leader, it becomes a candidate in a new term and sends [`Body::RequestVote`].
+//! Each server votes once per term, and a candidate with a majority becomes leader (P§5.2). Any two majorities overlap,
+//! so a term has at most one leader.
 //!
-//! Timeouts are random, so usually one server times out first. A server that sees a higher term adopts it and becomes a follower.
-//! Requests from older terms are refused. See `election.rs`.
+//! Timeouts are random, so usually one server times out first. A server that sees a higher term adopts it and becomes a
+//! follower. Requests from older terms are refused. See `election.rs`.
 //!
 //! # 3. The log
 //!
-//! Only the leader accepts commands ([`Input::Propose`]). It appends them to its [`Log`] and sends [`Body::AppendEntries`], which
-//! names the preceding entry. A follower without that entry refuses with a hint, and the leader retries further back (P§5.3).
-//! This ensures Log Matching. An entry that is durable on a majority is committed (but see section 4) and applied
-//! ([`Effect::Apply`]). Followers learn the commit index from the next append, or immediately with [`Options::eager_commit`].
+//! Only the leader accepts commands ([`Input::Propose`]). It appends them to its [`Log`] and sends
+//! [`Body::AppendEntries`], which names the preceding entry. A follower without that entry refuses with a hint, and the
+//! leader retries further back (P§5.3). This ensures Log Matching. An entry that is durable on a majority is committed
+//! (but see section 4) and applied ([`Effect::Apply`]). Followers learn the commit index from the next append, or
+//! immediately with [`Options::eager_commit`].
 //!
 //! The leader tracks each follower in a [`Progress`]. It first finds the last matching entry, one append at a time
-//! ([`Flow::Probe`]). It then pipelines appends within a window of entries and bytes ([`Flow::Replicate`], D§10.2.2). Entries that
-//! wait for the window are batched. The leader writes its own disk while its appends are in flight (D§10.2.1).
+//! ([`Flow::Probe`]). It then pipelines appends up to a limit of unacknowledged entries and bytes, the window
+//! ([`Flow::Replicate`], D§10.2.2). Entries that wait for room in the window are sent in batches. The leader writes its
+//! own disk while its appends are in flight (D§10.2.1).
 //!
-//! Entries are stored and sent as [`Entries`]: shared sequences of one term. See `replication.rs` for the rules, `progress.rs` for
-//! the window and `log.rs` for the storage.
+//! Entries are stored and sent as [`Entries`]: shared sequences of one term. See `replication.rs` for the rules,
+//! `progress.rs` for the window and `log.rs` for the storage.
 //!
-//! If a follower's disk loses acknowledged entries, the leader reports [`Event::FollowerLostEntries`] and sends them again.
+//! If a follower's disk loses acknowledged entries, the leader reports [`Event::FollowerLostEntries`] and resends them.
 //!
 //! # 4. Safety of committed entries
 //!
-//! A server votes only for a candidate whose log is [`at_least_as_up_to_date`] as its own: the last term decides, then the
-//! length (P§5.4.1). A committed entry is on a majority, so every election needs a voter that has it. That voter refuses a
-//! candidate without it.
+//! A server votes only for a candidate whose log is [`at_least_as_up_to_date`] as its own: the last term decides, then
+//! the length (P§5.4.1). A committed entry is on a majority, so every winner needs the vote of a server that has the
+//! entry. That server refuses a candidate that lacks it.
 //!
-//! However, an entry of an older term can be on a majority and still be replaced (P Fig. 8). A leader therefore counts replicas
-//! only for entries of its own term; earlier entries commit with them (P§5.4.2). With [`Options::noop_on_election`], a new leader
-//! appends a no-op, so it learns the commit index without waiting for a client (P§8).
+//! However, an entry of an older term can be on a majority and still be replaced (P Fig. 8). A leader therefore counts
+//! replicas only for entries of its own term; earlier entries commit with them (P§5.4.2). With
+//! [`Options::noop_on_election`], a new leader appends a no-op, to learn the commit index without a client (P§8).
 //!
 //! # 5. Durability
 //!
-//! Term, vote and log must be durable before a message that depends on them is sent (P Fig. 2). Otherwise a restarted server could
-//! vote twice or lose acknowledged entries. The commit index is volatile and is learned again. [`Durable`] is the state on disk.
+//! Term, vote and log must be durable before a message that depends on them is sent (P Fig. 2). Otherwise a restarted
+//! server could vote twice or lose acknowledged entries. [`Durable`] is this state; the commit index is not saved.
 //!
-//! [`Effect::Save`] requests a write, [`Effect::Send`] names the save that a message must wait for, and [`Input::Saved`] reports
-//! completion. Entries that were replaced in the meantime are not marked durable. A caller that saves synchronously uses
-//! [`Effects::saved_at_once`] and reports nothing. See `durability.rs`.
+//! [`Effect::Save`] requests a write, [`Effect::Send`] names the save that a message must wait for, and
+//! [`Input::Saved`] reports completion. If entries are replaced while their save is running, the replacements need a
+//! save of their own. A synchronous caller uses [`Effects::saved_at_once`] instead. See `durability.rs`.
 //!
 //! # 6. Leader stability and transfer
 //!
-//! An isolated server returns with a high term and would depose a working leader. With [`Options::pre_vote`], it first checks
-//! whether it could win (D§9.6). With [`Options::check_quorum`], servers in contact with a leader grant no votes (D§4.2.3), and a
-//! leader without a quorum steps down (D§6.2). Either half alone can leave the cluster without a working leader.
+//! An isolated server keeps raising its term, and would depose a working leader when it reconnects. With
+//! [`Options::pre_vote`], a server raises its term only if it could win (D§9.6). With [`Options::check_quorum`],
+//! servers in contact with a leader grant no votes (D§4.2.3), and a leader without a quorum steps down (D§6.2). Either
+//! of these two CheckQuorum rules alone can leave the cluster without a working leader.
 //!
-//! [`Input::Transfer`] transfers leadership without waiting for a timeout (D§3.10). See `leader_contact.rs` and `transfer.rs`.
+//! [`Input::Transfer`] transfers leadership at once (D§3.10). See `leader_contact.rs` and `transfer.rs`.
 //!
-//! **Enable Pre-Vote together with CheckQuorum.** With Pre-Vote alone, a partial partition can block all commits although a
-//! majority can communicate; [`Options::pre_vote`] explains why.
+//! **Enable Pre-Vote together with CheckQuorum.** With Pre-Vote alone, a partial partition can block all commits
+//! although a majority can communicate; [`Options::pre_vote`] explains why.
 //!
 //! # 7. Membership changes
 //!
-//! A [`Configuration`] lists the voters and computes every quorum. It is stored as a log entry ([`Payload::Configuration`]). A
-//! server uses the latest one in its log, committed or not, and reverts if that entry is removed (P§6).
+//! A [`Configuration`] lists the voters and computes every quorum. It is stored as a log entry
+//! ([`Payload::Configuration`]). A server uses the latest one in its log, committed or not, and reverts to the previous
+//! one if that entry is removed (P§6).
 //!
-//! [`Input::Reconfigure`] requests a change. Adding or removing one voter takes one step, because old and new majorities overlap
-//! (D§4.1). Other changes pass through joint consensus, C_old,new, which needs both majorities (P§6). New voters first catch up
-//! as learners, in rounds, so that they do not delay commits (D§4.2.1, `catch_up.rs`).
+//! [`Input::Reconfigure`] requests a change. Adding or removing one voter takes one step, because old and new
+//! majorities overlap (D§4.1). Other changes pass through joint consensus, C_old,new, which needs both majorities
+//! (P§6). New voters first catch up as learners, in rounds, so that they do not delay commits (D§4.2.1, `catch_up.rs`).
 //!
-//! Only one change runs at a time, and only after the leader has committed an entry of its own term. Otherwise changes by two
-//! leaders could create disjoint majorities (a bug found in D§4.1 in 2015). A removed leader continues without counting itself,
-//! and steps down once the change is committed (D§4.2.2). In a service, it first transfers leadership
-//! ([`Limits::transfer_on_removal`]). See `configuration.rs` for quorums and `membership.rs` for the rules.
+//! Only one change runs at a time, and only after the leader has committed an entry of its own term. Otherwise changes
+//! by two leaders could create disjoint majorities (a bug in D§4.1, found in 2015). A removed leader continues without
+//! counting itself, and steps down once the change is committed (D§4.2.2). With [`Limits::transfer_on_removal`], it
+//! first transfers leadership. See `configuration.rs` for quorums and `membership.rs` for the rules.
 //!
 //! # 8. Snapshots
 //!
-//! To bound the log, the caller serializes its state machine at an applied index and passes it in [`Input::Compact`]. The
-//! resulting [`Snapshot`] covers the log up to that index and includes the configuration there (P§7).
+//! To bound the log, the caller serializes its state machine at an applied index and passes it in [`Input::Compact`].
+//! The resulting [`Snapshot`] covers the log up to that index and includes the configuration as of that index (P§7).
 //!
-//! A follower that needs compacted entries receives the snapshot in chunks
-//! ([`Body::InstallSnapshot`], [`Flow::Snapshot`], P Fig. 13). If its log contains the snapshot's last entry, it keeps the later
-//! entries. It ignores a snapshot that ends at or before its commit index. See `snapshots.rs`.
+//! A follower that needs compacted entries receives the snapshot in chunks ([`Body::InstallSnapshot`],
+//! [`Flow::Snapshot`], P Fig. 13). If its log contains the snapshot's last entry, it keeps the later entries. It
+//! ignores a snapshot that ends at or before its commit index. See `snapshots.rs`.
 //!
-//! With [`Limits::RECOMMENDED`], several chunks are in flight, and a tail of compacted entries serves followers that are only
-//! slightly behind. The tail grows while a follower catches up from a snapshot, so that one snapshot is enough (`tail.rs`).
-//! Heartbeats carry no chunks. Chunks are sent again if they are still missing two heartbeat intervals later.
+//! With [`Limits::RECOMMENDED`], several chunks are in flight, and the newest compacted entries (the tail) stay in
+//! memory. A follower that is only slightly behind then needs no snapshot. The tail grows while a follower catches up
+//! from a snapshot, so that one snapshot is enough (`tail.rs`). Heartbeats carry no chunks. Chunks are sent again if
+//! they are still missing two heartbeat intervals later.
 //!
 //! # 9. Reads
 //!
-//! A leader may have been replaced without noticing, so its state can be stale. [`Input::Read`] finds the index that a read must
-//! reflect, without a log entry. This is the commit index, confirmed by a quorum in a [`Round`] of heartbeats that started after the
-//! request (D§6.4). Reads that arrive during a round share the next one. A follower gets the index from its leader
-//! ([`Body::ReadIndex`]) and answers from its own state machine.
+//! A leader may have been replaced without noticing, so its state can be stale. [`Input::Read`] finds the index that a
+//! read must reflect, without a log entry. This is the commit index, confirmed by a quorum in a [`Round`] of heartbeats
+//! that started after the request (D§6.4). Reads that arrive during a round are all confirmed by the next round. A
+//! follower gets the index from its leader ([`Body::ReadIndex`]) and answers from its own state machine.
 //!
-//! With [`Options::lease_reads`], the leader skips the confirmation while no other leader can have been elected. This assumes
-//! that clock drift stays within [`Options::clock_drift_ppm_max`] (D§6.4.1). See `reads.rs` and `forwarded_reads.rs`.
+//! With [`Options::lease_reads`], the leader skips the confirmation while no other leader can have been elected. This
+//! assumes that clock drift stays within [`Options::clock_drift_ppm_max`] (D§6.4.1). See `reads.rs` and
+//! `forwarded_reads.rs`.
 //!
 //! # 10. Driving a server
 //!
 //! Start a server with [`Server::start_service`], which enables Pre-Vote, CheckQuorum and the recommended [`Limits`].
-//! Call [`Server::step`] with the time and an [`Input`], then execute the [`Effect`]s in order. They are saves, messages (some
-//! only after a save), entries to apply and reads to answer. [`Server::next_wake_up`] returns the next deadline, so no periodic tick
-//! is needed. An invalid input returns [`Rejected`] and changes nothing.
+//! Call [`Server::step`] with the time and an [`Input`], then execute the [`Effect`]s in order. They are saves,
+//! messages (some only after a save), entries to apply and reads to answer. [`Server::next_wake_up`] returns the next
+//! deadline, so no periodic tick is needed. An invalid input returns [`Rejected`] and changes nothing.
 //!
-//! If `step` returns an error, the request has ended: answer the client at once, because no effect follows. An accepted request
-//! ends as follows, provided that the server keeps running, is woken up and completes its saves:
+//! If `step` returns an error, the request has ended: answer the client at once, because no effect follows. An accepted
+//! request ends as follows, provided that the server keeps running, is woken up and completes its saves:
 //!
 //! - A read ends in [`Effect::ReadReady`] or [`Effect::ReadFailed`], at most the longest election timeout later.
-//! - A proposal succeeds when its index is applied with its own term. If [`Effect::LeadershipLost`] comes first, the outcome is
-//!   unknown: the index may later be applied with that term or another one, or be skipped by [`Effect::Restore`].
-//! - A membership change succeeds when the requested configuration is applied, and fails with [`Effect::ChangeAbandoned`].
-//!   If [`Effect::LeadershipLost`] comes first, the outcome is unknown.
+//! - A proposal succeeds when an entry with the index and term that `step` returned is applied. If
+//!   [`Effect::LeadershipLost`] comes first, the outcome is unknown: the index may later be applied with that term or
+//!   another one, or be skipped by [`Effect::Restore`].
+//! - A membership change succeeds when the requested configuration is applied, and fails with
+//!   [`Effect::ChangeAbandoned`]. If [`Effect::LeadershipLost`] comes first, the outcome is unknown.
 //! - A leadership transfer ends in [`Effect::LeadershipLost`], or without an effect after the longest election timeout.
 //!
-//! A proposal or change stays open while its leader neither commits nor steps down. Without [`Options::check_quorum`], a leader that is cut
-//! off stays in this state until the partition heals. With it, the leader steps down within twice the longest election timeout.
-//! Adding a voter can extend that by one more.
-//! A network that delivers heartbeats but drops the entries also keeps proposals open, so clients need a timeout of their own.
+//! A proposal or membership change stays pending while its leader neither commits nor steps down. Without
+//! [`Options::check_quorum`], a leader that is cut off does neither until the partition heals. With that option, the
+//! leader steps down within twice the longest election timeout, or three times if it is adding a voter. A network that
+//! delivers heartbeats but drops entries also keeps proposals pending, so clients need their own timeout.
 //!
 //! ```
 //! use std::collections::VecDeque;
@@ -247,89 +255,93 @@
 //! Clients must number their commands, so that the state machine applies a retried command once (P§8).
 //! [Section 13](#13-building-a-service) lists the caller's other duties.
 //!
-//! `examples/three_threads.rs` runs servers with channels and files. Each has a disk thread that syncs many saves at once. It
-//! recovers from being killed at any moment.
+//! `examples/three_threads.rs` runs servers with channels and files. Each server has a disk thread that syncs many
+//! saves at once. The example recovers from being killed at any moment.
 //!
 //! # 11. Message validation
 //!
-//! Raft assumes that all servers follow the protocol. Still, each message is fully validated first, and rejected with the reason
-//! if no correct server could have sent it. No message makes a server panic, replace committed entries or commit against the
-//! rules. See `message_checks.rs`. The transport must authenticate senders, because a lagging server cannot know all members.
+//! Raft assumes that all servers follow the protocol. Still, each message is fully validated first, and rejected with
+//! the reason if no correct server could have sent it. No message makes a server panic, replace committed entries or
+//! commit against the rules. See `message_checks.rs`. The transport must authenticate senders, because a lagging server
+//! cannot know all members.
 //!
 //! # 12. Events and disabled rules
 //!
-//! With [`Effects::observed`], every decision produces an [`Event`] with its reason, the values compared and the section. Each
-//! rule that an implementation could omit is a [`Rule`], named at the line that it governs. The feature `rule-switches` lets you
-//! disable it to see the consequences. Without that feature, the switches add no machine code.
+//! With [`Effects::observed`], every decision produces an [`Event`] with its reason, the values compared and the
+//! section of P or D. Each rule that an implementation could omit is a [`Rule`], which the code checks where the rule
+//! applies. The feature `rule-switches` lets you disable rules to see the consequences. Without that feature, the
+//! switches add no machine code.
 //!
 //! # 13. Building a service
 //!
-//! The crate `raft-node` in this repository is the worked example: a key-value service with TCP, a log on disk, sessions and
-//! membership changes. Its event loop is in `raft-node/src/node/mod.rs`, and `docs/node.md` is its manual.
+//! The crate `raft-node` in this repository is the worked example: a key-value service with TCP, a log on disk,
+//! sessions and membership changes. Its event loop is in `raft-node/src/node/mod.rs`, and `docs/node.md` is its manual.
 //!
 //! ## What the caller must guarantee
 //!
 //! A server cannot check these conditions:
 //!
-//! - **The same founders.** All founding servers start with the same [`Configuration`], also after restarts and membership
-//!   changes. Different lists can elect two leaders.
-//! - **Equal lease options.** With [`Options::lease_reads`], all servers need that option and the same shortest election timeout.
-//!   Otherwise a read can be stale.
-//! - **A new random seed at every start.** Otherwise a delayed reply from before a restart can cause a stale read on a follower.
-//! - **A bounded queue of saves.** A server requests saves however slow its disk is. While your queue is full, pass it no
-//!   proposals and no messages.
-//! - **Memory for the log.** The log and the latest snapshot stay in memory, so [compact](#compaction) regularly. A service also
-//!   keeps a tail of 5,000 compacted entries or 16 MiB. On a small device, lower [`Limits::tail_entries`] and
-//!   [`Limits::tail_bytes_max`].
+//! - **The same initial configuration.** Pass all of a cluster's first servers the same [`Configuration`] at every
+//!   start, even after membership changes. Different ones can elect two leaders.
+//! - **Equal lease options.** With [`Options::lease_reads`], all servers need that option and the same shortest
+//!   election timeout. Otherwise a read can be stale.
+//! - **A new random seed at every start.** Otherwise a reply from before a restart can cause a stale read.
+//! - **A bounded queue of saves.** A server requests saves however slow its disk is. While your queue is full, pass the
+//!   server no proposals and no messages.
+//! - **Memory for the log.** The log and the latest snapshot stay in memory, so [compact](#compaction) regularly. A
+//!   service also keeps its newest compacted entries: up to 5,000 entries or 16 MiB. On a small device, lower
+//!   [`Limits::tail_entries`] and [`Limits::tail_bytes_max`].
 //!
-//! [`Options::check_for_service`] finds doubtful timeouts.
+//! [`Options::check_for_service`] rejects timeouts that are valid but would make the cluster unstable.
 //!
 //! ## Storage
 //!
-//! - Write each [`Save`] atomically and in order, for example as one record with a length and a checksum. One sync can cover many
-//!   saves. Report the last one with [`Input::Saved`], and release the messages whose `after` is at most that number.
-//! - `after` never names a save that you have already reported. Save numbers begin at 1 after each start.
+//! - Write each [`Save`] atomically and in order, for example as one record with a length and a checksum. One sync can
+//!   cover many saves. Report the last with [`Input::Saved`], and send the messages that waited for those saves.
+//! - A message never waits for a save that you have already reported. Save numbers begin at 1 after each start.
 //! - Only messages wait for saves. Execute [`Effect::Apply`] and [`Effect::Restore`] at once, and answer the clients.
-//! - **A save with a snapshot does not repeat the entries after it.** To shorten the file, keep a [`Durable`] current with
-//!   [`Durable::write`]. Write all of it to a new file, sync that, rename it over the old one and sync the directory.
+//! - **A save with a snapshot does not repeat the entries after it.** To shorten your file of saves, apply each save to
+//!   a [`Durable`] with [`Durable::write`]. Write that whole `Durable` to a new file, sync that, rename it over the old
+//!   one and sync the directory.
 //! - If a write or sync fails, stop the server without reporting the save.
 //!
 //! ## Restarts
 //!
-//! - Replay the saves with [`Durable::write`]. Cut off an incomplete last record, and sync the file before the server starts.
-//! - Never skip a damaged record. [`Durable::write`] finds such a [`Gap`] between two saves, and the server does not start.
-//!   It cannot see that the last saves of an earlier start are missing, unless they leave a gap in the entries.
-//! - Restore the state machine from [`Durable::snapshot`]. All later committed entries are applied again. A state machine with
-//!   its own storage saves its last applied index and skips the entries up to it.
+//! - Replay the saves with [`Durable::write`]. Before starting, cut off an incomplete last record and sync the file.
+//! - Never skip a damaged record. [`Durable::write`] detects a skipped save as a [`Gap`], and the server does not
+//!   start. Missing saves from just before a restart are detected only if they leave a gap in the entries.
+//! - Restore the state machine from [`Durable::snapshot`]. All later committed entries are applied again. A state
+//!   machine with its own storage saves its last applied index and skips the entries up to it.
 //! - A server that lost its disk has lost its vote too. Replace it by a server with a new id, in a membership change.
 //!
 //! ## Compaction
 //!
-//! Each server decides for itself when to compact, for example every 10,000 entries. Execute all pending effects, then pass the
-//! state and [`Server::last_applied`] in [`Input::Compact`]. A joining server rejects this until it has applied a configuration
-//! or restored a snapshot; keep it running and try again later.
+//! Each server decides for itself when to compact, for example every 10,000 entries. Execute all pending effects, then
+//! pass the state and [`Server::last_applied`] in [`Input::Compact`]. A joining server rejects this until it has
+//! applied a configuration or restored a snapshot; keep it running and try again later.
 //!
-//! Let servers compact at different moments. Replies to heartbeats wait for earlier saves, so a leader steps down if a majority
-//! saves snapshots for longer than an election timeout.
+//! Let servers compact at different moments. Replies to heartbeats wait for earlier saves, so a leader steps down if a
+//! majority saves snapshots for longer than an election timeout.
 //!
 //! ## Network and clock
 //!
-//! - You map each [`ServerId`] to an address. To replicate an address, propose it as a command before you add the server.
-//! - Sending must not block the server. Drop a message if its connection is down or its queue is full; Raft recovers from loss.
-//! - A message carries at most [`Options::snapshot_chunk_bytes`] of a snapshot or [`Options::bytes_per_append_max`] of commands.
-//!   A single larger command is sent whole, so limit the size of commands before you propose them.
+//! - You map each [`ServerId`] to an address. To give all servers a new server's address, propose it as a command
+//!   before you add that server.
+//! - Sending must not block the server. Drop a message if its connection is down or its queue is full; Raft retries.
+//! - A message carries at most [`Options::snapshot_chunk_bytes`] of a snapshot or [`Options::bytes_per_append_max`] of
+//!   commands. A single larger command is sent whole, so limit the size of commands before you propose them.
 //! - Take the time from a monotonic clock. Choose election timeouts well above a round trip plus a sync (P§5.6).
 //!
 //! ## Adding and removing servers
 //!
 //! 1. Start the new server with [`Configuration::unknown`] and an empty disk.
-//! 2. Pass the leader [`Input::Reconfigure`] with all members. [`Change::to_voters`] removes any learner that it does not list.
-//! 3. After [`Effect::ChangeAbandoned`] or [`Effect::LeadershipLost`], repeat the request at the current leader. A change is abandoned
-//!    after ten slow catch-up rounds, or ten of the longest election timeouts without progress. [`Server::abandon_catch_up`] ends
-//!    it sooner. The new server stays a learner.
+//! 2. Pass the leader [`Input::Reconfigure`] with all members. [`Change::to_voters`] removes all unlisted learners.
+//! 3. After [`Effect::ChangeAbandoned`] or [`Effect::LeadershipLost`], repeat the request at the current leader. A
+//!    change is abandoned after ten slow catch-up rounds, or ten of the longest election timeouts without progress.
+//!    [`Server::abandon_catch_up`] abandons a change sooner. The new server stays a learner.
 //! 4. Stop a removed server yourself once the change is applied. It may never receive the entry that removes it.
 // The functions that every entry passes through are `inline(always)`, because a call costs as much as some of their
-// bodies. `instructions` in tests/bench measures this. WebAssembly is exempt, to keep the download small.
+// bodies. The benchmark `instructions` in tests/bench measures the gain. WebAssembly is exempt, to stay small.
 #![no_std]
 #![forbid(unsafe_code)]
 

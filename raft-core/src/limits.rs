@@ -1,6 +1,6 @@
 //! The memory and bandwidth that a server may spend, and its behaviour beyond the paper.
 //!
-//! These values are separate from `Options`, because callers may list all fields of that type.
+//! These values are not in `Options`, because new fields there would break callers' struct literals.
 
 /// The memory and bandwidth that a server may spend, and its behaviour beyond the paper. A
 /// [service](crate::Server::start_service) starts with [`Limits::RECOMMENDED`]. Pass a changed copy to
@@ -17,47 +17,51 @@
 pub struct Limits {
     /// A leader rejects a proposal with [`TooMuchUncommitted`](crate::Rejected::TooMuchUncommitted) if the uncommitted
     /// commands of its term would exceed this size. Each command counts with its length plus
-    /// [`COMMAND_OVERHEAD_BYTES`](Self::COMMAND_OVERHEAD_BYTES). While there are none, a proposal of any size is accepted.
+    /// [`COMMAND_OVERHEAD_BYTES`](Self::COMMAND_OVERHEAD_BYTES). While no command of its term is uncommitted, a
+    /// proposal of any size is accepted.
     pub uncommitted_bytes_max: Option<usize>,
-    /// The number of compacted entries that stay in memory, so that a follower that is slightly behind needs no snapshot.
-    /// They are not saved, and are not part of [`Server::log`](crate::Server::log).
+    /// The length of the tail: the newest compacted entries, which stay in memory so that a slightly lagging follower
+    /// needs no snapshot. The tail is not saved, and is not part of [`Server::log`](crate::Server::log).
     pub tail_entries: u64,
-    /// The total length of the commands in that tail. The oldest entries are discarded until the rest fit.
+    /// The maximum bytes of commands in the [tail](Self::tail_entries). Its oldest entries are discarded until it fits.
     pub tail_bytes_max: Option<usize>,
-    /// The number of snapshot chunks that a leader sends ahead of the first unacknowledged one. A follower keeps as many
-    /// when they arrive out of order.
+    /// The number of snapshot chunks that a leader sends ahead of the first unacknowledged one. A follower buffers up
+    /// to this many chunks that arrive out of order.
     pub snapshot_chunks_ahead: u8,
-    /// Whether every round of heartbeats repeats a follower's unacknowledged probe or snapshot chunk. Otherwise a
-    /// heartbeat is empty, and such data is sent again only if it is still missing after two timeouts of the heartbeat timer.
+    /// Whether every heartbeat repeats a follower's unacknowledged [probe](crate::Flow::Probe) or snapshot chunk.
+    /// Otherwise heartbeats are empty, and that data is resent only if still missing after two heartbeat intervals.
     ///
-    /// **Warning:** reads start rounds too, so they can saturate the link to a follower that lags. Enable this only to
-    /// replay scenarios of version 1.
+    /// **Warning:** reads trigger heartbeats too, so the repeated data can saturate the link to a lagging follower.
+    /// Enable this only to replay simulator scenarios of format version 1.
     pub heartbeats_repeat_data: bool,
-    /// Whether a leader uses the tail to avoid two more kinds of snapshot:
+    /// Whether a leader uses the [tail](Self::tail_entries) to avoid sending a snapshot in two more cases:
     ///
-    /// - After a conflict, it searches the tail too for the follower's term.
-    /// - It keeps the entries after a snapshot that it sends until the follower has caught up, even beyond
-    ///   [`tail_entries`](Self::tail_entries). They must fit into [`tail_bytes_max`](Self::tail_bytes_max), each with
-    ///   [`COMMAND_OVERHEAD_BYTES`](Self::COMMAND_OVERHEAD_BYTES). If that limit is `None`, the tail does not grow.
+    /// - When a follower refuses an append, the leader also searches the tail for the conflicting term.
+    /// - When the leader sends a snapshot, it keeps all later entries until the follower has caught up, even beyond
+    ///   [`tail_entries`](Self::tail_entries). Those entries must fit into [`tail_bytes_max`](Self::tail_bytes_max),
+    ///   counting [`COMMAND_OVERHEAD_BYTES`](Self::COMMAND_OVERHEAD_BYTES) extra for each. If `tail_bytes_max` is
+    ///   `None`, the tail does not grow.
     pub adaptive_tail: bool,
     /// Whether a leader that removes itself transfers leadership, so that the cluster need not wait for an election
-    /// timeout. It rejects proposals with [`TransferUnderWay`](crate::Rejected::TransferUnderWay) from the moment at which it
-    /// appends its removal.
+    /// timeout. It rejects proposals with [`TransferUnderWay`](crate::Rejected::TransferUnderWay) from the moment at
+    /// which it appends its removal.
     pub transfer_on_removal: bool,
-    /// Whether the server keeps these faults, on which stored runs depend:
+    /// Whether the server keeps these bugs of earlier releases, so that recorded simulations replay unchanged:
     ///
-    /// - A crashed learner can count as caught up, and one that makes slow progress is abandoned.
-    /// - CheckQuorum can count a new voter before it could reply.
-    /// - A learner names its leader however long that is silent.
-    /// - An abandoned snapshot stays in memory, and a follower searches all its open reads for each reply.
-    /// - After a probe, a follower waits for a heartbeat despite [`eager_commit`](crate::Options::eager_commit).
+    /// - A crashed learner can count as caught up, and a slow learner's promotion is abandoned despite progress.
+    /// - CheckQuorum can count a new voter as silent before that voter has had time to reply.
+    /// - A learner keeps reporting its last leader, however long that leader is silent.
+    /// - A partly received, obsolete snapshot stays in memory. A follower scans all its pending reads for each reply.
+    /// - After a probe, a follower learns the commit index only from the next heartbeat, despite
+    ///   [`eager_commit`](crate::Options::eager_commit).
     ///
-    /// **Warning:** enable this only to replay scenarios of versions 1 to 3.
+    /// **Warning:** enable this only to replay simulator scenarios of format versions 1 to 3.
     pub legacy: bool,
 }
 
 impl Limits {
-    /// The limits that a server starts with, as in the paper: no bound, no tail, and one chunk at a time.
+    /// The limits of [`Server::start`](crate::Server::start), as in the paper: no bound on uncommitted bytes, no
+    /// compacted entries kept, and one snapshot chunk at a time.
     pub const PAPER: Self = Self {
         uncommitted_bytes_max: None,
         tail_entries: 0,
@@ -69,8 +73,8 @@ impl Limits {
         legacy: false,
     };
 
-    /// 64 MiB of uncommitted commands, an adaptive tail of 5,000 entries and at most 16 MiB, and 64 chunks in flight (4 MiB
-    /// at the default chunk size). A removed leader transfers leadership.
+    /// 64 MiB of uncommitted commands, and 64 snapshot chunks in flight (4 MiB by default). The adaptive
+    /// [tail](Self::tail_entries) holds 5,000 entries, at most 16 MiB. A removed leader transfers leadership.
     pub const RECOMMENDED: Self = Self {
         uncommitted_bytes_max: Some(64 << 20),
         tail_entries: 5_000,
@@ -82,7 +86,7 @@ impl Limits {
         legacy: false,
     };
 
-    /// The memory of a log entry (24 bytes) and of its command's reference counts (16), on a 64-bit target.
-    /// It makes the bound hold for empty commands too.
+    /// The memory of a log entry (24 bytes) and of its command's reference counts (16), on a 64-bit target. Adding it
+    /// to each command's length makes a limit in bytes apply to empty commands too.
     pub const COMMAND_OVERHEAD_BYTES: usize = 40;
 }

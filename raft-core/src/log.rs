@@ -3,7 +3,7 @@
 //! An [`Entries`] is a shared handle to such a run. Logs, appends in flight, saves and entries to apply all share its
 //! memory, so passing on a thousand entries costs as much as passing on one.
 //!
-//! This is one long file because `Log` and its tests depend on the private representation of `Entries`.
+//! This is one long file because `Log` depends on the private representation of `Entries`.
 
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -80,7 +80,7 @@ pub enum Payload {
 }
 
 impl Payload {
-    /// The size that counts towards the byte limits: a command's length, or zero for other payloads.
+    /// A command's length, or zero for other payloads. Limits in bytes, such as that of an append, count this size.
     #[must_use]
     pub fn bytes(&self) -> usize {
         match self {
@@ -220,13 +220,13 @@ impl Entries {
         self
     }
 
-    /// The size that counts towards the byte limits: the total length of the commands.
+    /// The total length of the commands. Limits in bytes, such as that of an append, count this size.
     #[must_use]
     pub fn bytes(&self) -> usize {
         self.payloads().iter().map(Payload::bytes).sum()
     }
 
-    /// Returns the first entries within the byte limit, at least one, and their size.
+    /// Returns the longest prefix that fits into `limit` bytes, but at least one entry, and the prefix's size in bytes.
     fn limit_bytes(self, limit: usize) -> (Self, usize) {
         let all = self.bytes();
         if all <= limit {
@@ -318,8 +318,8 @@ impl Run {
 /// A server's log. It has no gaps, and its terms never decrease. Entries that a snapshot covers are removed from its
 /// front.
 ///
-/// Entries stay in the memory in which they arrived. Small runs at the end are merged periodically, so an entry needs
-/// little more memory than its payload.
+/// The log stores each appended batch of entries as one run, without copying it. Small runs at the end are merged
+/// periodically, so an entry needs little more memory than its payload.
 #[derive(Clone, Default)]
 pub struct Log {
     /// The last entry that a snapshot covers, or [`EntryId::START`] without one.
@@ -327,7 +327,7 @@ pub struct Log {
     last: EntryId,
     /// Sorted by index, without gaps.
     runs: Vec<Run>,
-    /// The position of the first small run that is not merged yet. All runs from there on have the log's last term.
+    /// `runs[first_unmerged..]` are the small runs that may still be merged. They all have the log's last term.
     first_unmerged: usize,
     pub(crate) replay: Replay,
 }
@@ -391,7 +391,7 @@ impl Log {
         size_of_val(self.runs.as_slice())
     }
 
-    /// The position of the run that contains `index`, if that entry is stored.
+    /// The position in `runs` of the run that contains the entry at `index`, if that entry is stored.
     #[cfg_attr(not(target_family = "wasm"), inline(always))]
     fn run_of(&self, index: Index) -> Option<usize> {
         if index <= self.base.index || index > self.last.index {
@@ -447,8 +447,8 @@ impl Log {
         })
     }
 
-    /// Returns the entries from `from` to `to`, inclusive, without copying them. The result ends early if their run
-    /// does.
+    /// Returns the entries from `from` to `to`, inclusive, without copying them. The result stops before `to` if the
+    /// run that contains `from` ends earlier.
     #[cfg_attr(not(target_family = "wasm"), inline(always))]
     pub(crate) fn share(&mut self, from: Index, to: Index) -> Entries {
         match self.run_of(from).map(|at| &self.runs[at]) {
@@ -516,14 +516,15 @@ impl Log {
         }
     }
 
-    /// Returns the entries for one append, from `from` on, and their size. The first entry may exceed the byte limit.
+    /// Returns entries for one append, starting at `from`, and their size. They are limited to `count` entries and
+    /// `bytes` bytes, but a single entry may exceed `bytes`.
     #[cfg_attr(not(target_family = "wasm"), inline(always))]
     pub(crate) fn batch(&mut self, from: Index, count: usize, bytes: usize) -> (Entries, usize) {
         let to = from.previous().plus(count as u64).min(self.last.index);
         self.share(from, to).limit_bytes(bytes)
     }
 
-    /// Counts the leading `entries` that this log already has after index `prev`. Index and term are compared.
+    /// Counts how many of `entries`, placed after index `prev`, this log already has. It compares only index and term.
     #[cfg_attr(not(target_family = "wasm"), inline(always))]
     pub(crate) fn known(&self, prev: Index, entries: &Entries) -> usize {
         if entries.is_empty() || prev >= self.last.index {
@@ -606,8 +607,8 @@ impl Log {
         self.last = EntryId { index: from.previous(), term };
     }
 
-    /// Removes the entries up to `base`, which a snapshot covers. If the log lacks that entry, its later entries belong
-    /// to another history and are removed too (P Fig. 13, steps 6 and 7).
+    /// Removes the entries up to `base`, which a snapshot covers. If the log lacks the entry `base`, any later entries
+    /// conflict with the snapshot and are removed too (P Fig. 13, steps 6 and 7).
     pub(crate) fn compact(&mut self, base: EntryId) {
         if base.index <= self.base.index {
             return;
@@ -623,7 +624,7 @@ impl Log {
             && run.first <= base.index
         {
             let skipped = base.index.next().since(run.first);
-            // A slice of the run would keep the memory of its discarded commands.
+            // Copy the remaining payloads: a shared slice would keep the compacted commands in memory.
             let kept = run.entries.payloads().get(skipped as usize..).unwrap_or(&[]).to_vec();
             run.entries = Entries::of(run.entries.term(), kept.into());
             run.first = base.index.next();
@@ -656,7 +657,7 @@ impl FromIterator<Entry> for Log {
 }
 
 impl Extend<Entry> for Log {
-    /// Appends entries one by one, in runs of their terms.
+    /// Appends the entries, grouping consecutive entries of one term into a run.
     fn extend<I: IntoIterator<Item = Entry>>(&mut self, entries: I) {
         let mut run: (Term, Vec<Payload>) = (Term::ZERO, Vec::new());
         for Entry { term, payload } in entries {
@@ -710,7 +711,7 @@ mod log_serde {
 
     impl serde::Serialize for Log {
         fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-            // The serialized form has no place for the gap, so it would be read back as a valid log.
+            // The format cannot record that a save is missing, so this log would deserialize as a valid one.
             if let Some(gap) = self.replay.gap {
                 return Err(serde::ser::Error::custom(gap));
             }

@@ -1,8 +1,8 @@
 //! Membership changes (P§6, D§4).
 //!
-//! A configuration is a log entry and takes effect when it is appended. The old and new voters must therefore never
-//! decide independently. If one voter is added or removed, every old majority overlaps every new one (D§4.1). Larger
-//! changes temporarily need both majorities: joint consensus (P§6).
+//! A configuration is a log entry and takes effect when it is appended, so servers switch at different times. The old
+//! and new voters must never be able to form two disjoint quorums. If one voter is added or removed, every old majority
+//! overlaps every new one (D§4.1). Larger changes temporarily need both majorities: joint consensus (P§6).
 
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -74,12 +74,12 @@ impl Server {
         Ok(entry)
     }
 
-    /// Appends `to` itself if it adds or removes at most one voter. Otherwise it appends the joint configuration.
+    /// Appends the configuration `to` if it adds or removes at most one voter, and otherwise the joint configuration.
     pub(crate) fn begin_change(&mut self, now: Time, to: &Configuration, stays_joint: bool, effects: &mut Effects) {
         let added = self.configuration.new_voters_in(to).count();
         let removed = to.new_voters_in(&self.configuration).count();
         if added > 0 && !self.limits.0.legacy {
-            // A new voter needs time to reply before CheckQuorum counts it.
+            // Give the new voter time to reply, or CheckQuorum could count it as silent and depose the leader.
             self.postpone_quorum_check(now);
         }
         let is_single_step = added + removed <= 1;
@@ -92,7 +92,7 @@ impl Server {
         self.append_to_own_log(Payload::Configuration(Arc::new(configuration)), effects)
     }
 
-    /// Updates the current configuration after a change of the log, and reports it if it differs.
+    /// Updates the current configuration after a change of the log, and emits an event if the configuration changed.
     pub(crate) fn configuration_changed(&mut self, reason: NewConfiguration, effects: &mut Effects) {
         let before = self.configuration.clone();
         let index = self.select_configuration();
@@ -108,15 +108,15 @@ impl Server {
     pub(crate) fn select_configuration(&mut self) -> Index {
         let in_force = self.follows(Rule::ConfigurationInForceWhenAppended);
         let upto = if in_force { self.log.last_index() } else { self.commit_index };
-        // With this rule disabled, truncated configurations stay in the list and still count.
+        // With `ConfigurationUndoneWhenTruncated` disabled, even a configuration beyond the log's end is selected.
         let upto = if self.follows(Rule::ConfigurationUndoneWhenTruncated) { upto } else { Index::LIMIT };
         let (index, configuration) = self.configurations.at(upto);
         self.configuration = configuration.clone();
         index
     }
 
-    /// Gives a leader one progress record for each other member. It discards those of removed servers, which may return
-    /// with an empty disk.
+    /// Makes a leader's `followers` list one `Progress` for each other member. The progress of a removed server is
+    /// discarded, because that server may rejoin with an empty disk.
     pub(crate) fn update_followers(&mut self) {
         let own = self.id;
         let next_index = self.log.last_index().next();
@@ -161,7 +161,7 @@ impl Server {
                 self.send_new_entries(effects);
             }
         } else if !self.configuration.is_voter(self.id) {
-            // A removed leader has continued until its removal was committed (D§4.2.2).
+            // The leader's own removal is now committed, so it steps down (D§4.2.2).
             if self.limits.0.transfer_on_removal {
                 self.transfer_to_successor(effects);
             }

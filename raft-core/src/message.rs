@@ -18,7 +18,8 @@ pub struct Message {
     /// The receiver.
     pub to: ServerId,
     /// The sender's current term. A receiver in a lower term adopts it and becomes a follower (P§5.1). The exceptions
-    /// are a Pre-Vote request and a vote request that [`Options::check_quorum`](crate::Options::check_quorum) ignores.
+    /// are Pre-Vote requests, and vote requests that are ignored because of
+    /// [`Options::check_quorum`](crate::Options::check_quorum).
     pub term: Term,
     /// The request or reply.
     pub body: Body,
@@ -30,7 +31,7 @@ pub struct Message {
 pub enum Body {
     /// A candidate asks for a vote (P§5.2).
     RequestVote {
-        /// Whether the leader requested this election. If so, servers vote even while in contact with it (D§3.10).
+        /// Whether the leader requested this election. If so, contact with a leader does not prevent a vote (D§3.10).
         leadership_transfer: bool,
         /// The index of the candidate's last entry. With `last_log_term`, it shows how up-to-date the log is (P§5.4.1).
         last_log_index: Index,
@@ -59,7 +60,7 @@ pub enum Body {
         /// Whether the vote would be granted.
         vote_granted: bool,
     },
-    /// The leader asks a follower that has all its entries to start an election at once (D§3.10).
+    /// The leader asks a follower whose log is complete to start an election at once (D§3.10).
     TimeoutNow,
     /// A leader replicates entries (P§5.3). An append without entries is a heartbeat.
     AppendEntries {
@@ -71,7 +72,8 @@ pub enum Body {
         entries: Entries,
         /// The leader's commit index. The receiver commits up to it, but only entries that this append verified.
         leader_commit: Index,
-        /// The leader's latest round. A reply confirms that it was still the leader when the round began (D§6.4).
+        /// The number of the leader's latest heartbeat round. The reply repeats it, to confirm that the follower still
+        /// accepted this leader after the round began (D§6.4).
         round: Round,
     },
     /// The reply to [`AppendEntries`](Self::AppendEntries), or to a snapshot chunk from an older term.
@@ -96,7 +98,7 @@ pub enum Body {
         data: Box<[u8]>,
         /// Whether this is the last chunk.
         done: bool,
-        /// The leader's latest round, as in [`AppendEntries`](Self::AppendEntries).
+        /// The leader's latest heartbeat round, as in [`AppendEntries`](Self::AppendEntries).
         round: Round,
     },
     /// The reply to [`InstallSnapshot`](Self::InstallSnapshot).
@@ -140,10 +142,10 @@ pub enum AppendOutcome {
         prev_log_index: Index,
         /// The term of the follower's entry at that index, or `None` if its log is too short.
         conflict_term: Option<Term>,
-        /// The first index of that term in the follower's log, or the index after its last entry.
+        /// The follower's first index with `conflict_term` or, if its log is too short, its last index plus one.
         conflict_index: Index,
     },
-    /// The append was from an older term; only this message's term matters (P§5.1).
+    /// The append was from an older term. The reply serves only to pass on the follower's newer term (P§5.1).
     StaleTerm,
 }
 

@@ -1,8 +1,8 @@
 //! Validation of incoming messages.
 //!
 //! Raft assumes that all servers follow the protocol, but real ones can be misconfigured, outdated or faulty. Their
-//! messages must not damage this server, so each message is fully validated first. If no correct server could have sent
-//! it, it is rejected with the reason and changes nothing.
+//! messages must not damage this server, so each message is fully validated first. A message that no correct server
+//! could have sent is rejected with the reason and changes nothing.
 
 use crate::{
     AppendOutcome, Body, Entries, EntryId, Index, Message, Payload, Rejected, Round, Rule, Server, ServerId,
@@ -46,7 +46,7 @@ impl Server {
                     _ => Ok(()),
                 }
             }
-            // The round belongs to an earlier term of this server, so it cannot be compared with the current round.
+            // This answers a request from an earlier term. Rounds restart in each term, so only the range is checked.
             Body::AppendEntriesReply { outcome: AppendOutcome::StaleTerm, round } => {
                 within("round", round.0, Round::LIMIT.0)
             }
@@ -88,14 +88,14 @@ impl Server {
         }
     }
 
-    /// Whether the leader answers a read that this server forwarded. The leader may be missing from this server's
-    /// configuration: it leads until its own removal is committed (D§4.2.2), or this server lacks the entry that added it.
+    /// Whether `message` is the leader's reply to a read that this server forwarded. The leader may be missing from
+    /// this server's configuration: it may be removing itself (D§4.2.2), or this log may lack the entry that added it.
     fn is_awaited_read_reply(&self, message: &Message) -> bool {
         let Body::ReadIndexReply { context, .. } = message.body else { return false };
         self.leader() == Some(message.from) && self.find_forwarded_read(context).is_some()
     }
 
-    /// Rejects a reply to a round that this leader has not started.
+    /// Rejects a reply to a heartbeat round that this leader has not started.
     fn check_round(&self, term: Term, round: Round) -> Result<(), Rejected> {
         let begun = match self.leading() {
             Some(leading) if term == self.current_term => leading.round,
@@ -104,14 +104,14 @@ impl Server {
         within("round", round.0, begun.0)
     }
 
-    /// Rejects a snapshot that contradicts a committed entry. Every later leader has those entries (P§5.4.3).
+    /// Rejects a snapshot that contradicts a committed entry. A correct leader has all committed entries (P§5.4.3).
     fn check_snapshot_fits_log(&self, last_included: EntryId, term: Term) -> Result<(), Rejected> {
         let EntryId { index, term: included } = last_included;
         let differs = self.log.term_at(index).is_some_and(|own| own != included);
         if term >= self.current_term && index <= self.commit_index && differs {
             return Err(Rejected::WouldEraseCommitted { index, commit_index: self.commit_index });
         }
-        // Terms in a log never decrease, so no entry after the commit index can have an older term.
+        // Terms in a log never decrease, so no entry after the commit index can have a lower term than the entry at it.
         let after = self.log.term_at(self.commit_index).unwrap_or_default();
         if term >= self.current_term && index > self.commit_index && included < after {
             return Err(Rejected::TermFalls { index, found: included, after });
@@ -148,7 +148,7 @@ impl Server {
         }
     }
 
-    /// Rejects an append that differs from a committed entry. Every later leader has those entries (P§5.4.3).
+    /// Rejects an append that differs from a committed entry. A correct leader has all committed entries (P§5.4.3).
     #[cfg_attr(not(target_family = "wasm"), inline(always))]
     fn check_nothing_committed_is_replaced(
         &self,
@@ -189,8 +189,8 @@ impl Server {
         };
         within("match_index", named.0, Index::LIMIT.0)?;
         if let Some((conflict_term, conflict_index)) = hint {
-            // The hint is the end of a short log or the start of the conflicting term. Both are at most
-            // `prev_log_index`.
+            // `conflict_index` is the follower's last index plus one, or its first index of the conflicting term.
+            // Neither can exceed `prev_log_index`.
             let is_invalid = conflict_index == Index::ZERO
                 || conflict_index > named
                 || conflict_term.is_some_and(|conflict_term| conflict_term == Term::ZERO || conflict_term > term);
@@ -214,7 +214,7 @@ fn within(field: &'static str, found: u64, limit: u64) -> Result<(), Rejected> {
     if found > limit { Err(Rejected::OutOfRange { field, found, limit }) } else { Ok(()) }
 }
 
-/// Checks that a sender with this term can have the entry.
+/// Checks that `entry` can exist in the log of a server whose term is `sender`.
 fn check_entry_id(entry: EntryId, sender: Term) -> Result<(), Rejected> {
     within("log_index", entry.index.0, Index::LIMIT.0)?;
     if (entry.index == Index::ZERO) != (entry.term == Term::ZERO) {

@@ -4,8 +4,9 @@ use core::fmt;
 
 /// A server's options. All times are in microseconds.
 ///
-/// The defaults follow the paper. A service passes its options to [`Server::start_service`](crate::Server::start_service),
-/// which sets [`seed`](Self::seed), [`pre_vote`](Self::pre_vote) and [`check_quorum`](Self::check_quorum).
+/// The defaults follow the paper. A service passes its options to
+/// [`Server::start_service`](crate::Server::start_service), which sets [`seed`](Self::seed),
+/// [`pre_vote`](Self::pre_vote) and [`check_quorum`](Self::check_quorum).
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Options {
     /// The shortest election timeout. Timeouts are drawn uniformly between this and the longest (P§5.2), by default
@@ -29,7 +30,7 @@ pub struct Options {
     /// The maximum number of snapshot bytes in one message.
     pub snapshot_chunk_bytes: usize,
     /// Whether a new leader appends a no-op, so that it can commit entries of earlier terms without waiting for a
-    /// client (P§8, D§6.4). Without it, reads and membership changes fail until the new leader has committed a proposal.
+    /// client (P§8, D§6.4). Without it, reads and membership changes fail until a proposal has committed.
     pub noop_on_election: bool,
     /// Whether a server checks that it could win an election before it increments its term (D§9.6). An isolated server
     /// then rejoins without deposing the leader.
@@ -39,15 +40,15 @@ pub struct Options {
     /// it heals.
     pub pre_vote: bool,
     /// Whether a leader steps down if it has not heard from a quorum for the longest election timeout (D§6.2). Servers
-    /// in contact with a leader then also ignore vote requests (D§4.2.3). The two belong together: otherwise a leader
-    /// that cannot commit could block elections.
+    /// in contact with a leader then also ignore vote requests (D§4.2.3). One option controls both: if a leader without
+    /// a quorum stayed in office, its followers would keep blocking elections.
     pub check_quorum: bool,
     /// Whether a leader answers reads without a round of heartbeats while no other leader can have been elected
     /// (D§6.4.1). Requires [`check_quorum`](Self::check_quorum), which makes servers ignore vote requests for the
     /// shortest election timeout after contact with a leader.
     ///
-    /// **Warning:** all servers need the same value here and the same [shortest timeout](Self::election_timeout_us_min),
-    /// or a read can be stale. Disable leases on all servers before you change the timeout.
+    /// **Warning:** all servers need the same value here and the same [shortest
+    /// timeout](Self::election_timeout_us_min), or a read can be stale. Disable all leases before changing the timeout.
     ///
     /// Enable [`eager_commit`](Self::eager_commit) too if followers answer reads. Otherwise a read after a write waits
     /// for the next heartbeat.
@@ -55,8 +56,8 @@ pub struct Options {
     /// The maximum rate by which one server's clock runs faster than another's, in parts per million. Lease reads are
     /// safe only within this bound.
     pub clock_drift_ppm_max: u64,
-    /// The source of election timeouts and of the ids of forwarded reads. Use a new seed at every start: with a repeated
-    /// id, a delayed reply can cause a stale read.
+    /// The random seed for election timeouts and for the ids of reads that a follower forwards to its leader. Use a new
+    /// seed at every start: if an id repeats, a delayed reply can cause a stale read.
     pub seed: u64,
     /// The disabled rules. Only the deprecated feature `mutations` adds this field; prefer
     /// `Server::with_disabled_rules`.
@@ -133,11 +134,11 @@ impl Options {
         within("lease_reads", self.lease_reads.into(), 0, self.check_quorum.into())
     }
 
-    /// Checks the options of a [service](crate::Server::start_service), and also refuses those that work only by luck.
-    /// Call it on options that come from a user.
+    /// Checks the options of a [service](crate::Server::start_service), and also rejects valid values that make a
+    /// cluster unreliable. Call it on options that come from a user.
     ///
     /// - The heartbeat interval must be below the shortest election timeout, or followers depose an idle leader.
-    /// - The longest timeout must exceed the shortest by a tenth, or elections can split again and again (P§9.3).
+    /// - The longest timeout must exceed the shortest by at least 10%, or split votes can repeat (P§9.3).
     /// - [`noop_on_election`](Self::noop_on_election) must be enabled, or reads fail on an idle cluster.
     ///
     /// # Errors
@@ -150,7 +151,8 @@ impl Options {
         within("noop_on_election", self.noop_on_election.into(), 1, 1)
     }
 
-    /// CheckQuorum deposes an idle leader that sends no heartbeat for the longest election timeout.
+    /// Rejects a heartbeat interval above the longest election timeout: an idle leader would get no replies between two
+    /// quorum checks, and would step down.
     pub(crate) fn check_keeps_leader(&self) -> Result<(), InvalidOptions> {
         within("heartbeat_us", self.heartbeat_us, 1, self.election_timeout_us_max)
     }

@@ -12,8 +12,8 @@ use crate::{EntryId, Index, LogWrite, SaveNumber, Term};
 pub(crate) struct Saves {
     pub(crate) issued: SaveNumber,
     pub(crate) done: SaveNumber,
-    /// The last index of the log at each unfinished save that changes the log. A truncation lowers these indexes, so
-    /// that a save of overwritten entries cannot mark their replacements as durable.
+    /// For each unfinished save that changes the log: its number, and the log's last index when it was requested. A
+    /// truncation lowers these indexes, so that an old save cannot mark the replacing entries as durable.
     pub(crate) unfinished: VecDeque<(SaveNumber, Index)>,
     /// The index up to which the current log is durable.
     pub(crate) durable_index: Index,
@@ -32,7 +32,7 @@ impl Saves {
         Self { term_saved, durable_index, ..Self::default() }
     }
 
-    /// Requests a save of the term and the vote.
+    /// Marks the term and the vote as changed, so that a save will follow.
     pub(crate) const fn state_changed(&mut self) {
         self.state_changed = true;
     }
@@ -41,8 +41,8 @@ impl Saves {
         self.durable_index
     }
 
-    /// Records that the entries after `keep` were removed. With `limits_unfinished`, unfinished saves count only up to
-    /// `keep`.
+    /// Lowers `durable_index` to at most `keep`, because the later entries were removed. If `limits_unfinished` is
+    /// true, saves that are still running cannot raise it above `keep` either.
     pub(crate) fn overwritten_after(&mut self, keep: Index, limits_unfinished: bool) {
         self.durable_index = self.durable_index.min(keep);
         if limits_unfinished {
@@ -73,7 +73,8 @@ pub(crate) struct Chunk {
 }
 
 impl IncomingSnapshot {
-    /// Appends a chunk, or keeps it if it is at most `ahead` chunks early. Returns whether the snapshot is complete.
+    /// Appends `chunk` to `data` if it is the next one, or buffers it if it is at most `ahead` chunks early. Returns
+    /// whether the snapshot is complete.
     pub(crate) fn add(&mut self, mut chunk: Chunk, ahead: u8, chunk_bytes: usize) -> bool {
         let early = &mut self.early.0;
         while chunk.offset == self.data.len() as u64 {

@@ -23,7 +23,7 @@ pub struct LeaderState {
     /// The latest round of heartbeats.
     pub round: Round,
     pub(crate) reads: Reads,
-    /// The size of the uncommitted commands of this term. It is counted only if it has a limit.
+    /// The size of this term's uncommitted commands. It stays zero unless `Limits::uncommitted_bytes_max` is set.
     pub(crate) uncommitted_bytes: Unhashed<usize>,
 }
 
@@ -50,8 +50,8 @@ pub struct Transfer {
     pub until: Time,
 }
 
-/// The number of appends in flight after a pipelined append was refused. With one, a lagging follower would gain only
-/// one append per round trip. Without a limit, each refusal would resend the whole window.
+/// The limit on appends in flight to a follower after it refuses a pipelined append. With a limit of 1, a lagging
+/// follower would gain only one append per round trip. With no limit, each refusal would resend everything in flight.
 const WINDOW_AFTER_CONFLICT: u32 = 8;
 
 /// A leader's record of one follower's log.
@@ -66,49 +66,51 @@ pub struct Progress {
     /// The index up to which the follower's durable log is known to match the leader's. It decreases only when the
     /// follower has lost acknowledged entries ([`Event::FollowerLostEntries`](crate::Event::FollowerLostEntries)).
     pub match_index: Index,
-    /// The leader's round when `match_index` last rose. Appends of later rounds were sent after that acknowledgement arrived.
+    /// The leader's heartbeat round when `match_index` last rose. An append with a later round was sent after the
+    /// follower had acknowledged `match_index`.
     match_round: Unhashed<Round>,
     /// The replication mode.
     pub flow: Flow,
     /// Whether the follower has replied since the leader's last quorum check (D§6.2).
     pub heard: bool,
-    /// The latest round that the follower has replied to.
+    /// The latest heartbeat round that the follower has replied to.
     pub round: Round,
-    /// The maximum number of appends in flight. A refusal lowers it, and each acknowledgement raises it by one. On a
-    /// link that loses or reorders messages, each resent append can cause another refusal, so the traffic would
-    /// otherwise multiply.
+    /// The maximum number of appends in flight. Falling back to probing resets it to `WINDOW_AFTER_CONFLICT`, and each
+    /// acknowledgement of new entries adds one. Without this limit, traffic would multiply on a lossy link, where each
+    /// resent append can cause another refusal.
     window: u32,
     /// The last index and the size of each unacknowledged append, oldest first.
     in_flight: VecDeque<(Index, usize)>,
     bytes_in_flight: usize,
-    /// The snapshot in transfer. It is completed even if the leader takes a newer one: otherwise frequent snapshots
-    /// would restart a slow transfer forever.
+    /// The snapshot being sent to the follower. The leader finishes sending it even after taking a newer one. Otherwise
+    /// frequent snapshots would restart a slow transfer forever.
     pub(crate) snapshot: Option<Snapshot>,
     pub(crate) sent_data: Unhashed<SentData>,
-    /// Whether the leader keeps extra entries for this follower, which has not caught up since its snapshot. See
-    /// `tail.rs`.
+    /// Whether the follower is still catching up from a snapshot. If so, the leader may keep the compacted entries that
+    /// follow that snapshot in memory. See `tail.rs`.
     pub(crate) extends_tail: Unhashed<bool>,
-    /// The time of the follower's latest acknowledgement. It is updated only while a change waits for learners.
+    /// The time of the follower's latest acknowledgement. It is updated only while learners catch up.
     pub(crate) replied_at: Unhashed<Time>,
-    /// The time at which it last acknowledged new entries or snapshot bytes. It is current only while a change waits
-    /// for learners.
+    /// The time at which the follower last acknowledged new entries or snapshot bytes. It is up to date only while
+    /// learners catch up for a membership change.
     pub(crate) advanced_at: Unhashed<Time>,
 }
 
-/// Tracks the probe or the snapshot chunks in flight to a follower. They count as lost after two heartbeat intervals.
+/// Tracks the probing append or the snapshot chunks in flight to a follower, to detect their loss. They count as lost
+/// if a reply shows them missing after two heartbeat intervals.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct SentData {
-    /// The probe's last index, or the end offset of the sent chunks. Zero for a probe that heartbeats may repeat, and
-    /// while only one chunk is in flight.
+    /// The last index in the probing append, or the byte offset at which the sent chunks end. Zero if heartbeats may
+    /// repeat the probe, or if chunks are sent one at a time.
     pub(crate) end: u64,
-    /// The number of heartbeat timeouts since the latest data was sent, up to [`Self::TIMEOUTS`].
+    /// How often the heartbeat timer has fired since the data was sent, counted up to [`Self::TIMEOUTS`].
     timeouts: u8,
-    /// The round that the last of those timeouts started.
+    /// The heartbeat round that started when `timeouts` was last incremented.
     round: Round,
 }
 
 impl SentData {
-    /// One timeout proves nothing: that heartbeat can be sent directly after the data, and overtake it.
+    /// The heartbeats to wait before data counts as lost. The first may leave just after the data and overtake it.
     const TIMEOUTS: u8 = 2;
 
     /// Starts tracking data that was just sent.
@@ -116,7 +118,7 @@ impl SentData {
         Self { end, timeouts: 0, round: Round::ZERO }
     }
 
-    /// Records that the heartbeat timer has started this round.
+    /// Records that the heartbeat timer has fired and started `round`.
     pub(crate) const fn count_timeout(&mut self, round: Round) {
         if self.timeouts < Self::TIMEOUTS {
             self.timeouts += 1;
@@ -124,7 +126,7 @@ impl SentData {
         }
     }
 
-    /// Whether the data that a reply of `round` does not acknowledge counts as lost.
+    /// Whether a reply to heartbeat `round` is late enough to prove that data it does not acknowledge was lost.
     pub(crate) fn is_overdue(&self, round: Round) -> bool {
         self.timeouts == Self::TIMEOUTS && round >= self.round
     }
@@ -183,10 +185,10 @@ impl Progress {
             }
     }
 
-    /// Whether the refusal of an append of `round` proves that the follower lost entries that must be sent again.
+    /// Whether a refused append, sent in heartbeat `round`, proves that the follower lost acknowledged entries.
     ///
-    /// A refusal of `match_round` or earlier proves nothing: the acknowledgement may have overtaken it. A snapshot in
-    /// flight covers everything up to `match_index`, so it repairs the follower anyway.
+    /// An append from `match_round` or earlier proves nothing: it may have been refused before the follower got those
+    /// entries. A follower that is receiving a snapshot needs no repair, because the snapshot covers `match_index`.
     pub(crate) fn needs_repair(&self, prev_log_index: Index, round: Round) -> bool {
         prev_log_index <= self.match_index && round > self.match_round.0 && !matches!(self.flow, Flow::Snapshot { .. })
     }
@@ -218,8 +220,8 @@ impl Progress {
                 let entries = options.entries_in_flight_max.checked_sub(self.entries_in_flight())?;
                 let bytes = options.bytes_in_flight_max.checked_sub(self.bytes_in_flight)?;
                 let waiting = last.next().since(self.next_index) as usize;
-                // With a backlog, wait until half of the window is free. Otherwise each reply would trigger a tiny
-                // append.
+                // If not all waiting entries fit, wait until half of `entries_in_flight_max` is free. Otherwise each
+                // reply would trigger a tiny append.
                 let is_too_small = entries < waiting && entries * 2 < options.entries_in_flight_max;
                 let room = entries > 0 && !is_too_small && (bytes > 0 || self.in_flight.is_empty());
                 room.then(|| (entries.min(options.entries_per_append_max), bytes.min(options.bytes_per_append_max)))
@@ -230,7 +232,7 @@ impl Progress {
     /// Records that an append was sent.
     pub(crate) fn record_sent(&mut self, entries: usize, bytes: usize) {
         match &mut self.flow {
-            // `next_index` is a guess, so it stays until the reply confirms it.
+            // While probing, `next_index` is a guess, so it advances only when a reply confirms it.
             Flow::Probe { asked } => *asked = true,
             Flow::Replicate if entries > 0 => {
                 self.next_index = self.next_index.plus(entries as u64);
@@ -259,7 +261,7 @@ impl Progress {
         advanced
     }
 
-    /// Switches to this mode at `next_index`, and stops tracking the data in flight.
+    /// Sets `flow` and `next_index`, and stops tracking the data in flight.
     pub(crate) fn switch_to(&mut self, flow: Flow, next_index: Index) {
         self.flow = flow;
         self.next_index = next_index;
@@ -278,11 +280,12 @@ pub struct CatchingUp {
     pub(crate) stays_joint: bool,
     /// The new voters that have not caught up yet.
     pub learners: Vec<CatchUp>,
-    /// The first round of heartbeats whose replies show that these learners are running.
+    /// Each learner must reply to this heartbeat round or a later one, to show that it is running. Zero if
+    /// acknowledging the entry that adds the learners shows that already.
     pub(crate) heartbeat_round: Unhashed<Round>,
 }
 
-/// A learner's current catch-up round. Each round replicates the entries that the leader had when it began.
+/// A learner's current catch-up round. Each round replicates the entries that the leader had at the round's start.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct CatchUp {
     /// The learner.

@@ -1,4 +1,4 @@
-//! Quorums of the current configuration, including the variants with a disabled rule or other sizes.
+//! Quorums of the current configuration, including the teaching variants: disabled rules and fixed quorum sizes.
 
 use alloc::vec::Vec;
 
@@ -10,8 +10,9 @@ use crate::{Index, Rule, ServerId};
 impl Server {
     /// Replaces majorities by fixed numbers of voters, for teaching. Call it directly after [`start`](Self::start).
     ///
-    /// `commit` voters commit an entry or confirm a leader, and `election` voters elect one. The old voters of joint
-    /// consensus are not counted. Warning: this is unsafe unless every election quorum overlaps all quorums of both kinds.
+    /// `commit` is the number of voters needed to commit an entry or confirm leadership, and `election` the number
+    /// needed to elect a leader. The old voters of joint consensus are not counted. Warning: this is unsafe unless
+    /// every election quorum overlaps every commit quorum and every other election quorum.
     #[must_use]
     pub const fn with_quorum_sizes(mut self, commit: core::num::NonZeroU8, election: core::num::NonZeroU8) -> Self {
         self.quorum_sizes.0 = Some([commit, election]);
@@ -60,10 +61,10 @@ impl Server {
         tally
     }
 
-    /// The voters that this leader knows to have saved the entry at `index`, and how many commit it (P§5.3).
+    /// Counts the voters known to have saved the entry at `index`, and the number needed to commit it (P§5.3).
     ///
-    /// Returns `None` if it does not lead, has no such entry, or does not count copies of it. An entry of an older term
-    /// is committed only together with a later one (P§5.4.2).
+    /// Returns `None` if this server is not the leader, has no such entry, or the entry is from an older term. Such an
+    /// entry commits only together with one of the leader's term, so its copies are not counted (P§5.4.2).
     #[must_use]
     pub fn confirmations(&self, index: Index) -> Option<Tally> {
         let followers = &self.leading()?.followers;

@@ -37,7 +37,7 @@ pub fn draw_between(low: u64, high: u64, address: &[u64]) -> u64 {
 pub fn scaled(low: u64, high: u64, drawn: u64) -> u64 {
     let Some(width) = high.checked_sub(low) else { return low };
     let scaled = (u128::from(drawn) * (u128::from(width) + 1)) >> 64;
-    // The product's upper half is at most the width.
+    // `scaled` is at most `width`, so the conversion succeeds and the sum cannot overflow.
     low + u64::try_from(scaled).unwrap_or(width)
 }
 
@@ -54,7 +54,7 @@ mod tests {
 
     #[test]
     fn draws_match_their_recorded_values() {
-        // A changed draw would change every recorded run.
+        // These values must not change: recorded simulations depend on them to replay identically.
         assert_eq!(draw(&[]), 0x9e37_79b9_7f4a_7c15);
         const DRAWS: [u64; 3] = [17_782_338_546_857_308_674, 9_307_261_025_309_213_834, 18_031_672_716_684_953_657];
         assert_eq!([draw(&[0]), draw(&[1]), draw(&[1, 2, 3])], DRAWS);

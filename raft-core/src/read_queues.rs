@@ -1,4 +1,4 @@
-//! The open reads of a leader and of a follower. Adding, answering or expiring a read never scans the others.
+//! The pending reads of a leader and of a follower. Adding, answering or expiring a read never scans the others.
 
 use alloc::collections::VecDeque;
 use alloc::vec::Vec;
@@ -6,18 +6,18 @@ use core::hash::{Hash, Hasher};
 
 use crate::{Index, ReadId, Round, ServerId, Time};
 
-/// A leader's open reads, and its lease.
+/// A leader's pending reads, and its lease.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub(crate) struct Reads {
     /// Oldest first, so deadlines and rounds never decrease. The reads without a read index are at the end.
     pub(crate) waiting: VecDeque<WaitingRead>,
-    /// The latest round that a quorum has replied to.
+    /// The latest heartbeat round that a quorum has replied to.
     confirmed: Round,
-    /// The start time of each unconfirmed round. Only leases need them.
+    /// The start time of each heartbeat round that no quorum has replied to yet. Recorded only with lease reads.
     round_starts: VecDeque<(Round, Time)>,
-    /// The start time of the latest confirmed round.
+    /// The start time of the latest heartbeat round that a quorum has replied to. The lease runs from this time.
     pub(crate) lease_start: Option<Time>,
-    /// Whether this leader has sent `TimeoutNow`.
+    /// Whether this leader has sent `TimeoutNow`, which disables lease reads for the rest of its term.
     pub(crate) lease_ended: bool,
 }
 
@@ -26,17 +26,17 @@ pub(crate) struct Reads {
 pub(crate) struct WaitingRead {
     /// This server, or the follower that forwarded the read.
     pub(crate) asked_by: ServerId,
-    /// The [`ReadId`] of a local read, or the context of a forwarded one.
+    /// The [`ReadId`] of a local read, or the `context` in a follower's `ReadIndex` request.
     pub(crate) id: u64,
     /// `None` until the leader has committed an entry of its own term.
     pub(crate) read_index: Option<Index>,
-    /// The first round that starts after the read got its index.
+    /// The heartbeat round that a quorum must reply to: the first one that starts after `read_index` is set.
     pub(crate) round: Round,
     pub(crate) deadline: Time,
 }
 
 impl WaitingRead {
-    /// The round that the read waits for, unless it still waits for its index.
+    /// The heartbeat round that the read waits for, or `None` while it has no read index.
     pub(crate) fn awaited_round(&self) -> Option<Round> {
         self.read_index.map(|_| self.round)
     }
@@ -56,13 +56,13 @@ impl Reads {
         self.round_starts.push_back((round, now));
     }
 
-    /// Whether a read waits for exactly this round.
+    /// Whether a read waits for exactly this heartbeat round.
     pub(crate) fn awaits(&self, round: Round) -> bool {
         let position = self.waiting.partition_point(|read| read.awaited_round().is_some_and(|own| own < round));
         self.waiting.get(position).and_then(WaitingRead::awaited_round) == Some(round)
     }
 
-    /// Records that a quorum has replied to this round, which also renews the lease.
+    /// Records that a quorum has replied to this heartbeat round, which also renews the lease.
     pub(crate) fn confirm(&mut self, round: Round) {
         if round <= self.confirmed {
             return;
@@ -81,7 +81,7 @@ impl Reads {
 /// A read that a follower has forwarded to its leader.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub(crate) struct ForwardedRead {
-    /// The id in the request and its reply. It is never reused, so a late reply cannot release another read.
+    /// The id in the request and its reply. It is never reused, so a late reply cannot be matched with another read.
     pub(crate) context: u64,
     pub(crate) read: ReadId,
     /// `None` until the leader has replied.
@@ -89,18 +89,18 @@ pub(crate) struct ForwardedRead {
     pub(crate) deadline: Time,
 }
 
-/// A follower's open reads. Each has a serial number, counted from 1 after a start.
+/// A follower's pending reads. Each has a serial number, counted from 1 since the server started.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(crate) struct ForwardedReads {
-    /// Oldest first, so deadlines never decrease. A read that ends before an older one leaves `None`.
+    /// Oldest first, so deadlines never decrease. A finished read stays as `None` until all older reads finish.
     slots: VecDeque<Option<ForwardedRead>>,
     /// The number of slots that were removed from the front.
     removed: u64,
-    /// The read index and serial number of each read that has its reply, sorted. Replies mostly arrive in this order.
+    /// The read index and serial number of each read that the leader has answered, in ascending order.
     answered: VecDeque<(Index, u64)>,
 }
 
-/// The fingerprints of stored runs hash the list of open reads, followed by the number of all reads.
+/// Hashes the pending reads, then the count of all reads. Recorded simulations depend on exactly this hash.
 impl Hash for ForwardedReads {
     fn hash<H: Hasher>(&self, state: &mut H) {
         self.iter().count().hash(state);
@@ -118,7 +118,7 @@ impl ForwardedReads {
         self.removed + self.slots.len() as u64 + 1
     }
 
-    /// The open reads with their serial numbers, oldest first.
+    /// The pending reads with their serial numbers, oldest first.
     pub(crate) fn iter(&self) -> impl Iterator<Item = (u64, &ForwardedRead)> {
         (self.removed + 1..).zip(&self.slots).filter_map(|(serial, slot)| Some((serial, slot.as_ref()?)))
     }
@@ -139,7 +139,7 @@ impl ForwardedReads {
         self.slots.push_back(Some(read));
     }
 
-    /// Stores the leader's reply to an open read.
+    /// Stores the leader's reply to a pending read.
     pub(crate) fn set_read_index(&mut self, serial: u64, read_index: Index) {
         if let Some(Some(read)) = self.position_of(serial).and_then(|position| self.slots.get_mut(position)) {
             read.read_index = Some(read_index);

@@ -2,12 +2,12 @@
 //!
 //! A leader may have been replaced without noticing, so its state machine can be stale. A read therefore records the
 //! current commit index (readIndex) and waits until a quorum replies to a later round of heartbeats. This confirms that
-//! no other leader had committed anything newer. Reads that arrive during a round share the next one. With a lease, the
-//! leader skips the round while no other leader can have been elected (D§6.4.1).
+//! no other leader had committed anything newer. Reads that arrive during a round are all confirmed by the next round.
+//! With a lease, the leader skips the round while no other leader can have been elected (D§6.4.1).
 //!
-//! A lease relies on servers granting no vote within the shortest election timeout after contact with a leader, even
-//! after a restart or in a newer term. It lasts that long, less the allowed clock drift. Sending `TimeoutNow` ends the
-//! lease for the rest of the term, because that message may arrive late.
+//! After contact with a leader, a server grants no vote for the shortest election timeout, even after a restart or in a
+//! newer term. A lease lasts that long, minus the allowed clock drift. Sending `TimeoutNow` ends the lease for the rest
+//! of the term: however late that message arrives, its receiver can be elected at once.
 
 use crate::read_queues::{Reads, WaitingRead};
 use crate::replication::RoundCause;
@@ -33,7 +33,7 @@ impl Server {
     }
 
     fn start_read_as_leader(&mut self, now: Time, asked_by: ServerId, id: u64, effects: &mut Effects) {
-        // A new leader has all committed entries, but its commit index can be too low until it commits one of its own.
+        // A new leader's commit index can be too low until it commits an entry of its own term.
         let is_current = self.log.term_at(self.commit_index) == Some(self.current_term);
         let read_index = (is_current || !self.follows(Rule::ReadAfterOwnTermCommit)).then_some(self.commit_index);
         if let Some(read_index) = read_index {
@@ -57,7 +57,7 @@ impl Server {
         self.release_confirmed_reads(now, effects);
     }
 
-    /// The end of this leader's lease, on the same clock as `now` (D§6.4.1). No other server can be elected before then.
+    /// The end of this leader's lease, on its own clock (D§6.4.1). Until then, no other server can be elected.
     ///
     /// `None` unless this server leads, has lease reads enabled and holds a lease at `now`.
     #[must_use]
@@ -75,7 +75,7 @@ impl Server {
         (now < until).then_some(until)
     }
 
-    /// Gives the commit index to the reads that have waited for this leader's first commit, and starts their round.
+    /// Sets `read_index` of the reads that waited for this leader's first commit, and sends heartbeats to confirm them.
     pub(crate) fn assign_read_index(&mut self, now: Time, effects: &mut Effects) {
         let commit_index = self.commit_index;
         let Some(leading) = self.leading_mut() else { return };
@@ -90,7 +90,7 @@ impl Server {
         self.release_confirmed_reads(now, effects);
     }
 
-    /// Answers the reads whose round a quorum has replied to. Without reads and leases, no replies are counted.
+    /// Answers the reads whose heartbeat round a quorum has replied to, and renews the lease.
     #[inline]
     pub(crate) fn release_confirmed_reads(&mut self, now: Time, effects: &mut Effects) {
         let Role::Leader(leading) = &self.role else { return };
@@ -117,7 +117,7 @@ impl Server {
             effects.emit(|| Event::ReadConfirmed { asked_by, read_index, round });
             self.release_read(asked_by, id, read_index, effects);
         }
-        // Reads that arrived during a round share the next one. It starts when no read waits for an earlier round.
+        // If the oldest remaining read waits for a heartbeat round that has not started, start that round now.
         let oldest = self.leading().and_then(|leading| leading.reads.waiting.front());
         if oldest.and_then(WaitingRead::awaited_round).is_some_and(|round| round > current_round) {
             self.send_heartbeats(now, RoundCause::Request, effects);
@@ -126,7 +126,7 @@ impl Server {
 
     fn release_read(&mut self, asked_by: ServerId, id: u64, read_index: Index, effects: &mut Effects) {
         if asked_by == self.id {
-            // Committed entries are applied at once, so the state machine has reached the read index.
+            // The read index is committed, so its `Effect::Apply` precedes this effect.
             effects.push(Effect::ReadReady { read: ReadId(id), read_index });
         } else {
             self.send_now(asked_by, Body::ReadIndexReply { context: id, read_index: Some(read_index) }, effects);

@@ -1,15 +1,15 @@
 //! Log replication (P§5.3) and the commit rule (P§5.4.2).
 //!
-//! An append shares the memory of one run of the log, so it carries entries of one term only. A follower that lacks
-//! three terms gets three pipelined appends.
+//! An append carries entries of one term only, because it shares the memory of one `Entries` in the log. A follower
+//! that lacks entries of three terms gets at least three appends.
 //!
-//! A heartbeat is an empty append positioned after everything sent. Its consistency check detects a lost append, so
-//! pipelined appends are sent again only after a refusal. A follower with an unanswered probe gets an empty append at
-//! the probe's position. Only a probe without commands, such as a new leader's no-op, is repeated.
+//! A heartbeat is an empty append whose `prev_log_index` is the last index sent. The follower refuses it if an append
+//! was lost, and only a refusal makes the leader resend. While a probe (`Flow::Probe`) is unanswered, heartbeats use
+//! the probe's `prev_log_index`. They repeat its entries only if it has no commands, like a new leader's no-op.
 //!
-//! A probe's commands or a snapshot chunk are sent again once the heartbeat timer has fired twice, and a reply to that
-//! round or a later one still lacks them. Neither reads nor a slow link can therefore repeat them, unless
-//! `Limits::heartbeats_repeat_data` is set. Followers that are probed or get a snapshot confirm reads like all others.
+//! A probe's commands or a snapshot chunk are resent only if a reply shows them missing after two heartbeat intervals.
+//! Heartbeats that reads trigger thus cause no resending, unless `Limits::heartbeats_repeat_data` is set. A follower's
+//! replies confirm reads in every `Flow` mode.
 
 use alloc::vec::Vec;
 
@@ -21,8 +21,8 @@ use crate::{
     Server, ServerId, Term, Time,
 };
 
-/// The rules that keep matchIndex true while disks work. With one of them disabled, a refusal at matchIndex is no evidence
-/// of a disk fault, and a repair would hide the damage that the disabled rule is meant to show.
+/// The rules that keep matchIndex correct. If all are enabled, a refusal at or below matchIndex means a disk fault, and
+/// the leader resets matchIndex. If one is disabled, that reset would hide the failure that the user wants to see.
 const MATCH_INDEX_RULES: [Rule; 10] = [
     Rule::AckBoundedByLog,
     Rule::AckNamesWhatAppendReached,
@@ -41,7 +41,7 @@ const MATCH_INDEX_RULES: [Rule; 10] = [
 pub(crate) enum RoundCause {
     /// The heartbeat timer, an election or [`Input::Heartbeat`](crate::Input::Heartbeat).
     Timer,
-    /// A read or a membership change needs fresh replies. Clients decide how often this happens.
+    /// A read or a membership change needs new replies. Such rounds are as frequent as the clients' requests.
     Request,
 }
 
@@ -85,7 +85,9 @@ impl Server {
         self.check_log_has_room(count as u64)
     }
 
-    /// Counts new commands towards the limit. Entries of earlier terms do not count: they may need a proposal to commit.
+    /// Adds `commands` to `uncommitted_bytes`, or rejects them if the sum would exceed `Limits::uncommitted_bytes_max`.
+    /// Entries of earlier terms are not counted: they commit only with an entry of this term, so they must not block
+    /// new proposals.
     #[inline]
     fn reserve_uncommitted(&mut self, commands: &[Command]) -> Result<(), Rejected> {
         let (Some(limit), Some(leading)) = (self.limits.0.uncommitted_bytes_max, self.leading_mut()) else {
@@ -100,7 +102,7 @@ impl Server {
         Ok(())
     }
 
-    /// Stops counting entries that were just committed.
+    /// Subtracts the newly committed commands of this term from the leader's `uncommitted_bytes`.
     #[inline]
     pub(crate) fn release_uncommitted(&mut self, entries: &Entries) {
         if let Role::Leader(leading) = &mut self.role
@@ -131,7 +133,7 @@ impl Server {
         first
     }
 
-    /// Sends each follower its missing entries, as far as its window allows.
+    /// Sends each follower its missing entries, as far as flow control allows.
     #[cfg_attr(not(target_family = "wasm"), inline(always))]
     pub(crate) fn send_new_entries(&mut self, effects: &mut Effects) {
         let followers = self.leading().map_or(0, |leading| leading.followers.len());
@@ -145,7 +147,7 @@ impl Server {
         let due = now.plus(self.options.heartbeat_us);
         let (leases, repeats_data) = (self.options.lease_reads, self.limits.0.heartbeats_repeat_data);
         let Some(leading) = self.leading_mut() else { return };
-        // If reads postponed the timer, lost data would never be sent again while clients read.
+        // The heartbeat timer detects lost data. If reads postponed it, steady reads would keep it from ever firing.
         if cause == RoundCause::Timer || repeats_data {
             leading.heartbeat_due = due;
         }
@@ -167,7 +169,7 @@ impl Server {
             follower.sent_data.0.count_timeout(leading.round);
         }
         match &mut follower.flow {
-            // The consistency check gives the same result without the entries.
+            // The probe's commands are still in flight, so repeat only its consistency check, without entries.
             Flow::Probe { .. } if follower.sent_data.0.end > 0 => drop(self.send_append(position, (0, 0), effects)),
             Flow::Probe { asked } => {
                 *asked = false;
@@ -179,12 +181,12 @@ impl Server {
                 self.send_append(position, (0, 0), effects);
             }
             Flow::Snapshot { .. } if repeats_data => self.send_snapshot(position, effects),
-            // An empty chunk. The reply names the offset that the follower needs.
+            // An empty chunk serves as the heartbeat. The reply names the offset that the follower needs.
             Flow::Snapshot { .. } => self.send_chunk(position, 0, 0, effects),
         }
     }
 
-    /// Sends appends to the follower at this position, until it has been sent all entries or its window is full.
+    /// Sends appends to `followers[position]` until all entries are sent or flow control allows no more.
     #[inline]
     pub(crate) fn send_appends(&mut self, position: usize, effects: &mut Effects) {
         while let Some(room) = self.room(position)
@@ -192,14 +194,14 @@ impl Server {
         {}
     }
 
-    /// The limits in entries and bytes for the follower's next append, or `None` if none may be sent now.
+    /// The maximum entries and bytes for the next append to `followers[position]`, or `None` if none may be sent now.
     #[cfg_attr(not(target_family = "wasm"), inline(always))]
     fn room(&self, position: usize) -> Option<(usize, usize)> {
         self.leading()?.followers[position].room(self.log.last_index(), &self.options)
     }
 
-    /// Sends one append within these limits. If the entries are compacted, it sends the snapshot instead and returns
-    /// `false`.
+    /// Sends `followers[position]` one append of at most `entries` entries and `bytes` bytes. If the follower needs
+    /// entries that are no longer in memory, it sends the snapshot instead and returns `false`.
     #[cfg_attr(not(target_family = "wasm"), inline(always))]
     fn send_append(&mut self, position: usize, (entries, bytes): (usize, usize), effects: &mut Effects) -> bool {
         let Role::Leader(leading) = &mut self.role else { return false };
@@ -208,7 +210,7 @@ impl Server {
         let (to, next) = (follower.id, follower.next_index);
         let prev_log_index = next.previous();
         let log = if next <= self.tail.0.last_index() { &mut self.tail.0 } else { &mut self.log };
-        // `next_index` is at most one past the end, so a missing term means that the previous entry is compacted.
+        // `prev_log_index` never exceeds the last index, so a missing term means that the entry is compacted.
         let Some(prev_log_term) = log.term_at(prev_log_index) else {
             self.send_snapshot(position, effects);
             return false;
@@ -224,8 +226,8 @@ impl Server {
         true
     }
 
-    /// Records that a follower has replied, and returns its position. Returns `None` if the reply is not for this
-    /// term's leader.
+    /// Records that a follower has replied, and returns its position in `followers`. Returns `None` if the reply is
+    /// from an older term or this server is not the leader.
     #[cfg_attr(not(target_family = "wasm"), inline(always))]
     pub(crate) fn record_reply(
         &mut self,
@@ -260,7 +262,7 @@ impl Server {
         round: Round,
         effects: &mut Effects,
     ) {
-        // This refuses an append from an earlier term. `receive` has already adopted the reply's term.
+        // The reply refuses an append of an earlier term. Only its term matters, and `receive` has handled that.
         if outcome == AppendOutcome::StaleTerm {
             return effects.emit(|| Event::ReplyIgnored { from, reason: Ignored::AnsweredAlready });
         }
@@ -283,11 +285,11 @@ impl Server {
         let advanced = follower.acknowledge(match_index, leading.round);
         let (probe, was_replicating) = (follower.sent_data.0, follower.flow == Flow::Replicate);
         match follower.flow {
-            // The transfer continues until the follower has everything that the snapshot covers.
+            // Keep sending the snapshot until the follower has everything that it covers.
             Flow::Snapshot { last_included_index, .. } if follower.match_index < last_included_index => {}
-            // This replies to an append from before the probe.
+            // An outdated reply to an append that was sent before the probe: keep probing.
             Flow::Probe { .. } if match_index < follower.next_index.previous() => {}
-            // The reply to a heartbeat: the probe's entries may still be in flight.
+            // The reply to an empty heartbeat: keep waiting, because the probe's entries may still be in flight.
             Flow::Probe { .. } if match_index.0 < probe.end && !probe.is_overdue(follower.round) => {}
             Flow::Probe { .. } | Flow::Snapshot { .. } => {
                 follower.switch_to(Flow::Replicate, follower.match_index.next())
@@ -304,9 +306,9 @@ impl Server {
         if self.leading().is_some_and(|leading| leading.catching_up.is_some()) {
             self.continue_catch_up(now, id, advanced, effects);
         }
-        // The commit may have changed the members, or completed this leader's own removal.
+        // Look up `position` again: a commit may have changed the members, or made this leader step down.
         let Some(position) = self.leading().and_then(|leading| leading.position_of(id)) else { return };
-        // An eager commit skips the followers that are probed or get a snapshot.
+        // `eager_commit` informs only followers in `Flow::Replicate`, so this one may lack the commit index.
         let missed_commit = !was_replicating && self.commit_index == commit_index_before;
         if missed_commit && self.options.eager_commit && !self.limits.0.legacy {
             self.send_commit_index(position, effects);
@@ -336,7 +338,7 @@ impl Server {
         let follower = &mut leading.followers[position];
         let (id, before) = (follower.id, follower.next_index);
         if may_repair && follower.needs_repair(prev_log_index, round) {
-            // The disk may have changed anywhere, so no earlier acknowledgement counts towards a commit any more.
+            // The follower may have lost any entry, so none of its earlier acknowledgements may count towards a commit.
             let match_index_before = core::mem::replace(&mut follower.match_index, Index::ZERO);
             effects.emit(|| Event::FollowerLostEntries { follower: id, match_index_before });
         } else if !follower.is_new_conflict(prev_log_index) {
@@ -358,8 +360,8 @@ impl Server {
         self.send_appends(position, effects);
     }
 
-    /// "If there exists an N such that N > commitIndex, a majority of matchIndex[i] >= N, and log[N].term == currentTerm:
-    /// set commitIndex = N" (Fig. 2).
+    /// "If there exists an N such that N > commitIndex, a majority of `matchIndex[i] >= N`, and
+    /// `log[N].term == currentTerm`: set commitIndex = N" (Fig. 2).
     pub(crate) fn advance_commit(&mut self, now: Time, effects: &mut Effects) {
         let Role::Leader(leading) = &self.role else { return };
         // The leader's own copy counts only as far as it is durable (D§10.2.1).
@@ -393,7 +395,7 @@ impl Server {
         self.continue_change(now, effects);
     }
 
-    /// Sends a follower its missing entries. If all are sent then, an empty append follows with the commit index.
+    /// Sends `followers[position]` its missing entries and, if none remain, an empty append with the commit index.
     fn send_commit_index(&mut self, position: usize, effects: &mut Effects) {
         self.send_appends(position, effects);
         let Some(follower) = self.leading().map(|leading| &leading.followers[position]) else { return };

@@ -31,13 +31,13 @@ macro_rules! rules {
             /// All rules, in the paper's order.
             pub const ALL: &'static [Self] = &[$(Self::$rule,)*];
 
-            /// The rule's name in scenarios and commands.
+            /// The rule's name in the simulator's scenario files and on its command line.
             #[must_use]
             pub const fn name(self) -> &'static str {
                 match self { $(Self::$rule => $name,)* }
             }
 
-            /// The section that states the rule.
+            /// The section of the paper or dissertation that states the rule.
             #[must_use]
             pub const fn section(self) -> Section {
                 match self { $(Self::$rule => Section($section),)* }

@@ -14,7 +14,7 @@ use crate::types::Unhashed;
 use crate::{Configuration, Index, Limits, Log, Options, Rule, SaveNumber, ServerId, Snapshot, Term, Time};
 
 /// A server's role, with the state of that role.
-#[allow(clippy::large_enum_variant)] // A server has only one, and a box would slow down the leader.
+#[allow(clippy::large_enum_variant)] // A server has one `Role`, and boxing would slow down the leader.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Role {
     /// Replies to leaders and candidates.
@@ -60,7 +60,7 @@ pub struct ElectionTimer {
 ///
 /// Invariants, beyond those of each field's type:
 /// - `commit_index` is at most the last index, and no entry at or before it is ever replaced;
-/// - `last_applied` equals `commit_index` between steps: committed entries are returned for applying at once;
+/// - `last_applied` equals `commit_index` between steps: the step that commits an entry also emits its `Effect::Apply`;
 /// - every term in the log is at most `current_term`;
 /// - the log begins where the snapshot ends, and the snapshot covers only applied entries;
 /// - a vote or an acknowledgement is sent only after the save that it depends on.
@@ -68,7 +68,8 @@ pub struct ElectionTimer {
 pub struct Server {
     pub(crate) id: ServerId,
     pub(crate) options: Options,
-    /// With `mutations`, this is the last field of `options`. It must follow them directly to give the same fingerprints.
+    /// The feature `mutations` stores this as the last field of `options` instead. Keep it directly after `options`, so
+    /// that a server has the same hash with and without that feature.
     #[cfg(all(feature = "rule-switches", not(feature = "mutations")))]
     pub(crate) disabled_rules: crate::RuleSet,
     pub(crate) limits: Unhashed<Limits>,
@@ -77,9 +78,9 @@ pub struct Server {
     pub(crate) current_term: Term,
     pub(crate) voted_for: Option<ServerId>,
     pub(crate) log: Log,
-    /// Covers the log before its first entry (P§7).
+    /// Covers all entries before the first one in `log` (P§7).
     pub(crate) snapshot: Option<Snapshot>,
-    /// The last compacted entries ([`Limits::tail_entries`]). It ends where `log` begins, or at index 0.
+    /// The newest compacted entries ([`Limits::tail_entries`]), which end where `log` begins. Empty if none are kept.
     pub(crate) tail: Unhashed<Log>,
 
     // Figure 2, volatile.
@@ -103,10 +104,10 @@ pub struct Server {
     pub(crate) saves: Saves,
     pub(crate) incoming_snapshot: Option<IncomingSnapshot>,
     pub(crate) forwarded: ForwardedReads,
-    /// Outdated progress of followers, which is reused when a rule that resets it is disabled.
+    /// Outdated follower progress, reused only if `MatchStartsAtZero` or `ProgressFreshOnReAdding` is disabled.
     #[cfg(feature = "rule-switches")]
     pub(crate) stale_progress: Vec<Progress>,
-    /// The sizes of the quorums that commit and that elect, in place of majorities.
+    /// Fixed quorum sizes, `[commit, election]`, which replace majorities if set.
     #[cfg(feature = "quorum-sizes")]
     pub(crate) quorum_sizes: Unhashed<Option<[core::num::NonZeroU8; 2]>>,
 }
@@ -118,7 +119,7 @@ impl Server {
         self.id
     }
 
-    /// The options it was started with.
+    /// The options that this server was started with.
     #[must_use]
     pub const fn options(&self) -> &Options {
         &self.options
@@ -144,7 +145,7 @@ impl Server {
         self.configurations.latest().0
     }
 
-    /// The latest snapshot, which covers the log before its first entry (P§7).
+    /// The latest snapshot, which covers all entries before the first one in the log (P§7).
     #[must_use]
     pub const fn snapshot(&self) -> Option<&Snapshot> {
         self.snapshot.as_ref()
@@ -239,7 +240,7 @@ impl Server {
         !self.disabled_rules().contains(rule)
     }
 
-    /// Without the switches, every rule is enabled.
+    /// Without the feature `rule-switches`, every rule is enabled.
     #[cfg(not(feature = "rule-switches"))]
     pub(crate) const fn follows(&self, _rule: Rule) -> bool {
         true
@@ -259,7 +260,7 @@ impl Server {
         }
     }
 
-    /// The election timer. Its timeout is drawn on demand, because a follower resets the timer with every append.
+    /// The election timer. The random timeout is computed here, not at each reset, because every append causes a reset.
     pub(crate) fn timer(&self) -> ElectionTimer {
         let Options { election_timeout_us_min: min, election_timeout_us_max: max, .. } = self.options;
         let timeout = scaled(min, max, draw_on(self.timeout_seed, self.timer_resets));

@@ -1,7 +1,8 @@
 //! Log compaction and snapshot transfer (P§7, D§5).
 //!
-//! Chunks can travel in a sliding window, because one chunk per round trip is slow on a distant link. Replies are
-//! cumulative. A leader finishes one snapshot before it sends a newer one, unless the follower has none of it.
+//! Several chunks can be in flight (a sliding window), because one chunk per round trip is slow on a distant link. A
+//! reply acknowledges all bytes before its offset. A leader finishes sending one snapshot before it sends a newer one,
+//! unless the follower has received no byte of the older one.
 
 use alloc::boxed::Box;
 use alloc::sync::Arc;
@@ -26,7 +27,7 @@ pub(crate) struct SnapshotRequest {
     pub(crate) round: Round,
 }
 
-/// Compaction on any server, and the leader's side of a transfer.
+/// Compaction on any server, and the leader's side of sending a snapshot.
 impl Server {
     /// Replaces the log up to `upto` with a snapshot of the state machine.
     pub(crate) fn compact(&mut self, upto: Index, data: Arc<[u8]>, effects: &mut Effects) -> Result<(), Rejected> {
@@ -38,8 +39,7 @@ impl Server {
         let Some(term) = self.log.term_at(upto) else { return Ok(()) };
         let last_included = EntryId { index: upto, term };
         let configuration = self.configurations.at(upto).1.clone();
-        // A joining server does not know the initial configuration, so it has none for the entries before the first
-        // change.
+        // A server that joined later has no configuration for indexes before the log's first configuration entry.
         if configuration.voters().is_empty() {
             return Err(Rejected::ConfigurationWithoutVoters);
         }
@@ -52,7 +52,7 @@ impl Server {
         Ok(())
     }
 
-    /// Starts a transfer to the follower at this position, or sends its first unacknowledged chunk.
+    /// Starts sending a snapshot to `followers[position]`, or sends the first unacknowledged chunk of its current one.
     pub(crate) fn send_snapshot(&mut self, position: usize, effects: &mut Effects) {
         let (Role::Leader(leading), Some(latest)) = (&mut self.role, &self.snapshot) else { return };
         let Some(follower) = leading.followers.get_mut(position) else { return };
@@ -67,10 +67,10 @@ impl Server {
         self.send_chunk(position, offset, self.options.snapshot_chunk_bytes, effects);
     }
 
-    /// Fills the window after a reply has asked for `offset`.
+    /// Sends `followers[position]` the unsent chunks from `offset` on, as far as `snapshot_chunks_ahead` allows.
     fn send_next_chunks(&mut self, position: usize, offset: u64, effects: &mut Effects) {
         let (chunk, ahead) = (self.options.snapshot_chunk_bytes, u64::from(self.limits.0.snapshot_chunks_ahead));
-        // The first chunk travels alone, because the follower may be down or may not need the snapshot any more.
+        // The first chunk is sent alone, because the follower may be down or may not need the snapshot any more.
         if offset == 0 || ahead == 0 {
             return self.send_snapshot(position, effects);
         }
@@ -88,7 +88,8 @@ impl Server {
         }
     }
 
-    /// Sends at most `bytes_max` bytes of the follower's snapshot. With zero, the message is a heartbeat.
+    /// Sends `followers[position]` at most `bytes_max` bytes of its snapshot, starting at offset `from`. With a
+    /// `bytes_max` of zero, the message is a heartbeat.
     pub(crate) fn send_chunk(&mut self, position: usize, from: u64, bytes_max: usize, effects: &mut Effects) {
         let Some(leading) = self.leading() else { return };
         let (follower, round) = (&leading.followers[position], leading.round);
@@ -118,7 +119,7 @@ impl Server {
         self.send_now(to, body, effects);
     }
 
-    #[allow(clippy::too_many_arguments)] // They are the fields of one message.
+    #[allow(clippy::too_many_arguments)] // Most arguments are the fields of one message.
     pub(crate) fn handle_snapshot_reply(
         &mut self,
         now: Time,
@@ -143,14 +144,15 @@ impl Server {
         self.release_confirmed_reads(now, effects);
     }
 
-    /// Records the offset that a reply of `round` asks for. Returns whether it shows progress or lost chunks.
+    /// Records the snapshot offset that `followers[position]` requests in its reply to heartbeat `round`. Returns
+    /// whether to send chunks now: either the offset has advanced, or chunks were lost.
     fn record_offset(&mut self, now: Time, position: usize, snapshot_index: Index, offset: u64, round: Round) -> bool {
         let repeats_data = self.limits.0.heartbeats_repeat_data;
         let Some(leading) = self.leading_mut() else { return false };
         let follower = &mut leading.followers[position];
         let Flow::Snapshot { last_included_index, offset: acknowledged } = &mut follower.flow else { return false };
-        // If heartbeats repeat chunks, they repair every loss except that of a restarted follower, which asks for
-        // offset zero.
+        // With `heartbeats_repeat_data`, heartbeats resend lost chunks anyway. The only loss to detect is then a
+        // restarted follower, which asks for offset zero.
         let is_lost =
             if repeats_data { offset == 0 && *acknowledged > 0 } else { follower.sent_data.0.is_overdue(round) };
         if *last_included_index != snapshot_index || (offset <= *acknowledged && !is_lost) {
@@ -164,7 +166,7 @@ impl Server {
             follower.sent_data.0 = SentData::up_to(offset);
         }
         if offset == 0 && !repeats_data {
-            // The follower has nothing of this snapshot, so it gets the latest one.
+            // The follower has nothing of this snapshot, so `send_snapshot` may switch to the latest one.
             follower.snapshot = None;
         }
         true
@@ -234,8 +236,8 @@ impl Server {
         SnapshotOutcome::Installed
     }
 
-    /// "If existing log entry has same index and term as snapshot's last included entry, retain log entries following it
-    /// [...]; discard the entire log; reset state machine using snapshot contents (and load snapshot's cluster
+    /// "If existing log entry has same index and term as snapshot's last included entry, retain log entries following
+    /// it [...]; discard the entire log; reset state machine using snapshot contents (and load snapshot's cluster
     /// configuration)" (Fig. 13).
     fn install(&mut self, leader: ServerId, snapshot: Snapshot, effects: &mut Effects) {
         let last_included = snapshot.last_included;

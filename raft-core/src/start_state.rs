@@ -1,4 +1,4 @@
-//! Starts a server with a given role and commit index, so that a scene or test can begin in the middle of a run.
+//! Starts a server with a given role and commit index, so that a simulation or test can skip the steps that lead there.
 
 use alloc::vec::Vec;
 
@@ -26,9 +26,9 @@ pub enum StartRole {
         leader: Option<ServerId>,
     },
     /// A candidate in its current term that has voted for itself and has too few votes to win. It sends no vote
-    /// requests: they count as in flight or lost.
+    /// requests, as if it had sent them before the start.
     Candidate {
-        /// The servers that have voted for it. If it is a voter, its own vote counts even if it is not listed.
+        /// The servers that have voted for the candidate. Its own vote is added if it is a voter.
         votes: Vec<ServerId>,
     },
     /// The newly elected leader of its current term. It has voted for itself and has no information about other logs.
@@ -75,8 +75,8 @@ impl Server {
         Ok(server)
     }
 
-    /// The second half of [`start_as`](Self::start_as), for a server that has just been started
-    /// [`with_disabled_rules`](Self::with_disabled_rules). The rules decide which states are valid.
+    /// Sets the role and commit index as [`start_as`](Self::start_as) does, on a server that has just been started.
+    /// Call [`with_disabled_rules`](Self::with_disabled_rules) first: the rules decide which states are valid.
     ///
     /// # Errors
     /// When the state contradicts the server's disk or configuration.
@@ -120,7 +120,7 @@ impl Server {
                     return Err(InvalidStartState::VotesEnough);
                 }
                 self.votes = Votes { granted, refused: Vec::new() };
-                // Its own vote is already counted, so it waits for no save.
+                // The candidate's own vote is already on disk, so it waits for no save.
                 self.role = Role::Candidate { own_vote: SaveNumber::ZERO };
             }
             StartRole::Leader => {
@@ -131,7 +131,7 @@ impl Server {
         Ok(())
     }
 
-    /// Checks that this server can have started an election in its current term.
+    /// Checks that this server could have started an election in its current term.
     fn check_could_campaign(&self) -> Result<(), InvalidStartState> {
         if self.voted_for != Some(self.id) {
             return Err(InvalidStartState::VotedForAnother { voted_for: self.voted_for });

@@ -20,15 +20,15 @@ use crate::{
 impl Server {
     /// Starts a server of a real service: with Pre-Vote, CheckQuorum, [`Limits::RECOMMENDED`] and this seed.
     ///
-    /// **`seed` must be new at every start**, so take it from a source of random numbers. The ids of forwarded reads come
-    /// from it. With a repeated id, a delayed reply from before a restart can cause a stale read.
+    /// **`seed` must be new at every start**, so take it from a source of random numbers. It determines the ids of
+    /// `ReadIndex` requests. If an id repeats, a reply from before a restart can cause a stale read.
     ///
     /// The fields `seed`, `pre_vote` and `check_quorum` of `options` are replaced. The other arguments are those of
     /// [`start`](Self::start).
     ///
     /// # Errors
-    /// When an option is out of range, or `durable` fails [`Durable::check`]. Unless the cluster has a single voter, the
-    /// heartbeat interval may not exceed the longest election timeout. [`Options::check_for_service`] is stricter.
+    /// When an option is out of range, or `durable` fails [`Durable::check`]. Unless the cluster has a single voter,
+    /// the heartbeat interval may not exceed the longest election timeout. [`Options::check_for_service`] is stricter.
     pub fn start_service(
         id: ServerId,
         configuration: Configuration,
@@ -50,9 +50,9 @@ impl Server {
     /// The server has exactly these options, and [`Limits::PAPER`]. This suits simulations and tests; a service calls
     /// [`start_service`](Self::start_service).
     ///
-    /// `configuration` is the initial configuration, which all founding members must agree on. For a server that joins
-    /// an existing cluster, it is [`Configuration::unknown`]. Pass the same value at every restart; a configuration in
-    /// `durable` overrides it.
+    /// `configuration` is the initial configuration, which must be the same on all of a cluster's first servers. For a
+    /// server that joins an existing cluster, it is [`Configuration::unknown`]. Pass the same value at every restart; a
+    /// configuration in `durable` overrides it.
     ///
     /// # Errors
     /// When an option is out of range, or `durable` fails [`Durable::check`].
@@ -66,7 +66,7 @@ impl Server {
         options.check().map_err(InvalidStart::Options)?;
         durable.check()?;
         let Durable { current_term, voted_for, snapshot, mut log } = durable;
-        // Save numbers restart at 1. A caller may later build a `Durable` from a copy of this log, at any number.
+        // Clear the last save's number, or a `Durable` built from a copy of this log could report a false `Gap`.
         log.replay = Replay::default();
         let base = snapshot.as_ref().map_or_else(|| Arc::new(configuration), |snapshot| snapshot.configuration.clone());
         let mut configurations = Configurations::starting_with(base);
@@ -109,14 +109,15 @@ impl Server {
         Ok(server)
     }
 
-    /// Sets the limits. Call it directly after [`start`](Self::start): commands proposed earlier are not counted.
+    /// Sets the limits. Call it directly after [`start`](Self::start): commands proposed earlier do not count towards
+    /// [`Limits::uncommitted_bytes_max`].
     #[must_use]
     pub fn with_limits(mut self, limits: Limits) -> Self {
         self.limits.0 = limits;
         self
     }
 
-    /// Disables exactly these rules on this server, for teaching and tests. Call it directly after [`start`](Self::start).
+    /// Disables exactly these rules, for teaching and tests. Call it directly after [`start`](Self::start).
     #[cfg(feature = "rule-switches")]
     #[must_use]
     pub fn with_disabled_rules(mut self, rules: crate::RuleSet) -> Self {
@@ -182,8 +183,8 @@ impl Server {
         self.forwarded.earliest_deadline().map_or(due, |deadline| due.min(deadline))
     }
 
-    /// A lower bound for [`next_wake_up`](Self::next_wake_up) that is cheaper, because it draws no timeout for a
-    /// follower. A caller whose timer fires by this time can keep that timer and ask again when it fires.
+    /// A lower bound for [`next_wake_up`](Self::next_wake_up) that is cheaper, because it skips computing a follower's
+    /// random timeout. If the caller's timer is already set to fire by this time, the caller need not reset it.
     #[must_use]
     #[inline]
     pub fn earliest_wake_up(&self) -> Time {
@@ -218,7 +219,7 @@ impl Server {
 
     fn heartbeat(&mut self, now: Time, effects: &mut Effects) {
         self.send_heartbeats(now, RoundCause::Timer, effects);
-        // A single voter confirms its own rounds, without any reply.
+        // A leader that is the only voter is its own quorum, so its reads need no reply.
         self.release_confirmed_reads(now, effects);
         self.expire_catch_up(now, effects);
         self.continue_transfer(effects);
@@ -236,8 +237,8 @@ impl Server {
     #[cfg_attr(not(target_family = "wasm"), inline(always))]
     fn receive(&mut self, now: Time, message: Message, effects: &mut Effects) {
         let Message { from, term, body, .. } = message;
-        // "If RPC request or response contains term T > currentTerm: set currentTerm = T, convert to follower" (Fig.
-        // 2). This comes first, so that a vote in the older term cannot block a vote in the new one.
+        // "If RPC request or response contains term T > currentTerm: set currentTerm = T, convert to follower"
+        // (Fig. 2). The term is adopted first, so that a vote in the older term cannot block a vote in the new one.
         if term > self.current_term {
             match body {
                 // A Pre-Vote request changes no term (D§9.6).
@@ -265,7 +266,7 @@ impl Server {
                 self.handle_pre_vote_reply(now, from, next_term, vote_granted, effects);
             }
             Body::TimeoutNow if term == self.current_term => self.handle_timeout_now(now, from, effects),
-            // The request is from an older term.
+            // A `TimeoutNow` from an older term is ignored.
             Body::TimeoutNow => {}
             Body::AppendEntries { prev_log_index, prev_log_term, entries, leader_commit, round } => {
                 let prev = EntryId { index: prev_log_index, term: prev_log_term };
@@ -308,12 +309,12 @@ impl Server {
         self.become_follower(now, None, StepDown::HigherTerm { seen_from: from }, effects);
     }
 
-    /// Enters a new term. A vote is valid for one term only, so it is replaced too (P§5.2).
+    /// Enters a new term. A vote is valid for one term only, so `voted_for` is replaced too (P§5.2).
     pub(crate) fn set_term(&mut self, term: Term, voted_for: Option<ServerId>) {
         self.current_term = term;
         self.set_vote(voted_for);
         if !self.limits.0.legacy {
-            // Another leader starts its snapshot from the first byte, or needs to send none.
+            // Discard a partly received snapshot: the next leader would send its own from the first byte.
             self.incoming_snapshot = None;
         }
     }
@@ -387,7 +388,7 @@ impl Server {
         if self.incoming_snapshot.as_ref().is_some_and(|incoming| incoming.last_included.index <= to)
             && !self.limits.0.legacy
         {
-            // Delayed appends have made the snapshot unnecessary.
+            // Appends have delivered everything that the partly received snapshot covers, so discard it.
             self.incoming_snapshot = None;
         }
         if !self.forwarded.is_empty() {

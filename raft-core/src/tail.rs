@@ -1,14 +1,15 @@
 //! The tail: compacted entries that stay in memory, so that a follower that lags needs no snapshot.
 //!
-//! Only a leader reads it. No timeout releases the entries kept for a follower after its snapshot, because a follower
-//! is also silent while it saves a large one. They stay until it catches up, or until they exceed the limit in bytes.
-//! In the latter case it needs another snapshot.
+//! Only a leader reads the tail. After sending a snapshot, it also keeps all later entries until that follower catches
+//! up. If they exceed `Limits::tail_bytes_max`, they are discarded, and the follower needs another snapshot. No timeout
+//! discards them, because a healthy follower is silent too while it saves a large snapshot.
 
 use crate::progress::Flow;
 use crate::{EntryId, Index, Limits, Log, Role, Server, Term};
 
 impl Server {
-    /// Keeps the last entries up to this index, which is about to be compacted.
+    /// Before the log is compacted up to `upto`, copies those entries to `tail`, the compacted entries kept in memory.
+    /// Then trims `tail` to its limits.
     pub(crate) fn keep_tail(&mut self, upto: Index) {
         let (limits, tail) = (&self.limits.0, &mut self.tail.0);
         if limits.tail_entries == 0 && !limits.adaptive_tail {
@@ -20,7 +21,8 @@ impl Server {
         for (_, entries) in self.log.between(Index::ZERO, upto) {
             tail.push(entries);
         }
-        // The tail's usual base: the latest entry that exceeds one of the limits.
+        // Walk back from `upto` until `tail_entries` or `tail_bytes_max` is reached. The entries after `usual_base` fit
+        // both limits; older ones are discarded unless `extend_tail` keeps them for a follower.
         let (mut usual_base, mut room) = (upto, limits.tail_bytes_max.unwrap_or(usize::MAX));
         while upto.since(usual_base) < limits.tail_entries
             && let Some(left) = tail.get(usual_base).and_then(|entry| room.checked_sub(entry.payload.bytes()))
@@ -33,10 +35,11 @@ impl Server {
         }
     }
 
-    /// Lowers the tail's base so that each follower can continue with entries after its snapshot.
+    /// Returns the index up to which compacted entries may be discarded from memory. This is `usual_base`, or lower if
+    /// a follower that is catching up from a snapshot still needs earlier entries.
     ///
-    /// If a transfer takes longer than the time between two compactions, the usual tail has moved on when the snapshot
-    /// arrives. The follower would then need one snapshot after another.
+    /// Sending a snapshot can take longer than the time between two compactions. Without the extra entries, the
+    /// follower would then need one snapshot after another.
     fn extend_tail(&mut self, usual_base: Index) -> Index {
         let (Role::Leader(leading), Limits { adaptive_tail: true, tail_bytes_max: Some(bytes_max), .. }) =
             (&mut self.role, self.limits.0)
@@ -45,7 +48,7 @@ impl Server {
         };
         let mut base = usual_base;
         for follower in &mut leading.followers {
-            // Sending the kept entries takes time too, so the end of the transfer does not release them.
+            // Keep the extra entries until the follower has acknowledged them, not only until it has the snapshot.
             if follower.match_index >= usual_base {
                 follower.extends_tail.0 = false;
             }
@@ -53,7 +56,7 @@ impl Server {
                 Flow::Snapshot { last_included_index, .. } => last_included_index,
                 Flow::Probe { .. } | Flow::Replicate => follower.match_index,
             };
-            // With only some of these entries, the follower would still need another snapshot. So all or none are kept.
+            // Keep all entries after `resumes_after` or none: if one is missing, the follower needs a snapshot anyway.
             if follower.extends_tail.0 && can_keep_all_after(&self.tail.0, resumes_after, bytes_max) {
                 base = base.min(resumes_after);
             }
@@ -61,7 +64,7 @@ impl Server {
         base
     }
 
-    /// The last index with this term, in the log or else in the tail.
+    /// The last index with this term. With `Limits::adaptive_tail`, compacted entries in `tail` are searched too.
     pub(crate) fn last_index_of_term(&self, term: Term) -> Option<Index> {
         let is_compacted = term < self.log.base().term;
         let log = if is_compacted && self.limits.0.adaptive_tail { &self.tail.0 } else { &self.log };
@@ -70,14 +73,14 @@ impl Server {
     }
 }
 
-/// Whether the tail still has all entries after `base`, and their memory is within the limit.
+/// Whether the tail still has all entries after `base`, and they take at most `bytes_max` bytes of memory.
 fn can_keep_all_after(tail: &Log, base: Index, bytes_max: usize) -> bool {
     if base < tail.base().index {
         return false;
     }
     let mut bytes = 0;
     for (_, entries) in tail.between(base.next(), tail.last_index()) {
-        // The limit on the number of entries does not apply here, so empty commands must count too.
+        // Count an overhead per entry: `tail_entries` does not apply here, so empty commands would be unbounded.
         bytes += entries.bytes() + entries.len() * Limits::COMMAND_OVERHEAD_BYTES;
     }
     bytes <= bytes_max

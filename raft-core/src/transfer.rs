@@ -22,7 +22,7 @@ impl Server {
         Ok(())
     }
 
-    /// Sends `TimeoutNow` to the target of a transfer, once it has every entry.
+    /// Sends `TimeoutNow` to the target of a leadership transfer, once the target has every entry.
     pub(crate) fn continue_transfer(&mut self, effects: &mut Effects) {
         let last = self.log.last_index();
         let Some(leading) = self.leading_mut() else { return };
@@ -30,29 +30,29 @@ impl Server {
         let Some(follower) = leading.follower(to) else { return };
         let match_index = follower.match_index;
         if match_index == last {
-            // The target can be elected during the lease, however late this message arrives.
+            // Voters ignore the lease in the election that `TimeoutNow` starts, so lease reads are unsafe from now on.
             leading.reads.end_lease();
             effects.emit(|| Event::TransferReady { to, match_index });
             self.send_now(to, Body::TimeoutNow, effects);
         }
     }
 
-    /// The voter that is to follow this leader, if the leader has appended its own removal.
+    /// The voter with the highest matchIndex, if this leader has appended its own removal. It is to be the next leader.
     ///
-    /// Such a leader accepts no more proposals. When its last entry commits, a majority therefore has its whole log, and
-    /// any server of that majority can win at once. It must first have an entry of its own term, or it could never commit.
+    /// Such a leader rejects proposals, so when its last entry commits, the successor has its whole log and can win.
+    /// Returns `None` while the log has no entry of this term: the leader then still needs a proposal to commit.
     pub(crate) fn successor(&self) -> Option<&Progress> {
         if self.configuration.is_voter(self.id) || self.log.last().term != self.current_term {
             return None;
         }
         let leading = self.leading()?;
-        // Two elections at once could split the vote, so a requested target wins a tie.
+        // On a tie, prefer the target of a running transfer: asking a second server too could split the vote.
         let is_target = |id| leading.transfer.is_some_and(|transfer| transfer.to == id);
         let voters = leading.followers.iter().filter(|follower| self.configuration.is_voter(follower.id));
         voters.max_by_key(|follower| (follower.match_index, is_target(follower.id)))
     }
 
-    /// Saves the cluster an election timeout when its removed leader steps down.
+    /// Sends `TimeoutNow` to a removed leader's successor, so that the cluster need not wait for an election timeout.
     pub(crate) fn transfer_to_successor(&mut self, effects: &mut Effects) {
         if let Some(&Progress { id: to, match_index, .. }) = self.successor() {
             effects.emit(|| Event::TransferReady { to, match_index });

@@ -13,8 +13,8 @@ macro_rules! number {
         impl $name {
             /// Zero, the initial value.
             pub const ZERO: Self = Self(0);
-            /// The largest value accepted from outside, 2^53 - 1. No real run reaches it, and it is exact in JSON and
-            /// JavaScript.
+            /// The largest value accepted in a message or from disk, 2^53 - 1. No real cluster reaches it, and it is
+            /// exact in JSON and JavaScript.
             pub const LIMIT: Self = Self((1 << 53) - 1);
 
             /// The next value. Saturates at `u64::MAX`, far above [`Self::LIMIT`].
@@ -79,8 +79,8 @@ number! {
 }
 
 number! {
-    /// The number of a leader's round of heartbeats, counted from 1 in each leadership. A reply shows that the follower
-    /// knew of no newer leader when the round began (D§6.4).
+    /// The number of a leader's round of heartbeats, counted from 1 in each term. A reply shows that the follower knew
+    /// of no newer leader when the round began (D§6.4).
     Round
 }
 
@@ -134,8 +134,8 @@ impl fmt::Display for EntryId {
     }
 }
 
-/// A field that a derived `Hash` skips. Fingerprints of stored runs include a server's hash and must not change, so state
-/// that was added after the first release is wrapped in this.
+/// Wraps a field so that a derived `Hash` skips it. Recorded simulations contain hashes of servers, and a replay must
+/// reproduce them. Fields added after the first release therefore use this wrapper.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub(crate) struct Unhashed<T>(pub(crate) T);
 

@@ -66,10 +66,10 @@ fn what_was_committed_before_it_was_killed_is_there_afterwards() {
     for life in 0..4 {
         let mut child = example().arg(&directory).args(&puts).stdout(Stdio::piped()).spawn().unwrap();
         let mut output = BufReader::new(child.stdout.take().unwrap()).lines().map(Result::unwrap);
-        // A leader is announced after it has printed the commands of earlier runs. It then gets the new commands.
+        // The example prints the commands of earlier runs, then "… leads", and then proposes the new commands.
         let mut seen: Vec<String> = output.by_ref().take_while(|line| !line.ends_with(" leads")).collect();
         std::thread::sleep(Duration::from_millis(120 * life));
-        // On a fast disk it may have ended already, which does no harm.
+        // On a fast disk the process may have exited already, so ignore an error.
         let _ = child.kill();
         child.wait().unwrap();
         seen.extend(output);
