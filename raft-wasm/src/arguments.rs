@@ -1,7 +1,7 @@
 //! Validates simple arguments. `read.rs` reads objects.
 //!
-//! For a parameter of type `f64`, `u32` or `bool`, wasm-bindgen coerces any value: `'x'` becomes NaN, 0 or true. A parameter
-//! of type `Number`, `JsString` or `Boolean` has the same TypeScript type, but its value arrives unchanged and is checked here.
+//! wasm-bindgen coerces any value passed as `f64`, `u32` or `bool`: `'x'` becomes NaN, 0 or true. A parameter of type
+//! `Number`, `JsString` or `Boolean` looks the same in TypeScript, but arrives unchanged and can be checked here.
 
 use js_sys::{Array, ArrayBuffer, TypeError};
 use raft_core::{Index, ServerId};
@@ -13,7 +13,7 @@ use wasm_bindgen::JsValue;
 use crate::errors::{range_error, without_details};
 use crate::read::{SAFE_INTEGER_MAX, number_text};
 
-/// The most cells of one log per call. The widest screen shows fewer.
+/// The maximum number of entries per log that one call of `cells` returns. Even the widest screen shows fewer.
 const CELLS_MAX: usize = 4_096;
 
 /// The value as an error message shows it.
@@ -68,7 +68,7 @@ pub(crate) fn whole_number(value: impl Into<JsValue>, name: &str) -> Result<u64,
     number(&value.into(), name, "a whole number from 0 to 2^53 - 1", is_whole).map(|number| number as u64)
 }
 
-/// A whole number, such as that of a branch. Larger values become `u32::MAX`, which identifies nothing either.
+/// Reads a whole number, such as a branch or server number. A value above `u32::MAX` becomes `u32::MAX`.
 pub(crate) fn small_number(value: impl Into<JsValue>, name: &str) -> Result<u32, JsValue> {
     whole_number(value, name).map(|number| u32::try_from(number).unwrap_or(u32::MAX))
 }

@@ -15,13 +15,13 @@ pub(crate) fn range_error(error: impl ToString) -> JsValue {
     without_details(RangeError::new(&error.to_string()).into())
 }
 
-/// A refusal that has only its English message.
+/// Gives `error` an empty `refusal` property, so that only its English message says what is wrong.
 pub(crate) fn without_details(error: JsValue) -> JsValue {
     refusal(error, Ok(Object::new().into()))
 }
 
-/// Sets the property `refusal`, which distinguishes an error from a bug. `details` is `{kind, ...values}` or empty.
-/// `web/src/engine/refusal.ts` reads it.
+/// Sets `error.refusal` to `details`, which is `{kind, ...values}` or `{}`.
+/// `web/src/engine/refusal.ts` uses this property to distinguish invalid input from a bug.
 pub(crate) fn refusal(error: JsValue, details: Result<JsValue, JsValue>) -> JsValue {
     match details.and_then(|details| Reflect::set(&error, &"refusal".into(), &details)) {
         Ok(_) => error,

@@ -1,4 +1,4 @@
-//! Evaluates the expressions of docs/goals.md. Part of the trace module, which the page fetches on demand.
+//! Evaluates conditions on a cluster's state (docs/goals.md). Part of the lazily loaded WebAssembly module for traces.
 
 use raft_sim::explore::{Expression, Replay};
 use raft_sim::{Moment, Scenario};
@@ -13,7 +13,7 @@ use crate::read::tree;
 pub struct Evaluator {
     start: Replay,
     replay: Replay,
-    /// The moment of the latest call. A call for a later moment continues the replay.
+    /// The moment that `holds` was last asked about. For a later moment the replay continues; otherwise it restarts.
     target: Moment,
 }
 
@@ -29,9 +29,9 @@ impl Evaluator {
         Ok(Self { replay: start.clone(), start, target: Moment { time_us: 0, events: 0 } })
     }
 
-    /// Whether the expression is true after `events` events of the microsecond `time_us`.
+    /// Whether the expression is true at the time `time_us`, after the first `events` events of that microsecond.
     ///
-    /// Returns `undefined` if `max_steps` steps did not reach that moment. Call it again to continue.
+    /// Each call simulates about `max_steps` events. If it returns `undefined`, call it again to continue.
     ///
     /// @throws `TypeError` if the expression does not parse.
     pub fn holds(

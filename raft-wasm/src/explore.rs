@@ -1,4 +1,4 @@
-//! The searches for violations. They run in a worker, in a module that is compiled for speed and loaded on demand.
+//! Searches for safety violations. They run in a web worker, in a lazily loaded WebAssembly module compiled for speed.
 
 use js_sys::{RangeError, TypeError};
 use raft_sim::explore::{
@@ -14,22 +14,22 @@ use crate::read::tree;
 use crate::small_result::small_result;
 use crate::time_slice::TimeSlice;
 
-/// A random search for a violation. Its runs are grouped into numbered epochs, which can run in any order.
+/// A random search for a violation. Its runs are grouped into numbered batches (epochs), which can run in any order.
 #[wasm_bindgen]
 pub struct Explorer {
     search: Search,
-    /// The latest epoch. It is cached because the next call usually requests one of its counterexamples.
+    /// The latest epoch's result. It is cached because `story` is usually called next, for one of its counterexamples.
     latest: Option<Epoch>,
 }
 
-/// The result of an epoch.
+/// The result of an epoch, which is one batch of random runs.
 #[derive(Serialize)]
 struct EpochView {
     number: u64,
     strategy: &'static str,
     runs: u64,
     actions: u64,
-    /// The number of distinct states. Only the coverage strategy counts them.
+    /// The number of distinct states reached. Counted only if `strategy` is the coverage-guided one.
     states: u64,
     found: Vec<FoundView>,
 }
@@ -39,7 +39,7 @@ struct FoundView {
     run: u64,
     /// The violated property.
     property: Option<&'static str>,
-    /// The number of steps before shrinking.
+    /// The length of the counterexample in steps, before it is shrunk.
     steps: u32,
 }
 
@@ -47,7 +47,7 @@ struct FoundView {
 #[derive(Serialize)]
 struct StoryView {
     property: Option<&'static str>,
-    /// The run, as bytes for a link.
+    /// The run as an encoded scenario, for a Playground URL.
     bytes: Vec<u8>,
     title: String,
     description: Vec<Sentence>,
@@ -86,8 +86,8 @@ impl Explorer {
         view
     }
 
-    /// Shrinks the counterexample at index `at` of an epoch's `found`.
-    /// Null if there is none, or if its steps cannot be replayed as a timed scenario.
+    /// Shrinks the counterexample `found[at]` of an epoch's result, and returns it as a scenario with a description.
+    /// Null if there is no such counterexample, or if its steps cannot be expressed as a scenario's timed inputs.
     pub fn story(&mut self, epoch: f64, at: f64) -> Result<JsValue, JsValue> {
         let (number, at) = (whole_number(epoch, "epoch")?, small_number(at, "at")? as usize);
         let epoch = match self.latest.take().filter(|latest| latest.number == number) {
@@ -100,7 +100,7 @@ impl Explorer {
     }
 }
 
-/// An exhaustive, breadth-first search of a small cluster, which runs in slices.
+/// An exhaustive, breadth-first search of a small cluster's states. Each call of `go_on` does part of the work.
 #[wasm_bindgen]
 pub struct Everything {
     search: IncrementalSearch,
@@ -109,13 +109,13 @@ pub struct Everything {
 /// The progress of an exhaustive search.
 #[derive(Serialize)]
 struct ProgressView {
-    /// The number of steps up to which all runs were checked.
+    /// All runs of up to this many steps have been checked.
     depth: u32,
     /// The number of states visited, including repeated visits.
     all: u64,
     /// The number of distinct states.
     unique: u64,
-    /// The number of expanded states at `depth`, and the number of all states at that depth.
+    /// Progress towards the next depth: how many states at `depth` have been expanded, and how many there are in all.
     beyond: (u64, u64),
     bytes: u64,
     /// The reason why the search ended; null while it can continue.
@@ -124,7 +124,7 @@ struct ProgressView {
     property: Option<&'static str>,
 }
 
-/// The memory limit for states, in bytes. The module has 256 MiB, and a growing table briefly needs its old and new buffers.
+/// The limit for stored states, in bytes. WebAssembly gets 256 MiB, but a growing hash table briefly needs two buffers.
 const MEMORY_MAX: u64 = 160_000_000;
 
 #[wasm_bindgen]
@@ -141,8 +141,8 @@ impl Everything {
         Ok(Self { search: IncrementalSearch::new(bounds).map_err(range_error)? })
     }
 
-    /// Expands at most `chunks` chunks of 256 states, and returns the progress. It stops early at the end of a level, and
-    /// after the first chunk that ends `max_ms` or more into the call.
+    /// Continues the search for at most `chunks` chunks of 256 states, and returns its progress.
+    /// Stops early when a depth is complete, or when `max_ms` have passed. The time is checked after each chunk.
     pub fn go_on(&mut self, chunks: f64, max_ms: Option<f64>) -> Result<JsValue, JsValue> {
         let slice = TimeSlice::start(max_ms.unwrap_or(f64::INFINITY));
         for _ in 0..small_number(chunks, "chunks")? {
@@ -157,13 +157,13 @@ impl Everything {
         small_result(&ProgressView { depth, all, unique, beyond, bytes, ended: self.search.ended(), property })
     }
 
-    /// The counterexample. Null if there is none, or if its steps cannot be replayed as a timed scenario.
+    /// The counterexample found. Null if there is none, or its steps cannot be expressed as a scenario's timed inputs.
     pub fn story(&self) -> Result<JsValue, JsValue> {
         self.search.violation().as_ref().map_or(Ok(JsValue::NULL), story)
     }
 }
 
-/// Converts a counterexample to a timed scenario with its sentences; null if that is impossible.
+/// Converts a counterexample to a scenario with timed inputs and a description; null if no such scenario exists.
 fn story(shrunk: &Shrunk) -> Result<JsValue, JsValue> {
     let Some((story, description)) = shrunk.described_counterexample().map_err(range_error)? else {
         return Ok(JsValue::NULL);
@@ -180,7 +180,7 @@ fn story(shrunk: &Shrunk) -> Result<JsValue, JsValue> {
     })
 }
 
-/// The `refusal` of an invalid search request.
+/// The `refusal` property of the error for an invalid search request. It says what is wrong.
 #[derive(Serialize)]
 #[serde(tag = "kind", rename_all = "snake_case")]
 enum RequestRefusal<'a> {
@@ -189,7 +189,7 @@ enum RequestRefusal<'a> {
         found: &'a str,
         expected: &'a str,
     },
-    /// `at` counts characters from 1. It is null if the error concerns the whole goal.
+    /// The goal expression is invalid at character `at`, counted from 1. `at` is null if the error has no position.
     InvalidGoal {
         found: &'a str,
         at: Option<u32>,

@@ -1,4 +1,4 @@
-//! Bindings for `<raft-figure>`.
+//! Bindings for `<raft-figure>`, an HTML element that shows a small Raft figure in course notes (docs/figures.md).
 
 use js_sys::{Object, TypeError, Uint8Array};
 use raft_core::ServerId;
@@ -18,9 +18,10 @@ pub struct Figure(figure::Figure);
 
 #[wasm_bindgen]
 impl Figure {
-    /// A figure from an object of attributes. `scenario` is undefined, a scenario object, or the bytes of a link.
+    /// Creates a figure from the tag's attributes. `scenario` is undefined, a scenario object, or an encoded scenario.
+    /// `timeout_ms` is the position of the figure's timeout slider, if the reader has moved it.
     ///
-    /// @throws `TypeError` whose `refusal` describes the mistake.
+    /// @throws `TypeError` if an attribute or the scenario is invalid. Its `refusal` property says what is wrong.
     #[wasm_bindgen(constructor)]
     pub fn new(attributes: &Object, scenario: &JsValue, timeout_ms: Option<u32>) -> Result<Self, JsValue> {
         let mut tag = Tag::default();
@@ -42,27 +43,27 @@ impl Figure {
         figure::Figure::new(&tag).map(Self).map_err(|mistake| mistake_error(&mistake))
     }
 
-    /// The attributes of a `raft` block, as pairs of name and value.
+    /// Converts the text of a Markdown code block of type `raft` to a tag's attributes, as pairs of name and value.
     ///
-    /// @throws `TypeError` whose `refusal` describes the mistake.
+    /// @throws `TypeError` if the block is invalid. Its `refusal` property says what is wrong.
     pub fn block(text: &str) -> Result<JsValue, JsValue> {
         let block = Block::parse(text).map_err(|mistake| mistake_error(&mistake))?;
         small_result(&block.attributes.into_iter().map(|(name, value)| vec![name, value]).collect::<Vec<_>>())
     }
 
-    /// Converts the `attribute` and `line` of a mistake to a line number of the whole block, from 1.
+    /// Converts `attribute` and `line` of an error's `refusal` to a line number, from 1, in the `raft` block `text`.
     #[must_use]
     pub fn line_in_block(text: &str, attribute: &str, line: Option<u32>) -> u32 {
         Block::parse(text).map_or_else(|mistake| mistake.line.unwrap_or(1), |block| block.line_of(attribute, line))
     }
 
-    /// The JSON of a built-in scene.
+    /// The JSON of the built-in scenario with this name, or `undefined` if there is none.
     #[must_use]
     pub fn scene(name: &str) -> Option<String> {
         scenes::json(&figure::keyword(name)).map(str::to_owned)
     }
 
-    /// The names of the built-in scenes, separated by commas.
+    /// The names that `scene` accepts, separated by commas.
     #[must_use]
     pub fn scene_names() -> String {
         scenes::names().collect::<Vec<_>>().join(", ")
@@ -78,13 +79,13 @@ impl Figure {
         small_result(&self.0.moment())
     }
 
-    /// The bytes of a link to one of the runs. Empty for a run that the Playground cannot open.
+    /// The encoded scenario of the run at index `run`, for a Playground URL. Empty if the Playground cannot open it.
     #[must_use]
     pub fn link(&self, run: usize) -> Vec<u8> {
         self.0.scenario(run).and_then(|scenario| scenario.to_bytes().ok()).unwrap_or_default()
     }
 
-    /// Returns to the first moment.
+    /// Returns to the figure's start, and discards the reader's inputs.
     pub fn restart(&mut self) {
         self.0.restart();
     }
@@ -94,28 +95,29 @@ impl Figure {
         whole_number(us, "us").map(|us| self.0.go_to(us))
     }
 
-    /// Goes to a step.
+    /// Goes to the step at this index of the `steps` in `outline()`.
     pub fn go_to_step(&mut self, step: usize) {
         self.0.go_to_step(step);
     }
 
-    /// Goes to the moment that a still picture shows. Returns its step, or `undefined` if it is not a step.
+    /// Goes to the moment that best represents the figure as a still image.
+    /// Returns the index of the step at that moment, or `undefined` if the moment was not chosen from the steps.
     pub fn go_to_telling_moment(&mut self) -> Option<usize> {
         self.0.go_to_telling_moment()
     }
 
-    /// Applies a typical input of the figure's controls, for a picture or a film.
+    /// Does what a reader would do with the controls, such as crashing the leader. For exported images and videos.
     pub fn demonstrate(&mut self) {
         self.0.demonstrate();
     }
 
-    /// Simulates until a leader reaches a quorum and the cluster is quiet.
+    /// Simulates until a leader is connected to a quorum and the cluster is idle, for at most 1.5 seconds.
     pub fn settle(&mut self) {
         self.0.settle();
     }
 
-    /// Applies the input of a control. `number` is the server of `crash`, or the position of `wall`.
-    /// For `cut`, `number` and `other` are the ends of the link.
+    /// Does what the reader asked for with a control. `crash` crashes or restarts server `number`. `wall` separates the
+    /// first `number` servers from the rest. `cut` cuts or restores the link between servers `number` and `other`.
     ///
     /// @throws `RangeError` unless `control` is `crash-leader`, `crash`, `cut`, `write`, `destroy` or `wall`.
     pub fn act(&mut self, control: &str, number: u32, other: u32) -> Result<(), JsValue> {

@@ -1,6 +1,6 @@
 //! The bits in the result of `advance` and `step`. `web/src/engine/frame-layout.ts` mirrors them.
 
-/// The requested time was reached.
+/// `advance` reached the requested time, or `step` processed an event.
 pub(crate) const REACHED: u32 = 1;
 /// A violation has stopped the run.
 pub(crate) const VIOLATION: u32 = 2;
@@ -10,7 +10,7 @@ pub(crate) const LEADER: u32 = 4;
 pub(crate) const COMMIT: u32 = 8;
 /// At least one event was processed.
 pub(crate) const ANY: u32 = 16;
-/// A recording is at its end.
+/// The playback of a recorded trace has reached its end.
 #[cfg(any(test, feature = "trace"))]
 pub(crate) const END: u32 = 32;
 

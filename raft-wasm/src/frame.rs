@@ -1,4 +1,4 @@
-//! Fills the records that the page reads in every frame. The vectors are reused, so most frames allocate nothing.
+//! Fills a frame (the data of one picture, see `records.rs`). The vectors are reused, so most frames allocate nothing.
 
 #[cfg(any(test, feature = "trace"))]
 pub(crate) mod recorded;
@@ -29,7 +29,7 @@ pub(crate) struct Frame {
     followers: Vec<FollowerRecord>,
 }
 
-/// Saturates a number to the 32 bits of a lane. Drawn values are far below that limit.
+/// Converts a number to `u32`, saturating. The values that the page displays are far below that limit.
 fn lane(number: u64) -> u32 {
     u32::try_from(number).unwrap_or(u32::MAX)
 }
@@ -93,7 +93,7 @@ impl Frame {
         address(&raw const self.header)
     }
 
-    /// A header with the moment, and the sizes and addresses of the records.
+    /// A header with the time, the event count, and the sizes and addresses of the records.
     fn layout(&self, now: Time, events: u64) -> Header {
         Header {
             version: LAYOUT_VERSION,
@@ -121,7 +121,7 @@ impl Frame {
     }
 }
 
-/// Appends one lane for each of `count` log indexes from `first`. A missing entry is 0.
+/// Appends `count` log entries from index `first`, each packed into a `u32`. A missing entry is 0.
 pub(crate) fn push_entries(cells: &mut Vec<u32>, node: &Node, first: Index, count: usize) {
     let start = cells.len();
     cells.resize(start + count, 0);
@@ -219,7 +219,7 @@ fn server_record(node: &Node, world: &World) -> ServerRecord {
     }
 }
 
-/// The bits of a server's faults. They also apply while it is crashed.
+/// The value of `ServerRecord::faults`. A crashed server keeps its faults.
 fn faults(node: &Node, world: &World) -> u32 {
     let (clock, disk, now) = (node.clock(), node.disk(), world.now());
     let rate = clock.rate_ppm().cmp(&1_000_000);
@@ -285,7 +285,7 @@ pub(crate) fn votes_of(server: &Server) -> Tally {
     server.configuration().tally(|voter| server.votes().granted.contains(&voter))
 }
 
-/// Whether a message has been lost or blocked. The world keeps such a message briefly, for its animation.
+/// Whether a message has been lost or blocked. `World` keeps such a message briefly, so that the page can animate it.
 pub(crate) fn has_ended(in_flight: &InFlight, now: Time) -> bool {
     in_flight.ends_at() <= now && in_flight.fate() != Fate::Arrives
 }
@@ -308,7 +308,7 @@ fn message_record(in_flight: &InFlight, now: Time) -> MessageRecord {
         Body::ReadIndex { .. } => (9, 0, 0),
         Body::ReadIndexReply { read_index, .. } => (10, 0, if read_index.is_some() { 1 } else { 2 }),
     };
-    // A loss is decided in advance, but shown only once it has happened.
+    // The simulator decides in advance that a message will be lost. The page must not show that before it happens.
     let (state, wall) = match in_flight.fate() {
         _ if !has_ended(in_flight, now) => (0, 0),
         Fate::Arrives | Fate::Held => (0, 0),

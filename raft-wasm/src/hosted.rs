@@ -1,7 +1,8 @@
-//! Runs the user's servers in raft-sim's simulated network. JavaScript implements or drives them.
+//! Hosted runs: the user's own Raft servers, called through JavaScript, run in raft-sim's simulated network.
 //!
-//! Commands, reports, settings and results cross as JSON texts, in the shapes of [`raft_sim::hosted`]. Schedules and
-//! actions are plain objects, and an invalid one throws a `TypeError` that names the field.
+//! Commands, reports, settings and results are passed as JSON strings, in the shapes of [`raft_sim::hosted`].
+//! A schedule (a run's seed, network settings and timed actions) and a single action are passed as plain objects.
+//! An invalid one throws a `TypeError` that names the field.
 
 use std::any::Any;
 
@@ -40,9 +41,9 @@ extern "C" {
 struct Bridge<'a> {
     servers: &'a Servers,
     now: Time,
-    /// The actions that were already passed to `acted`.
+    /// The actions that were already reported to JavaScript through `Servers::acted`.
     reported: Vec<TimedAction>,
-    /// The first exception. It is thrown again once the world has stopped.
+    /// The first exception that the JavaScript object threw. `run` rethrows it once the simulation has stopped.
     thrown: Option<JsValue>,
 }
 
@@ -92,7 +93,7 @@ impl Program for Bridge<'_> {
     }
 }
 
-/// A run that can go back in time and branch.
+/// A run of the user's servers, which can go back in time and continue with other inputs.
 #[wasm_bindgen]
 pub struct HostedRun {
     servers: u32,
@@ -108,7 +109,7 @@ impl HostedRun {
         Ok(Self { servers: cluster.servers, replayer: Replayer::new(cluster) })
     }
 
-    /// Runs a schedule, and returns the lines of its trace after the first `known`.
+    /// Runs a schedule, and returns its trace lines as a JSON list. The first `known` lines are left out.
     pub fn lines(&mut self, servers: &Servers, schedule: &JsValue, known: f64) -> Result<String, JsValue> {
         let (schedule, known) = (read_schedule(schedule, self.servers)?, small_number(known, "known")? as usize);
         Bridge::run(servers, |program| self.replayer.lines(program, &schedule, known)).map(|lines| text(&lines))
@@ -122,17 +123,17 @@ struct OutcomeView<'a> {
     /// The number of inputs that had an effect.
     took_effect: usize,
     failure: Option<&'a Failure>,
-    /// The settings for a further search that ignores this kind of failure, if that is possible.
+    /// Settings for another search that ignores this kind of failure. Null if there is no failure that can be ignored.
     onward: Option<Search>,
 }
 
-/// A search for bugs.
+/// A random search for bugs in the user's servers.
 #[wasm_bindgen]
 pub struct HostedSearch(Search);
 
 #[wasm_bindgen]
 impl HostedSearch {
-    /// Measures a program's timing, and returns the search settings for it.
+    /// Measures the servers' election timeout, and returns matching search settings as JSON.
     pub fn measure(servers: &Servers, cluster: &str) -> Result<String, JsValue> {
         let cluster: Cluster = parse(cluster)?;
         Bridge::run(servers, |program| Search::measure(program, cluster.servers, cluster.profile)).map(|it| text(&it))
@@ -144,30 +145,31 @@ impl HostedSearch {
         parse(settings).map(Self)
     }
 
-    /// A seed's schedule without its inputs.
+    /// The schedule of the random run with this seed, as JSON, but without inputs. Those are chosen during the run.
     pub fn empty_schedule(&self, seed: f64) -> Result<String, JsValue> {
         Ok(text(&self.0.empty_schedule(whole_number(seed, "seed")?)))
     }
 
-    /// The outcome of a seed's random schedule.
+    /// Simulates the random run with this seed, and returns its outcome as JSON.
     pub fn run(&self, servers: &Servers, seed: f64) -> Result<String, JsValue> {
         let seed = whole_number(seed, "seed")?;
         Bridge::run(servers, |program| self.0.run(program, seed)).map(|outcome| self.outcome(&outcome))
     }
 
-    /// The outcome of a schedule.
+    /// Replays a schedule, and returns its outcome as JSON.
     pub fn replay(&self, servers: &Servers, schedule: &JsValue) -> Result<String, JsValue> {
         let schedule = read_schedule(schedule, self.0.cluster.servers)?;
         Bridge::run(servers, |program| self.0.replay(program, &schedule)).map(|outcome| self.outcome(&outcome))
     }
 
-    /// Searches for harm after a schedule's violation. The JSON is null without a violation.
+    /// Searches for a way in which the violation in `schedule` leads to damage, such as a lost write.
+    /// Returns JSON, which is `null` if the schedule violates no property.
     pub fn harm(&self, servers: &Servers, schedule: &JsValue) -> Result<String, JsValue> {
         let schedule = read_schedule(schedule, self.0.cluster.servers)?;
         Bridge::run(servers, |program| harm_after(&self.0, program, &schedule))
     }
 
-    /// Shrinks a failing schedule, and calls `improved` with each shorter failure.
+    /// Shrinks a failing schedule. Whenever a shorter one still fails, calls `improved` with that failure as JSON.
     pub fn shorten(&self, servers: &Servers, schedule: &JsValue, improved: &Function) -> Result<(), JsValue> {
         let schedule = read_schedule(schedule, self.0.cluster.servers)?;
         let mut report = |failure: &Failure| drop(improved.call1(&JsValue::UNDEFINED, &text(failure).into()));
@@ -199,13 +201,13 @@ struct WiringView {
 struct LinkView {
     from: ServerId,
     to: ServerId,
-    /// Hosted links never flap.
+    /// Always null: in a hosted run, no link goes up and down periodically.
     flap: (),
     #[serde(flatten)]
     setting: LinkSetting,
 }
 
-/// Tracks the active faults through a schedule's actions, without running a server.
+/// Tracks which faults, such as cut links and pauses, are active as a schedule's actions are applied. No server runs.
 #[wasm_bindgen]
 pub struct HostedWiring {
     cluster: Cluster,
@@ -233,17 +235,17 @@ impl HostedWiring {
         self.read(action).map(drop)
     }
 
-    /// Applies the next action.
+    /// Updates the active faults with one more action.
     pub fn apply(&mut self, action: &JsValue) -> Result<(), JsValue> {
         self.read(action).map(|action| self.wiring.apply(&action))
     }
 
-    /// Adds a server with the next number.
+    /// Adds a server, whose number is one above the highest so far.
     pub fn add_server(&mut self) {
         self.wiring.add_server();
     }
 
-    /// Returns to the beginning.
+    /// Returns to the state before the first action.
     pub fn reset(&mut self) {
         self.wiring = Wiring::new(self.cluster, self.schedule.link);
     }

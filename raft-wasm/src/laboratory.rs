@@ -1,4 +1,4 @@
-//! Bindings for the timeout laboratory.
+//! Bindings for the timeout laboratory, which measures how long it takes to replace a crashed leader (paper, §9.3).
 
 use raft_sim::lesson::laboratory::{Summary, TimeoutRange};
 use wasm_bindgen::prelude::*;
@@ -7,13 +7,13 @@ use crate::arguments::small_number;
 use crate::errors::range_error;
 use crate::small_result::small_result;
 
-/// The laboratory's experiment with one range of election timeouts. A downtime of 0 means that no leader was elected.
+/// Measures how long a cluster is without a leader after the leader crashes, for one range of election timeouts.
 #[wasm_bindgen]
 pub struct TimeoutExperiment(TimeoutRange);
 
 #[wasm_bindgen]
 impl TimeoutExperiment {
-    /// Validates the range.
+    /// Creates an experiment with election timeouts from `min_ms` to `max_ms`.
     ///
     /// @throws `RangeError` unless both are whole numbers with `5 <= min_ms <= max_ms <= 2000`.
     #[wasm_bindgen(constructor)]
@@ -23,24 +23,25 @@ impl TimeoutExperiment {
             .map_err(range_error)
     }
 
-    /// Runs one seed, and returns the time from the crash until a server wins an election.
+    /// Simulates the run with this seed, and returns the time from the leader's crash until a server wins an election.
+    /// Returns 0 if no leader was elected within `limit_us()`.
     #[must_use]
     pub fn downtime_us(&self, seed: u32) -> u32 {
         self.0.downtime_us(seed).unwrap_or(0)
     }
 
-    /// The time after the crash at which a run is stopped.
+    /// How long after the leader's crash a run waits for a new leader, in microseconds.
     #[must_use]
     pub fn limit_us(&self) -> u32 {
         self.0.limit_us()
     }
 
-    /// The scenario of one seed.
+    /// The scenario that `downtime_us` simulates for this seed.
     pub fn scenario(&self, seed: u32) -> Result<JsValue, JsValue> {
         small_result(&self.0.scenario(seed))
     }
 
-    /// The statistics of several results of `downtime_us`.
+    /// The statistics of several results of `downtime_us`. A 0 counts as a run that elected no leader within the limit.
     pub fn summary(downtimes_us: &[u32]) -> Result<JsValue, JsValue> {
         small_result(&Summary::of(downtimes_us.iter().map(|&us| (us > 0).then_some(us))))
     }

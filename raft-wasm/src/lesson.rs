@@ -1,4 +1,4 @@
-//! Bindings for [`raft_sim::lesson`], which documents the methods. Part of the lesson module, which is fetched on demand.
+//! Bindings for [`raft_sim::lesson`], which has the details. Part of the lazily loaded WebAssembly module for lessons.
 
 use js_sys::TypeError;
 use raft_sim::format::value::ValueTree;
@@ -12,23 +12,25 @@ use crate::errors::{range_error, refusal, type_error};
 use crate::read::tree;
 use crate::small_result::small_result;
 
-/// A validated lesson. A mistake in its text throws a `TypeError` whose `refusal` is `{kind: "lesson", line, found, expected}`.
+/// A parsed and checked lesson. An invalid lesson text throws a `TypeError`, whose `refusal` property is
+/// `{kind: "lesson", line, found, expected}`.
 #[wasm_bindgen]
 pub struct Lesson(lesson::Lesson);
 
 #[wasm_bindgen]
 impl Lesson {
-    /// The names of the files to fetch from the lesson's folder.
+    /// The names of the scenario files that the lesson `text` refers to. Fetch them from the lesson's folder.
     pub fn scene_files(text: &str) -> Result<JsValue, JsValue> {
         small_result(&lesson::scene_files(text).map_err(refuse)?)
     }
 
-    /// The text of a new lesson, from a run with bookmarks that ends at `end_us`.
+    /// Writes the text of a new lesson, with one step per bookmark of `scenario`. The last step ends at `end_us`.
     pub fn draft(scenario: &JsValue, end_us: f64) -> Result<String, JsValue> {
         lesson::draft(&read_scenario(scenario)?, whole_number(end_us, "end_us")?).map_err(refuse)
     }
 
-    /// Parses a lesson and checks it under one seed. `scenes` has the text of each of its `scene_files`, or null.
+    /// Parses a lesson, and checks it by simulating each step once.
+    /// `scenes` holds the contents of the files that `scene_files` names, in that order; null for a missing file.
     #[wasm_bindgen(constructor)]
     pub fn new(text: &str, scenes: &js_sys::Array) -> Result<Self, JsValue> {
         let names = lesson::scene_files(text).map_err(refuse)?;
@@ -39,14 +41,14 @@ impl Lesson {
         Definition::parse(text, &mut read).and_then(lesson::Lesson::new).map(Self).map_err(refuse)
     }
 
-    /// The lesson's steps and sentences. With the text of a translation, they are in that language.
+    /// The lesson's steps and their texts. If `translation` is the content of a translation file, its texts are used.
     pub fn outline(&self, translation: Option<String>) -> Result<JsValue, JsValue> {
         let definition = self.0.definition();
         let outline = translation.map_or_else(|| Ok(definition.outline()), |text| definition.translated(&text));
         small_result(&outline.map_err(|mut errors| refuse(errors.swap_remove(0)))?)
     }
 
-    /// The indexes of the steps that a text such as `3 5` selects.
+    /// Converts step numbers from 1, such as `3 5` or `3-5`, to indexes from 0. An empty string selects all steps.
     pub fn select(&self, steps: &str) -> Result<JsValue, JsValue> {
         small_result(&self.0.select(steps).map_err(refuse)?)
     }
@@ -57,35 +59,37 @@ impl Lesson {
         format!("{:08x}", self.0.definition().id())
     }
 
-    /// The runs and solutions of a step.
+    /// What the page needs to present a step: the learner's starting scenario, the scripted run, and the solutions.
     pub fn plan(&self, step: f64) -> Result<JsValue, JsValue> {
         small_result(self.0.plan(index(step)?).map_err(refuse)?)
     }
 
-    /// The whole scene of a step.
+    /// The complete scenario of which a step shows a part.
     pub fn scene(&self, step: f64) -> Result<JsValue, JsValue> {
         small_result(self.0.scene(index(step)?).map_err(refuse)?)
     }
 
-    /// Judges the learner's run. `refused` lists the timed inputs that the simulator rejected.
+    /// Judges the learner's run of a step, up to `now_us`.
+    /// `refused` lists the learner's inputs that the simulator rejected, because `scenario` omits them.
     pub fn judge(&self, step: f64, scenario: &JsValue, refused: &JsValue, now_us: f64) -> Result<JsValue, JsValue> {
         let refused = read_inputs(refused)?;
         let verdict = self.0.judge(index(step)?, &read_scenario(scenario)?, &refused, whole_number(now_us, "now_us")?);
         small_result(&verdict.map_err(refuse)?)
     }
 
-    /// Help for a task that the learner's inputs have not solved.
+    /// Advice for a learner whose `inputs` have not yet solved a step's task. `now_us` and `events` are as in `seek`.
     pub fn advise(&self, step: f64, inputs: &JsValue, now_us: f64, events: f64) -> Result<JsValue, JsValue> {
         let now = Moment { time_us: whole_number(now_us, "now_us")?, events: small_number(events, "events")? };
         small_result(&self.0.advise(index(step)?, &read_inputs(inputs)?, now).map_err(refuse)?)
     }
 
-    /// The part of a laboratory step's goal that a range fails, or null.
+    /// For a step that asks for a range of election timeouts: the part of the goal that this range misses, or null.
     pub fn advise_on_range(&self, step: f64, min_ms: f64, max_ms: f64) -> Result<JsValue, JsValue> {
         small_result(&self.0.advise_on_range(index(step)?, read_range(min_ms, max_ms)?).map_err(refuse)?)
     }
 
-    /// Whether `run`, which began as `before`, has met a part of the challenge.
+    /// Whether the learner's `run` meets the goal at index `part` of the challenge that follows the lesson.
+    /// `before` is the run with which the lesson ended. Only the time after the learner first changed that run counts.
     pub fn meets_challenge(&self, part: f64, before: &JsValue, run: &JsValue, now_us: f64) -> Result<bool, JsValue> {
         let (before, run) = (read_scenario(before)?, read_scenario(run)?);
         Ok(self.0.meets_challenge(index(part)?, &before, &run, whole_number(now_us, "now_us")?))
@@ -97,12 +101,12 @@ impl Lesson {
         small_result(&self.0.pick(index(step)?, &picks).map_err(refuse)?)
     }
 
-    /// Whether a range of timeouts meets the goal of a laboratory step.
+    /// For a step that asks for a range of election timeouts: whether this range meets the goal.
     pub fn measure(&self, step: f64, min_ms: f64, max_ms: f64) -> Result<bool, JsValue> {
         self.0.measure(index(step)?, read_range(min_ms, max_ms)?).map_err(refuse)
     }
 
-    /// The completion code for a list of finished steps.
+    /// Encodes the learner's finished steps as a completion code, a string that the learner can hand in.
     pub fn code(&self, work: &JsValue) -> Result<String, JsValue> {
         self.0.code(&tree(work).and_then(Work::read_list).map_err(type_error)?).map_err(refuse)
     }

@@ -1,13 +1,17 @@
 //! JavaScript bindings for raft-sim. [`Playground`] simulates a cluster, and the README has an example.
 //!
-//! All logic is in raft-sim. Results are plain objects, except for the frames that the page reads from linear memory.
-//! An invalid argument throws a `TypeError` or `RangeError` that names it. Such an error has the property `refusal`, and
-//! any other exception is a bug. The classes of the cargo features serve the page, and let JavaScript coerce numbers.
+//! All logic is in raft-sim. Results are plain objects, except for frames. A frame is the data of one picture, which
+//! the project's web page reads directly from WebAssembly's memory.
 //!
-//! wasm-bindgen copies the comments of exported items into the TypeScript declarations, so they address JavaScript users.
+//! An invalid argument throws a `TypeError` or `RangeError` that names the argument and has a `refusal` property.
+//! An exception without that property is a bug.
+//!
+//! Each cargo feature adds classes for the web page. Unlike `Playground`, they let JavaScript coerce numeric arguments.
+//!
+//! Write the comments of exported items for JavaScript users: wasm-bindgen copies them into the `.d.ts` files.
 //!
 //! `--cfg without_playground` leaves out [`Playground`], for a module that needs only the classes of a feature.
-//! `--cfg only_hosted` leaves out the simulator and the file readers of the feature `trace`, which hosted runs do not need.
+//! `--cfg only_hosted` leaves out the simulator and the file readers, for a module that runs only the user's servers.
 //!
 //! Tests compile the classes of all features, so that a plain `wasm-pack test` covers them.
 #![cfg_attr(without_playground, allow(dead_code, unused_imports))]
@@ -66,7 +70,7 @@ use wasm_bindgen::prelude::*;
 #[cfg(not(without_playground))]
 pub use crate::playground::Playground;
 
-/// Its code is half the size of the default allocator's, and every visitor of the page downloads it.
+/// This allocator's code is half the size of the default one's, which shortens the download of the web page.
 #[cfg(target_family = "wasm")]
 #[global_allocator]
 static ALLOCATOR: talc::wasm::WasmDynamicTalc = talc::wasm::new_wasm_dynamic_allocator();

@@ -1,4 +1,4 @@
-//! Reads a JavaScript value into a tree with all its fields, so that the parsers can report a misspelt one.
+//! Copies a JavaScript value into a `ValueTree`. Unknown fields are kept, so that a parser can report a misspelt one.
 
 use std::borrow::Cow;
 
@@ -9,7 +9,8 @@ use wasm_bindgen::{JsCast, JsValue};
 /// JavaScript's `Number.MAX_SAFE_INTEGER`, 2^53 - 1.
 pub(crate) const SAFE_INTEGER_MAX: f64 = 9_007_199_254_740_991.0;
 
-/// The placeholder for an object whose getter or proxy has thrown. A parser's error then quotes the exception.
+/// Stands in for an object whose getter or proxy threw.
+/// It holds the exception's message, so that the later parse error can show it.
 fn unreadable(error: &JsValue) -> ValueTree {
     let message = Reflect::get(error, &"message".into()).ok().and_then(|message| message.as_string());
     ValueTree::Other(format!("unreadable ({})", message.as_deref().unwrap_or("no reason given")))
@@ -23,7 +24,7 @@ pub(crate) fn number_text(number: f64) -> String {
 /// Copies a JavaScript value into a tree.
 ///
 /// # Errors
-/// Fails if the value exceeds the size or depth limit of files, as a circular object does.
+/// Fails if the value is larger or more deeply nested than an input file may be. A circular object always fails.
 pub(crate) fn tree(value: &JsValue) -> Result<ValueTree, Box<FieldError>> {
     read_value(value, &mut SizeLimit::for_files())
 }
@@ -50,7 +51,7 @@ fn read_value(value: &JsValue, limit: &mut SizeLimit) -> Result<ValueTree, Box<F
     }
     limit.count(0)?;
     Ok(match value.as_f64() {
-        // No input has fractions. Such a number becomes a text, for the parser's error.
+        // Only safe integers are valid. Any other number is kept as text, so that the parse error can show it.
         #[allow(clippy::cast_possible_truncation)] // The guard checks the range.
         Some(number) if number.fract() == 0.0 && number.abs() <= SAFE_INTEGER_MAX => ValueTree::Whole(number as i64),
         Some(number) => ValueTree::Other(number_text(number)),

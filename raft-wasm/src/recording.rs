@@ -1,7 +1,8 @@
-//! The class `Recording`: a trace with the reading methods, frame layout and object shapes of `Playground`.
+//! The class `Recording`, which plays back a trace. The page reads it through the same methods as a `Playground`.
 //!
-//! Numbers must be whole and from 0 to 2^53 - 1; others throw a `RangeError`. Refused input throws a `RangeError` whose
-//! `refusal` is `{kind, source, message}`. Methods without a comment work as in `Playground`.
+//! Numeric arguments must be whole and from 0 to 2^53 - 1; others throw a `RangeError`.
+//! An unreadable trace throws a `RangeError` whose `refusal` property is `{kind, source, message}`.
+//! Methods without a comment work as in `Playground`.
 #![allow(clippy::cast_precision_loss)] // All numbers of a trace are below 2^53.
 
 use js_sys::RangeError;
@@ -21,7 +22,8 @@ use crate::state::{findings, recorded as state};
 use crate::write::to_js;
 use crate::{flags, write};
 
-/// A trace that is read in chunks and viewed like a run.
+/// A trace that is read in chunks and played back like a simulated run.
+/// All of it is checked, but only part of a long trace is kept for playback: by default, 200,000 events.
 #[wasm_bindgen]
 pub struct Recording {
     recorder: Recorder,
@@ -39,7 +41,7 @@ impl Recording {
         Ok(Self { recorder: start(options.map_err(type_error)?), frame: RecordedFrame::default() })
     }
 
-    /// Reads the next bytes. Returns the number of violations so far; files have none before `finish`.
+    /// Reads the next bytes, and returns the number of violations so far. For files, that is 0 until `finish` is done.
     pub fn push(&mut self, bytes: &[u8]) -> Result<usize, JsValue> {
         let push = if cfg!(only_hosted) { Recorder::push_ordered } else { Recorder::push };
         push(&mut self.recorder, bytes).map_err(load_error)?;
@@ -52,13 +54,13 @@ impl Recording {
         Ok(())
     }
 
-    /// Keeps the first lines of a growing recording, which then ends at `time_us`.
+    /// Discards all but the first `lines` lines, and moves the end to `time_us`. Only for the mode `growing`.
     pub fn cut(&mut self, lines: f64, time_us: f64) -> Result<(), JsValue> {
         let (lines, time_us) = (small_number(lines, "lines")?, whole_number(time_us, "time_us")?);
         self.recorder.cut(lines as usize, Time(time_us)).map_err(load_error)
     }
 
-    /// Sets the wall records and link lanes of all later frames.
+    /// Sets the walls and link states that `frame` reports from now on, packed as in `frame`.
     pub fn set_network(&mut self, walls: &[u32], links: Vec<u32>) {
         self.frame.set_network(walls, links);
     }
@@ -69,17 +71,17 @@ impl Recording {
         Ok(())
     }
 
-    /// The format, the skipped lines, the clock corrections and the viewable part of the trace.
+    /// Describes the input: its format, skipped lines and clock corrections, and which events were kept for playback.
     pub fn info(&self) -> Result<JsValue, JsValue> {
         write::value(&self.recorder.info())
     }
 
-    /// The table of leaderships of an ordinary log; null for other input. A place's `position` is the number of its event.
+    /// For server logs such as etcd's, a table of who led when; otherwise null. Each `position` is an event number.
     pub fn leaderships(&self) -> Result<JsValue, JsValue> {
         small_result(&self.recorder.leadership_table())
     }
 
-    /// Formats a duration in the units of `leaderships`.
+    /// Formats a duration as text, in the style of the durations that `leaderships` returns.
     #[allow(clippy::unused_self)] // The page keeps only the instance, so a static method would be out of reach.
     pub fn duration_text(&self, us: f64) -> Result<String, JsValue> {
         Ok(Clock::default().measured(whole_number(us, "us")?).text)
@@ -91,7 +93,7 @@ impl Recording {
         small_result(&Vec::from_iter(self.view().violations().iter().map(view)))
     }
 
-    /// The harm that the whole trace shows, or null.
+    /// The damage to clients that the whole trace shows, such as a lost write. Null if there is none.
     pub fn harm(&self) -> Result<JsValue, JsValue> {
         small_result(&self.recorder.harm())
     }
@@ -101,18 +103,19 @@ impl Recording {
         small_result(&Vec::from_iter(self.recorder.verdicts().iter().map(findings::VerdictView::of)))
     }
 
-    /// The file and line of an event; null outside the viewable part of the trace.
+    /// The file and line that an event came from; null if the event was not kept for playback.
     pub fn source(&self, event: f64) -> Result<JsValue, JsValue> {
         small_result(&self.view().source(small_number(event, "event")?))
     }
 
-    /// The first viewable event of a line, or else of the nearest earlier line; 0 if there is none.
+    /// The number of the first event from this line of a file, or else from the nearest earlier line with an event.
+    /// Only events that were kept for playback count. 0 if there is none.
     pub fn event_at(&self, file: f64, line: f64) -> Result<u32, JsValue> {
         let source = Source { file: small_number(file, "file")?, line: small_number(line, "line")? };
         Ok(self.view().event_at(source).unwrap_or(0))
     }
 
-    /// Goes to the moment right after an event, limited to the viewable part.
+    /// Goes to the moment right after an event, or as close to it as the part kept for playback allows.
     pub fn seek_event(&mut self, event: f64) -> Result<(), JsValue> {
         self.view_mut().seek_event(small_number(event, "event")?);
         Ok(())
@@ -123,7 +126,8 @@ impl Recording {
         self.view().next_event_at().map(|at| at.0 as f64)
     }
 
-    /// Plays the recording, and stops once at each violation. At its end, the result has the flags 1 and 32.
+    /// Plays `us` microseconds, and returns flags like `Playground.advance`, plus 32 at the end of the recording.
+    /// Stops early at a violation; the next call continues past it.
     pub fn advance(&mut self, us: f64, max_steps: f64) -> Result<u32, JsValue> {
         let played = self.view_mut().advance(whole_number(us, "us")?, whole_number(max_steps, "max_steps")?);
         Ok(self.flags(played))
@@ -138,7 +142,7 @@ impl Recording {
         self.view_mut().step_back()
     }
 
-    /// Goes to a moment, limited to the viewable part.
+    /// Like `Playground.seek`, but a time outside the part kept for playback goes to the nearest end of that part.
     pub fn seek(&mut self, time_us: f64, events: Option<f64>) -> Result<(), JsValue> {
         let events = events.map_or(Ok(u32::MAX), |events| small_number(events, "events"))?;
         self.view_mut().seek(Moment { time_us: whole_number(time_us, "time_us")?, events });
@@ -191,12 +195,13 @@ impl Recording {
         self.state_without_logs()
     }
 
-    /// A server also has `unknown` and `silent_since_ms`.
+    /// Like `Playground.server`, with two more fields. The bits of `unknown` mark values that the trace does not show.
+    /// `silent_since_ms` is the time of the server's last line, if its log ends early.
     pub fn server(&self, server: f64) -> Result<JsValue, JsValue> {
         tree_to_js(state::server(self.view(), server_id(server)?, false))
     }
 
-    /// The counts cover the whole trace.
+    /// The counts of the linearizability check, for the whole trace regardless of the current moment.
     pub fn linearizability(&self) -> Result<JsValue, JsValue> {
         to_js(&self.recorder.linearizability())
     }
@@ -225,7 +230,7 @@ impl Recording {
     }
 
     pub fn events(&self, after: f64, max: f64) -> Result<JsValue, JsValue> {
-        // One at a time: 200,000 records as trees would not fit into the memory.
+        // Convert one record at a time, because 200,000 `ValueTree`s at once would not fit into memory.
         let list = js_sys::Array::new();
         for record in self.view().records(small_number(after, "after")?).take(small_number(max, "max")? as usize) {
             list.push(&write::value(&record)?);
@@ -271,7 +276,7 @@ impl Recording {
 #[cfg(not(only_hosted))]
 #[wasm_bindgen]
 impl Recording {
-    /// Reads a log line in an unknown format, which the user's regular expression has split into its parts.
+    /// Reads one line of a log in an unknown format. The caller has split the line with the user's regular expression.
     pub fn push_match(&mut self, line: f64, time: &str, server: &str, text: &str) -> Result<(), JsValue> {
         let line = small_number(line, "line")?;
         self.recorder.loader().and_then(|loader| loader.push_match(line, time, server, text)).map_err(load_error)
@@ -279,7 +284,7 @@ impl Recording {
 
     /// Ends a file and starts the next.
     pub fn next_file(&mut self) -> Result<(), JsValue> {
-        // An empty first file counts too.
+        // The empty `push` starts the first file if it had no bytes, so that it still gets a file number.
         self.recorder
             .loader()
             .and_then(|loader| loader.push(&[]).and_then(|()| loader.start_file()))
@@ -289,18 +294,18 @@ impl Recording {
     /// Sets the name of the current file. Call it before `push`.
     pub fn name_file(&mut self, name: &str) -> Result<(), JsValue> {
         let loader = self.recorder.loader().map_err(load_error)?;
-        // This starts the first file.
+        // The empty `push` starts the first file if necessary, so that there is a file to name.
         loader.push(&[]).map_err(load_error)?;
         loader.name_file(name);
         Ok(())
     }
 
-    /// Reports that the current file, or its rest, was not read.
+    /// Notes that all or part of the current file was skipped, with the reason `why`.
     pub fn skip_rest(&mut self, why: &str) -> Result<(), JsValue> {
         self.recorder.loader().map(|loader| loader.skip_rest(why)).map_err(load_error)
     }
 
-    /// Ends the input and does a slice of the remaining work. Call it until it returns true.
+    /// Ends the input, and does part of the remaining checking. Call it repeatedly until it returns true.
     pub fn finish(&mut self) -> Result<bool, JsValue> {
         self.recorder.finish().map_err(load_error)
     }
@@ -309,13 +314,14 @@ impl Recording {
 #[cfg(any(test, feature = "hosted"))]
 #[wasm_bindgen]
 impl Recording {
-    /// The step after which a follower refuses its leader's requests, in the format of a violation's `cause`. Null if there is none.
+    /// The faulty step that probably explains why `follower` keeps refusing its leader's requests, or null.
+    /// It has the format of a violation's `cause`.
     pub fn cause_of_refusals(&self, follower: u32) -> Result<JsValue, JsValue> {
         let cause = self.view().cause_of_refusals(raft_core::ServerId(follower));
         small_result(&cause.map(|cause| findings::CauseView::of(&cause, self.view())))
     }
 
-    /// Sets the walls, links, positions, pauses and clocks of all later frames.
+    /// Copies the walls, links, server positions, pauses and clock rates from `shown`, for all later calls of `frame`.
     pub fn show_wiring(&mut self, shown: &crate::hosted::HostedWiring) {
         self.frame.set_wiring(&shown.wiring, &shown.schedule.link.options());
         for (server, position, ..) in shown.wiring.servers() {

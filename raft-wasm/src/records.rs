@@ -1,17 +1,18 @@
-//! The records that the page reads from linear memory in every frame. A record is a row of 32-bit numbers, called lanes.
+//! The layout of a frame: the data of one picture, which the page reads directly from WebAssembly's memory.
+//! A frame consists of records. A record is a row of 32-bit numbers, called lanes.
 //!
 //! `web/src/engine/frame-layout.ts` mirrors this layout. The test at the end of this file compares the two.
 
-/// Raise it with every change to a record.
+/// Increase this number whenever the layout of a record changes.
 pub(crate) const LAYOUT_VERSION: u32 = 5;
 
-/// The number of entries that a frame has from the end of each log.
+/// A frame contains at most this many entries of each log: the last ones.
 pub(crate) const ENTRY_SLOTS: usize = 12;
 
-/// The value of the timer lanes for a server without an election timer.
+/// The value of `timer_left` and `timer_total` for a server without an election timer.
 pub(crate) const NO_TIMER: u32 = u32::MAX;
 
-// An entry's lane has its term, and these bits.
+// A log entry is one `u32`: its term, plus these bits.
 pub(crate) const NO_OP_BIT: u32 = 1 << 31;
 /// The entry is a configuration.
 pub(crate) const MEMBERS_BIT: u32 = 1 << 30;
@@ -34,7 +35,7 @@ pub(crate) const PAUSED: u32 = 2;
 pub(crate) const SLOW: u32 = 1;
 pub(crate) const CLOCK_FAST: u32 = 2;
 pub(crate) const CLOCK_SLOW: u32 = 4;
-/// The clock has the correct rate, but an offset.
+/// The clock runs at the correct rate, but shows the wrong time.
 pub(crate) const CLOCK_AHEAD: u32 = 8;
 /// A save can take longer than the run's `disk_us_max`.
 pub(crate) const DISK_SLOW: u32 = 16;
@@ -43,27 +44,27 @@ pub(crate) const DISK_LIES: u32 = 32;
 
 /// The bit of `MessageRecord::flags` for a message that a `hold` input has stopped.
 pub(crate) const HELD: u32 = 2;
-/// From this bit up, `MessageRecord::flags` has the index of an append's last entry, or 0.
+/// From this bit up, `MessageRecord::flags` holds the index of the last entry that an append carries; 0 if none.
 pub(crate) const LAST_INDEX_SHIFT: u32 = 4;
 
-// The bits of a link's lane.
+// The bits of the `u32` that describes one direction of a link.
 /// The link is cut, for example by a `cut` or `partition` input.
 pub(crate) const LINK_CUT: u32 = 1;
-/// A wall crosses the link.
+/// A wall (a line drawn between servers to block messages) crosses the link.
 pub(crate) const LINK_BY_WALL: u32 = 2;
 /// The link goes up and down periodically.
 pub(crate) const LINK_FLAPS: u32 = 4;
-/// The link's settings differ from the run's options. Only then does the lane have a loss and a delay.
+/// The link's settings differ from the run's defaults. The loss and delay bits below are 0 unless this bit is set.
 pub(crate) const LINK_CUSTOM: u32 = 8;
-/// Ten bits from here: lost messages per thousand, rounded up.
+/// The ten bits from this position up hold the lost messages per thousand, rounded up.
 pub(crate) const LINK_LOSS_SHIFT: u32 = 4;
-/// Sixteen bits from here: `delay_us_max` in milliseconds, rounded up.
+/// The sixteen bits from this position up hold `delay_us_max` in milliseconds, rounded up.
 pub(crate) const LINK_DELAY_SHIFT: u32 = 16;
 
-// The bits of `WallRecord::openings`. Left and right are as seen from the wall's end a towards b.
+// The bits of `WallRecord::openings`. Left and right are as seen when looking along the wall from end a to end b.
 pub(crate) const WALL_OPEN_LEFTWARD: u32 = 1;
 pub(crate) const WALL_OPEN_RIGHTWARD: u32 = 2;
-/// From this bit up: the messages per thousand that pass in a blocked direction, rounded up.
+/// The bits from this position up hold how many messages per thousand pass in a blocked direction, rounded up.
 pub(crate) const WALL_PASS_SHIFT: u32 = 4;
 
 /// The time of a frame, and the locations of its records. Addresses are in bytes from the start of linear memory.
@@ -85,7 +86,7 @@ pub(crate) struct Header {
     pub(crate) walls_ptr: u32,
     pub(crate) entry_slots: u32,
     pub(crate) entries_ptr: u32,
-    /// One lane for each ordered pair of servers, sorted by sender and then by receiver.
+    /// The address of one `u32` of `LINK_*` bits for each ordered pair of servers, sorted by sender, then receiver.
     pub(crate) links_ptr: u32,
     pub(crate) events_lo: u32,
     pub(crate) events_hi: u32,
@@ -96,11 +97,11 @@ pub(crate) struct Header {
     pub(crate) follower_count: u32,
     pub(crate) follower_lanes: u32,
     pub(crate) followers_ptr: u32,
-    /// In a recording: one lane for each server, with the bits of its unknown values. 0 in a simulated run.
+    /// The address of one `u32` per server, whose bits mark the values that a trace lacks. 0 in a simulated run.
     pub(crate) unknown_ptr: u32,
 }
 
-/// One server. Sets of servers are bit masks in two lanes: bit i is server i + 1.
+/// One server. A set of servers is a 64-bit mask, split into `_lo` and `_hi` fields: bit i is server i + 1.
 #[derive(Clone, Copy, Default, Debug)]
 #[repr(C)]
 pub(crate) struct ServerRecord {
@@ -120,23 +121,23 @@ pub(crate) struct ServerRecord {
     pub(crate) y: u32,
     pub(crate) timer_left: u32,
     pub(crate) timer_total: u32,
-    /// The servers that have granted it a vote or pre-vote. Empty for a follower.
+    /// The servers that have granted this server a vote or pre-vote. Empty for a follower.
     pub(crate) counted_lo: u32,
     pub(crate) counted_hi: u32,
-    /// The number of votes in its latest election that count towards `votes_needed`.
+    /// The number of votes that this server got in its latest election and that count towards `votes_needed`.
     pub(crate) votes_counted: u32,
-    /// The number of votes that count towards `old_needed`.
+    /// In joint consensus, the number of votes from the old voters. They count towards `old_needed`.
     pub(crate) old_counted: u32,
-    /// 1 if its election timer is so long that only an input ends it in practice.
+    /// 1 if the election timer has over 20 seconds left. Lessons set such timers so that only inputs start elections.
     pub(crate) timer_held: u32,
     pub(crate) tail_first: u32,
     pub(crate) tail_count: u32,
     pub(crate) votes_needed: u32,
-    /// The number of saves in progress.
+    /// The number of disk writes in progress.
     pub(crate) saving: u32,
-    /// Its membership in its own latest configuration: [`VOTER`] and the following bits.
+    /// The server's membership according to its own latest configuration: [`VOTER`], `OLD_VOTER`, `LEARNER`, `JOINT`.
     pub(crate) member: u32,
-    /// The voters of that configuration. In joint consensus, the new voters.
+    /// The voters of the server's latest configuration. In joint consensus, the new voters.
     pub(crate) voters_lo: u32,
     pub(crate) voters_hi: u32,
     pub(crate) old_voters_lo: u32,
@@ -148,7 +149,7 @@ pub(crate) struct ServerRecord {
     /// The last index that its snapshot covers; 0 without a snapshot.
     pub(crate) snapshot_index: u32,
     pub(crate) snapshot_bytes: u32,
-    /// [`SLOW`] and the following bits.
+    /// The server's faults, as a sum of [`SLOW`] and the `CLOCK_*` and `DISK_*` bits.
     pub(crate) faults: u32,
 }
 
@@ -173,8 +174,8 @@ pub(crate) struct MessageRecord {
     pub(crate) id: u32,
     pub(crate) from: u32,
     pub(crate) to: u32,
-    /// 0 RequestVote, 1 its reply, 2 AppendEntries, 3 its reply, 4 PreVote, 5 its reply, 6 TimeoutNow, 7 InstallSnapshot,
-    /// 8 its reply, 9 ReadIndex, 10 its reply.
+    /// 0 RequestVote, 1 its reply, 2 AppendEntries, 3 its reply, 4 PreVote, 5 its reply, 6 TimeoutNow,
+    /// 7 InstallSnapshot, 8 its reply, 9 ReadIndex, 10 its reply.
     pub(crate) kind: u32,
     pub(crate) term: u32,
     /// The number of entries in an append, or of bytes in a snapshot chunk.
@@ -189,7 +190,7 @@ pub(crate) struct MessageRecord {
     /// 0 in flight, 1 lost, 2 blocked.
     pub(crate) state: u32,
     pub(crate) since_end: u32,
-    /// 1 for a duplicate, plus [`HELD`] and the index at [`LAST_INDEX_SHIFT`].
+    /// Bit 0 is set for a duplicate. [`HELD`] and [`LAST_INDEX_SHIFT`] describe the other bits.
     pub(crate) flags: u32,
     pub(crate) wall: u32,
 }
@@ -202,11 +203,11 @@ pub(crate) struct WallRecord {
     pub(crate) ay: u32,
     pub(crate) bx: u32,
     pub(crate) by: u32,
-    /// [`WALL_OPEN_LEFTWARD`] and the following bits; 0 if the wall blocks everything.
+    /// Which messages pass the wall: see [`WALL_OPEN_LEFTWARD`] and the other `WALL_*` constants. 0 if none pass.
     pub(crate) openings: u32,
 }
 
-/// The number of lanes in a record.
+/// The size of a record, in 32-bit numbers.
 pub(crate) const fn lanes<Record>() -> u32 {
     (size_of::<Record>() / size_of::<u32>()) as u32
 }
@@ -222,7 +223,7 @@ mod tests {
 
     const PAGE: &str = include_str!("../../web/src/engine/frame-layout.ts");
 
-    /// A constant of the page: `export const NAME = value;`, or `key: value` inside `export const NAME = { ... }`.
+    /// Reads a number from frame-layout.ts: `export const NAME = value;`, or `key: value` in the object `NAME`.
     fn page_constant(name: &str, key: Option<&str>) -> u32 {
         let start = PAGE.find(&format!("export const {name} =")).unwrap_or_else(|| panic!("{name} is missing"));
         let text = &PAGE[start..start + PAGE[start..].find(';').unwrap()];

@@ -1,11 +1,12 @@
-//! Converts the small results of the lazily loaded modules, with serde-wasm-bindgen.
+//! Converts small results to JavaScript values with serde-wasm-bindgen. The lazily loaded WebAssembly modules use this.
 //!
-//! The values equal those of [`crate::write`], so the generated TypeScript types describe both. That writer is twice as
-//! fast, so runs and recordings use it for the results of every frame.
+//! [`crate::write`] produces the same values, so the generated TypeScript types describe both converters.
+//! [`crate::write`] is twice as fast, so it converts the results that the page requests in every animation frame.
 //!
-//! Inputs go through `read.rs` instead, because serde-wasm-bindgen would ignore a misspelt field. Hosted runs and
-//! "Build your own Raft" exchange JSON texts, because released functions return those. Their results can also quote
-//! integers above 2^53 - 1 from the user's program, which both writers refuse.
+//! Arguments go through `read.rs` instead, because serde-wasm-bindgen would ignore a misspelt field.
+//!
+//! The classes that run the user's own Raft code return JSON strings instead, as they did in earlier releases.
+//! Their results can also contain integers above 2^53 - 1 from that code, which both converters refuse.
 
 use serde::Serialize;
 use serde_wasm_bindgen::Serializer;
@@ -19,7 +20,7 @@ const SERIALIZER: Serializer = Serializer::json_compatible();
 /// Converts a value to the JavaScript form of its JSON.
 ///
 /// # Errors
-/// `RangeError` if it has an integer above 2^53 - 1, or a map whose keys are not strings.
+/// `RangeError` if `value` contains an integer above 2^53 - 1, or a map whose keys are not strings.
 pub(crate) fn small_result(value: &impl Serialize) -> Result<JsValue, JsValue> {
     value.serialize(&SERIALIZER).map_err(range_error)
 }

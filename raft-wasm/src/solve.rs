@@ -1,4 +1,4 @@
-//! The solver of exam questions, and its quizzes. It runs in a worker, as part of the search module.
+//! Solves exam questions about Raft, and generates quizzes. Part of the WebAssembly module for searches.
 
 use raft_core::ServerId;
 use raft_sim::Scenario;
@@ -16,7 +16,7 @@ use crate::errors::{range_error, type_error};
 use crate::read::tree;
 use crate::small_result::small_result;
 
-/// The terms that lead to the typed logs, the terms that follow, and a run that plays both.
+/// How the logs that the user typed can arise (`history`), what can follow (`future`), and a run that shows both.
 #[derive(Serialize)]
 struct PlayedRows {
     history: Vec<TermStep>,
@@ -32,15 +32,16 @@ pub struct Solver;
 
 #[wasm_bindgen]
 impl Solver {
-    /// Reads and solves a text of any kind. For an invalid text, the result describes the error.
+    /// Solves a question about logs, a client history or one server's steps; the kind is detected from `text`.
+    /// For an invalid text, the result describes the error.
     pub fn solve(text: &str) -> Result<JsValue, JsValue> {
         small_result(&solve_text(text))
     }
 
-    /// A run that leads to the logs in `text`. With an index above 0, it continues until that entry survives or is lost.
-    /// Returns null if there is no such run.
+    /// Finds a run that produces the logs in `text`, or returns null. If `index` is above 0, the run continues to show
+    /// `server`'s entry at `index` surviving or being lost, as `survives` selects.
     ///
-    /// @throws `RangeError` for invalid rows or numbers.
+    /// @throws `RangeError` if the logs or a number are invalid.
     pub fn play(text: &str, server: f64, index: f64, survives: bool) -> Result<JsValue, JsValue> {
         let rows = parse_rows(text).map_err(range_error)?;
         let server = ServerId(small_number(server, "server")?);
@@ -53,24 +54,25 @@ impl Solver {
         }))
     }
 
-    /// The text of a history after an operation was moved or resized, or the same text if that is impossible.
+    /// Rewrites the client history `text` so that the operation at index `operation` lasts from `from` to `to`.
+    /// Returns `text` unchanged if that is impossible.
     #[must_use]
     pub fn move_operation(text: &str, operation: usize, from: f64, to: f64) -> String {
-        // The casts saturate, so a bar that is dragged past the left edge stays there.
+        // The casts saturate: if the user drags an operation past the left edge, its negative position becomes 0.
         raft_sim::solve::clients::move_operation(text, operation, from as u32, to as u32).unwrap_or_else(|| text.into())
     }
 
-    /// The quiz question about logs for a seed.
+    /// Generates a quiz question about servers' logs from `seed`.
     pub fn question(seed: f64) -> Result<JsValue, JsValue> {
         small_result(&Question::draw(whole_number(seed, "seed")?))
     }
 
-    /// The rounds of "Be the server" for a seed.
+    /// Generates the rounds of "Be the server" from `seed`. In this quiz, the player predicts how a server reacts.
     pub fn game(seed: f64) -> Result<JsValue, JsValue> {
         small_result(&Game::draw(whole_number(seed, "seed")?))
     }
 
-    /// The quiz question for a seed about the values that a read can return.
+    /// Generates a quiz question from `seed`: which values can a read return?
     pub fn read_question(seed: f64) -> Result<JsValue, JsValue> {
         let odd_seed = 2 * whole_number(seed, "seed")? + 1;
         small_result(&raft_sim::solve::clients::HistoryQuestion::draw(odd_seed))
@@ -82,7 +84,7 @@ impl Solver {
         small_result(&raft_sim::solve::clients::HistoryQuestion::draw_shuffled(odd_seed))
     }
 
-    /// A round of "Be the server" on one topic.
+    /// Generates one round on `topic` for the quiz "Be the server".
     ///
     /// @throws `RangeError` for an unknown topic or an invalid seed.
     pub fn round_on(topic: &str, seed: f64) -> Result<JsValue, JsValue> {
@@ -90,12 +92,12 @@ impl Solver {
         small_result(&round_on(topic, whole_number(seed, "seed")?))
     }
 
-    /// The round for a seed about a leader's commit index.
+    /// Generates one quiz round from `seed`: what is the leader's commit index after a reply?
     pub fn commit_round(seed: f64) -> Result<JsValue, JsValue> {
         small_result(&commit_round(whole_number(seed, "seed")?))
     }
 
-    /// Why correct Raft cannot reach a scenario's initial state, or null.
+    /// Explains why correct Raft cannot reach a scenario's initial state. Null if no such reason was found.
     ///
     /// @throws `TypeError` if the object is not a scenario.
     pub fn impossible_start(scenario: &JsValue) -> Result<JsValue, JsValue> {

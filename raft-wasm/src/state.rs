@@ -1,4 +1,4 @@
-//! The results of `state` and similar methods. The generated TypeScript types copy these declarations and their comments.
+//! The results of `state` and similar methods. The TypeScript types are generated from these structs and comments.
 
 #[cfg(any(test, feature = "trace"))]
 pub(crate) mod findings;
@@ -36,15 +36,15 @@ pub(crate) struct StateView<'a> {
 pub(crate) struct ServerView<'a> {
     id: ServerId,
     up: bool,
-    /// Whether it is frozen. Its inputs are queued until it resumes.
+    /// Whether the server is frozen. Its messages and other events are queued until it resumes.
     paused: bool,
-    /// The processing delay per event; 0 is normal.
+    /// The extra time that the server takes to process each event; 0 unless it was slowed down.
     step_ms: f64,
-    /// The number of queued inputs.
+    /// The number of messages and other events that wait because the server is paused or slow.
     backlog: usize,
     /// The local clock: its rate in microseconds per second, and its current time.
     clock: ClockView,
-    /// The duration of saves, and whether they are reported before they are durable.
+    /// How long a disk write takes, and whether the disk acknowledges writes before they are durable (`lies`).
     disk: DiskView,
     role: RoleName,
     current_term: Term,
@@ -138,7 +138,7 @@ struct MembersView {
     /// The old voters, in joint consensus (P§6).
     old_voters: Option<Vec<ServerId>>,
     learners: Vec<ServerId>,
-    /// Whether joint consensus ends only on request.
+    /// Whether the cluster stays in joint consensus until it is asked to leave, instead of leaving automatically.
     stays_joint: bool,
 }
 
@@ -163,10 +163,10 @@ struct MessageView {
     term: Term,
     sent_ms: f64,
     arrives_ms: f64,
-    /// Whether it is held until a `release` input.
+    /// Whether a `hold` input has stopped the message. It then waits for a `release` input.
     held: bool,
-    /// Its fields under the paper's names, such as `prevLogIndex`. `entries` is a list of log entries. A recording has
-    /// only the fields that it recorded.
+    /// The message's fields, named as in the Raft paper, such as `prevLogIndex`. `entries` is a list of log entries.
+    /// A message from a recorded trace has only the fields that the trace contains.
     fields: ValueTree,
 }
 
@@ -200,9 +200,9 @@ struct ViolationView {
     property: String,
     section: String,
     time_ms: f64,
-    /// A description in English, in the wording of the first release.
+    /// A description in English. Its wording stays as in the first release.
     text: String,
-    /// The same as data, such as `{ kind: 'two_leaders', first: 1, second: 3, term: 2 }`. Later versions can add kinds.
+    /// The violation as data, such as `{ kind: 'two_leaders', first: 1, second: 3, term: 2 }`. More kinds may be added.
     details: Option<ViolationKind>,
     servers: Vec<ServerId>,
     indexes: Vec<Index>,
@@ -218,7 +218,7 @@ fn milliseconds(time: Time) -> f64 {
 }
 
 impl<'a> StateView<'a> {
-    /// `is_complete` adds the logs, the messages' fields and the fingerprint, whose cost grows with the logs.
+    /// With `is_complete`, includes the logs, the messages' fields and the fingerprint. Their cost grows with the logs.
     pub(crate) fn of(world: &'a World, is_complete: bool) -> Self {
         let now = world.now();
         let mut links_cut = Vec::new();
@@ -386,9 +386,9 @@ pub(crate) fn entries(node: &Node, first: Index, count: u64) -> Vec<EntryView> {
 /// Facts about a server's log that the simulator knows, even if the server does not.
 #[derive(Serialize)]
 pub(crate) struct LogFactsView {
-    /// Up to this index, its entries are committed in the cluster.
+    /// Up to this index, the server's entries are committed in the cluster.
     committed_up_to: Index,
-    /// The entries that it has recently deleted because they conflicted with a leader's.
+    /// The entries that the server has recently deleted because they conflicted with a leader's.
     lost: Vec<EntryView>,
 }
 

@@ -1,4 +1,4 @@
-//! The class `Playground` in a browser. `web/test/engine-bindings.test.ts` tests its simple arguments from JavaScript.
+//! Tests `Playground` in a browser. `web/test/engine-bindings.test.ts` tests the argument checks from JavaScript.
 #![allow(clippy::unwrap_used, clippy::panic, clippy::float_arithmetic)]
 
 use js_sys::{JSON, Object, RangeError, Reflect, TypeError, Uint8Array};
@@ -67,7 +67,7 @@ fn a_run_has_the_native_fingerprint_with_any_frame_rate() {
         for rate in [60.0, 144.0, 1000.0] {
             let mut playground = Playground::new(scenario()).unwrap();
             let step = (1_000_000.0_f64 / rate).floor();
-            // A fixed number of frames, because the time stops at a violation.
+            // Count frames instead of waiting for `until`: after a violation, the time no longer advances.
             for _ in 0..(until / step).ceil() as u32 {
                 let rest = until - playground.time_us();
                 playground.advance(step.min(rest).into(), None).unwrap();
@@ -139,7 +139,7 @@ fn the_frame_agrees_with_the_state() {
     assert!(seen_messages);
 }
 
-/// Reads a lane of linear memory, as the page does.
+/// Reads the `u32` at index `lane` of WebAssembly's memory, as the page does.
 fn memory_lane(lane: usize) -> u32 {
     let memory = wasm_bindgen::memory().unchecked_into::<js_sys::WebAssembly::Memory>();
     js_sys::Uint32Array::new(&memory.buffer()).get_index(lane as u32)
@@ -419,7 +419,7 @@ fn a_violation_stops_the_run_and_has_evidence() {
     assert_eq!(playground.time_us(), stopped, "a violated run goes no further");
 }
 
-/// The durations are only printed, because a limit would fail on a busy machine.
+/// The wall-clock durations are printed but not asserted, because a time limit would fail on a busy machine.
 #[wasm_bindgen_test]
 fn ten_busy_minutes_run_without_a_violation() {
     let window = web_sys::window().unwrap();
@@ -459,7 +459,7 @@ fn an_input_after_a_seek_starts_a_branch() {
     playground.advance(2_000_000.0.into(), None).unwrap();
     let (fingerprint, count) = (playground.fingerprint(), playground.event_count());
     assert!(playground.step_back());
-    // The first step back goes to the latest event, and undoes nothing.
+    // The first `step_back` only moves the time back to the latest event. The second one undoes that event.
     assert!(playground.event_count() == count && playground.time_us() < 2_000_000.0);
     assert!(playground.step_back());
     assert!(playground.event_count() < count);

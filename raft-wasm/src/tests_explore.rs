@@ -1,4 +1,4 @@
-//! The classes of the search module. Their results must equal those of the native search.
+//! Tests the search classes. Their results in WebAssembly must equal those of a native build.
 #![allow(clippy::unwrap_used, clippy::panic, clippy::float_arithmetic)]
 
 use js_sys::{Function, RangeError, Reflect, TypeError, Uint8Array};
@@ -10,7 +10,7 @@ use wasm_bindgen_test::wasm_bindgen_test;
 use crate::explore::{Everything, Explorer};
 use crate::tests::{get, message, number, object, text};
 
-/// The native counts of visited and distinct states at the depths 6 to 8, from docs/measurements.md.
+/// The numbers of visited and distinct states at depths 6 to 8 in a native build, from docs/measurements.md.
 const STATES: [(f64, f64); 3] = [(1_902.0, 984.0), (8_830.0, 4_274.0), (40_666.0, 18_347.0)];
 
 #[wasm_bindgen_test]
@@ -54,7 +54,7 @@ fn the_exhaustive_search_finds_the_native_counterexample() {
     assert_eq!((number(&story, "steps.length"), text(&get(&story, "steps.6"))), (7.0, text(&last_step)));
 }
 
-/// Runs `work` with a fake `performance.now()`. It returns the JavaScript expression `time_ms`, in which `n` counts the calls.
+/// Runs `work` while `performance.now()` returns the JavaScript expression `time_ms`, in which `n` counts the calls.
 fn with_clock<T>(time_ms: &str, work: impl FnOnce() -> T) -> T {
     let performance = web_sys::window().unwrap().performance().unwrap();
     let now = Function::new_no_args(&format!("let n = 0; return () => (n += 1, {time_ms})")).call0(&JsValue::NULL);

@@ -1,4 +1,4 @@
-//! The README's story, through the calls that the page makes.
+//! Runs the walkthrough in the README, with the same calls that the page makes.
 #![allow(clippy::unwrap_used)]
 
 use serde::Deserialize;

@@ -1,4 +1,4 @@
-//! The results that serde-wasm-bindgen converts equal those of the crate's own writer, in each lazily loaded module.
+//! Checks that `small_result.rs` and `write.rs` produce the same JavaScript values, for each lazily loaded module.
 #![allow(clippy::unwrap_used)]
 
 use js_sys::{Function, RangeError};

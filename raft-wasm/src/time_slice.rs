@@ -1,14 +1,14 @@
-//! Ends a long call after some real time, so that its worker can report progress and read messages.
+//! Limits the wall-clock time of a long call, so that its web worker can report progress and read messages.
 //!
-//! The clock decides only when a call returns. The next call continues the same work, so no result depends on it.
+//! The clock decides only when a call returns. The next call continues the same work, so the final result is the same.
 
 use wasm_bindgen::prelude::*;
 use web_sys::Performance;
 
 #[wasm_bindgen]
 extern "C" {
-    /// Pages, workers and Node.js all have this global, but only pages have `web_sys::window`. It is read on first
-    /// use, so code that starts no slice also runs in a bare V8.
+    /// The global `performance`. Unlike `web_sys::window`, it also exists in workers and Node.js.
+    /// It is looked up on first use, so code that starts no `TimeSlice` also runs in a bare V8, which lacks it.
     #[wasm_bindgen(thread_local_v2, js_name = performance)]
     static PERFORMANCE: Performance;
 }
@@ -19,12 +19,12 @@ pub(crate) struct TimeSlice {
 }
 
 impl TimeSlice {
-    #[allow(clippy::float_arithmetic)] // No result depends on it.
+    #[allow(clippy::float_arithmetic)] // The float decides only when a call returns.
     pub(crate) fn start(length_ms: f64) -> Self {
         Self { end_ms: now_ms() + length_ms }
     }
 
-    /// False from the start if the length is 0, negative or NaN.
+    /// Always false if `length_ms` was 0, negative or NaN.
     pub(crate) fn has_time_left(&self) -> bool {
         now_ms() < self.end_ms
     }

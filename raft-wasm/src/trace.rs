@@ -1,4 +1,4 @@
-//! Exports a run as a trace. It is part of the trace module, which the page loads on demand.
+//! Exports a simulated run as a trace file. Part of the WebAssembly module for traces, which the page loads on demand.
 
 use raft_sim::trace::Header;
 use raft_sim::{Moment, Scenario, World};
@@ -11,7 +11,7 @@ use crate::errors::{range_error, type_error};
 #[wasm_bindgen]
 pub struct Trace {
     world: World,
-    /// The first line. The first call of `lines` takes it.
+    /// The trace's first line; `None` once `lines` has returned it.
     header: Option<Header>,
     target: Moment,
     done: bool,
@@ -19,10 +19,11 @@ pub struct Trace {
 
 #[wasm_bindgen]
 impl Trace {
-    /// Prepares the replay of a result of `Playground.encode`. It ends after `events` events of the microsecond `time_us`.
+    /// Prepares to replay a scenario. `bytes` is a result of `Playground.encode`.
+    /// The replay ends at the time `time_us`, after the first `events` events of that microsecond.
     ///
-    /// @throws `TypeError` if the bytes are not an encoded scenario. `RangeError` if the scenario or a number is invalid,
-    /// or if the scenario has an `edit_disk` input, which traces cannot express.
+    /// @throws `TypeError` if the bytes are not an encoded scenario. `RangeError` if the scenario or a number is
+    /// invalid, or if the scenario has an `edit_disk` input, which traces cannot express.
     #[wasm_bindgen(constructor)]
     pub fn new(bytes: &[u8], time_us: f64, events: f64) -> Result<Self, JsValue> {
         let (time_us, events) = (whole_number(time_us, "time_us")?, whole_number(events, "events")?);
@@ -33,14 +34,15 @@ impl Trace {
         Ok(Self { world, header: Some(header), target, done: false })
     }
 
-    /// Simulates about `max_steps` more steps, and returns their lines. Returns `undefined` after the end.
+    /// Simulates about `max_steps` more events, and returns their trace lines. Returns `undefined` after the end.
     pub fn lines(&mut self, max_steps: f64) -> Result<Option<String>, JsValue> {
         let max_steps = whole_number(max_steps, "max_steps")?;
         if self.done {
             return Ok(None);
         }
         let mut text = self.header.take().map_or_else(String::new, |header| header.to_json() + "\n");
-        // `advance` cannot stop within a microsecond, so `run_until` simulates the last one, without a step limit.
+        // `advance` cannot stop at a given event of a microsecond, so it stops one microsecond before the target.
+        // `run_until` simulates the rest, and ignores `max_steps`.
         let is_near_end = self.target.time_us.checked_sub(1).is_none_or(|before| {
             let advanced = self.world.advance(before.saturating_sub(self.world.now().0), max_steps);
             // The target is after the violation, so the original run must have continued with `play_on`.

@@ -1,4 +1,4 @@
-//! Unpacks log files for `Recording`, and throws the same errors.
+//! Unpacks log files before `Recording` reads them. Its errors have the same form as those of `Recording`.
 
 use std::rc::Rc;
 
@@ -8,7 +8,7 @@ use wasm_bindgen::prelude::*;
 use crate::arguments::whole_number;
 use crate::recording::load_error;
 
-/// Extracts the files of gzip and zip archives, and the lines of exported logs.
+/// Extracts the files from gzip and zip archives. Also converts logs exported as CSV or a JSON array to JSON lines.
 #[wasm_bindgen]
 pub struct Unpacker(trace::Unpacker);
 
@@ -20,7 +20,7 @@ impl Unpacker {
         Ok(Self(trace::Unpacker::new(whole_number(bytes_max, "bytes_max")?)))
     }
 
-    /// Classifies a file by its first 64 KiB: `text`, `packed` (an archive or an export) or `other`.
+    /// Classifies a file by its first 64 KiB: `text`, `packed` (an archive, CSV or a JSON array) or `other`.
     #[must_use]
     pub fn contents(head: &[u8]) -> String {
         let name = match Contents::of(head) {
@@ -31,22 +31,22 @@ impl Unpacker {
         name.to_owned()
     }
 
-    /// Adds the file to read next. With `is_found`, as for a file in a folder, it is skipped unless it is text.
+    /// Adds the file to read next. Set `is_found` if the file was found in a folder: a binary file is then skipped.
     pub fn add(&mut self, name: &str, bytes: Vec<u8>, is_found: bool) {
         self.0.add(name, Input::Bytes(Rc::new(bytes)), is_found);
     }
 
-    /// Starts the next file, and returns its name.
+    /// Starts the next file, and returns its name. Returns `undefined` if no file is left.
     pub fn next_file(&mut self) -> Result<Option<String>, JsValue> {
         self.0.next_file().map_err(load_error)
     }
 
-    /// The next bytes of the current file.
+    /// The next bytes of the current file, or `undefined` at its end.
     pub fn read(&mut self) -> Result<Option<Vec<u8>>, JsValue> {
         self.0.read().map_err(load_error)
     }
 
-    /// Why the current file, or its rest, was not read.
+    /// Why all or part of the current file was skipped, or `undefined` if nothing was. Call it at the end of the file.
     pub fn unread(&mut self) -> Option<String> {
         self.0.unread()
     }

@@ -1,4 +1,5 @@
-//! "Break Raft" for classes that run in interpreters. Stories and results cross as JSON texts.
+//! Bindings for "Break Raft", where the user edits a Raft implementation and sees what breaks (docs/break-raft.md).
+//! The implementations run in interpreters. Stories (scripted runs) and results are passed as JSON strings.
 
 use raft_sim::hosted::whatif::{Story, WhatIf, WhatIfSearch};
 use wasm_bindgen::prelude::*;
@@ -9,39 +10,42 @@ use crate::hosted::{parse, text};
 use crate::time_slice::TimeSlice;
 use crate::workshop::{Interpreter, program_error};
 
-/// A changed and an unchanged Raft.
+/// The user's edited Raft implementation, and the original to compare it with.
 #[wasm_bindgen]
 pub struct ChangedRaft(WhatIf<Interpreter>);
 
 #[wasm_bindgen]
 impl ChangedRaft {
-    /// `source` is the code that `changed` runs, and `base` is the code that `unchanged` runs.
+    /// The interpreter `changed` runs the edited code `source`. `unchanged` runs the original code `base`.
     #[wasm_bindgen(constructor)]
     pub fn new(changed: Interpreter, source: &str, unchanged: Interpreter, base: &str) -> Result<Self, JsValue> {
         WhatIf::new((changed, source), (unchanged, base)).map(Self).map_err(program_error)
     }
 
-    /// Replays a story on both Rafts. An invalid story throws a `RangeError` that names the field.
+    /// Plays `story`, the JSON of a scripted run, on both implementations. Returns the comparison as JSON.
+    ///
+    /// @throws `RangeError` if the story is invalid. The message names the field.
     pub fn compare(&mut self, story: &str) -> Result<String, JsValue> {
         let story = Story::from_json(story).map_err(range_error)?;
         self.0.compare(&story).map(|comparison| text(&comparison)).map_err(program_error)
     }
 }
 
-/// A search for a run in which the change has an effect.
+/// A search for a run in which the user's edit makes Raft misbehave.
 #[wasm_bindgen]
 pub struct ChangeSearch(WhatIfSearch<Interpreter>);
 
 #[wasm_bindgen]
 impl ChangeSearch {
-    /// `servers` is a JSON list of cluster sizes.
+    /// `proposer` is an interpreter that generates candidate runs. `servers` is a JSON list of cluster sizes to try.
     #[wasm_bindgen(constructor)]
     pub fn new(proposer: Interpreter, servers: &str, seed: f64) -> Result<Self, JsValue> {
         let servers: Vec<u32> = parse(servers)?;
         WhatIfSearch::new(proposer, &servers, small_number(seed, "seed")?).map(Self).map_err(range_error)
     }
 
-    /// Searches until `max_ms` have passed or `revision` rises, and always makes progress. Returns false at the end.
+    /// Searches until `max_ms` have passed or `revision()` rises. Each call does some work, even if `max_ms` is 0.
+    /// Returns false once the search has ended or has tried `runs_max` runs.
     pub fn advance(&mut self, rafts: &mut ChangedRaft, runs_max: f64, max_ms: Option<f64>) -> Result<bool, JsValue> {
         let (runs_max, revision) = (whole_number(runs_max, "runsMax")?, self.0.revision());
         let slice = TimeSlice::start(max_ms.unwrap_or(0.0));
@@ -53,12 +57,12 @@ impl ChangeSearch {
         Ok(false)
     }
 
-    /// A number that rises whenever `findings` has a new comparison.
+    /// A counter that rises whenever the `comparison` in `findings()` is replaced.
     pub fn revision(&self) -> u32 {
         self.0.revision()
     }
 
-    /// The findings so far.
+    /// The search's results so far, as JSON: the worst verdict, the number of runs, and the evidence for the verdict.
     pub fn findings(&self) -> String {
         text(self.0.findings())
     }

@@ -1,4 +1,5 @@
-//! The stages of "Build your own Raft" for a class that runs in an interpreter. Results cross as JSON texts.
+//! Bindings for "Build your own Raft", which tests the user's Raft implementation stage by stage.
+//! The user's code runs in an interpreter. Results are returned as JSON strings.
 
 use raft_sim::hosted::{
     Cluster, Guest, Handlers, Mark, Outcome, ProgramError, Replayer, STAGES, Schedule, Stage, Symptom, Test, Workshop,
@@ -33,25 +34,25 @@ struct StageOutline {
     name: &'static str,
     /// The names of its scripted tests.
     situations: Vec<&'static str>,
-    /// The number of its random schedules.
+    /// The number of its random tests.
     schedules: u64,
 }
 
 /// The run of one test.
 #[derive(Serialize)]
 struct TestRun<'a> {
-    /// The page replays the run from this and `schedule`.
+    /// The cluster's settings. With `schedule`, they let the page replay the run.
     cluster: Cluster,
     schedule: &'a Schedule,
-    /// The measured election timeout.
+    /// The election timeout of the user's code, as measured.
     timeout_us: u64,
-    /// Its cause also has a `text` in English, and its violation also has `details`.
+    /// The failure, or null. It has two extra fields: `cause.text` in English, and `symptom.violation.details`.
     failure: Value,
-    /// The places in the code to mark for a failure: its cause, if one is known, and then the failure itself.
+    /// The source lines to highlight for a failure: first its cause, if known, then the failure itself.
     marks: Vec<Mark>,
 }
 
-/// The tests of one version of the code.
+/// Runs the tests on one version of the user's code.
 #[wasm_bindgen]
 pub struct WorkshopTests {
     workshop: Workshop,
@@ -61,7 +62,7 @@ pub struct WorkshopTests {
 
 #[wasm_bindgen]
 impl WorkshopTests {
-    /// The names of the stages and their tests.
+    /// The stages as JSON: each one's name, the names of its scripted tests, and its number of random tests.
     pub fn outline() -> String {
         let outline = |stage: &Stage| {
             let situations = Vec::from_iter(stage.situations.iter().map(|situation| situation.name));
@@ -70,7 +71,8 @@ impl WorkshopTests {
         text(&Vec::from_iter(STAGES.iter().map(outline)))
     }
 
-    /// Measures the code's timeout. `hooked` runs the same code and reports the executed lines, to explain failures.
+    /// Measures the election timeout of the user's code. Both interpreters run that code. `plain` runs the tests, and
+    /// `hooked` also reports each executed line, to explain failures.
     #[wasm_bindgen(constructor)]
     pub fn new(plain: Interpreter, hooked: Interpreter) -> Result<Self, JsValue> {
         let mut plain = Handlers::new(plain);
@@ -78,12 +80,12 @@ impl WorkshopTests {
         Ok(Self { workshop, plain, hooked: Handlers::new(hooked) })
     }
 
-    /// Sets the source code, to which the line numbers of marks refer.
+    /// Sets the user's source code. The line numbers in a result's `marks` refer to it.
     pub fn set_source(&mut self, source: &str) {
         self.hooked.set_source(source);
     }
 
-    /// Runs the scripted test `situation`. If that is undefined, it runs the random schedule of `seed`.
+    /// Runs the scripted test named `situation`, or a random test if `situation` is undefined. Returns JSON.
     pub fn run(&mut self, stage: f64, situation: Option<String>, seed: f64) -> Result<String, JsValue> {
         let (stage, seed) = (stage_numbered(stage)?, whole_number(seed, "seed")?);
         let unknown = |name| range_error(format!("stage {} has no situation {name:?}", stage.name));
@@ -95,20 +97,21 @@ impl WorkshopTests {
         self.result(stage, &outcome)
     }
 
-    /// Searches for harm after a schedule's violation. The JSON is null without a violation.
+    /// Searches for a way in which the violation in `schedule` leads to damage, such as a lost write.
+    /// Returns JSON, which is `null` if the schedule violates no property.
     pub fn harm(&mut self, stage: f64, schedule: &JsValue) -> Result<String, JsValue> {
         let search = self.workshop.search(stage_numbered(stage)?);
         let schedule = read_schedule(schedule, search.cluster.servers)?;
         harm_after(&search, &mut self.plain, &schedule).map_err(program_error)
     }
 
-    /// The names of the remarks that the page shows about code that has passed a stage.
+    /// A JSON list of flaws that the code has although it passed `stage`, such as `no_reset_on_grant`.
     pub fn notes(&mut self, stage: f64) -> Result<String, JsValue> {
         let stage = small_number(stage, "stage")? as usize;
         self.workshop.notes(&mut self.plain, stage).map(|notes| text(&notes)).map_err(program_error)
     }
 
-    /// Replays a recorded schedule. With `shortens`, a failure is first shrunk to fewer inputs.
+    /// Replays a schedule, and returns JSON as `run` does. If `shortens` is true, a failing schedule is also shrunk.
     pub fn replay(&mut self, stage: f64, schedule: &JsValue, shortens: bool) -> Result<String, JsValue> {
         let stage = stage_numbered(stage)?;
         let search = self.workshop.search(stage);
@@ -148,7 +151,7 @@ impl WorkshopTests {
     }
 }
 
-/// A run for the page. Each step has a note with the source lines that it executed.
+/// A run of the user's code for the page to display. Each step has a note with the source lines that it executed.
 #[wasm_bindgen]
 pub struct WorkshopRun {
     servers: u32,
@@ -158,14 +161,14 @@ pub struct WorkshopRun {
 
 #[wasm_bindgen]
 impl WorkshopRun {
-    /// Nothing runs before the first call of `lines`.
+    /// `cluster` is the cluster's settings as JSON. Nothing runs before the first call of `lines`.
     #[wasm_bindgen(constructor)]
     pub fn new(hooked: Interpreter, cluster: &str) -> Result<Self, JsValue> {
         let cluster: Cluster = parse(cluster)?;
         Ok(Self { servers: cluster.servers, replayer: Replayer::new(cluster), program: Handlers::watched(hooked) })
     }
 
-    /// Runs a schedule, and returns the lines of its trace after the first `known`.
+    /// Runs a schedule, and returns its trace lines as a JSON list. The first `known` lines are left out.
     pub fn lines(&mut self, schedule: &JsValue, known: f64) -> Result<String, JsValue> {
         let (schedule, known) = (read_schedule(schedule, self.servers)?, small_number(known, "known")? as usize);
         self.replayer.lines(&mut self.program, &schedule, known).map(|lines| text(&lines)).map_err(program_error)

@@ -1,6 +1,6 @@
 //! Converts Rust data to JavaScript values.
 //!
-//! A large cluster produces thousands of records per second, and creating their strings takes most of the time.
+//! A large cluster produces thousands of event records per second. Creating JavaScript strings dominates their cost.
 //! So static strings, such as field names, are created once and cached.
 
 use std::borrow::Cow;
@@ -25,7 +25,7 @@ extern "C" {
 /// A static string's address and length, and its JavaScript copy.
 type StaticText = (usize, usize, JsValue);
 
-/// The limits of the cache of other strings. Message names and section numbers recur in most records.
+/// The limits of `RECENT`, the cache of non-static strings. Some, such as message names, recur in most event records.
 const RECENT_MAX: usize = 32;
 const RECENT_BYTES_MAX: usize = 24;
 
@@ -43,7 +43,7 @@ pub(crate) fn to_js(data: &impl Serialize) -> Result<JsValue, JsValue> {
 /// Converts a tree to plain objects, arrays and primitives.
 ///
 /// # Errors
-/// `RangeError` if it has an integer above 2^53 - 1, which JavaScript would round.
+/// `RangeError` if `tree` contains an integer above 2^53 - 1, which JavaScript would round.
 pub(crate) fn value(tree: &ValueTree) -> Result<JsValue, JsValue> {
     Ok(match tree {
         ValueTree::Nothing => JsValue::NULL,

@@ -1,4 +1,4 @@
-//! Fills a frame from a recording.
+//! Fills a frame (the data of one picture, see `records.rs`) from a recorded trace.
 
 use raft_core::{Configuration, Index, RoleName, ServerId, Time};
 use raft_sim::partition::Group;
@@ -17,24 +17,24 @@ mod tests;
 const FATE_UNKNOWN: u32 = 3;
 
 // Further bits of `MessageRecord::flags`.
-/// The trace has no messages, and this one is inferred.
+/// The trace records no messages, so this message was inferred from a vote or a copied entry.
 const INFERRED: u32 = 4;
 /// The message's kind is not recognised.
 const KIND_UNKNOWN: u32 = 8;
-/// The number of its entries is unknown.
+/// The number of entries in the message is unknown.
 const ENTRIES_UNKNOWN: u32 = 16;
 
-/// The value of `FollowerRecord::flow` for every follower, because traces do not show it.
+/// The `FollowerRecord::flow` for "replicating". Every follower gets it, because traces do not show the real mode.
 const REPLICATES: u32 = 2;
 
-/// A frame with one more lane per server, whose bits mark the values that the trace does not show.
+/// A frame with an extra `u32` per server, whose bits mark the values that the trace does not show.
 #[derive(Default)]
 pub(crate) struct RecordedFrame {
     frame: Frame,
     unknown: Vec<u32>,
-    /// The lanes of all links, by sender and receiver. The number of servers can differ from that of the viewed moment.
+    /// A square table of `LINK_*` bits, by sender and receiver. It can have more or fewer servers than the frame.
     links: Vec<u32>,
-    /// The lanes `up` and `faults` of each server in a hosted run. Its trace does not show them.
+    /// Each server's `ServerRecord::up` and `faults` when the user's own servers run. Their trace does not show these.
     conditions: Vec<(u32, u32)>,
 }
 
@@ -57,7 +57,7 @@ impl RecordedFrame {
             wiring.servers().map(|(_, _, paused, rate)| (if paused { PAUSED } else { 1 }, clock(rate))).collect();
     }
 
-    /// The groups at the viewed moment, according to the latest links and pauses.
+    /// The sides of the partition at the current playback position, using the links and pauses that were set last.
     pub(crate) fn groups(&self, recording: &Recording) -> Vec<Group> {
         let place = |server: ServerId| server.0 as usize - 1;
         let lane = |from, to| link_between(&self.links, place(from), place(to));
@@ -71,7 +71,7 @@ impl RecordedFrame {
         recording.groups(&is_open, &delivers, &is_paused)
     }
 
-    /// Writes the viewed moment, and returns the header's address.
+    /// Fills the frame for the current playback position, and returns the header's address.
     pub(crate) fn refresh(&mut self, recording: &Recording) -> u32 {
         let (frame, now, messages) = (&mut self.frame, recording.now(), recording.messages());
         frame.messages.clear();
@@ -114,13 +114,13 @@ impl RecordedFrame {
     }
 }
 
-/// One lane of a square table of links; 0 for a server that the table lacks.
+/// Looks up a link in a square table, by sender and receiver; 0 if the table lacks either server.
 fn link_between(links: &[u32], from: usize, to: usize) -> u32 {
     let wired = links.len().isqrt();
     if from.max(to) < wired { links[from * wired + to] } else { 0 }
 }
 
-/// Appends one lane for each of `count` log indexes from `first`. A missing entry is 0.
+/// Appends `count` log entries from index `first`, each packed into a `u32`. A missing entry is 0.
 pub(crate) fn push_entries(cells: &mut Vec<u32>, recording: &Recording, id: ServerId, first: Index, count: usize) {
     let start = cells.len();
     cells.resize(start + count, 0);

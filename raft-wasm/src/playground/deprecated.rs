@@ -1,4 +1,4 @@
-//! Released names of methods that have been renamed.
+//! The old names of renamed methods. They remain so that code written for earlier releases still works.
 
 use wasm_bindgen::prelude::*;
 

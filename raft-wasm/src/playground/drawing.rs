@@ -1,4 +1,4 @@
-//! The methods with which the page draws. They exchange packed numbers, which is faster than exchanging objects.
+//! The methods that the web page calls to draw the cluster. They use arrays of numbers, which are faster than objects.
 
 use js_sys::Number;
 use raft_core::{Index, ServerId};
@@ -14,14 +14,15 @@ use crate::write::to_js;
 
 #[wasm_bindgen]
 impl Playground {
-    /// For the Playground's own page: writes the data of one picture into WebAssembly's memory, and returns its address.
+    /// For the project's web page: writes the data of one picture into WebAssembly's memory, and returns its address.
     /// The layout can change in any release. Other programs should call `state_without_logs`.
     pub fn frame(&mut self) -> u32 {
         self.frame.refresh(self.history.world())
     }
 
-    /// For the Playground's own page: `count` entries from index `first`, for each of `servers` servers from number `server`.
-    /// An entry is packed into one number, as in `frame`. A missing entry is 0. `count` is at most 4,096.
+    /// For the project's web page: reads the logs of `servers` consecutive servers, starting with server `server`.
+    /// Each log yields `count` entries from index `first`; `count` is at most 4,096.
+    /// Each entry is one number: its term, plus bits for its kind. A missing entry is 0.
     pub fn cells(&self, first: Number, count: Number, server: Number, servers: Number) -> Result<Vec<u32>, JsValue> {
         let (first, count) = (Index(whole_number(first, "first")?), cell_count(count)?);
         let (server, servers) = (small_number(server, "server")? as usize, small_number(servers, "servers")? as usize);
@@ -32,15 +33,17 @@ impl Playground {
         Ok(cells)
     }
 
-    /// Ten numbers for each direction of each link: `from`, `to`, `delay_us_min`, `delay_us_max`, `delay_tail_us`, `loss_ppm`,
-    /// `duplicate_ppm`, `in_order`, `up_us` and `down_us`. The last two are 0 unless the link flaps.
+    /// The link settings, as ten numbers per direction of each link: `from`, `to`, `delay_us_min`, `delay_us_max`,
+    /// `delay_tail_us`, `loss_ppm`, `duplicate_ppm`, `in_order`, `up_us` and `down_us`.
+    /// The last two are 0 unless the link goes up and down periodically.
     pub fn links(&self) -> Vec<u32> {
         link_settings(self.history.world())
     }
 
     /// Finds the servers that a drawn line encloses or separates. The result does not depend on the run.
     ///
-    /// `path` has x and y of each point, in pixels. `discs` has x, y and the group of each server, and `radius` is their radius.
+    /// `path` holds x and y for each point of the line, in pixels. `discs` holds x, y and a group number for each
+    /// server; servers on one side of a partition share that number. `radius` is the radius of a drawn server.
     #[wasm_bindgen(unchecked_return_type = "Stroke")]
     pub fn read_stroke(
         &self,

@@ -19,20 +19,20 @@ impl Playground {
         self.history.world().event_count() as f64
     }
 
-    /// At most `max` event records after the one with the number `after`, oldest first. Only the latest 20,000 are available.
+    /// At most `max` event records with numbers above `after`, oldest first. Only the latest 20,000 are available.
     #[wasm_bindgen(unchecked_return_type = "EventRecord[]")]
     pub fn events(&mut self, after: Number, max: Number) -> Result<JsValue, JsValue> {
         self.events_where(after, max, |_| true)
     }
 
-    /// The result of `events` without the records of messages, timer resets and heartbeats. This is much faster.
+    /// Like `events`, but much faster, because it drops the records of messages, timer resets and heartbeats.
     #[wasm_bindgen(unchecked_return_type = "EventRecord[]")]
     pub fn notable_events(&mut self, after: Number, max: Number) -> Result<JsValue, JsValue> {
         self.events_where(after, max, |record| !is_routine(&record.happening))
     }
 
-    /// Explains an event: its record, followed by its causes. Null if there is no such record up to this moment.
-    /// If the event concerns several log entries, `entry` is the index of the one to trace.
+    /// Explains the event with the record number `event`: its record, then its causes. Null if it has not happened.
+    /// If the event concerns several log entries, `entry` is the index of the one to explain.
     #[wasm_bindgen(unchecked_return_type = "Reason[] | null")]
     pub fn why(&self, event: Number, entry: Option<Number>) -> Result<JsValue, JsValue> {
         let entry = Index(entry.map_or(Ok(0), |entry| whole_number(entry, "entry"))?);
@@ -55,7 +55,7 @@ impl Playground {
     /// Finds the event that sent a message, or that set a server's vote, term, role or entry.
     /// `number` is the message's `id` or the entry's index. Pass 0 for an argument that does not apply.
     ///
-    /// @returns The number of its record, for `why`. 0 if it is not among the latest 10,000.
+    /// @returns The event's record number, which `why` accepts. 0 if the event is not among the latest 10,000 records.
     pub fn origin(
         &mut self,
         #[wasm_bindgen(unchecked_param_type = "'message' | 'vote' | 'term' | 'role' | 'entry'")] about: &JsValue,
@@ -66,10 +66,10 @@ impl Playground {
         Ok(self.history.origin(subject).unwrap_or(0) as f64)
     }
 
-    /// A message's fields and status, and its receiver's decision. Null if it has not been sent up to this moment.
+    /// A message's fields and status, and how its receiver handled it. Null if it has not been sent yet.
     ///
-    /// With `'message'`, `number` is the `id` of a message between servers. With `'client'`, it comes from `user_requests`.
-    /// With `'event'`, it is the number of the record of a client's request or answer.
+    /// `by` says what `number` is. `'message'`: the `id` of a message between servers. `'client'`: a message number
+    /// from `user_requests`. `'event'`: the record number of a client's request, or of the answer to it.
     #[wasm_bindgen(unchecked_return_type = "MessageReading | null")]
     pub fn message(
         &mut self,
@@ -91,7 +91,7 @@ impl Playground {
         self.records_to_js(records.map(ValueTree::List), &[self.history.branch()])
     }
 
-    /// Converts a value that contains event records of these branches. The records of refused inputs get a `refusal`.
+    /// Converts a value with event records of `branches`. Adds the reason, as `refusal`, to records of refused inputs.
     pub(super) fn records_to_js(
         &self,
         value: Result<ValueTree, Unwritable>,
@@ -105,8 +105,8 @@ impl Playground {
     }
 }
 
-/// Most records are routine, and converting them takes longer than simulating them. The page lists them only on request:
-/// see `isQuiet` in its `event-text.ts`.
+/// Whether an event is a message, a timer reset or a heartbeat. Most are, and converting them costs more than
+/// simulating them. The page lists them only on request: see `isQuiet` in its `event-text.ts`.
 const fn is_routine(kind: &EventKind) -> bool {
     match kind {
         EventKind::Sent { .. } | EventKind::Delivered { .. } | EventKind::Lost { .. } | EventKind::Blocked { .. } => {

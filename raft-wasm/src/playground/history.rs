@@ -17,8 +17,8 @@ impl Playground {
         self.history.simulated_until().time_us as f64
     }
 
-    /// Goes to a time of the current branch, rounded to a microsecond. `events` is the number of events of that
-    /// microsecond to include; by default, all.
+    /// Goes to `time_us` in the current branch, rounded to a microsecond. Several events can share that microsecond:
+    /// `events` is how many of them to process; by default, all.
     ///
     /// @throws `RangeError` if the time is after `simulated_until_us()`.
     pub fn seek(&mut self, time_us: Number, events: Option<Number>) -> Result<(), JsValue> {
@@ -28,7 +28,7 @@ impl Playground {
         self.history.seek(Moment { time_us, events }).map_err(range_error)
     }
 
-    /// The number of processed events in the current microsecond. `seek(time_us(), events_of_now())` goes to this moment.
+    /// The number of events processed in this microsecond. With `time_us()`, it identifies this moment for `seek`.
     pub fn events_of_now(&self) -> u32 {
         self.history.moment().events
     }
@@ -40,7 +40,7 @@ impl Playground {
 
     /// Goes to the next or previous event of a kind, within the simulated part of the current branch.
     ///
-    /// @returns The number of its record, or 0 if there is no such event.
+    /// @returns The event's record number, or 0 if there is no such event.
     pub fn jump(
         &mut self,
         #[wasm_bindgen(unchecked_param_type = "JumpKind")] kind: &JsValue,
@@ -49,25 +49,27 @@ impl Playground {
         Ok(self.history.jump(mark_named(kind)?, boolean(&forward, "forward")?).unwrap_or(0) as f64)
     }
 
-    /// An election, commit, violation or input of the current branch, for a timeline. `index` counts from 0.
-    /// Null after the last. In a long run, only some commits have a mark.
+    /// The item at `index`, from 0, in this branch's timeline of elections, commits, violations and inputs.
+    /// Null past the end. In a long run, the timeline has only some of the commits.
     #[wasm_bindgen(unchecked_return_type = "TimelineMark | null")]
     pub fn mark(&self, index: Number) -> Result<JsValue, JsValue> {
         to_js(&self.history.marks().get(small_number(index, "index")? as usize))
     }
 
-    /// A start or end of a leadership in the current branch. `index` counts from 0. Null after the last.
+    /// The item at `index`, from 0, in this branch's list of servers becoming or ceasing to be leader.
+    /// Null past the end.
     #[wasm_bindgen(unchecked_return_type = "LeadChange | null")]
     pub fn lead_change(&self, index: Number) -> Result<JsValue, JsValue> {
         to_js(&self.history.lead_changes().get(small_number(index, "index")? as usize))
     }
 
-    /// The number of commits by leaders in the current branch, from its fork to `simulated_until_us()`.
+    /// How often a leader advanced its commit index in the current branch, from the fork to `simulated_until_us()`.
     pub fn commit_count(&self) -> f64 {
         self.history.commit_count() as f64
     }
 
-    /// The number of the current branch, from 0. An input at a past moment starts a new branch.
+    /// The number of the current branch, from 0. A branch is one version of the run.
+    /// Calling `apply` after going back in time starts a new branch.
     pub fn branch(&self) -> u32 {
         self.history.branch()
     }
@@ -78,7 +80,7 @@ impl Playground {
         to_js(&self.history.branches().collect::<Vec<BranchView<'_>>>())
     }
 
-    /// Switches to another branch. It keeps the current time, or goes to that branch's end if that is earlier.
+    /// Switches to another branch, at the current time. If that branch ends earlier, goes to its end.
     pub fn switch_branch(&mut self, branch: Number) -> Result<(), JsValue> {
         self.history.switch(small_number(branch, "branch")?).map_err(range_error)
     }

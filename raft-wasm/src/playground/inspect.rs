@@ -17,14 +17,14 @@ impl Playground {
         self.history.world().now().0 as f64
     }
 
-    /// The whole cluster. This takes longer as the logs grow, so an animation should call `state_without_logs`.
+    /// The state of the whole cluster. It gets slower as the logs grow, so animations should call `state_without_logs`.
     #[wasm_bindgen(unchecked_return_type = "ClusterState")]
     pub fn state(&self) -> Result<JsValue, JsValue> {
         to_js(&StateView::of(self.history.world(), true))
     }
 
-    /// Like `state`, but fast enough for every frame. The logs and the fingerprint are empty, and messages have no `fields`.
-    /// `entries` reads a part of a log.
+    /// Like `state`, but fast enough for every animation frame. The logs and the fingerprint are empty, and messages
+    /// have no `fields`. Call `entries` to read part of a log.
     #[wasm_bindgen(unchecked_return_type = "ClusterState")]
     pub fn state_without_logs(&self) -> Result<JsValue, JsValue> {
         to_js(&StateView::of(self.history.world(), false))
@@ -44,15 +44,15 @@ impl Playground {
         to_js(&node.map_or_else(Vec::new, |node| entries(node, first, count)))
     }
 
-    /// The part of a server's log that is committed in the cluster, and the entries that it has just lost.
+    /// How much of a server's log is committed in the cluster, and which conflicting entries the server just deleted.
     /// Null if there is no such server.
     #[wasm_bindgen(unchecked_return_type = "LogFacts | null")]
     pub fn log_facts(&self, server: Number) -> Result<JsValue, JsValue> {
         to_js(&self.node(server)?.map(|node| LogFactsView::of(node, self.history.world())))
     }
 
-    /// The number of copies that a leader has counted for an entry, and the number that a commit needs.
-    /// Null if the server counts none for this entry.
+    /// The number of copies of the entry at `index` that the leader `server` knows of, and the number needed to commit.
+    /// Null if the server is not a leader, lacks the entry, or may not commit it by counting because of its older term.
     #[wasm_bindgen(unchecked_return_type = "Tally | null")]
     pub fn confirmations(&self, server: Number, index: Number) -> Result<JsValue, JsValue> {
         let index = Index(whole_number(index, "index")?);
@@ -72,14 +72,14 @@ impl Playground {
         to_js(&self.history.world().groups())
     }
 
-    /// The number of voters that the best-connected server can exchange messages with, and the quorum size.
+    /// The quorum size, and the number of voters that the best-connected server can exchange messages with.
     /// Null if no member is up.
     #[wasm_bindgen(unchecked_return_type = "Tally | null")]
     pub fn connected_voters(&self) -> Result<JsValue, JsValue> {
         to_js(&self.history.world().connected_voters())
     }
 
-    /// The latest requests of `propose` and `read` inputs, with their results, oldest first.
+    /// The latest client requests that `propose` and `read` inputs made, with their results, oldest first.
     #[wasm_bindgen(unchecked_return_type = "UserRequest[]")]
     pub fn user_requests(&self) -> Result<JsValue, JsValue> {
         to_js(&self.history.world().user_requests())
@@ -91,7 +91,7 @@ impl Playground {
         to_js(&self.history.world().linearizability())
     }
 
-    /// The worst damage so far, such as a lost write. Null if there is none, or before `play_on`.
+    /// The worst damage to clients so far, such as a lost write. Null if there is none, or `play_on` was not called.
     #[wasm_bindgen(unchecked_return_type = "Harm | null")]
     pub fn harm(&self) -> Result<JsValue, JsValue> {
         to_js(&self.history.world().harm())

@@ -18,23 +18,23 @@ use crate::read::tree;
 use crate::write::to_js;
 use crate::{flags, write};
 
-/// The types that the signatures name. They become part of the declarations that wasm-bindgen writes.
+/// The TypeScript types that the methods' signatures refer to. wasm-bindgen adds them to the declarations it writes.
 #[wasm_bindgen(typescript_custom_section)]
 const TYPES: &str = include_str!("types.d.ts");
 
-/// The memory budget for a run's checkpoints, in bytes. The current logs need additional memory.
+/// The memory budget, in bytes, for the copies of past states that make `seek` fast. The current logs are not counted.
 const CHECKPOINT_BYTES: usize = 12 << 20;
 
 /// A simulated Raft cluster. Its time is virtual, and passes only in `advance` and `step`.
 /// The same scenario and calls give the same run on every machine.
 ///
-/// Servers are numbered from 1. An invalid argument throws a `TypeError` or `RangeError` that names it, and changes nothing.
-/// `free()` releases the memory of a run.
+/// Servers are numbered from 1. A call with an invalid argument changes nothing, and throws a `TypeError` or
+/// `RangeError` that names the argument. `free()` releases the memory of a run.
 #[wasm_bindgen]
 pub struct Playground {
     history: History,
     frame: Frame,
-    /// The rounding error of all calls of `advance`: at least -0.5 microseconds, and less than 0.5.
+    /// The microseconds requested from `advance` minus their rounded total: at least -0.5, and less than 0.5.
     carried_us: f64,
 }
 
@@ -57,8 +57,8 @@ impl Playground {
 
     /// Simulates `us` microseconds. A fraction is carried over to the next call, so an animation loses no time.
     ///
-    /// It stops early at a violation, or after `max_steps` events. By default, there is no such limit.
-    /// With a limit, `us` may be `Infinity`.
+    /// Stops early if a safety property is violated, or after `max_steps` events (unlimited by default).
+    /// If `max_steps` is finite, `us` may be `Infinity`.
     ///
     /// @returns A sum of flags: 1 the time was reached, 2 a violation has stopped the run, 4 a server became leader,
     /// 8 a commit index advanced, 16 an event was processed.
@@ -82,7 +82,7 @@ impl Playground {
 
     /// Processes the next event, such as a timeout or the arrival of a message, and moves the time to it.
     ///
-    /// @returns The flags of `advance`.
+    /// @returns The same flags as `advance`, except that flag 1 only means that an event was processed.
     pub fn step(&mut self) -> u32 {
         self.simulate(|history| {
             let had_event = history.step_event();
@@ -90,7 +90,8 @@ impl Playground {
         })
     }
 
-    /// Applies an input now, such as `{ kind: 'crash', server: 1 }`. After a `seek` into the past, this starts a new branch.
+    /// Applies an input now, such as `{ kind: 'crash', server: 1 }`.
+    /// After a `seek` into the past, this starts a new branch of the run, and keeps the old one.
     ///
     /// @throws `RangeError` if the input is impossible or would change nothing, such as crashing a crashed server.
     pub fn apply(&mut self, #[wasm_bindgen(unchecked_param_type = "Input")] input: JsValue) -> Result<(), JsValue> {
@@ -103,18 +104,18 @@ impl Playground {
         })
     }
 
-    /// Lets all branches continue after a violation, and starts the checks for `harm`.
+    /// Lets every branch continue after a violation instead of stopping. Also turns on the checks that `harm` reports.
     pub fn play_on(&mut self) {
         self.history.play_on();
     }
 
-    /// The initial settings, and every input with its moment. A `Playground` with this scenario repeats the run.
+    /// The initial settings, and every input with its time. Pass the result to the constructor to repeat the run.
     #[wasm_bindgen(unchecked_return_type = "Scenario")]
     pub fn scenario(&self) -> Result<JsValue, JsValue> {
         to_js(&self.history.world().scenario())
     }
 
-    /// The result of `scenario` in the compact binary format of links. `page` replaces the scenario's bookmarks.
+    /// The result of `scenario` in the compact binary format of shared URLs. `page` replaces the scenario's bookmarks.
     pub fn encode(
         &self,
         #[wasm_bindgen(unchecked_optional_param_type = "Scenario['page']")] page: &JsValue,
@@ -128,7 +129,7 @@ impl Playground {
         scenario.to_bytes().map_err(range_error)
     }
 
-    /// Reads a scenario from the result of `encode`. Only the constructor checks the ranges of its values.
+    /// Reads a scenario from the result of `encode`. Only `new Playground` checks that its values are in range.
     ///
     /// @throws `TypeError` if the bytes are not an encoded scenario.
     #[wasm_bindgen(unchecked_return_type = "Scenario")]
@@ -157,8 +158,8 @@ impl Playground {
         ])
     }
 
-    /// Rounds a duration so that the sum of all results is the rounded sum of all durations. A whole number is unchanged.
-    #[allow(clippy::float_arithmetic)] // It decides only where a call ends. The simulator still gets integers.
+    /// Rounds `us` to whole microseconds. The error is carried to the next call, so that errors do not add up.
+    #[allow(clippy::float_arithmetic)] // The float decides only where `advance` stops. The simulator gets integers.
     fn round_with_carry(&mut self, us: f64) -> u64 {
         self.carried_us += us.fract();
         let rounds_up = self.carried_us >= 0.5;

@@ -1,4 +1,4 @@
-//! The violations and verdicts of a recording.
+//! The results of checking a recorded trace: its violations, and a verdict on each property.
 
 use raft_core::{ServerId, Time};
 use raft_sim::recording::{RecordedViolation, Recording};
@@ -15,10 +15,10 @@ pub(crate) struct RecordedViolationView {
     violation: ViolationView,
     id: Property,
     event: u32,
-    /// `None` outside the viewable part of the trace.
+    /// `None` if the event was not kept for playback. Only part of a long trace is.
     moment: Option<Moment>,
     source: Source,
-    /// Set if a gap in the trace may have caused the violation.
+    /// Set if the violation may be a false alarm, because the trace lacks some information.
     doubt: Option<Gap>,
     cause: Option<CauseView>,
     risk: Option<Risk>,
@@ -46,9 +46,9 @@ pub(crate) struct CauseView {
     kind: DepartureKind,
     server: ServerId,
     time_us: Time,
-    /// The sentence in English.
+    /// A description of the step, in English.
     text: String,
-    /// This and `source` are `None` outside the viewable part of the trace.
+    /// `moment` and `source` are `None` if the event was not kept for playback. Only part of a long trace is.
     moment: Option<Moment>,
     source: Option<Source>,
 }
@@ -74,7 +74,7 @@ pub(crate) struct VerdictView<'a> {
     gaps: &'a [Gap],
     id: Property,
     conclusion: Conclusion,
-    /// The name in English.
+    /// The property's name, in English.
     property: &'static str,
 }
 

@@ -1,4 +1,4 @@
-//! One message for the page: its fields under the names of the paper and the dissertation, and its receiver's decision.
+//! Describes one message for the page: its fields, named as in the Raft paper and dissertation, and how it was handled.
 
 use std::borrow::Cow;
 
@@ -11,7 +11,7 @@ use serde::Serialize;
 use super::{EntryView, MembersView, ServerView, entries};
 use crate::frame::log;
 
-/// The excerpt of the receiver's log starts this many entries before the index in the message.
+/// The excerpt of the receiver's log starts this many entries before `prevLogIndex`, or else before the log's end.
 const ENTRIES_BEFORE: u64 = 3;
 const ENTRIES_SHOWN: u64 = 12;
 /// The number that represents the client as a sender or receiver.
@@ -26,7 +26,7 @@ struct ContentView {
     fields: ValueTree,
 }
 
-/// A message with its status and its reception. In a recording, the status can be unknown.
+/// A message, its delivery status, and how its receiver handled it. In a recorded trace, the status can be unknown.
 #[derive(Serialize)]
 pub(crate) struct ReadingView<'a> {
     name: &'static str,
@@ -39,7 +39,7 @@ pub(crate) struct ReadingView<'a> {
     reception: Option<ReceptionView<'a>>,
 }
 
-/// The receiver's handling of a message. `before` and `after` have only the log entries near the index in the message.
+/// How the receiver handled a message. `before` and `after` are its states, with only a short excerpt of its log.
 #[derive(Serialize)]
 struct ReceptionView<'a> {
     at_us: Time,
@@ -84,7 +84,7 @@ impl<'a> ReceptionView<'a> {
 }
 
 impl ContentView {
-    /// The names of a client's messages are those of D Fig. 6.1.
+    /// Client messages are named as in Figure 6.1 of Ongaro's dissertation.
     fn of(content: &Content) -> Self {
         match *content {
             Content::Server(ref message) => {
@@ -179,7 +179,7 @@ pub(super) fn fields(message: &Message) -> ValueTree {
             }
             fields.with("done", &(outcome == SnapshotOutcome::Installed)).number("round", round.0)
         }
-        // A context has 64 bits, which a JavaScript number cannot hold.
+        // `context` is sent as a string, because a JavaScript number cannot hold all its 64 bits.
         Body::ReadIndex { context } => fields.with("context", &context.to_string()),
         Body::ReadIndexReply { context, read_index } => {
             fields.with("context", &context.to_string()).with("readIndex", &read_index)

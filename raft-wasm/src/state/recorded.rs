@@ -1,4 +1,4 @@
-//! The state of a recording, in the shapes of a simulated run's.
+//! The state of a recorded trace, in the same format as the state of a simulated run.
 
 use raft_core::{EntryId, Index, Payload, ServerId};
 use raft_sim::format::value::{Unwritable, ValueTree};
@@ -101,7 +101,7 @@ pub(crate) fn server(recording: &Recording, id: ServerId, log: bool) -> Result<V
         x: server.position.x,
         y: server.position.y,
     })?;
-    // `flatten` would copy the name of every field, for each server of each frame.
+    // Merged manually, because `#[serde(flatten)]` would copy every field name, for each server in each frame.
     let added = RecordedFields { unknown: server.unknown, silent_since_ms: server.silent_since.map(milliseconds) };
     if let (ValueTree::Fields(fields), ValueTree::Fields(added)) = (&mut view, ValueTree::of(&added)?) {
         fields.extend(added);

@@ -1,14 +1,15 @@
 //! Compares the frames of a recording with those of the run that wrote its trace, after every event.
 //!
-//! These lanes are left out, because no trace contains them:
+//! These fields are not compared, because no trace contains them:
 //!
-//! - header: the event count (a trace has other events) and the addresses; walls and links;
-//! - servers: timers, `saving`, `snapshot_bytes`, `faults`, pauses, the answers to Pre-Votes, and positions after a drag;
-//! - followers: `flow`, `in_flight` and `next_index`, which also changes with each send, without a `progress` event;
-//! - messages: `entries`, the verdicts of Pre-Vote and ReadIndex replies, all that are never received, and duplicated
-//!   ones, because a trace does not show which copy arrives.
+//! - header: the event count (a trace has different events), the addresses, the walls and the links;
+//! - servers: timers, `saving`, `snapshot_bytes`, `faults`, pauses, Pre-Vote answers, and positions of moved servers;
+//! - followers: `flow`, `in_flight`, and `next_index` (sending entries changes it without a `progress` event);
+//! - messages: `entries`, and the `verdict` of Pre-Vote and ReadIndex replies.
 //!
-//! A recording learns some other lanes late. The comparisons below skip them until then.
+//! Messages that are never received are skipped. So are duplicated ones: a trace does not show which copy arrives.
+//!
+//! Some other fields reach the trace later than they change in the run. Each is skipped until the trace has it.
 #![allow(clippy::unwrap_used)]
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -30,7 +31,7 @@ const PRE_CANDIDATE: u32 = 3;
 struct Comparison {
     seed: u64,
     now: Time,
-    /// The first difference of each lane.
+    /// For each field, the first difference found between the run and its recording.
     differences: BTreeMap<&'static str, String>,
     servers: u64,
     servers_in_full: u64,
@@ -48,7 +49,7 @@ macro_rules! same {
 /// Facts about a whole trace.
 struct Traced {
     steps: Vec<Vec<Line>>,
-    /// By message number: the number of its `send` event, and the time of its `receive`.
+    /// By message id: the number of its `send` event, and (in `receives`) the time of its `receive` event.
     sends: BTreeMap<u64, u32>,
     receives: BTreeMap<u64, Time>,
     /// The messages that the network has duplicated.
@@ -108,7 +109,8 @@ impl Comparison {
             let recorded = &recorded.frame;
             for line in &lines {
                 let Some(server) = line.fact.server().map(|id| &run.servers[id.0 as usize - 1]) else { continue };
-                // A Pre-Vote that has waited for the disk may be out of date.
+                // A Pre-Vote can leave late, after a disk write, when its sender is no longer a pre-candidate.
+                // The recording then infers the wrong role, so that server's role and votes are skipped in this term.
                 let misleads = match &line.fact {
                     TraceEvent::Send { kind: Some(kind), .. } => kind == "PreVote" && server.role != PRE_CANDIDATE,
                     _ => false,
@@ -141,14 +143,14 @@ impl Comparison {
         if on_circle {
             same!(self, run, recorded; x, y);
         }
-        // Only the restart shows which snapshot was on the disk.
+        // A trace shows which snapshot a crashed server had on disk only when that server restarts.
         if node.is_up() || run.snapshot_index == recorded.snapshot_index {
             same!(self, run, recorded; snapshot_index, tail_first, tail_count);
             if tails[0] != tails[1] {
                 self.differs("entries", &tails[0], &tails[1]);
             }
         }
-        // A trace has a vote only once it is saved, and a slow server handles that save later.
+        // A trace shows a vote only after the server has handled the end of its disk write. Skip servers that may lag.
         if run.saving > 0 || node.backlog() > 0 {
             return;
         }
@@ -176,7 +178,7 @@ impl Comparison {
             if !matches!(run.kind, 5 | 10) {
                 same!(self, run, recorded; verdict);
             }
-            // A trace does not show whether a message was held, or waited at its receiver.
+            // A trace does not show holds or queueing, so compare times only for messages received as planned.
             if self.now.0 + u64::from(run.until_arrival) == received.0 + u64::from(run.since_sent)
                 && run.since_sent >= recorded.since_sent
             {
