@@ -4,8 +4,9 @@ import init, { Playground } from './raft-engine.js';
 
 const SPEED = 0.08; // Virtual seconds per real second. At full speed, a message would arrive within two frames.
 const STAGE = 10_000; // The engine's coordinates go from 0 to 10,000.
+const WALLS_MAX = 64; // The engine's limit.
 const ROLE_COLOURS = { follower: '#dbeafe', candidate: '#e9d5ff', leader: '#fcd34d' };
-const [INK, WALL_COLOUR, MESSAGE_COLOUR] = ['#1f2937', '#dc2626', '#0d9488'];
+const [INK, LINK_COLOUR, WALL_COLOUR, MESSAGE_COLOUR] = ['#1f2937', '#cbd5e1', '#dc2626', '#0d9488'];
 
 const canvas = document.querySelector('canvas');
 const pen = canvas.getContext('2d');
@@ -14,7 +15,7 @@ const healButton = document.querySelector('#heal');
 
 // 1. Start five servers. The same seed and inputs always give the same run.
 await init();
-const cluster = new Playground({ servers: 5, seed: 1 });
+const cluster = new Playground({ version: 4, servers: 5, seed: 1 });
 const leaders = () => cluster.state_without_logs().servers.filter(({ role }) => role === 'leader');
 
 // 2. Turn the user's actions into inputs. A wall blocks all messages that would cross it.
@@ -35,18 +36,20 @@ canvas.onpointerdown = (event) => {
 canvas.onpointermove = (event) => {
   if (draggedWall) [draggedWall.bx, draggedWall.by] = stagePoint(event);
 };
+// Unlike pointerup, this also fires when the browser cancels the drag.
 canvas.onlostpointercapture = () => {
   const wall = draggedWall;
   draggedWall = null;
   const isLine = wall && Math.hypot(wall.bx - wall.ax, wall.by - wall.ay) > 300; // A tap draws no wall.
-  if (isLine) cluster.apply({ kind: 'wall', wall: ++wallCount, ...wall });
+  const hasRoom = cluster.state_without_logs().walls.length < WALLS_MAX;
+  if (isLine && hasRoom) cluster.apply({ kind: 'wall', wall: ++wallCount, ...wall });
 };
 writeButton.onclick = () => {
   for (const { id } of leaders()) cluster.apply({ kind: 'propose', server: id, value: `x=${++writeCount}` });
 };
 healButton.onclick = () => cluster.apply({ kind: 'heal' });
 
-// 3. Draw the walls, the messages and the servers.
+// 3. Draw the links, the messages, the servers and the walls.
 function drawDisc(x, y, radius, colour) {
   pen.fillStyle = colour;
   pen.beginPath();
@@ -59,10 +62,17 @@ function drawText(text, x, y) {
   pen.fillText(text, x, y);
 }
 
-function drawWall({ ax, ay, bx, by }) {
-  Object.assign(pen, { strokeStyle: WALL_COLOUR, lineWidth: 80 });
+function drawLine({ ax, ay, bx, by }, colour, width) {
+  Object.assign(pen, { strokeStyle: colour, lineWidth: width });
   pen.setLineDash([]);
   pen.stroke(new Path2D(`M ${ax} ${ay} L ${bx} ${by}`));
+}
+
+function drawWorkingLinks(a, { servers, links_cut }) {
+  for (const b of servers) {
+    const isCut = links_cut.some(({ from, to }) => from === a.id && to === b.id);
+    if (!isCut) drawLine({ ax: a.x, ay: a.y, bx: b.x, by: b.y }, LINK_COLOUR, 30);
+  }
 }
 
 function drawMessage({ from, to, sent_ms, arrives_ms }, { servers, time_ms }) {
@@ -76,7 +86,7 @@ function drawServer({ id, x, y, role, current_term, commit_index, durable_index 
   drawDisc(x, y, 1200, ROLE_COLOURS[role]);
   drawText(`S${id} ${role}`, x, y - 380);
   drawText(`term ${current_term}`, x, y + 30);
-  const [lastEntry] = cluster.entries(id, durable_index, 1);
+  const [lastEntry] = cluster.entries(id, durable_index, 1); // The last entry on its disk.
   if (!lastEntry) return;
   Object.assign(pen, { strokeStyle: INK, lineWidth: 30 });
   pen.setLineDash(lastEntry.index <= commit_index ? [] : [90, 70]);
@@ -87,19 +97,21 @@ function drawServer({ id, x, y, role, current_term, commit_index, durable_index 
 function draw(state) {
   pen.reset();
   pen.scale(canvas.width / STAGE, canvas.height / STAGE);
-  Object.assign(pen, { font: '340px system-ui', textAlign: 'center', textBaseline: 'middle' });
-  for (const wall of state.walls) drawWall(wall);
-  if (draggedWall) drawWall(draggedWall);
+  Object.assign(pen, { font: '310px system-ui', textAlign: 'center', textBaseline: 'middle' });
+  for (const server of state.servers) drawWorkingLinks(server, state);
   for (const message of state.messages_in_flight) drawMessage(message, state);
   for (const server of state.servers) drawServer(server);
+  for (const wall of state.walls) drawLine(wall, WALL_COLOUR, 60);
+  if (draggedWall) drawLine(draggedWall, WALL_COLOUR, 60);
   writeButton.disabled = leaders().length === 0;
   healButton.disabled = state.walls.length === 0;
 }
 
 // 4. In each animation frame, let some virtual time pass, and draw the result.
-let previousMs = await new Promise(requestAnimationFrame);
+let previousMs = null;
 requestAnimationFrame(function animate(nowMs) {
-  const elapsedMs = Math.min(nowMs - previousMs, 100); // A hidden tab gets no frames, and does not catch up.
+  // A hidden tab gets no frames. The limit keeps it from catching up when it returns.
+  const elapsedMs = Math.min(nowMs - (previousMs ?? nowMs), 100);
   previousMs = nowMs;
   cluster.advance(elapsedMs * 1000 * SPEED);
   draw(cluster.state_without_logs());

@@ -81,7 +81,7 @@ const fn majority(servers: &[ServerId]) -> usize {
     servers.len() / 2 + 1
 }
 
-/// A count within one set of voters, and the number needed for a majority.
+/// The number of voters that were counted, such as those that granted a vote, and the number needed for a majority.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub struct Majority {

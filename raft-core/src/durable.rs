@@ -104,6 +104,9 @@ impl Durable {
     /// [`check`](Self::check), start a server or be serialized. Store each save with its number, because some gaps show
     /// only in the numbers. If your format has no numbers, use [`SaveNumber::ZERO`].
     ///
+    /// A server's numbers restart at 1, which can hide the loss of a save next to a restart. To find that gap
+    /// too, store saves with numbers of your own that continue across restarts.
+    ///
     /// ```
     /// use raft_core::{Durable, Entries, Entry, LogWrite, Index, Payload, Save, SaveNumber, Term};
     /// let log = [Entry::noop(Term(1)), Entry::noop(Term(1))].into_iter().collect();
@@ -123,6 +126,13 @@ impl Durable {
             self.apply(save);
         }
         self.log.replay = Replay { last_save: save.number, gap };
+    }
+
+    /// Sets the number of the last save that this state contains, so that [`write`](Self::write) can check the next one.
+    ///
+    /// The serialized form has no such number. Store it beside a whole `Durable`, and call this after reading both.
+    pub fn resume_after(&mut self, last_save: SaveNumber) {
+        self.log.replay.last_save = last_save;
     }
 
     fn gap_before(&self, save: &Save) -> Option<Gap> {
@@ -192,7 +202,7 @@ impl fmt::Display for Gap {
                 write!(f, "save {found} follows save {after}; expected {}, or 1 after a restart", after.next())
             }
             Self::Entries { from, last_index } => {
-                write!(f, "the next one writes from index {from}; expected at most {}", last_index.next())
+                write!(f, "a later save writes from index {from}; expected at most {}", last_index.next())
             }
         }
     }

@@ -123,6 +123,9 @@ impl fmt::Display for StepDown {
 impl fmt::Display for VoteRefusal {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
+            Self::OlderTerm { candidate_term, current_term } if candidate_term == current_term => {
+                write!(f, "term {current_term} has already begun")
+            }
             Self::OlderTerm { candidate_term, current_term } => {
                 write!(f, "its term {candidate_term} is older than {current_term}")
             }
@@ -142,6 +145,9 @@ impl fmt::Display for VoteRefusal {
 impl fmt::Display for Ignored {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
+            Self::OlderTerm { reply_term, current_term } if reply_term == current_term => {
+                write!(f, "term {current_term} has already begun")
+            }
             Self::OlderTerm { reply_term, current_term } => {
                 write!(f, "its term {reply_term} is older than {current_term}")
             }

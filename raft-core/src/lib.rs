@@ -279,7 +279,7 @@
 //!
 //! ## What the caller must guarantee
 //!
-//! A server cannot check these conditions:
+//! A server cannot check that you follow the rules for [storage](#storage) and [restarts](#restarts), nor these:
 //!
 //! - **The same initial configuration.** Pass all of a cluster's first servers the same [`Configuration`] at every
 //!   start, even after membership changes. Different ones can elect two leaders.
@@ -292,7 +292,8 @@
 //!   service also keeps its newest compacted entries: up to 5,000 entries or 16 MiB. On a small device, lower
 //!   [`Limits::tail_entries`] and [`Limits::tail_bytes_max`].
 //!
-//! [`Options::check_for_service`] rejects timeouts that are valid but would make the cluster unstable.
+//! Call [`Options::check_for_service`] before you start. It rejects timeouts that would make the cluster unstable, most
+//! of which [`Server::start_service`] accepts.
 //!
 //! ## Storage
 //!
@@ -301,15 +302,17 @@
 //! - A message never waits for a save that you have already reported. Save numbers begin at 1 after each start.
 //! - Only messages wait for saves. Execute [`Effect::Apply`] and [`Effect::Restore`] at once, and answer the clients.
 //! - **A save with a snapshot does not repeat the entries after it.** To shorten your file of saves, apply each save to
-//!   a [`Durable`] with [`Durable::write`]. Write that whole `Durable` to a new file, sync that, rename it over the old
-//!   one and sync the directory.
+//!   a [`Durable`] with [`Durable::write`]. Write that whole `Durable` and the last save's number to a new file. Sync
+//!   that, rename it over the old one and sync the directory.
 //! - If a write or sync fails, stop the server without reporting the save.
 //!
 //! ## Restarts
 //!
-//! - Replay the saves with [`Durable::write`]. Before starting, cut off an incomplete last record and sync the file.
-//! - Never skip a damaged record. [`Durable::write`] detects a skipped save as a [`Gap`], and the server does not
-//!   start. Missing saves from just before a restart are detected only if they leave a gap in the entries.
+//! - Cut off an incomplete last record, and sync the file. Then replay the saves with [`Durable::write`].
+//! - If the file begins with a serialized [`Durable`], first pass its last save's number to [`Durable::resume_after`].
+//! - Never skip a damaged record. [`Durable::write`] reports a missing save as a [`Gap`], and the server does not start.
+//!   Save numbers restart at 1, so a loss next to a restart can go unnoticed. To detect that too, store the saves with
+//!   your own numbers, which continue across restarts.
 //! - Restore the state machine from [`Durable::snapshot`]. All later committed entries are applied again. A state
 //!   machine with its own storage saves its last applied index and skips the entries up to it.
 //! - A server that lost its disk has lost its vote too. Replace it by a server with a new id, in a membership change.
@@ -340,6 +343,7 @@
 //!    change is abandoned after ten slow catch-up rounds, or ten of the longest election timeouts without progress.
 //!    [`Server::abandon_catch_up`] abandons a change sooner. The new server stays a learner.
 //! 4. Stop a removed server yourself once the change is applied. It may never receive the entry that removes it.
+//!    A removed leader must first send its pending messages, because one of them transfers its leadership.
 // The functions that every entry passes through are `inline(always)`, because a call costs as much as some of their
 // bodies. The benchmark `instructions` in tests/bench measures the gain. WebAssembly is exempt, to stay small.
 #![no_std]
@@ -349,6 +353,11 @@
 compile_error!("raft-core needs `alloc::sync::Arc`, but this target has no atomic compare-and-swap");
 
 extern crate alloc;
+
+// The documentation of `Server` lists methods in the order of their modules, so the entry points come first.
+mod step;
+
+mod server;
 
 #[cfg(feature = "serde")]
 mod byte_string;
@@ -378,10 +387,8 @@ mod read_queues;
 mod reads;
 mod replication;
 mod rule;
-mod server;
 mod snapshots;
 mod start_state;
-mod step;
 mod tail;
 mod transfer;
 mod types;

@@ -13,6 +13,8 @@ impl Server {
     /// `commit` is the number of voters needed to commit an entry or confirm leadership, and `election` the number
     /// needed to elect a leader. The old voters of joint consensus are not counted. Warning: this is unsafe unless
     /// every election quorum overlaps every commit quorum and every other election quorum.
+    ///
+    /// It needs the feature `quorum-sizes`.
     #[must_use]
     pub const fn with_quorum_sizes(mut self, commit: core::num::NonZeroU8, election: core::num::NonZeroU8) -> Self {
         self.quorum_sizes.0 = Some([commit, election]);

@@ -28,7 +28,7 @@ macro_rules! rules {
         }
 
         impl Rule {
-            /// All rules, in the paper's order.
+            /// All rules, grouped by topic: elections, replication, membership, snapshots and reads.
             pub const ALL: &'static [Self] = &[$(Self::$rule,)*];
 
             /// The rule's name in the simulator's scenario files and on its command line.

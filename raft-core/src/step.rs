@@ -118,6 +118,7 @@ impl Server {
     }
 
     /// Disables exactly these rules, for teaching and tests. Call it directly after [`start`](Self::start).
+    /// It needs the feature `rule-switches`.
     #[cfg(feature = "rule-switches")]
     #[must_use]
     pub fn with_disabled_rules(mut self, rules: crate::RuleSet) -> Self {

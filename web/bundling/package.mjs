@@ -77,7 +77,7 @@ For other bundlers, import the self-contained \`raft-playground/iife\`. Without 
 | \`raft-playground.late.iife.js\`, \`raft-playground.zh-Hans.iife.js\` | further features and Chinese; the classic script loads them from its folder on demand |
 | \`raft-playground/engine\` | the simulator without a user interface, for browsers and Node.js; \`minimal.js\` is an example, and \`raft-engine.d.ts\` documents it |
 | \`raft-playground/widget\` | module for anywidget |
-| \`raft-playground/markdown-it\`, \`raft-playground/remark\`, \`raft-playground/marp\` | plugins that turn a fenced \`raft\` block into a figure, for VitePress, MDX and Marp; see \`manual/notes.html\` |
+| \`raft-playground/markdown-it\`, \`raft-playground/remark\`, \`raft-playground/marp\` | plugins that turn a fenced \`raft\` block into a figure, for VitePress, MDX and Marp; see \`manual/docs/notes.html\` |
 | \`raft-playground/render\` | \`render(text)\` returns a block's HTML and SVG, without a browser |
 | \`embed.html\` | page for frames |
 | \`raft-playground/figure/iife\`, \`raft-playground/figure/widget\`, \`figure.html\` | \`<raft-figure>\` as a classic script, for anywidget, and for frames |

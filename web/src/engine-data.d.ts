@@ -134,7 +134,7 @@ export type Tally = {
 };
 
 // prettier-ignore
-/** A count within one set of voters, and the number needed for a majority. */
+/** The number of voters that were counted, such as those that granted a vote, and the number needed for a majority. */
 export type Majority = {
   /** The number counted. */
   readonly have: number;
@@ -390,7 +390,7 @@ export type MessageContent = {
 };
 
 // prettier-ignore
-/** A message with its status and its reception. In a recording, the status can be unknown. */
+/** A message, its delivery status, and how its receiver handled it. In a recorded trace, the status can be unknown. */
 export type MessageReading = {
   readonly name: string;
   readonly from: number;
@@ -403,7 +403,7 @@ export type MessageReading = {
 };
 
 // prettier-ignore
-/** The receiver's handling of a message. `before` and `after` have only the log entries near the index in the message. */
+/** How the receiver handled a message. `before` and `after` are its states, with only a short excerpt of its log. */
 export type Reception = {
   readonly at_us: number;
   readonly before: ServerState | null;
@@ -418,9 +418,9 @@ export type Reception = {
 // prettier-ignore
 /** Facts about a server's log that the simulator knows, even if the server does not. */
 export type LogFacts = {
-  /** Up to this index, its entries are committed in the cluster. */
+  /** Up to this index, the server's entries are committed in the cluster. */
   readonly committed_up_to: number;
-  /** The entries that it has recently deleted because they conflicted with a leader's. */
+  /** The entries that the server has recently deleted because they conflicted with a leader's. */
   readonly lost: readonly EntryState[];
 };
 
@@ -1669,7 +1669,7 @@ export type QuizQuestion = {
 };
 
 // prettier-ignore
-/** The terms that lead to the typed logs, the terms that follow, and a run that plays both. */
+/** How the logs that the user typed can arise (`history`), what can follow (`future`), and a run that shows both. */
 export type PlayedRows = {
   readonly history: readonly TermStep[];
   readonly future: readonly TermStep[];

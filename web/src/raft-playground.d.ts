@@ -528,7 +528,7 @@ export interface TimedInput {
 /**
  * An external action on the simulation. Servers are numbered from 1.
  *
- * An input that would change nothing is rejected with an `InputError`, and has no effect.
+ * An input that would change nothing is rejected with an error, and has no effect.
  */
 export type Input =
   /** Crashes a running server. Unsaved state is lost, as is everything that was waiting for a save. */
@@ -835,15 +835,15 @@ export interface ClusterState {
 export interface ServerState {
   id: number;
   up: boolean;
-  /** Whether it is frozen. Its inputs are queued until it resumes. */
+  /** Whether the server is frozen. Its messages and other events are queued until it resumes. */
   paused: boolean;
-  /** The processing delay per event; 0 is normal. */
+  /** The extra time that the server takes to process each event; 0 unless it was slowed down. */
   step_ms: number;
-  /** The number of queued inputs. */
+  /** The number of messages and other events that wait because the server is paused or slow. */
   backlog: number;
   /** The local clock: its rate in microseconds per second, and its current time. */
   clock: { rate_ppm: number; shows_ms: number };
-  /** The duration of saves, and whether they are reported before they are durable. */
+  /** How long a disk write takes, and whether the disk acknowledges writes before they are durable (`lies`). */
   disk: { ms_min: number; ms_max: number; lies: boolean };
   role: Role;
   current_term: number;
@@ -885,7 +885,7 @@ export interface Members {
   /** The old voters, in joint consensus (P§6). */
   old_voters: number[] | null;
   learners: number[];
-  /** Whether joint consensus ends only on request. */
+  /** Whether the cluster stays in joint consensus until it is asked to leave, instead of leaving automatically. */
   stays_joint: boolean;
 }
 
@@ -898,11 +898,11 @@ export interface MessageState {
   term: number;
   sent_ms: number;
   arrives_ms: number;
-  /** Whether it is held until a `release` input. */
+  /** Whether a `hold` input has stopped the message. It then waits for a `release` input. */
   held: boolean;
   /**
-   * Its fields under the paper's names, such as `prevLogIndex`. `entries` is a list of log entries. A recording has
-   * only the fields that it recorded.
+   * The message's fields, named as in the Raft paper, such as `prevLogIndex`. `entries` is a list of log entries.
+   * A message from a recorded trace has only the fields that the trace contains.
    */
   fields?: Record<string, unknown> | null;
 }
@@ -912,9 +912,9 @@ export interface Violation {
   property: string;
   section: string;
   time_ms: number;
-  /** A description in English, in the wording of the first release. */
+  /** A description in English. Its wording stays as in the first release. */
   text: string;
-  /** The same as data, such as `{ kind: 'two_leaders', first: 1, second: 3, term: 2 }`. Later versions can add kinds. */
+  /** The violation as data, such as `{ kind: 'two_leaders', first: 1, second: 3, term: 2 }`. More kinds may be added. */
   details?: { kind: string; [field: string]: string | number } | null;
   servers: number[];
   indexes: number[];

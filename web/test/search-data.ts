@@ -18,13 +18,13 @@ export type Comparisons = [
 // The rest of this file is generated from the Rust sources by tests/tests/typescript.rs.
 
 // prettier-ignore
-/** The result of an epoch. */
+/** The result of an epoch, which is one batch of random runs. */
 export type EpochView = {
   readonly number: number;
   readonly strategy: string;
   readonly runs: number;
   readonly actions: number;
-  /** The number of distinct states. Only the coverage strategy counts them. */
+  /** The number of distinct states reached. Counted only if `strategy` is the coverage-guided one. */
   readonly states: number;
   readonly found: readonly ({ readonly run: number; readonly property: string | null; readonly steps: number })[];
 };
@@ -33,7 +33,7 @@ export type EpochView = {
 /** A shrunk counterexample that the page can play. */
 export type StoryView = {
   readonly property: string | null;
-  /** The run, as bytes for a link. */
+  /** The run as an encoded scenario, for a Playground URL. */
   readonly bytes: readonly number[];
   readonly title: string;
   readonly description: Story['description'];
@@ -47,13 +47,13 @@ export type StoryView = {
 // prettier-ignore
 /** The progress of an exhaustive search. */
 export type ProgressView = {
-  /** The number of steps up to which all runs were checked. */
+  /** All runs of up to this many steps have been checked. */
   readonly depth: number;
   /** The number of states visited, including repeated visits. */
   readonly all: number;
   /** The number of distinct states. */
   readonly unique: number;
-  /** The number of expanded states at `depth`, and the number of all states at that depth. */
+  /** Progress towards the next depth: how many states at `depth` have been expanded, and how many there are in all. */
   readonly beyond: readonly [number, number];
   readonly bytes: number;
   /** The reason why the search ended; null while it can continue. */
@@ -63,7 +63,7 @@ export type ProgressView = {
 };
 
 // prettier-ignore
-/** The `refusal` of an invalid search request. */
+/** The `refusal` property of the error for an invalid search request. It says what is wrong. */
 export type RequestRefusal =
   | { readonly kind: 'invalid'; readonly field: string; readonly found: string; readonly expected: string }
   | { readonly kind: 'invalid_goal'; readonly found: string; readonly at: number | null; readonly expected: string };

@@ -127,3 +127,29 @@ for (const { name, drag, options } of DEVICES) {
     });
   });
 }
+
+test('the minimal page draws only working links, and ignores walls beyond the limit', async ({ page }) => {
+  const errors: string[] = [];
+  page.on('pageerror', (error) => errors.push(error.message));
+  await page.addInitScript(installControls);
+  await page.goto('minimal.html');
+  const isPaintedBetween = async (a: Point, b: Point): Promise<boolean> => {
+    await runOneSecond(page);
+    return page.evaluate(
+      // This square on the link is clear of discs, walls and other links.
+      ([x, y]) =>
+        document
+          .querySelector('canvas')
+          ?.getContext('2d')
+          ?.getImageData(x - 5, y - 5, 10, 10)
+          .data.some(Boolean) ?? false,
+      [(0.35 * a.x + 0.65 * b.x) / 10, (0.35 * a.y + 0.65 * b.y) / 10] as const,
+    );
+  };
+  const [first, second] = (await runOneSecond(page)) as [Painted, Painted];
+  expect(await isPaintedBetween(first, second)).toBe(true);
+  const line = await lineBefore(page, first);
+  for (let wall = 0; wall < 65; wall += 1) await dragByMouse(page, line);
+  expect(await isPaintedBetween(first, second)).toBe(false);
+  expect(errors).toEqual([]);
+});

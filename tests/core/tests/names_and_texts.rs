@@ -305,3 +305,11 @@ fn a_disk_that_does_not_fit_together_says_why() {
     let from_the_future = EntryId::new(1, 4);
     assert!(start(disk(Some(from_the_future), from_the_future)).unwrap_err().to_string().contains("term 4"));
 }
+
+#[test]
+fn a_pre_vote_for_the_current_term_is_not_called_older() {
+    let (term, current_term) = (raft_core::Term(5), raft_core::Term(5));
+    let refusal = raft_core::VoteRefusal::OlderTerm { candidate_term: term, current_term };
+    let ignored = raft_core::Ignored::OlderTerm { reply_term: term, current_term };
+    assert_eq!([refusal.to_string(), ignored.to_string()], ["term 5 has already begun"; 2]);
+}

@@ -69,7 +69,7 @@ fn without_numbers_a_gap_in_the_entries_is_found_and_nothing_is_appended_after_i
     saves.remove(first_entry);
     let disk = replay(&saves);
     assert!(disk.log.is_empty());
-    let error = "a save is missing or out of order: the next one writes from index 2; expected at most 1";
+    let error = "a save is missing or out of order: a later save writes from index 2; expected at most 1";
     assert_eq!(start(disk).unwrap_err(), error);
 }
 
@@ -101,4 +101,19 @@ fn a_copy_of_a_running_servers_log_accepts_any_next_save() {
     let mut copy = Durable { log: start(disk.clone()).unwrap().log().clone(), ..disk };
     copy.write(&Save { number: SaveNumber(100), ..saves.last().unwrap().clone() });
     assert_eq!(copy.check(), Ok(()));
+}
+
+#[test]
+fn a_skipped_save_directly_after_a_serialized_state_is_found_by_its_number() {
+    let (saves, _) = recorded_saves();
+    for position in 1..saves.len() - 1 {
+        let stored = serde_json::to_string(&replay(&saves[..position])).unwrap();
+        let resumed_with = |next: &Save| {
+            let mut disk: Durable = serde_json::from_str(&stored).unwrap();
+            disk.resume_after(saves[position - 1].number);
+            disk.write(next);
+            disk.check().is_ok()
+        };
+        assert_eq!([&saves[position], &saves[position + 1]].map(resumed_with), [true, false], "at {position}");
+    }
 }

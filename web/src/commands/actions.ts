@@ -52,6 +52,7 @@ const each = (would: (server: ServerItem) => boolean, kind: 'crash' | 'restart' 
 
 const isUp = (server: ServerItem): boolean => server.up;
 const isDown = (server: ServerItem): boolean => !server.up;
+const isLearner = (server: ServerItem): boolean => server.membership === 'learner';
 const hasNews = (server: ServerItem): boolean => server.up && server.lastApplied > server.snapshotIndex;
 const hasTimer = (server: ServerItem): boolean => server.up && server.role !== 'leader';
 /** From whom to whom the leadership would go: from the leader that the chosen server follows. Or why it cannot. */
@@ -105,7 +106,7 @@ function membersWith(ui: UiController, membership: Membership): { voters: number
 
 /** The page's runs have scenario version 1, in which a crashed learner with the whole log counts as caught up. */
 function promotionRefusal(ui: UiController): string | null {
-  const crashed = ui.targets.filter((server) => server.membership === 'learner' && isDown(server));
+  const crashed = ui.targets.filter((server) => isLearner(server) && isDown(server));
   return crashed.length > 0 ? REFUSALS.learnerDown(serverNames(crashed.map((server) => server.id))) : null;
 }
 
@@ -115,6 +116,7 @@ function memberAction(id: 'join' | 'learn' | 'leave', membership: Membership, ke
     id,
     group: 'members',
     ...(id === 'learn' ? { label: (ui) => (ui.targets.length > 1 ? REFUSALS.learnMany : ACTION_NAMES.learn) } : {}),
+    ...(id === 'join' ? { label: (ui) => (ui.targets.some(isLearner) ? REFUSALS.promote(ui.targets.length > 1) : ACTION_NAMES.join) } : {}),
     keys: [key],
     refusal: (ui) =>
       forTargets((server) => server.membership !== membership, (names, many) => REFUSALS.memberAlready[id](names, many))(ui) ??

@@ -60,7 +60,7 @@ pub(crate) fn is_zero<T: Copy + Into<u64>>(number: &T) -> bool {
 
 /// An external action on the simulation. Servers are numbered from 1.
 ///
-/// An input that would change nothing is rejected with an [`InputError`](crate::InputError), and has no effect.
+/// An input that would change nothing is rejected with an error, and has no effect.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 #[serde(tag = "kind", rename_all = "snake_case", try_from = "ValueTree")]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(!try_from, deny_unknown_fields))]

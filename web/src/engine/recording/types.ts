@@ -163,10 +163,10 @@ export type RecordedServer = {
 export type RecordedViolation = {
   readonly id: Property;
   readonly event: number;
-  /** null outside the viewable part of the trace. */
+  /** null if the event was not kept for playback. Only part of a long trace is. */
   readonly moment: Moment | null;
   readonly source: Source;
-  /** Set if a gap in the trace may have caused the violation. */
+  /** Set if the violation may be a false alarm, because the trace lacks some information. */
   readonly doubt: Gap | null;
   readonly cause: Cause | null;
   readonly risk: Risk | null;
@@ -177,9 +177,9 @@ export type RecordedViolation = {
 export type Cause = {
   readonly server: number;
   readonly time_us: number;
-  /** The sentence in English. */
+  /** A description of the step, in English. */
   readonly text: string;
-  /** This and `source` are null outside the viewable part of the trace. */
+  /** `moment` and `source` are null if the event was not kept for playback. Only part of a long trace is. */
   readonly moment: Moment | null;
   readonly source: Source | null;
 } & (DepartureKind);
@@ -191,6 +191,6 @@ export type Verdict = {
   readonly gaps: readonly Gap[];
   readonly id: Property;
   readonly conclusion: Conclusion;
-  /** The name in English. */
+  /** The property's name, in English. */
   readonly property: string;
 };

@@ -61,6 +61,7 @@ export const REFUSALS = spoken('refusals', {
   pause: 'Pause',
   leavePresenting: 'Leave',
   learnMany: 'Make them learners',
+  promote: (many: boolean): string => (many ? 'Make them voters' : 'Make it a voter'),
   /** The key without a sign. */
   space: 'Space',
   ended: 'A property is violated and time has stopped: play on, go back, or reset.',

@@ -58,6 +58,7 @@ export const refusals: Catalogue['refusals'] = {
   pause: '暂停',
   leavePresenting: '退出',
   learnMany: '设为学习者',
+  promote: () => '设为投票成员',
   space: '空格',
   ended: '有一条性质被破坏，时间已停止：请继续播放、后退或重置。',
   chooseServer: '请先选择一台服务器。',

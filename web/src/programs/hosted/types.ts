@@ -282,7 +282,7 @@ export type Outcome = {
   /** The number of inputs that had an effect. */
   readonly took_effect: number;
   readonly failure: Failure | null;
-  /** The settings for a further search that ignores this kind of failure, if that is possible. */
+  /** Settings for another search that ignores this kind of failure. Null if there is no failure that can be ignored. */
   readonly onward: SearchSettings | null;
 };
 

@@ -106,20 +106,20 @@ export type StageOutline = {
   readonly name: string;
   /** The names of its scripted tests. */
   readonly situations: readonly string[];
-  /** The number of its random schedules. */
+  /** The number of its random tests. */
   readonly schedules: number;
 };
 
 // prettier-ignore
 /** The run of one test. */
 export type TestRun = {
-  /** The page replays the run from this and `schedule`. */
+  /** The cluster's settings. With `schedule`, they let the page replay the run. */
   readonly cluster: Cluster;
   readonly schedule: Schedule;
-  /** The measured election timeout. */
+  /** The election timeout of the user's code, as measured. */
   readonly timeout_us: number;
-  /** Its cause also has a `text` in English, and its violation also has `details`. */
+  /** The failure, or null. It has two extra fields: `cause.text` in English, and `symptom.violation.details`. */
   readonly failure: Failure | null;
-  /** The places in the code to mark for a failure: its cause, if one is known, and then the failure itself. */
+  /** The source lines to highlight for a failure: first its cause, if known, then the failure itself. */
   readonly marks: readonly Mark[];
 };
