@@ -6,6 +6,7 @@
 mod availability;
 mod commitment;
 mod elections;
+mod forwarded_reads;
 mod leadership;
 mod limits;
 mod lost_entries;
