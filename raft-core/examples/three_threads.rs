@@ -19,8 +19,9 @@ const IDS: [ServerId; 3] = [ServerId(1), ServerId(2), ServerId(3)];
 const DISK_JOBS_MAX: usize = 1_000;
 
 /// Replays a server's file, which has one line per save. A line's fields are the term, the vote, the first changed
-/// index, the term of the new entries, and their commands. Zero means no vote or no change, and an empty command is a
-/// no-op. A real format also needs checksums, save numbers and snapshots: see "Building a service" in `lib.rs`.
+/// index, the term of the new entries, and their commands. A vote of zero means no vote, and an index of zero means
+/// that the log is unchanged. An empty command is a no-op. A real format also needs checksums, save numbers and
+/// snapshots: see "Building a service" in `lib.rs`.
 fn open(path: &str) -> Result<(File, Durable), Failure> {
     let mut file = OpenOptions::new().read(true).append(true).create(true).open(path)?;
     let (mut bytes, mut durable) = (Vec::new(), Durable::default());
@@ -97,8 +98,8 @@ fn send(network: &[Sender<Input>], message: Message) -> Result<(), Failure> {
     Ok(network[message.to.0 as usize - 1].send(Input::Receive(message))?)
 }
 
-/// Sent to the client for each applied entry. The fields are the server, whether the entry is that server's own no-op
-/// as leader, and all commands applied so far.
+/// Sent to the client for each applied entry. The fields are the server, a flag, and all commands applied so far. The
+/// flag is true if the server is the leader and the entry is the no-op of its current term.
 struct Report(ServerId, bool, Vec<String>);
 
 struct Node {
@@ -115,7 +116,7 @@ impl Node {
         let (began, mut effects) = (Instant::now(), Effects::new());
         let now = || Time(began.elapsed().as_micros() as u64);
         loop {
-            // A due timer goes first, so that a full inbox cannot delay it.
+            // Handle an expired timer before reading the inbox, so that a full inbox cannot delay the timer.
             let idle = Duration::from_micros(self.server.next_wake_up().since(now()));
             let input = if idle.is_zero() { Input::WakeUp } else { inbox.recv_timeout(idle).unwrap_or(Input::WakeUp) };
             // A former leader rejects proposals. The client sends them again to the next leader.
@@ -180,8 +181,9 @@ fn main() -> Result<(), Failure> {
         let mut node = Node { server, disk, applied: Vec::new(), network: network.clone(), client: client.clone() };
         std::thread::spawn(move || node.run(&inbox).or_else(|failure| node.client.send(Err(failure))));
     }
-    // This thread is the client. Its command numbers continue after the `before` commands that the first leader has
-    // applied. It sends each new leader the commands that this leader has not applied.
+    // This thread is the client. `before` is the number of commands from earlier runs, as reported by this run's first
+    // leader. New commands are numbered from `before + 1`. The client sends each new leader the commands that this
+    // leader has not applied.
     let (mut before, mut states) = (None, IDS.map(|_| Vec::new()));
     while before.is_none_or(|before| states.iter().any(|state| state.len() < before + puts.len())) {
         let Report(server, leads, applied) = reports.recv()??;

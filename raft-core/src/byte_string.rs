@@ -1,4 +1,5 @@
-//! Serializes bytes as a byte string. Text formats get a list of numbers instead. Both forms deserialize.
+//! Serializes bytes as a byte string in binary formats, and as a list of numbers in text formats. Deserialization
+//! accepts both forms.
 
 use alloc::vec::Vec;
 use core::fmt;
@@ -12,7 +13,8 @@ pub(crate) fn serialize<S: Serializer>(bytes: &[u8], serializer: S) -> Result<S:
 }
 
 pub(crate) fn deserialize<'de, D: Deserializer<'de>, T: From<Vec<u8>>>(deserializer: D) -> Result<T, D::Error> {
-    // Accept both forms: within a tagged enum, serde reports even a binary format as human-readable.
+    // Within a tagged enum, serde reports even a binary format as human-readable. So the human-readable case must
+    // accept a byte string as well as a list of numbers.
     let bytes = if deserializer.is_human_readable() {
         deserializer.deserialize_any(BytesVisitor)
     } else {

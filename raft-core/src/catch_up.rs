@@ -1,9 +1,11 @@
 //! New voters catch up as learners before they count towards a quorum (D§4.2.1).
 //!
 //! Each catch-up round replicates the entries that the leader had when the round began. A learner has caught up when a
-//! round takes less than the shortest election timeout. A crashed learner can have the whole log too, so each learner
-//! must also reply after the change was requested. That reply acknowledges the entry that adds the learners or, if all
-//! were members already, a new heartbeat.
+//! round takes less than the shortest election timeout.
+//!
+//! A learner that has the whole log may have crashed since, so each learner must also reply after the change was
+//! requested. If the change adds learners, each must acknowledge the entry that adds them. Otherwise the leader sends a
+//! new heartbeat, and each learner must reply to that heartbeat.
 
 use alloc::vec::Vec;
 
@@ -26,8 +28,8 @@ impl Server {
         self.leading_mut().and_then(|leading| leading.catching_up.take()).is_some()
     }
 
-    /// Adds those `learners` that are not members yet, and starts the first catch-up round of every learner. The change
-    /// to the configuration `to` begins once all have caught up.
+    /// Adds to the configuration any of `learners` that are not members yet, and starts each learner's first catch-up
+    /// round. The change to the configuration `to` begins once all `learners` have caught up.
     pub(crate) fn start_catch_up(
         &mut self,
         now: Time,
@@ -74,8 +76,9 @@ impl Server {
         }
     }
 
-    /// Ends a learner's catch-up round if it is complete. After a fast round the learner has caught up. After a slow
-    /// one it starts another round, or the change is abandoned at `ROUNDS_MAX`.
+    /// Ends a learner's catch-up round if it is complete. The learner has caught up if the round took less than the
+    /// shortest election timeout. Otherwise another round starts or, after `ROUNDS_MAX` rounds, the change is
+    /// abandoned.
     fn check_catch_up_round(&mut self, now: Time, learner: ServerId, effects: &mut Effects) {
         let (timeout_us, last_index) = (self.options.election_timeout_us_min, self.log.last_index());
         let Some(leading) = self.leading_mut() else { return };
@@ -103,8 +106,8 @@ impl Server {
         }
     }
 
-    /// Begins the membership change whose learners have all caught up. If some have not replied within the shortest
-    /// election timeout, those must catch up again first.
+    /// Begins the membership change, now that all its learners have caught up. If a learner's last reply is as old as
+    /// the shortest election timeout, that learner must first catch up again.
     pub(crate) fn finish_catch_up(&mut self, now: Time, effects: &mut Effects) {
         let Some(CatchingUp { to, stays_joint, .. }) = self.leading_mut().and_then(|it| it.catching_up.take()) else {
             return;

@@ -9,8 +9,9 @@ use crate::{Index, ServerId};
 
 /// The members of a cluster: its voters and learners (P§6, D§4).
 ///
-/// A change of more than one voter uses joint consensus, C_old,new: a quorum needs a majority of the old voters and one
-/// of the new (P§6). Learners receive the log but are in no quorum. They are the paper's non-voting members (D§4.2.1).
+/// A change of more than one voter uses joint consensus, C_old,new (P§6). A quorum then needs a majority of the old
+/// voters and a majority of the new voters. Learners receive the log but are in no quorum. They are the paper's
+/// non-voting members (D§4.2.1).
 ///
 /// Invariants: each list is sorted and has no duplicates. No server is in both `voters` and `learners`, but an old
 /// voter may be in `learners`. A joint configuration has at least one new voter.
@@ -99,7 +100,8 @@ impl Majority {
     }
 }
 
-/// A count of voters towards a quorum. Joint consensus needs a majority of the new voters and one of the old.
+/// A count of voters towards a quorum. Joint consensus needs a majority of the new voters and a majority of the old
+/// voters.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub struct Tally {
@@ -275,7 +277,8 @@ pub(crate) fn reached_by(servers: &[ServerId], count: usize, reached: &impl Fn(S
     }
 }
 
-/// Fills `largest`, initially all zeros, with the servers' largest `reached` values. Returns the smallest one kept.
+/// Fills `largest` with the servers' largest `reached` values in descending order, and returns its last element.
+/// `largest` must be all zeros at the call.
 #[inline]
 fn reached_by_in(largest: &mut [u64], servers: &[ServerId], reached: &impl Fn(ServerId) -> u64) -> u64 {
     for &server in servers {
@@ -349,7 +352,8 @@ impl Configurations {
         self.in_log.len() < before
     }
 
-    /// Makes the configuration at `upto` the base, because a snapshot now covers that index.
+    /// Removes the configurations up to `upto`, which a snapshot now covers. The configuration in force at `upto`
+    /// becomes `base`.
     pub(crate) fn compact(&mut self, upto: Index) {
         self.base = self.at(upto).1.clone();
         self.in_log.retain(|&(at, _)| at > upto);
@@ -426,7 +430,7 @@ mod tests {
         Configuration::of_voters((1..=voters).map(ServerId)).unwrap()
     }
 
-    /// The servers whose bits are set. The lowest bit is S1.
+    /// Converts a bit set to server ids: bit 0 stands for server 1, bit 1 for server 2, and so on.
     fn set(bits: u32) -> Vec<ServerId> {
         (0..32).filter(|bit| bits >> bit & 1 == 1).map(|bit| ServerId(bit + 1)).collect()
     }
@@ -473,7 +477,8 @@ mod tests {
             for servers in 0..1_u32 << (2 * VOTERS_MAX) {
                 let expected = majority_of(old, servers) && majority_of(new, servers);
                 assert_eq!(is_quorum(&configuration, servers), expected, "{old:b} to {new:b}: {servers:b}");
-                // The servers outside a joint quorum form no old or new majority, so it overlaps all of those.
+                // The servers outside a joint quorum are a majority of neither the old nor the new voters. So the
+                // quorum overlaps every old majority and every new majority.
                 if expected {
                     assert!(!majority_of(old, !servers) && !majority_of(new, !servers));
                 }
@@ -486,7 +491,8 @@ mod tests {
         for (old, new) in halves() {
             let configuration = joint(old, new);
             let servers = (old | new).count_ones();
-            // Each server reaches one of three values, or one of two in larger clusters, to keep the test fast.
+            // Try every way to give each server a value from 0 to 2. With over seven servers, or under Miri, use only 0
+            // and 1, to keep the test fast.
             let positions: u64 = if servers <= 7 && !cfg!(miri) { 3 } else { 2 };
             for code in 0..positions.pow(servers) {
                 let reached = |id: ServerId| code / positions.pow(id.0 - 1) % positions;

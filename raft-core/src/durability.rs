@@ -2,7 +2,7 @@
 //!
 //! A save is a numbered disk write, and the caller reports its completion with `Input::Saved`. A leader counts itself
 //! towards a commit only for entries that were reported as durable. If entries are replaced while their save is
-//! running, its completion does not make the replacements count as durable.
+//! running, the replacements count as durable only after their own save.
 
 use crate::effect::LogWrite;
 use crate::event::NewConfiguration;
@@ -70,7 +70,8 @@ impl Server {
         if !skips_check {
             self.log.compact(last_included);
             if !has_last_included {
-                // The log was discarded, so saves that are still running must not count beyond `commit_index`.
+                // The log was discarded, so unfinished saves of it must not mark any index after `commit_index` as
+                // durable.
                 self.saves.overwritten_after(self.commit_index, true);
             }
         }
@@ -96,8 +97,8 @@ impl Server {
             self.saves.term_saved = self.current_term;
         }
         self.saves.state_changed = false;
-        // With `TermPersisted` disabled, save the last entry's term: `Durable::check` would reject a lower one at
-        // restart.
+        // With `TermPersisted` disabled, the last entry's term is saved instead of the current term. If the saved term
+        // were lower than an entry's, `Durable::check` would reject the state at restart.
         let current_term = if term_persisted { self.current_term } else { self.log.last().term };
         self.request_save(current_term, if vote_persisted { self.voted_for } else { None }, effects);
     }

@@ -42,7 +42,8 @@ pub struct Durable {
     pub log: Log,
 }
 
-/// Omits a missing snapshot in text formats only, because binary formats may identify fields by their position.
+/// Without a snapshot, text formats omit the field `snapshot`. Binary formats always include it, because they may
+/// identify fields by their position.
 #[cfg(feature = "serde")]
 impl serde::Serialize for Durable {
     fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
@@ -104,8 +105,8 @@ impl Durable {
     /// [`check`](Self::check), start a server or be serialized. Store each save with its number, because some gaps show
     /// only in the numbers. If your format has no numbers, use [`SaveNumber::ZERO`].
     ///
-    /// A server's numbers restart at 1, which can hide the loss of a save next to a restart. To find that gap
-    /// too, store saves with numbers of your own that continue across restarts.
+    /// Save numbers begin at 1 after each restart, which can hide the loss of a save just before or after a restart. To
+    /// find that gap too, store saves with numbers of your own that continue across restarts.
     ///
     /// ```
     /// use raft_core::{Durable, Entries, Entry, LogWrite, Index, Payload, Save, SaveNumber, Term};
@@ -128,9 +129,11 @@ impl Durable {
         self.log.replay = Replay { last_save: save.number, gap };
     }
 
-    /// Sets the number of the last save that this state contains, so that [`write`](Self::write) can check the next one.
+    /// Sets the number of the last save that this state contains, so that [`write`](Self::write) can detect a gap
+    /// between that save and the next.
     ///
-    /// The serialized form has no such number. Store it beside a whole `Durable`, and call this after reading both.
+    /// A serialized `Durable` does not include this number. Store the number separately, and pass it to this method
+    /// after deserializing.
     pub fn resume_after(&mut self, last_save: SaveNumber) {
         self.log.replay.last_save = last_save;
     }
@@ -156,7 +159,7 @@ impl Durable {
             self.snapshot = Some(snapshot.clone());
         }
         if let Some(write) = &save.log {
-            // A save that is replayed over a later snapshot can begin with entries that the snapshot covers.
+            // The stored snapshot may be newer than this save. Skip the save's entries that the snapshot covers.
             let covered = self.log.first_index().since(write.from);
             self.log.truncate(write.from);
             self.log.push(write.entries.clone().skip(usize::try_from(covered).unwrap_or(usize::MAX)));
@@ -168,7 +171,7 @@ impl Durable {
 /// in [`Durable`] would break callers' struct literals.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Replay {
-    /// Zero if there was no save yet, or if it had no number.
+    /// The number of the last save. Zero if there was no save yet, or if the last save had no number.
     last_save: SaveNumber,
     pub(crate) gap: Option<Gap>,
 }
@@ -178,7 +181,7 @@ pub(crate) struct Replay {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum Gap {
-    /// A save's number does not follow that of the previous save.
+    /// The save numbers skip ahead or go back, other than to 1 after a restart.
     Saves {
         /// The save's number.
         found: SaveNumber,

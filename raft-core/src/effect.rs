@@ -48,7 +48,7 @@ pub enum Effect {
     /// This server is no longer the leader. The outcome of its uncommitted proposals is unknown: each may still be
     /// committed or be replaced, at an unknown time.
     LeadershipLost {
-        /// The first index that is not known to be committed.
+        /// The index after the commit index. The outcome of the entries from here to `last` is unknown.
         uncertain_from: Index,
         /// The last entry in this server's log.
         last: EntryId,
@@ -127,7 +127,7 @@ impl Effects {
     }
 
     /// Configures the list for a caller that saves synchronously. The caller must execute all effects in order before
-    /// the server's next step, and make each save durable before it continues.
+    /// the server's next step, and make each save durable before it executes the next effect.
     ///
     /// The caller then passes no [`Input::Saved`](crate::Input::Saved). `after` in [`Effect::Send`] is always `None`,
     /// because the required save comes earlier in the list. A leader's appends are thus sent only after its own disk

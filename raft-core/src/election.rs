@@ -56,7 +56,8 @@ impl Server {
             Err(reason) => {
                 effects.emit(|| Event::ElectionNotStarted { reason });
                 self.reset_timer(now, TimerReset::ElectionNotStarted, effects);
-                // A voter clears `leader` by starting an election. A learner starts none, so clear it here.
+                // A voter forgets its silent leader when it starts an election. A learner never starts one, so it
+                // forgets the leader here.
                 if let Role::Follower { leader, .. } = &mut self.role
                     && !self.limits.0.legacy
                 {

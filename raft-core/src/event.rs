@@ -117,7 +117,7 @@ pub enum Event {
         next_term: Term,
         /// The requester's last entry.
         candidate_last: EntryId,
-        /// The voter's last entry, which is not newer.
+        /// The voter's last entry. It is no more up-to-date than `candidate_last`.
         own_last: EntryId,
     },
     /// This server refused a Pre-Vote.
@@ -133,7 +133,7 @@ pub enum Event {
         candidate: ServerId,
         /// The candidate's last entry.
         candidate_last: EntryId,
-        /// The voter's last entry, which is not newer.
+        /// The voter's last entry. It is no more up-to-date than `candidate_last`.
         own_last: EntryId,
         /// Whether the request was a repeat, and this vote had already been granted.
         again: bool,
@@ -191,7 +191,7 @@ pub enum Event {
         prev: EntryId,
         /// The number of entries in the append.
         carried: usize,
-        /// The number of those entries that were new to this log.
+        /// The number of entries in the append that were new to this log.
         appended: usize,
         /// The index up to which this append verified the log.
         match_index: Index,
@@ -403,7 +403,7 @@ pub enum NewConfiguration {
     Truncated,
     /// A snapshot was installed.
     Snapshot,
-    /// It was committed. This occurs only with a disabled rule.
+    /// The configuration was committed. This occurs only if the rule `ConfigurationInForceWhenAppended` is disabled.
     Committed,
 }
 
@@ -479,7 +479,8 @@ pub enum VoteRefusal {
         /// The time since the last contact, in microseconds.
         heard_us_ago: u64,
     },
-    /// A leader's lease may still depend on the voter, which recently heard from a leader or started (D§6.4.1).
+    /// The voter recently started or heard from a leader. A leader may still hold a lease, which relies on this server
+    /// not voting (D§6.4.1).
     LeaseMayRun {
         /// The time since that contact or start, in microseconds.
         us_ago: u64,
@@ -508,7 +509,7 @@ pub enum Ignored {
     },
     /// The election or Pre-Vote that the reply belongs to has ended.
     NotCandidate,
-    /// The reply is for a leader, and this server is no longer one.
+    /// Only a leader handles this reply, and this server is no longer the leader.
     NotLeader,
     /// The vote has been counted already.
     CountedAlready,
@@ -516,7 +517,8 @@ pub enum Ignored {
     NotAVoter,
     /// No forwarded read is waiting for this reply.
     NotAsked,
-    /// The reply is outdated: it refuses an earlier append, or requests a snapshot offset that the leader has passed.
+    /// The reply is outdated. It refuses an append that the leader no longer waits for, or asks for snapshot bytes
+    /// that the leader does not need to send now.
     AnsweredAlready,
 }
 
@@ -551,9 +553,9 @@ pub enum AppendRefusal {
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize), serde(tag = "because", rename_all = "snake_case"))]
 pub enum CommitReason {
-    /// A quorum holds an entry of the leader's term, and therefore all earlier entries (P§5.3, P§5.4.2).
+    /// A quorum holds an entry of the leader's term. This commits that entry and all earlier entries (P§5.3, P§5.4.2).
     QuorumHolds {
-        /// The number of voters that hold it, and the number needed.
+        /// The number of voters that hold the entry, and the number needed.
         holders: Tally,
     },
     /// The leader reported its commit index, and this log matches the leader's up to `verified` (P§5.3).

@@ -15,8 +15,9 @@ const CONTEXT_DOMAIN: u64 = 1;
 const CONTEXT_MASK: u64 = (1 << 53) - 1;
 
 impl Server {
-    /// The request id (context) of the forwarded read number `serial`: a random base plus `serial`. The base comes from
-    /// the seed, so ids differ after a restart. Subtracting it from a reply's id finds the read without a search.
+    /// The request id (context) of the forwarded read with this serial number: a random base plus `serial`. The base
+    /// comes from the seed, so a new seed gives new ids after a restart. Subtracting the base from a reply's id gives
+    /// the serial number, so no search is needed.
     fn context_of(&self, serial: u64) -> u64 {
         let random = |word| draw(&[self.options.seed, u64::from(self.id.0), word, CONTEXT_DOMAIN]) >> 11;
         if self.limits.0.legacy { random(serial) } else { (random(0) + serial) & CONTEXT_MASK }
@@ -71,7 +72,8 @@ impl Server {
         }
     }
 
-    /// Fails the forwarded reads that have no read index yet. A read index stays valid when the leader changes.
+    /// Fails the forwarded reads that have no read index yet. The other reads keep waiting, because their read index
+    /// stays valid even if the leader changes.
     pub(crate) fn fail_unanswered_reads(&mut self, effects: &mut Effects) {
         let unanswered = self.forwarded.iter().filter(|(_, read)| read.read_index.is_none());
         for serial in unanswered.map(|(serial, _)| serial).collect::<Vec<_>>() {

@@ -28,10 +28,11 @@ pub enum Input {
     Transfer(ServerId),
     /// Changes the members. Only a leader accepts it.
     ///
-    /// With [`Change::catch_up`], new voters first catch up as learners (D§4.2.1). Adding or removing one voter takes
-    /// one step (D§4.1); larger changes use joint consensus (P§6). The change is complete when a non-joint
-    /// configuration with these members is applied. If all new voters are learners already, the first entry is appended
-    /// only after they have caught up.
+    /// With [`Change::catch_up`], new voters first catch up as learners (D§4.2.1). If they are all learners already,
+    /// the leader appends no entry for the change until they have caught up.
+    ///
+    /// Adding or removing one voter takes one step (D§4.1); larger changes use joint consensus (P§6). The change is
+    /// complete when a non-joint configuration with the requested members is applied.
     Reconfigure(Change),
     /// Leaves a joint configuration that was entered with [`Change::stays_joint`].
     LeaveJoint,
@@ -45,9 +46,9 @@ pub enum Input {
         /// The serialized state machine at that index.
         data: Arc<[u8]>,
     },
-    /// Expires the election timer now. Raft's safety does not depend on timing (P§5.2), but lease reads do. With
-    /// [`Options::lease_reads`](crate::Options::lease_reads), this input is therefore rejected while a leader's lease
-    /// may depend on this server.
+    /// Expires the election timer now. This is safe for Raft itself (P§5.2), but an early election could make a lease
+    /// read stale. With [`Options::lease_reads`](crate::Options::lease_reads), this input is therefore rejected while a
+    /// leader may still rely on this server not to start an election.
     TimeOut,
     /// Sends heartbeats to all followers now, before they are due (P§5.2). The replies reveal lost appends. Only a
     /// leader accepts it.
@@ -114,8 +115,8 @@ pub enum Rejected {
         /// The index of the latest configuration.
         index: Index,
     },
-    /// The leader has not yet committed an entry of its own term. A membership change now could give two leaders
-    /// disjoint majorities (a bug in D§4.1, found in 2015).
+    /// The leader has not yet committed an entry of its own term. If it changed the members now, two leaders could end
+    /// up with majorities that do not overlap (a bug in D§4.1, found in 2015).
     NothingCommittedInTerm {
         /// The leader's term.
         term: Term,
@@ -162,8 +163,9 @@ pub enum Rejected {
         /// The message's sender.
         from: ServerId,
     },
-    /// The configuration in a snapshot or an entry has no voters. A joining server also returns this for
-    /// [`Input::Compact`] until it has applied a configuration or restored a snapshot.
+    /// The configuration in a snapshot or an entry has no voters. A server that joins a cluster starts without a
+    /// configuration. It rejects [`Input::Compact`] for this reason until it has applied a configuration entry or
+    /// restored a snapshot.
     ConfigurationWithoutVoters,
     /// A follower requests an offset beyond the end of the snapshot.
     AbsurdOffset {

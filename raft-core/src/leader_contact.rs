@@ -2,7 +2,7 @@
 //! down (D§6.2).
 //!
 //! A Pre-Vote carries the proposed term in `next_term`, and its sender's current term in `Message::term`. Servers adopt
-//! only `Message::term`, so a granted Pre-Vote reply cannot raise a term to the proposed one.
+//! only `Message::term`, so a Pre-Vote request or reply never makes its receiver adopt `next_term`.
 
 use crate::event::{StepDown, VoteRefusal};
 use crate::server::Role;
@@ -22,8 +22,8 @@ impl Server {
         }
     }
 
-    /// The reason to ignore a vote request of a newer term, if there is one. A removed or isolated server could
-    /// otherwise depose a working leader (D§4.2.3).
+    /// The reason, if any, to ignore a vote request that has a newer term. Ignoring such requests keeps a removed or
+    /// isolated server from deposing a working leader (D§4.2.3).
     pub(crate) fn reason_to_ignore_vote_request(&self, now: Time, leadership_transfer: bool) -> Option<VoteRefusal> {
         if !self.options.check_quorum || leadership_transfer {
             return None;

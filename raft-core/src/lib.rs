@@ -45,18 +45,18 @@
 //! # 3. The log
 //!
 //! Only the leader accepts commands ([`Input::Propose`]). It appends them to its [`Log`] and sends
-//! [`Body::AppendEntries`], which names the preceding entry. A follower without that entry refuses with a hint, and the
-//! leader retries further back (P§5.3). This ensures Log Matching. An entry that is durable on a majority is committed
-//! (but see section 4) and applied ([`Effect::Apply`]). Followers learn the commit index from the next append, or
-//! immediately with [`Options::eager_commit`].
+//! [`Body::AppendEntries`], which names the preceding entry. A follower without that entry refuses, and hints at where
+//! the logs may match. The leader then retries from an earlier index (P§5.3). This ensures Log Matching. An entry that
+//! is durable on a majority is committed (but see section 4) and applied ([`Effect::Apply`]). Followers learn the
+//! commit index from the next append, or immediately with [`Options::eager_commit`].
 //!
 //! The leader tracks each follower in a [`Progress`]. It first finds the last matching entry, one append at a time
 //! ([`Flow::Probe`]). It then pipelines appends up to a limit of unacknowledged entries and bytes, the window
 //! ([`Flow::Replicate`], D§10.2.2). Entries that wait for room in the window are sent in batches. The leader writes its
 //! own disk while its appends are in flight (D§10.2.1).
 //!
-//! Entries are stored and sent as [`Entries`]: shared sequences of one term. See `replication.rs` for the rules,
-//! `progress.rs` for the window and `log.rs` for the storage.
+//! Entries are stored and sent as [`Entries`]: consecutive entries of one term, whose memory the log and messages
+//! share. See `replication.rs` for the rules, `progress.rs` for the window and `log.rs` for the storage.
 //!
 //! If a follower's disk loses acknowledged entries, the leader reports [`Event::FollowerLostEntries`] and resends them.
 //!
@@ -77,14 +77,15 @@
 //!
 //! [`Effect::Save`] requests a write, [`Effect::Send`] names the save that a message must wait for, and
 //! [`Input::Saved`] reports completion. If entries are replaced while their save is running, the replacements need a
-//! save of their own. A synchronous caller uses [`Effects::saved_at_once`] instead. See `durability.rs`.
+//! save of their own. A caller that saves synchronously can use [`Effects::saved_at_once`], and then passes no
+//! [`Input::Saved`]. See `durability.rs`.
 //!
 //! # 6. Leader stability and transfer
 //!
 //! An isolated server keeps raising its term, and would depose a working leader when it reconnects. With
 //! [`Options::pre_vote`], a server raises its term only if it could win (D§9.6). With [`Options::check_quorum`],
-//! servers in contact with a leader grant no votes (D§4.2.3), and a leader without a quorum steps down (D§6.2). Either
-//! of these two CheckQuorum rules alone can leave the cluster without a working leader.
+//! servers in contact with a leader grant no votes (D§4.2.3), and a leader without a quorum steps down (D§6.2). One
+//! option enables both of these rules, because either rule alone can leave the cluster without a working leader.
 //!
 //! [`Input::Transfer`] transfers leadership at once (D§3.10). See `leader_contact.rs` and `transfer.rs`.
 //!
@@ -102,9 +103,10 @@
 //! (P§6). New voters first catch up as learners, in rounds, so that they do not delay commits (D§4.2.1, `catch_up.rs`).
 //!
 //! Only one change runs at a time, and only after the leader has committed an entry of its own term. Otherwise changes
-//! by two leaders could create disjoint majorities (a bug in D§4.1, found in 2015). A removed leader continues without
-//! counting itself, and steps down once the change is committed (D§4.2.2). With [`Limits::transfer_on_removal`], it
-//! first transfers leadership. See `configuration.rs` for quorums and `membership.rs` for the rules.
+//! by two leaders could create disjoint majorities (a bug in D§4.1, found in 2015). A leader that removes itself keeps
+//! leading, but no longer counts itself in quorums. It steps down once the change is committed (D§4.2.2). With
+//! [`Limits::transfer_on_removal`], it first transfers leadership. See `configuration.rs` for quorums and
+//! `membership.rs` for the rules.
 //!
 //! # 8. Snapshots
 //!
@@ -115,10 +117,10 @@
 //! [`Flow::Snapshot`], P Fig. 13). If its log contains the snapshot's last entry, it keeps the later entries. It
 //! ignores a snapshot that ends at or before its commit index. See `snapshots.rs`.
 //!
-//! With [`Limits::RECOMMENDED`], several chunks are in flight, and the newest compacted entries (the tail) stay in
-//! memory. A follower that is only slightly behind then needs no snapshot. The tail grows while a follower catches up
-//! from a snapshot, so that one snapshot is enough (`tail.rs`). Heartbeats carry no chunks. Chunks are sent again if
-//! they are still missing two heartbeat intervals later.
+//! With [`Limits::RECOMMENDED`], several chunks can be in flight at once. The newest compacted entries also stay in
+//! memory; they are called the tail. A follower that is only slightly behind then needs no snapshot. The tail grows
+//! while a follower catches up from a snapshot, so that one snapshot is enough (`tail.rs`). Heartbeats carry no chunks.
+//! A chunk is sent again if a reply shows it missing after the heartbeat timer has fired twice.
 //!
 //! # 9. Reads
 //!
@@ -143,16 +145,18 @@
 //!
 //! - A read ends in [`Effect::ReadReady`] or [`Effect::ReadFailed`], at most the longest election timeout later.
 //! - A proposal succeeds when an entry with the index and term that `step` returned is applied. If
-//!   [`Effect::LeadershipLost`] comes first, the outcome is unknown: the index may later be applied with that term or
-//!   another one, or be skipped by [`Effect::Restore`].
+//!   [`Effect::LeadershipLost`] comes first, the outcome is unknown. Later, this entry or one from another term may be
+//!   applied at that index, or [`Effect::Restore`] may skip the index.
 //! - A membership change succeeds when the requested configuration is applied, and fails with
 //!   [`Effect::ChangeAbandoned`]. If [`Effect::LeadershipLost`] comes first, the outcome is unknown.
-//! - A leadership transfer ends in [`Effect::LeadershipLost`], or without an effect after the longest election timeout.
+//! - A leadership transfer ends in [`Effect::LeadershipLost`]. If that has not happened within the longest election
+//!   timeout, the leader aborts the transfer, and only an [`Event`] reports this.
 //!
 //! A proposal or membership change stays pending while its leader neither commits nor steps down. Without
-//! [`Options::check_quorum`], a leader that is cut off does neither until the partition heals. With that option, the
-//! leader steps down within twice the longest election timeout, or three times if it is adding a voter. A network that
-//! delivers heartbeats but drops entries also keeps proposals pending, so clients need their own timeout.
+//! [`Options::check_quorum`], a leader that is cut off does neither until the partition heals. With that option, such a
+//! leader steps down within twice the longest election timeout. While it adds a voter, this can take three times that
+//! timeout. A network that delivers heartbeats but drops entries also keeps proposals pending, so clients need their
+//! own timeout.
 //!
 //! ```
 //! use std::collections::VecDeque;
@@ -234,7 +238,7 @@
 //! cluster.run(leader, Input::WakeUp, now)?;
 //! assert!(cluster.servers[leader].is_leader());
 //!
-//! // A command is committed at once on the leader, and the next heartbeat informs the others.
+//! // The leader applies a command once a majority has saved it. The others apply it after the next heartbeat.
 //! cluster.run(leader, Input::Propose(Command::from("x=1")), now)?;
 //! assert_eq!(cluster.applied[leader], ["x=1"]);
 //! let now = cluster.servers[leader].next_wake_up();
@@ -260,17 +264,17 @@
 //!
 //! # 11. Message validation
 //!
-//! Raft assumes that all servers follow the protocol. Still, each message is fully validated first, and rejected with
-//! the reason if no correct server could have sent it. No message makes a server panic, replace committed entries or
-//! commit against the rules. See `message_checks.rs`. The transport must authenticate senders, because a lagging server
-//! cannot know all members.
+//! Raft assumes that all servers follow the protocol. Still, each message is checked first, and rejected with the
+//! reason if it is malformed or contradicts this server's state. No message makes a server panic, replace committed entries or
+//! commit against the rules. See `message_checks.rs`. The transport must authenticate senders. A server cannot refuse
+//! all unknown senders: if its log is behind, it may not know the newest members.
 //!
 //! # 12. Events and disabled rules
 //!
 //! With [`Effects::observed`], every decision produces an [`Event`] with its reason, the values compared and the
-//! section of P or D. Each rule that an implementation could omit is a [`Rule`], which the code checks where the rule
-//! applies. The feature `rule-switches` lets you disable rules to see the consequences. Without that feature, the
-//! switches add no machine code.
+//! section of the paper or dissertation. [`Rule`] lists the rules of Raft that an implementation could omit by mistake.
+//! Wherever a rule applies, the code asks whether it is enabled. The feature `rule-switches` lets you disable rules to
+//! see the consequences. Without that feature, the switches add no machine code.
 //!
 //! # 13. Building a service
 //!
@@ -279,40 +283,42 @@
 //!
 //! ## What the caller must guarantee
 //!
-//! A server cannot check that you follow the rules for [storage](#storage) and [restarts](#restarts), nor these:
+//! You must follow the rules for [storage](#storage) and [restarts](#restarts), and those in this list. A server cannot
+//! check them for you.
 //!
 //! - **The same initial configuration.** Pass all of a cluster's first servers the same [`Configuration`] at every
-//!   start, even after membership changes. Different ones can elect two leaders.
+//!   start, even after membership changes. Servers with different initial configurations can elect two leaders.
 //! - **Equal lease options.** With [`Options::lease_reads`], all servers need that option and the same shortest
 //!   election timeout. Otherwise a read can be stale.
 //! - **A new random seed at every start.** Otherwise a reply from before a restart can cause a stale read.
-//! - **A bounded queue of saves.** A server requests saves however slow its disk is. While your queue is full, pass the
-//!   server no proposals and no messages.
+//! - **A bounded queue of saves.** A server keeps requesting saves even if its disk falls behind. While your queue is
+//!   full, pass the server no proposals and no messages.
 //! - **Memory for the log.** The log and the latest snapshot stay in memory, so [compact](#compaction) regularly. A
-//!   service also keeps its newest compacted entries: up to 5,000 entries or 16 MiB. On a small device, lower
-//!   [`Limits::tail_entries`] and [`Limits::tail_bytes_max`].
+//!   server started with [`Server::start_service`] also keeps its newest compacted entries: up to 5,000 entries or 16
+//!   MiB. On a small device, lower [`Limits::tail_entries`] and [`Limits::tail_bytes_max`].
 //!
-//! Call [`Options::check_for_service`] before you start. It rejects timeouts that would make the cluster unstable, most
-//! of which [`Server::start_service`] accepts.
+//! Call [`Options::check_for_service`] before you start. It rejects timeouts that make a cluster unstable.
+//! [`Server::start_service`] catches only some of these.
 //!
 //! ## Storage
 //!
 //! - Write each [`Save`] atomically and in order, for example as one record with a length and a checksum. One sync can
-//!   cover many saves. Report the last with [`Input::Saved`], and send the messages that waited for those saves.
+//!   cover many saves. After the sync, report the last of them with [`Input::Saved`], and send the messages that waited
+//!   for those saves.
 //! - A message never waits for a save that you have already reported. Save numbers begin at 1 after each start.
 //! - Only messages wait for saves. Execute [`Effect::Apply`] and [`Effect::Restore`] at once, and answer the clients.
 //! - **A save with a snapshot does not repeat the entries after it.** To shorten your file of saves, apply each save to
 //!   a [`Durable`] with [`Durable::write`]. Write that whole `Durable` and the last save's number to a new file. Sync
-//!   that, rename it over the old one and sync the directory.
+//!   the new file, rename it over the old file and sync the directory.
 //! - If a write or sync fails, stop the server without reporting the save.
 //!
 //! ## Restarts
 //!
 //! - Cut off an incomplete last record, and sync the file. Then replay the saves with [`Durable::write`].
 //! - If the file begins with a serialized [`Durable`], first pass its last save's number to [`Durable::resume_after`].
-//! - Never skip a damaged record. [`Durable::write`] reports a missing save as a [`Gap`], and the server does not start.
-//!   Save numbers restart at 1, so a loss next to a restart can go unnoticed. To detect that too, store the saves with
-//!   your own numbers, which continue across restarts.
+//! - Never skip a damaged record. [`Durable::write`] reports a missing save as a [`Gap`], and the server does not
+//!   start. Save numbers restart at 1, so the loss of a save just before or after a restart can go unnoticed. To detect
+//!   that too, store the saves with your own numbers, which continue across restarts.
 //! - Restore the state machine from [`Durable::snapshot`]. All later committed entries are applied again. A state
 //!   machine with its own storage saves its last applied index and skips the entries up to it.
 //! - A server that lost its disk has lost its vote too. Replace it by a server with a new id, in a membership change.
@@ -320,11 +326,11 @@
 //! ## Compaction
 //!
 //! Each server decides for itself when to compact, for example every 10,000 entries. Execute all pending effects, then
-//! pass the state and [`Server::last_applied`] in [`Input::Compact`]. A joining server rejects this until it has
-//! applied a configuration or restored a snapshot; keep it running and try again later.
+//! pass the state and [`Server::last_applied`] in [`Input::Compact`]. A server that is joining the cluster rejects this
+//! input until it has applied a configuration or restored a snapshot; keep it running and try again later.
 //!
-//! Let servers compact at different moments. Replies to heartbeats wait for earlier saves, so a leader steps down if a
-//! majority saves snapshots for longer than an election timeout.
+//! Avoid compacting on all servers at the same time. A follower's replies to heartbeats wait until its snapshot is
+//! saved. If a majority stays silent for longer than an election timeout, the leader can step down.
 //!
 //! ## Network and clock
 //!
@@ -339,11 +345,12 @@
 //!
 //! 1. Start the new server with [`Configuration::unknown`] and an empty disk.
 //! 2. Pass the leader [`Input::Reconfigure`] with all members. [`Change::to_voters`] removes all unlisted learners.
-//! 3. After [`Effect::ChangeAbandoned`] or [`Effect::LeadershipLost`], repeat the request at the current leader. A
-//!    change is abandoned after ten slow catch-up rounds, or ten of the longest election timeouts without progress.
-//!    [`Server::abandon_catch_up`] abandons a change sooner. The new server stays a learner.
-//! 4. Stop a removed server yourself once the change is applied. It may never receive the entry that removes it.
-//!    A removed leader must first send its pending messages, because one of them transfers its leadership.
+//! 3. After [`Effect::ChangeAbandoned`] or [`Effect::LeadershipLost`], repeat the request at the current leader. The
+//!    leader abandons a change if a new voter has not caught up after ten rounds. It also does so if that server makes
+//!    no progress for ten times the longest election timeout. [`Server::abandon_catch_up`] abandons a change sooner.
+//!    After an abandoned change, the new server stays a learner.
+//! 4. Stop a removed server yourself once the change is applied. It may never receive the entry that removes it. Before
+//!    you stop a removed leader, send its pending messages: one of them transfers its leadership.
 // The functions that every entry passes through are `inline(always)`, because a call costs as much as some of their
 // bodies. The benchmark `instructions` in tests/bench measures the gain. WebAssembly is exempt, to stay small.
 #![no_std]

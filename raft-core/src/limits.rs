@@ -1,10 +1,11 @@
-//! The memory and bandwidth that a server may spend, and its behaviour beyond the paper.
+//! Limits on a server's memory and bandwidth, and switches for behaviour that the Raft paper does not describe.
 //!
 //! These values are not in `Options`, because new fields there would break callers' struct literals.
 
-/// The memory and bandwidth that a server may spend, and its behaviour beyond the paper. A
-/// [service](crate::Server::start_service) starts with [`Limits::RECOMMENDED`]. Pass a changed copy to
-/// [`Server::with_limits`](crate::Server::with_limits).
+/// Limits on a server's memory and bandwidth, and switches for behaviour that the Raft paper does not describe.
+///
+/// [`Server::start_service`](crate::Server::start_service) uses [`Limits::RECOMMENDED`]. For other values, change a
+/// copy and pass it to [`Server::with_limits`](crate::Server::with_limits).
 ///
 /// Safety does not depend on these values, and servers with different limits work together.
 ///
@@ -28,19 +29,23 @@ pub struct Limits {
     /// The number of snapshot chunks that a leader sends ahead of the first unacknowledged one. A follower buffers up
     /// to this many chunks that arrive out of order.
     pub snapshot_chunks_ahead: u8,
-    /// Whether every heartbeat repeats a follower's unacknowledged [probe](crate::Flow::Probe) or snapshot chunk.
-    /// Otherwise heartbeats are empty, and that data is resent only if still missing after two heartbeat intervals.
+    /// Whether every heartbeat resends a follower's unacknowledged snapshot chunk or [probe](crate::Flow::Probe). A
+    /// probe is an append that tests where the logs match. If `false`, heartbeats are empty. The data is then resent
+    /// only if a reply shows it missing after the heartbeat timer has fired twice.
     ///
     /// **Warning:** reads trigger heartbeats too, so the repeated data can saturate the link to a lagging follower.
     /// Enable this only to replay simulator scenarios of format version 1.
     pub heartbeats_repeat_data: bool,
-    /// Whether a leader uses the [tail](Self::tail_entries) to avoid sending a snapshot in two more cases:
+    /// Whether a leader makes more use of the [tail](Self::tail_entries), the compacted entries that it keeps in
+    /// memory. This avoids sending a snapshot in two cases:
     ///
-    /// - When a follower refuses an append, the leader also searches the tail for the conflicting term.
-    /// - When the leader sends a snapshot, it keeps all later entries until the follower has caught up, even beyond
-    ///   [`tail_entries`](Self::tail_entries). Those entries must fit into [`tail_bytes_max`](Self::tail_bytes_max),
-    ///   counting [`COMMAND_OVERHEAD_BYTES`](Self::COMMAND_OVERHEAD_BYTES) extra for each. If `tail_bytes_max` is
-    ///   `None`, the tail does not grow.
+    /// - When a follower refuses an append, the leader searches for the conflicting term in the tail as well as in the
+    ///   log.
+    /// - After it starts sending a snapshot, the leader keeps all entries after that snapshot until the follower has
+    ///   caught up. They may exceed [`tail_entries`](Self::tail_entries), but not
+    ///   [`tail_bytes_max`](Self::tail_bytes_max). Each counts with its command's length plus
+    ///   [`COMMAND_OVERHEAD_BYTES`](Self::COMMAND_OVERHEAD_BYTES). If `tail_bytes_max` is `None`, no extra entries are
+    ///   kept.
     pub adaptive_tail: bool,
     /// Whether a leader that removes itself transfers leadership, so that the cluster need not wait for an election
     /// timeout. It rejects proposals with [`TransferUnderWay`](crate::Rejected::TransferUnderWay) from the moment at
@@ -48,12 +53,14 @@ pub struct Limits {
     pub transfer_on_removal: bool,
     /// Whether the server keeps these bugs of earlier releases, so that recorded simulations replay unchanged:
     ///
-    /// - A crashed learner can count as caught up, and a slow learner's promotion is abandoned despite progress.
+    /// - A crashed learner can count as caught up.
+    /// - The promotion of a slow learner can be abandoned although the learner makes progress.
     /// - CheckQuorum can count a new voter as silent before that voter has had time to reply.
-    /// - A learner keeps reporting its last leader, however long that leader is silent.
-    /// - A partly received, obsolete snapshot stays in memory. A follower scans all its pending reads for each reply.
-    /// - After a probe, a follower learns the commit index only from the next heartbeat, despite
-    ///   [`eager_commit`](crate::Options::eager_commit).
+    /// - A learner keeps naming its last leader as the current leader, however long that leader is silent.
+    /// - A partly received, obsolete snapshot stays in memory.
+    /// - A follower scans all its pending reads for each `ReadIndex` reply.
+    /// - A follower that accepts a [probe](crate::Flow::Probe) may not learn the commit index until the next heartbeat,
+    ///   even with [`eager_commit`](crate::Options::eager_commit).
     ///
     /// **Warning:** enable this only to replay simulator scenarios of format versions 1 to 3.
     pub legacy: bool,
@@ -73,8 +80,13 @@ impl Limits {
         legacy: false,
     };
 
-    /// 64 MiB of uncommitted commands, and 64 snapshot chunks in flight (4 MiB by default). The adaptive
-    /// [tail](Self::tail_entries) holds 5,000 entries, at most 16 MiB. A removed leader transfers leadership.
+    /// The limits for production use:
+    ///
+    /// - [`uncommitted_bytes_max`](Self::uncommitted_bytes_max) is 64 MiB.
+    /// - At most 64 snapshot chunks are in flight to a follower, which is 4 MiB at the default chunk size.
+    /// - Up to 5,000 compacted entries stay in memory as the [tail](Self::tail_entries), within 16 MiB.
+    ///   [`adaptive_tail`](Self::adaptive_tail) is on, so a leader may keep more than 5,000.
+    /// - A leader that removes itself transfers leadership.
     pub const RECOMMENDED: Self = Self {
         uncommitted_bytes_max: Some(64 << 20),
         tail_entries: 5_000,
@@ -86,7 +98,8 @@ impl Limits {
         legacy: false,
     };
 
-    /// The memory of a log entry (24 bytes) and of its command's reference counts (16), on a 64-bit target. Adding it
-    /// to each command's length makes a limit in bytes apply to empty commands too.
+    /// The memory that a command needs besides its own bytes, on a 64-bit target. The log entry takes 24 bytes, and the
+    /// reference counts take 16. This is added to each command's length, so that even empty commands count towards a
+    /// limit.
     pub const COMMAND_OVERHEAD_BYTES: usize = 40;
 }

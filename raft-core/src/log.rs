@@ -80,7 +80,8 @@ pub enum Payload {
 }
 
 impl Payload {
-    /// A command's length, or zero for other payloads. Limits in bytes, such as that of an append, count this size.
+    /// A command's length in bytes, or zero for other payloads. The size limit of an append is compared with the sum of
+    /// these lengths.
     #[must_use]
     pub fn bytes(&self) -> usize {
         match self {
@@ -220,7 +221,7 @@ impl Entries {
         self
     }
 
-    /// The total length of the commands. Limits in bytes, such as that of an append, count this size.
+    /// The total length of the commands, in bytes. The size limit of an append applies to this total.
     #[must_use]
     pub fn bytes(&self) -> usize {
         self.payloads().iter().map(Payload::bytes).sum()
@@ -318,8 +319,8 @@ impl Run {
 /// A server's log. It has no gaps, and its terms never decrease. Entries that a snapshot covers are removed from its
 /// front.
 ///
-/// The log stores each appended batch of entries as one run, without copying it. Small runs at the end are merged
-/// periodically, so an entry needs little more memory than its payload.
+/// The log stores each appended batch, without copying it, as a run: a slice of consecutive entries of one term. Small
+/// runs at the end are merged from time to time, so an entry needs little more memory than its payload.
 #[derive(Clone, Default)]
 pub struct Log {
     /// The last entry that a snapshot covers, or [`EntryId::START`] without one.
@@ -332,13 +333,13 @@ pub struct Log {
     pub(crate) replay: Replay,
 }
 
-/// A run with at least this many entries is never merged.
+/// A run (a slice of consecutive entries) with at least this many entries is never merged with another run.
 const LARGE_RUN: usize = 32;
 
 /// Small runs are merged once they have this many entries in total.
 const UNMERGED_ENTRIES_MAX: u64 = 64;
 
-/// The number of runs that a lookup scans from the end, before it uses a binary search.
+/// A lookup by index checks the last run and up to this many runs before it. Only then does it use a binary search.
 const SCANNED_RUNS_MAX: usize = 4;
 
 impl Log {
@@ -463,8 +464,8 @@ impl Log {
         let Some(mut at) = self.run_of(from) else { return Entries::NONE };
         let end = self.runs[at].end();
         if at >= self.first_unmerged && end <= to && end <= self.last.index {
-            // The range spans several small runs. Merging them also serves the next follower, which usually needs the
-            // same range.
+            // The range spans several small runs, so merge them into one. The next follower usually needs the same
+            // range, and can then share the merged run.
             self.merge_small_runs();
             at = self.first_unmerged;
         }
@@ -488,8 +489,8 @@ impl Log {
         indexes.zip(entries).map(|(index, (term, payload))| (index, term, payload))
     }
 
-    /// The first index with the same term as the entry at `index`. Of the compacted entries, only the
-    /// [`base`](Self::base) is considered. Returns `index` if its term is unknown.
+    /// The index of the first entry that has the same term as the entry at `index`. The search goes back no further
+    /// than the [`base`](Self::base). Returns `index` itself if the term at `index` is unknown.
     #[must_use]
     pub fn run_start(&self, index: Index) -> Index {
         let Some(term) = self.term_at(index) else { return index };
@@ -711,7 +712,8 @@ mod log_serde {
 
     impl serde::Serialize for Log {
         fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-            // The format cannot record that a save is missing, so this log would deserialize as a valid one.
+            // Refuse a log that was rebuilt with a save missing (a `Gap`). The format cannot record the gap, so the log
+            // would look valid once deserialized.
             if let Some(gap) = self.replay.gap {
                 return Err(serde::ser::Error::custom(gap));
             }
@@ -746,7 +748,7 @@ mod tests {
         let most = if cfg!(miri) { 3 } else { 6 };
         for code in 0..4_u64.pow(most) {
             let digits = (0..most).map(|at| code / 4_u64.pow(at) % 4);
-            // A zero ends the log, so that every length occurs.
+            // Each base-4 digit of `code` is an entry's term. A zero digit ends the log, so shorter logs occur too.
             let terms: Vec<u64> = digits.take_while(|&term| term > 0).collect();
             if !terms.is_sorted() {
                 continue;

@@ -79,7 +79,8 @@ impl Server {
         let added = self.configuration.new_voters_in(to).count();
         let removed = to.new_voters_in(&self.configuration).count();
         if added > 0 && !self.limits.0.legacy {
-            // Give the new voter time to reply, or CheckQuorum could count it as silent and depose the leader.
+            // Give the new voter time to reply. Otherwise CheckQuorum could count it as silent, and make this leader
+            // step down.
             self.postpone_quorum_check(now);
         }
         let is_single_step = added + removed <= 1;
@@ -108,15 +109,16 @@ impl Server {
     pub(crate) fn select_configuration(&mut self) -> Index {
         let in_force = self.follows(Rule::ConfigurationInForceWhenAppended);
         let upto = if in_force { self.log.last_index() } else { self.commit_index };
-        // With `ConfigurationUndoneWhenTruncated` disabled, even a configuration beyond the log's end is selected.
+        // With the rule `ConfigurationUndoneWhenTruncated` disabled, a configuration stays selected even after its
+        // entry was truncated from the log.
         let upto = if self.follows(Rule::ConfigurationUndoneWhenTruncated) { upto } else { Index::LIMIT };
         let (index, configuration) = self.configurations.at(upto);
         self.configuration = configuration.clone();
         index
     }
 
-    /// Makes a leader's `followers` list one `Progress` for each other member. The progress of a removed server is
-    /// discarded, because that server may rejoin with an empty disk.
+    /// Updates a leader's `followers` so that it holds one `Progress` for each other member. The progress of a removed
+    /// server is discarded, because that server may rejoin with an empty disk.
     pub(crate) fn update_followers(&mut self) {
         let own = self.id;
         let next_index = self.log.last_index().next();

@@ -60,7 +60,7 @@ pub enum Body {
         /// Whether the vote would be granted.
         vote_granted: bool,
     },
-    /// The leader asks a follower whose log is complete to start an election at once (D§3.10).
+    /// The leader asks a follower that has all of the leader's entries to start an election at once (D§3.10).
     TimeoutNow,
     /// A leader replicates entries (P§5.3). An append without entries is a heartbeat.
     AppendEntries {
@@ -68,9 +68,11 @@ pub enum Body {
         prev_log_index: Index,
         /// The term of that entry.
         prev_log_term: Term,
-        /// The new entries, possibly none, all of one term. The first one's index is `prev_log_index` + 1.
+        /// The new entries, which all have the same term. There may be none. The first has the index `prev_log_index` +
+        /// 1.
         entries: Entries,
-        /// The leader's commit index. The receiver commits up to it, but only entries that this append verified.
+        /// The leader's commit index. The receiver commits up to this index, but not beyond `prev_log_index` plus the
+        /// number of `entries`.
         leader_commit: Index,
         /// The number of the leader's latest heartbeat round. The reply repeats it, to confirm that the follower still
         /// accepted this leader after the round began (D§6.4).

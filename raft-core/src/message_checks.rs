@@ -1,8 +1,8 @@
 //! Validation of incoming messages.
 //!
 //! Raft assumes that all servers follow the protocol, but real ones can be misconfigured, outdated or faulty. Their
-//! messages must not damage this server, so each message is fully validated first. A message that no correct server
-//! could have sent is rejected with the reason and changes nothing.
+//! messages must not damage this server, so each message is checked first. A message that fails a check is
+//! rejected with the reason and changes nothing. The checks cannot detect a wrong message that looks plausible.
 
 use crate::{
     AppendOutcome, Body, Entries, EntryId, Index, Message, Payload, Rejected, Round, Rule, Server, ServerId,
@@ -46,7 +46,8 @@ impl Server {
                     _ => Ok(()),
                 }
             }
-            // This answers a request from an earlier term. Rounds restart in each term, so only the range is checked.
+            // This reply answers a request from an earlier term. Heartbeat rounds restart in each term, so `round`
+            // cannot be compared with the current round. Check only that it is within `Round::LIMIT`.
             Body::AppendEntriesReply { outcome: AppendOutcome::StaleTerm, round } => {
                 within("round", round.0, Round::LIMIT.0)
             }
@@ -111,7 +112,8 @@ impl Server {
         if term >= self.current_term && index <= self.commit_index && differs {
             return Err(Rejected::WouldEraseCommitted { index, commit_index: self.commit_index });
         }
-        // Terms in a log never decrease, so no entry after the commit index can have a lower term than the entry at it.
+        // Terms in a log never decrease. So a snapshot that ends after the commit index cannot end in a lower term than
+        // that of the last committed entry.
         let after = self.log.term_at(self.commit_index).unwrap_or_default();
         if term >= self.current_term && index > self.commit_index && included < after {
             return Err(Rejected::TermFalls { index, found: included, after });
@@ -124,7 +126,7 @@ impl Server {
         if !self.is_leader() || term != self.current_term {
             return Ok(());
         }
-        // A leader's snapshot covers only applied entries.
+        // A snapshot covers only applied entries, so this leader cannot have sent one that ends after `last_applied`.
         if index > self.last_applied {
             return Err(Rejected::AckPastTheEnd { claimed: index, last: self.last_applied });
         }
@@ -156,8 +158,8 @@ impl Server {
         entries: &Entries,
         term: Term,
     ) -> Result<(), Rejected> {
-        // These appends replace no committed entry: one that begins after the commit index, one from an older term, and
-        // one that fails the consistency check.
+        // An append cannot replace a committed entry if its entries begin after the commit index. Nor can an append
+        // that this server will refuse, because it is from an older term or fails the consistency check.
         if prev.index >= self.commit_index || term < self.current_term {
             return Ok(());
         }
@@ -189,8 +191,8 @@ impl Server {
         };
         within("match_index", named.0, Index::LIMIT.0)?;
         if let Some((conflict_term, conflict_index)) = hint {
-            // `conflict_index` is the follower's last index plus one, or its first index of the conflicting term.
-            // Neither can exceed `prev_log_index`.
+            // If the follower's log is too short, `conflict_index` is its last index plus one. Otherwise it is the
+            // follower's first index with the conflicting term. In both cases it is at most `prev_log_index`.
             let is_invalid = conflict_index == Index::ZERO
                 || conflict_index > named
                 || conflict_term.is_some_and(|conflict_term| conflict_term == Term::ZERO || conflict_term > term);
@@ -226,7 +228,7 @@ fn check_entry_id(entry: EntryId, sender: Term) -> Result<(), Rejected> {
     Ok(())
 }
 
-/// Checks that these entries can follow `prev` in the log of a leader of term `sender`.
+/// Checks that these entries can follow `prev` in a leader's log. `sender` is that leader's term.
 #[cfg_attr(not(target_family = "wasm"), inline(always))]
 fn check_entries(prev: EntryId, entries: &Entries, sender: Term) -> Result<(), Rejected> {
     if entries.is_empty() {

@@ -4,8 +4,8 @@ use core::fmt;
 
 /// A server's options. All times are in microseconds.
 ///
-/// The defaults follow the paper. A service passes its options to
-/// [`Server::start_service`](crate::Server::start_service), which sets [`seed`](Self::seed),
+/// The defaults follow the paper. In production, pass the options to
+/// [`Server::start_service`](crate::Server::start_service). It overrides [`seed`](Self::seed), and enables
 /// [`pre_vote`](Self::pre_vote) and [`check_quorum`](Self::check_quorum).
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Options {
@@ -48,13 +48,14 @@ pub struct Options {
     /// shortest election timeout after contact with a leader.
     ///
     /// **Warning:** all servers need the same value here and the same [shortest
-    /// timeout](Self::election_timeout_us_min), or a read can be stale. Disable all leases before changing the timeout.
+    /// timeout](Self::election_timeout_us_min), or a read can be stale. Disable lease reads on all servers before
+    /// changing that timeout.
     ///
     /// Enable [`eager_commit`](Self::eager_commit) too if followers answer reads. Otherwise a read after a write waits
     /// for the next heartbeat.
     pub lease_reads: bool,
-    /// The maximum rate by which one server's clock runs faster than another's, in parts per million. Lease reads are
-    /// safe only within this bound.
+    /// How much faster one server's clock may run than another's, in parts per million. Lease reads are safe only
+    /// within this bound.
     pub clock_drift_ppm_max: u64,
     /// The random seed for election timeouts and for the ids of reads that a follower forwards to its leader. Use a new
     /// seed at every start: if an id repeats, a delayed reply can cause a stale read.
@@ -130,12 +131,12 @@ impl Options {
         within("bytes_in_flight_max", self.bytes_in_flight_max as u64, 1, 1 << 30)?;
         within("snapshot_chunk_bytes", self.snapshot_chunk_bytes as u64, 1, 1 << 30)?;
         within("clock_drift_ppm_max", self.clock_drift_ppm_max, 0, 1_000_000)?;
-        // A lease relies on followers that refuse votes while they hear from their leader.
+        // `lease_reads` requires `check_quorum`, which makes followers refuse votes while they hear from their leader.
         within("lease_reads", self.lease_reads.into(), 0, self.check_quorum.into())
     }
 
-    /// Checks the options of a [service](crate::Server::start_service), and also rejects valid values that make a
-    /// cluster unreliable. Call it on options that come from a user.
+    /// Checks that the options for [`start_service`](crate::Server::start_service) are in range. Also rejects the
+    /// following values, which are in range but make a cluster unreliable. Call it on options that come from a user.
     ///
     /// - The heartbeat interval must be below the shortest election timeout, or followers depose an idle leader.
     /// - The longest timeout must exceed the shortest by at least 10%, or split votes can repeat (P§9.3).

@@ -41,8 +41,8 @@ impl Saves {
         self.durable_index
     }
 
-    /// Lowers `durable_index` to at most `keep`, because the later entries were removed. If `limits_unfinished` is
-    /// true, saves that are still running cannot raise it above `keep` either.
+    /// Records that the entries after index `keep` were removed: `durable_index` drops to `keep` if it was higher. If
+    /// `limits_unfinished` is true, the saves in progress cannot raise `durable_index` above `keep` when they finish.
     pub(crate) fn overwritten_after(&mut self, keep: Index, limits_unfinished: bool) {
         self.durable_index = self.durable_index.min(keep);
         if limits_unfinished {
@@ -73,8 +73,8 @@ pub(crate) struct Chunk {
 }
 
 impl IncomingSnapshot {
-    /// Appends `chunk` to `data` if it is the next one, or buffers it if it is at most `ahead` chunks early. Returns
-    /// whether the snapshot is complete.
+    /// Appends `chunk` to `data` if it starts where `data` ends. Otherwise buffers the chunk if it starts at most
+    /// `ahead` chunks after that end. Returns whether the snapshot is complete.
     pub(crate) fn add(&mut self, mut chunk: Chunk, ahead: u8, chunk_bytes: usize) -> bool {
         let early = &mut self.early.0;
         while chunk.offset == self.data.len() as u64 {

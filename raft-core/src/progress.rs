@@ -51,7 +51,8 @@ pub struct Transfer {
 }
 
 /// The limit on appends in flight to a follower after it refuses a pipelined append. With a limit of 1, a lagging
-/// follower would gain only one append per round trip. With no limit, each refusal would resend everything in flight.
+/// follower would gain only one append per round trip. With no limit, the leader would resend all unacknowledged
+/// entries after each refusal.
 const WINDOW_AFTER_CONFLICT: u32 = 8;
 
 /// A leader's record of one follower's log.
@@ -97,11 +98,11 @@ pub struct Progress {
 }
 
 /// Tracks the probing append or the snapshot chunks in flight to a follower, to detect their loss. They count as lost
-/// if a reply shows them missing after two heartbeat intervals.
+/// if a reply shows them missing after the heartbeat timer has fired twice.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct SentData {
-    /// The last index in the probing append, or the byte offset at which the sent chunks end. Zero if heartbeats may
-    /// repeat the probe, or if chunks are sent one at a time.
+    /// The last index in the probing append, or the byte offset at which the sent chunks end. Zero if nothing is
+    /// tracked, for example because every heartbeat resends the data anyway.
     pub(crate) end: u64,
     /// How often the heartbeat timer has fired since the data was sent, counted up to [`Self::TIMEOUTS`].
     timeouts: u8,
@@ -110,7 +111,8 @@ pub(crate) struct SentData {
 }
 
 impl SentData {
-    /// The heartbeats to wait before data counts as lost. The first may leave just after the data and overtake it.
+    /// How often the heartbeat timer must fire before data can count as lost. Once is not enough: that heartbeat may be
+    /// sent just after the data and overtake it.
     const TIMEOUTS: u8 = 2;
 
     /// Starts tracking data that was just sent.
@@ -126,7 +128,8 @@ impl SentData {
         }
     }
 
-    /// Whether a reply to heartbeat `round` is late enough to prove that data it does not acknowledge was lost.
+    /// Whether heartbeat `round` was sent long enough after the data. If so, data that its reply does not acknowledge
+    /// counts as lost.
     pub(crate) fn is_overdue(&self, round: Round) -> bool {
         self.timeouts == Self::TIMEOUTS && round >= self.round
     }
@@ -179,7 +182,7 @@ impl Progress {
             && match self.flow {
                 // Only the reply to the latest probe counts.
                 Flow::Probe { .. } => prev_log_index.next() == self.next_index,
-                // Any append in flight can be the first that is refused.
+                // Several appends are in flight, and a refusal of any of them counts.
                 Flow::Replicate => prev_log_index < self.next_index,
                 Flow::Snapshot { .. } => false,
             }
@@ -187,8 +190,9 @@ impl Progress {
 
     /// Whether a refused append, sent in heartbeat `round`, proves that the follower lost acknowledged entries.
     ///
-    /// An append from `match_round` or earlier proves nothing: it may have been refused before the follower got those
-    /// entries. A follower that is receiving a snapshot needs no repair, because the snapshot covers `match_index`.
+    /// An append sent in `match_round` or earlier proves nothing: it may have been refused before the follower got
+    /// those entries. The result is also `false` while the follower receives a snapshot, which restores everything up
+    /// to `match_index` anyway.
     pub(crate) fn needs_repair(&self, prev_log_index: Index, round: Round) -> bool {
         prev_log_index <= self.match_index && round > self.match_round.0 && !matches!(self.flow, Flow::Snapshot { .. })
     }
@@ -220,8 +224,8 @@ impl Progress {
                 let entries = options.entries_in_flight_max.checked_sub(self.entries_in_flight())?;
                 let bytes = options.bytes_in_flight_max.checked_sub(self.bytes_in_flight)?;
                 let waiting = last.next().since(self.next_index) as usize;
-                // If not all waiting entries fit, wait until half of `entries_in_flight_max` is free. Otherwise each
-                // reply would trigger a tiny append.
+                // If there is no room for all unsent entries, send none until half of `entries_in_flight_max` is free.
+                // Otherwise each reply would trigger a tiny append.
                 let is_too_small = entries < waiting && entries * 2 < options.entries_in_flight_max;
                 let room = entries > 0 && !is_too_small && (bytes > 0 || self.in_flight.is_empty());
                 room.then(|| (entries.min(options.entries_per_append_max), bytes.min(options.bytes_per_append_max)))
@@ -243,7 +247,8 @@ impl Progress {
         }
     }
 
-    /// Records an acknowledgement that arrives in the leader's `current_round`. Returns whether `match_index` rose.
+    /// Records an acknowledgement. `current_round` is the leader's latest heartbeat round, not the round in the reply.
+    /// Returns whether `match_index` rose.
     pub(crate) fn acknowledge(&mut self, match_index: Index, current_round: Round) -> bool {
         let advanced = match_index > self.match_index;
         if advanced {
@@ -280,8 +285,8 @@ pub struct CatchingUp {
     pub(crate) stays_joint: bool,
     /// The new voters that have not caught up yet.
     pub learners: Vec<CatchUp>,
-    /// Each learner must reply to this heartbeat round or a later one, to show that it is running. Zero if
-    /// acknowledging the entry that adds the learners shows that already.
+    /// Each learner must reply to this heartbeat round or a later one, to show that it is running. Zero if the change
+    /// appends an entry that adds learners: acknowledging that entry is proof enough.
     pub(crate) heartbeat_round: Unhashed<Round>,
 }
 

@@ -65,8 +65,9 @@ impl Server {
 
     /// Counts the voters known to have saved the entry at `index`, and the number needed to commit it (P§5.3).
     ///
-    /// Returns `None` if this server is not the leader, has no such entry, or the entry is from an older term. Such an
-    /// entry commits only together with one of the leader's term, so its copies are not counted (P§5.4.2).
+    /// Returns `None` if this server is not the leader, has no such entry, or the entry is from an older term. An entry
+    /// from an older term commits only together with an entry of the leader's term, so its copies are not counted
+    /// (P§5.4.2).
     #[must_use]
     pub fn confirmations(&self, index: Index) -> Option<Tally> {
         let followers = &self.leading()?.followers;
@@ -76,7 +77,7 @@ impl Server {
         let has_saved = self.durable_index() >= index;
         let has_confirmed = |id| followers.iter().any(|follower| follower.id == id && follower.match_index >= index);
         let mut tally = self.tally(|id| if id == self.id { has_saved } else { has_confirmed(id) });
-        // Disabled rules take effect in the same order as in `reached_by_quorum`.
+        // If several rules are disabled, give them the same precedence as `reached_by_quorum` does, so that both agree.
         if !self.follows(Rule::QuorumIsMoreThanHalf) {
             tally.old = None;
         } else if self.follows(Rule::JointNeedsBothMajorities) && self.counts_itself_though_removed() {

@@ -1,7 +1,8 @@
 //! Stateless random numbers. Each draw is a hash of an address: a list of words that identifies the draw's purpose.
 //! Adding or removing one draw therefore changes no other.
 
-/// Hashes an address to 64 uniformly distributed bits. The result is the same on every platform.
+/// Hashes `address`, a list of numbers that identifies this draw, to 64 uniformly distributed bits. The result is the
+/// same on every platform.
 ///
 /// ```
 /// use raft_core::random::draw;
@@ -13,7 +14,8 @@ pub fn draw(address: &[u64]) -> u64 {
     address.iter().fold(0x9e37_79b9_7f4a_7c15, |drawn, &word| draw_on(drawn, word))
 }
 
-/// Extends the address of an earlier draw by one word, and returns the draw at the new address.
+/// Given `drawn`, the result of [`draw`] for some list of numbers, returns the result for that list with `word`
+/// appended.
 ///
 /// ```
 /// use raft_core::random::{draw, draw_on};
@@ -24,8 +26,10 @@ pub const fn draw_on(drawn: u64, word: u64) -> u64 {
     mix(drawn ^ mix(word.wrapping_add(0x632b_e59b_d9b4_e019)))
 }
 
-/// Draws a number from `low` to `high`, inclusive. For ranges up to an hour in microseconds, it is uniform to within
-/// one part in 2^32. Returns `low` if the range is empty.
+/// Draws a number from `low` to `high`, inclusive. Returns `low` if the range is empty.
+///
+/// For a range of up to 2^32 values (over an hour in microseconds), the probabilities of any two values differ by at
+/// most one part in 2^32.
 #[must_use]
 pub fn draw_between(low: u64, high: u64, address: &[u64]) -> u64 {
     scaled(low, high, draw(address))
@@ -66,7 +70,7 @@ mod tests {
         let every = if cfg!(miri) { 63 } else { 1 };
         for bit in (0..64).step_by(every) {
             let ones = (0..4096_u64).filter(|&word| draw(&[word]) >> bit & 1 == 1).count();
-            // 2048 expected, with a standard deviation of 32.
+            // The bit should be set in about 2048 of the 4096 draws, with a standard deviation of 32.
             assert!((1888..=2208).contains(&ones), "bit {bit} is set {ones} times of 4096");
             let changed: u32 =
                 (0..256_u64).map(|word| (draw(&[7, word]) ^ draw(&[7, word ^ (1 << bit)])).count_ones()).sum();
@@ -80,7 +84,7 @@ mod tests {
         for word in 0..5000 {
             seen[usize::try_from(draw_between(3, 7, &[word]) - 3).unwrap_or(usize::MAX)] += 1;
         }
-        // 1000 each, with a standard deviation of 28.
+        // Each of the five values should occur about 1000 times, with a standard deviation of 28.
         assert!(seen.iter().all(|count| (860..=1140).contains(count)), "{seen:?}");
         assert_eq!((draw_between(5, 5, &[1]), draw_between(6, 5, &[1])), (5, 6));
         assert!((0..100).all(|word| draw_between(0, u64::MAX, &[word]) == draw(&[word])));

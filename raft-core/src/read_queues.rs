@@ -9,7 +9,8 @@ use crate::{Index, ReadId, Round, ServerId, Time};
 /// A leader's pending reads, and its lease.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub(crate) struct Reads {
-    /// Oldest first, so deadlines and rounds never decrease. The reads without a read index are at the end.
+    /// The pending reads, oldest first. Their deadlines and heartbeat rounds therefore never decrease along the queue.
+    /// The reads without a read index are at the end.
     pub(crate) waiting: VecDeque<WaitingRead>,
     /// The latest heartbeat round that a quorum has replied to.
     confirmed: Round,
@@ -92,7 +93,8 @@ pub(crate) struct ForwardedRead {
 /// A follower's pending reads. Each has a serial number, counted from 1 since the server started.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(crate) struct ForwardedReads {
-    /// Oldest first, so deadlines never decrease. A finished read stays as `None` until all older reads finish.
+    /// One slot per read, oldest first, and therefore sorted by deadline. The slot of a finished read holds `None`, and
+    /// is removed once all older reads have finished.
     slots: VecDeque<Option<ForwardedRead>>,
     /// The number of slots that were removed from the front.
     removed: u64,
@@ -100,7 +102,8 @@ pub(crate) struct ForwardedReads {
     answered: VecDeque<(Index, u64)>,
 }
 
-/// Hashes the pending reads, then the count of all reads. Recorded simulations depend on exactly this hash.
+/// Hashes the pending reads, then the number of reads forwarded since the server started. Do not change this: recorded
+/// simulations contain these hashes, and a replay must reproduce them.
 impl Hash for ForwardedReads {
     fn hash<H: Hasher>(&self, state: &mut H) {
         self.iter().count().hash(state);
@@ -155,7 +158,8 @@ impl ForwardedReads {
     pub(crate) fn applied(&self, last_applied: Index) -> Vec<u64> {
         let mut serials = Vec::new();
         for &(_, serial) in self.answered.iter().take_while(|(read_index, _)| *read_index <= last_applied) {
-            // This nearly always appends: only reordered requests give a later read a lower index.
+            // The insertion is nearly always at the end. A later read has a lower read index only if the requests
+            // reached the leader out of order.
             serials.insert(serials.partition_point(|&other| other < serial), serial);
         }
         serials

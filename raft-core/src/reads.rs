@@ -6,8 +6,9 @@
 //! With a lease, the leader skips the round while no other leader can have been elected (D§6.4.1).
 //!
 //! After contact with a leader, a server grants no vote for the shortest election timeout, even after a restart or in a
-//! newer term. A lease lasts that long, minus the allowed clock drift. Sending `TimeoutNow` ends the lease for the rest
-//! of the term: however late that message arrives, its receiver can be elected at once.
+//! newer term. A lease lasts that long, minus the allowed clock drift. After sending `TimeoutNow`, a leader uses no
+//! lease for the rest of its term. That message may arrive at any later time, and its receiver can then be elected at
+//! once.
 
 use crate::read_queues::{Reads, WaitingRead};
 use crate::replication::RoundCause;

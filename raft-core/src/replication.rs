@@ -1,15 +1,17 @@
 //! Log replication (P§5.3) and the commit rule (P§5.4.2).
 //!
-//! An append carries entries of one term only, because it shares the memory of one `Entries` in the log. A follower
-//! that lacks entries of three terms gets at least three appends.
+//! An append carries entries of one term only, because it shares memory with one `Entries` value in the log, and such a
+//! value has a single term. A follower that lacks entries of three terms gets at least three appends.
 //!
 //! A heartbeat is an empty append whose `prev_log_index` is the last index sent. The follower refuses it if an append
 //! was lost, and only a refusal makes the leader resend. While a probe (`Flow::Probe`) is unanswered, heartbeats use
-//! the probe's `prev_log_index`. They repeat its entries only if it has no commands, like a new leader's no-op.
+//! the probe's `prev_log_index`. They repeat the probe's entries only if these hold no command bytes, for example if
+//! the only entry is a no-op.
 //!
-//! A probe's commands or a snapshot chunk are resent only if a reply shows them missing after two heartbeat intervals.
-//! Heartbeats that reads trigger thus cause no resending, unless `Limits::heartbeats_repeat_data` is set. A follower's
-//! replies confirm reads in every `Flow` mode.
+//! A probe's commands and snapshot chunks are resent only if a reply shows them missing after the heartbeat timer has
+//! fired twice. Extra heartbeats that are sent for reads therefore do not resend them. With
+//! `Limits::heartbeats_repeat_data`, however, every heartbeat resends them. In every `Flow` mode, a follower's replies
+//! count towards the quorum that confirms a read.
 
 use alloc::vec::Vec;
 
@@ -21,8 +23,9 @@ use crate::{
     Server, ServerId, Term, Time,
 };
 
-/// The rules that keep matchIndex correct. If all are enabled, a refusal at or below matchIndex means a disk fault, and
-/// the leader resets matchIndex. If one is disabled, that reset would hide the failure that the user wants to see.
+/// The rules that keep matchIndex correct. If all are enabled, a follower that lacks an acknowledged entry has a disk
+/// fault, and the leader resets its matchIndex. If any is disabled, the leader skips the reset, which would hide the
+/// consequences of disabling the rule.
 const MATCH_INDEX_RULES: [Rule; 10] = [
     Rule::AckBoundedByLog,
     Rule::AckNamesWhatAppendReached,
@@ -39,9 +42,11 @@ const MATCH_INDEX_RULES: [Rule; 10] = [
 /// The reason for a round of heartbeats.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum RoundCause {
-    /// The heartbeat timer, an election or [`Input::Heartbeat`](crate::Input::Heartbeat).
+    /// The heartbeat timer fired, this server won an election, or the caller passed
+    /// [`Input::Heartbeat`](crate::Input::Heartbeat).
     Timer,
-    /// A read or a membership change needs new replies. Such rounds are as frequent as the clients' requests.
+    /// A read or a membership change needs new replies. These rounds can follow each other quickly, so they do not
+    /// count as firings of the heartbeat timer.
     Request,
 }
 
@@ -86,8 +91,10 @@ impl Server {
     }
 
     /// Adds `commands` to `uncommitted_bytes`, or rejects them if the sum would exceed `Limits::uncommitted_bytes_max`.
-    /// Entries of earlier terms are not counted: they commit only with an entry of this term, so they must not block
-    /// new proposals.
+    /// While `uncommitted_bytes` is zero, commands of any size are accepted.
+    ///
+    /// Entries of earlier terms are not counted. They commit only together with an entry of this term, so if they
+    /// blocked new proposals, they might never commit.
     #[inline]
     fn reserve_uncommitted(&mut self, commands: &[Command]) -> Result<(), Rejected> {
         let (Some(limit), Some(leading)) = (self.limits.0.uncommitted_bytes_max, self.leading_mut()) else {
@@ -147,7 +154,8 @@ impl Server {
         let due = now.plus(self.options.heartbeat_us);
         let (leases, repeats_data) = (self.options.lease_reads, self.limits.0.heartbeats_repeat_data);
         let Some(leading) = self.leading_mut() else { return };
-        // The heartbeat timer detects lost data. If reads postponed it, steady reads would keep it from ever firing.
+        // Data counts as lost only after the heartbeat timer has fired twice. Rounds for reads must therefore not
+        // postpone the timer, or frequent reads would keep it from ever firing.
         if cause == RoundCause::Timer || repeats_data {
             leading.heartbeat_due = due;
         }
@@ -169,7 +177,7 @@ impl Server {
             follower.sent_data.0.count_timeout(leading.round);
         }
         match &mut follower.flow {
-            // The probe's commands are still in flight, so repeat only its consistency check, without entries.
+            // The probe's commands may still be in flight, so send an empty append with the same `prev_log_index`.
             Flow::Probe { .. } if follower.sent_data.0.end > 0 => drop(self.send_append(position, (0, 0), effects)),
             Flow::Probe { asked } => {
                 *asked = false;
@@ -262,7 +270,8 @@ impl Server {
         round: Round,
         effects: &mut Effects,
     ) {
-        // The reply refuses an append of an earlier term. Only its term matters, and `receive` has handled that.
+        // The reply refuses an append of an earlier term. Only the reply's own term matters, and `receive` has already
+        // adopted it if it was higher.
         if outcome == AppendOutcome::StaleTerm {
             return effects.emit(|| Event::ReplyIgnored { from, reason: Ignored::AnsweredAlready });
         }
@@ -289,7 +298,7 @@ impl Server {
             Flow::Snapshot { last_included_index, .. } if follower.match_index < last_included_index => {}
             // An outdated reply to an append that was sent before the probe: keep probing.
             Flow::Probe { .. } if match_index < follower.next_index.previous() => {}
-            // The reply to an empty heartbeat: keep waiting, because the probe's entries may still be in flight.
+            // This reply answers a heartbeat, not the probe. Keep waiting: the probe's entries may still be in flight.
             Flow::Probe { .. } if match_index.0 < probe.end && !probe.is_overdue(follower.round) => {}
             Flow::Probe { .. } | Flow::Snapshot { .. } => {
                 follower.switch_to(Flow::Replicate, follower.match_index.next())
@@ -308,7 +317,8 @@ impl Server {
         }
         // Look up `position` again: a commit may have changed the members, or made this leader step down.
         let Some(position) = self.leading().and_then(|leading| leading.position_of(id)) else { return };
-        // `eager_commit` informs only followers in `Flow::Replicate`, so this one may lack the commit index.
+        // `eager_commit` sends a new commit index only to followers in `Flow::Replicate`. A follower that was in
+        // another mode may have missed it.
         let missed_commit = !was_replicating && self.commit_index == commit_index_before;
         if missed_commit && self.options.eager_commit && !self.limits.0.legacy {
             self.send_commit_index(position, effects);
@@ -344,7 +354,8 @@ impl Server {
         } else if !follower.is_new_conflict(prev_log_index) {
             return effects.emit(|| Event::ReplyIgnored { from: id, reason: Ignored::AnsweredAlready });
         }
-        // Whatever the hint is, nextIndex falls and stays above matchIndex. The search therefore ends.
+        // Clamp the hint, so that nextIndex decreases but stays above matchIndex. Probing then ends even if hints are
+        // wrong.
         let next_index = hint.min(prev_log_index).max(follower.match_index.next());
         follower.probe_from(next_index);
         if !hint_is_no_match {
@@ -395,7 +406,8 @@ impl Server {
         self.continue_change(now, effects);
     }
 
-    /// Sends `followers[position]` its missing entries and, if none remain, an empty append with the commit index.
+    /// Sends `followers[position]` its missing entries. If all are sent and it is in `Flow::Replicate`, also sends an
+    /// empty append with the commit index.
     fn send_commit_index(&mut self, position: usize, effects: &mut Effects) {
         self.send_appends(position, effects);
         let Some(follower) = self.leading().map(|leading| &leading.followers[position]) else { return };

@@ -68,8 +68,8 @@ pub struct ElectionTimer {
 pub struct Server {
     pub(crate) id: ServerId,
     pub(crate) options: Options,
-    /// The feature `mutations` stores this as the last field of `options` instead. Keep it directly after `options`, so
-    /// that a server has the same hash with and without that feature.
+    /// With the feature `mutations`, the disabled rules are the last field of `options` instead. Keep this field
+    /// directly after `options`, so that a server has the same hash with and without that feature.
     #[cfg(all(feature = "rule-switches", not(feature = "mutations")))]
     pub(crate) disabled_rules: crate::RuleSet,
     pub(crate) limits: Unhashed<Limits>,
@@ -78,7 +78,7 @@ pub struct Server {
     pub(crate) current_term: Term,
     pub(crate) voted_for: Option<ServerId>,
     pub(crate) log: Log,
-    /// Covers all entries before the first one in `log` (P§7).
+    /// The latest snapshot. It covers all entries before the first entry in `log` (P§7).
     pub(crate) snapshot: Option<Snapshot>,
     /// The newest compacted entries ([`Limits::tail_entries`]), which end where `log` begins. Empty if none are kept.
     pub(crate) tail: Unhashed<Log>,
@@ -89,7 +89,8 @@ pub struct Server {
     pub(crate) role: Role,
     pub(crate) votes: Votes,
 
-    /// The current configuration: the latest one in the log.
+    /// The current configuration: the latest one in the log. If the log has none, it is the snapshot's configuration
+    /// or, without a snapshot, the initial configuration.
     pub(crate) configuration: Arc<Configuration>,
     pub(crate) configurations: Configurations,
 
@@ -99,7 +100,8 @@ pub struct Server {
     pub(crate) timeout_seed: u64,
     /// The number of timer resets. With `timeout_seed`, it determines the current timeout.
     pub(crate) timer_resets: u64,
-    /// The time of the last contact with a leader of any term, or else of this server's start.
+    /// The time of the last contact with a leader of any term. Before the first contact, the time of this server's
+    /// start.
     pub(crate) last_contact: Time,
     pub(crate) saves: Saves,
     pub(crate) incoming_snapshot: Option<IncomingSnapshot>,
@@ -125,7 +127,8 @@ impl Server {
         &self.options
     }
 
-    /// The current configuration: the latest one in the log, committed or not (P§6).
+    /// The current configuration: the latest one in the log, committed or not (P§6). If the log has none, it is the
+    /// snapshot's configuration or, without a snapshot, the initial configuration.
     #[must_use]
     pub fn configuration(&self) -> &Configuration {
         &self.configuration

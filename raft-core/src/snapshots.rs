@@ -39,7 +39,8 @@ impl Server {
         let Some(term) = self.log.term_at(upto) else { return Ok(()) };
         let last_included = EntryId { index: upto, term };
         let configuration = self.configurations.at(upto).1.clone();
-        // A server that joined later has no configuration for indexes before the log's first configuration entry.
+        // A server that joined an existing cluster starts without a configuration. It knows no voters for the indexes
+        // before its first configuration entry.
         if configuration.voters().is_empty() {
             return Err(Rejected::ConfigurationWithoutVoters);
         }
@@ -67,7 +68,8 @@ impl Server {
         self.send_chunk(position, offset, self.options.snapshot_chunk_bytes, effects);
     }
 
-    /// Sends `followers[position]` the unsent chunks from `offset` on, as far as `snapshot_chunks_ahead` allows.
+    /// Sends `followers[position]` the chunks from byte `offset` on that were not sent yet. At most
+    /// `snapshot_chunks_ahead` + 1 chunks are unacknowledged at a time.
     fn send_next_chunks(&mut self, position: usize, offset: u64, effects: &mut Effects) {
         let (chunk, ahead) = (self.options.snapshot_chunk_bytes, u64::from(self.limits.0.snapshot_chunks_ahead));
         // The first chunk is sent alone, because the follower may be down or may not need the snapshot any more.
@@ -144,15 +146,15 @@ impl Server {
         self.release_confirmed_reads(now, effects);
     }
 
-    /// Records the snapshot offset that `followers[position]` requests in its reply to heartbeat `round`. Returns
-    /// whether to send chunks now: either the offset has advanced, or chunks were lost.
+    /// Records the `offset` that `followers[position]` requests in a snapshot reply. `round` is the heartbeat round in
+    /// that reply. Returns `true` if chunks should be sent now, because the offset has advanced or chunks were lost.
     fn record_offset(&mut self, now: Time, position: usize, snapshot_index: Index, offset: u64, round: Round) -> bool {
         let repeats_data = self.limits.0.heartbeats_repeat_data;
         let Some(leading) = self.leading_mut() else { return false };
         let follower = &mut leading.followers[position];
         let Flow::Snapshot { last_included_index, offset: acknowledged } = &mut follower.flow else { return false };
-        // With `heartbeats_repeat_data`, heartbeats resend lost chunks anyway. The only loss to detect is then a
-        // restarted follower, which asks for offset zero.
+        // With `heartbeats_repeat_data`, heartbeats resend lost chunks anyway. It then remains to detect a follower
+        // that lost its received chunks in a restart. Such a follower asks for offset zero again.
         let is_lost =
             if repeats_data { offset == 0 && *acknowledged > 0 } else { follower.sent_data.0.is_overdue(round) };
         if *last_included_index != snapshot_index || (offset <= *acknowledged && !is_lost) {
@@ -213,7 +215,7 @@ impl Server {
         let newer =
             |incoming: &IncomingSnapshot| incoming.term == term && incoming.last_included.index > last_included.index;
         if self.incoming_snapshot.as_ref().is_some_and(newer) {
-            // This chunk is delayed: the leader has since started a newer snapshot.
+            // This is a late chunk of an older snapshot. The leader has since started sending a newer snapshot.
             effects.emit(|| Event::SnapshotPartTaken { leader, last_included, upto: 0, was_next: false });
             return SnapshotOutcome::Wants { offset: 0 };
         }

@@ -75,8 +75,9 @@ impl Server {
         Ok(server)
     }
 
-    /// Sets the role and commit index as [`start_as`](Self::start_as) does, on a server that has just been started.
-    /// Call [`with_disabled_rules`](Self::with_disabled_rules) first: the rules decide which states are valid.
+    /// Sets the role and commit index as [`start_as`](Self::start_as) does, on a server that has just been started. To
+    /// disable rules, call [`with_disabled_rules`](Self::with_disabled_rules) before this method, because disabled
+    /// rules change which states are valid.
     ///
     /// # Errors
     /// When the state contradicts the server's disk or configuration.

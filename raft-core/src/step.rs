@@ -18,7 +18,7 @@ use crate::{
 };
 
 impl Server {
-    /// Starts a server of a real service: with Pre-Vote, CheckQuorum, [`Limits::RECOMMENDED`] and this seed.
+    /// Starts a server for production use: with Pre-Vote, CheckQuorum, [`Limits::RECOMMENDED`] and the given `seed`.
     ///
     /// **`seed` must be new at every start**, so take it from a source of random numbers. It determines the ids of
     /// `ReadIndex` requests. If an id repeats, a reply from before a restart can cause a stale read.
@@ -47,8 +47,8 @@ impl Server {
 
     /// Starts a server from its durable state. Pass `Durable::default()` at the first start.
     ///
-    /// The server has exactly these options, and [`Limits::PAPER`]. This suits simulations and tests; a service calls
-    /// [`start_service`](Self::start_service).
+    /// The server uses `options` unchanged, and [`Limits::PAPER`]. This suits simulations and tests. In production,
+    /// call [`start_service`](Self::start_service) instead.
     ///
     /// `configuration` is the initial configuration, which must be the same on all of a cluster's first servers. For a
     /// server that joins an existing cluster, it is [`Configuration::unknown`]. Pass the same value at every restart; a
@@ -66,7 +66,8 @@ impl Server {
         options.check().map_err(InvalidStart::Options)?;
         durable.check()?;
         let Durable { current_term, voted_for, snapshot, mut log } = durable;
-        // Clear the last save's number, or a `Durable` built from a copy of this log could report a false `Gap`.
+        // The log remembers the number of its last save, to detect a missing save (a `Gap`). Save numbers restart now,
+        // so clear that number. Otherwise a `Durable` built from a copy of this log could report a false `Gap`.
         log.replay = Replay::default();
         let base = snapshot.as_ref().map_or_else(|| Arc::new(configuration), |snapshot| snapshot.configuration.clone());
         let mut configurations = Configurations::starting_with(base);
@@ -133,9 +134,9 @@ impl Server {
 
     /// Processes one input at the time `now` on this server's clock, and appends the resulting effects to `effects`.
     ///
-    /// For a proposal or a membership change, it returns the first entry appended, if any. That entry is committed only
-    /// when an [`Effect::Apply`] contains the same index and term. A membership change can need further entries: see
-    /// [`Input::Reconfigure`].
+    /// For a proposal or a membership change, it returns the first entry appended, if any. Treat that entry as
+    /// committed only once an [`Effect::Apply`] contains an entry with the same index and term. A membership change can
+    /// need further entries: see [`Input::Reconfigure`].
     ///
     /// # Errors
     /// When the input is rejected. The server and `effects` are then unchanged.
@@ -184,8 +185,9 @@ impl Server {
         self.forwarded.earliest_deadline().map_or(due, |deadline| due.min(deadline))
     }
 
-    /// A lower bound for [`next_wake_up`](Self::next_wake_up) that is cheaper, because it skips computing a follower's
-    /// random timeout. If the caller's timer is already set to fire by this time, the caller need not reset it.
+    /// A time no later than [`next_wake_up`](Self::next_wake_up). It is cheaper to compute, because it can skip drawing
+    /// a follower's random timeout. If the caller's timer will already fire by this time, the caller need not reset
+    /// that timer.
     #[must_use]
     #[inline]
     pub fn earliest_wake_up(&self) -> Time {
@@ -355,7 +357,8 @@ impl Server {
             if !self.follows(Rule::MatchStartsAtZero) {
                 self.stale_progress = leading.followers;
             }
-            // Only a former leader starts its election timer here. A candidate's timer keeps running (Fig. 2).
+            // A leader has no election timer, so start it now. A candidate that becomes a follower keeps its running
+            // timer instead (Fig. 2).
             self.reset_timer(now, TimerReset::NoLongerLeads, effects);
         }
     }

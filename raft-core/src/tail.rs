@@ -1,8 +1,9 @@
 //! The tail: compacted entries that stay in memory, so that a follower that lags needs no snapshot.
 //!
-//! Only a leader reads the tail. After sending a snapshot, it also keeps all later entries until that follower catches
-//! up. If they exceed `Limits::tail_bytes_max`, they are discarded, and the follower needs another snapshot. No timeout
-//! discards them, because a healthy follower is silent too while it saves a large snapshot.
+//! Only a leader reads the tail. With `Limits::adaptive_tail`, a leader that sends a follower a snapshot keeps all
+//! entries after that snapshot until the follower catches up. If these entries exceed `Limits::tail_bytes_max`, they
+//! are discarded, and the follower needs another snapshot. They are kept however long the follower is silent, because
+//! even a healthy follower is silent while it saves a large snapshot.
 
 use crate::progress::Flow;
 use crate::{EntryId, Index, Limits, Log, Role, Server, Term};
@@ -21,8 +22,8 @@ impl Server {
         for (_, entries) in self.log.between(Index::ZERO, upto) {
             tail.push(entries);
         }
-        // Walk back from `upto` until `tail_entries` or `tail_bytes_max` is reached. The entries after `usual_base` fit
-        // both limits; older ones are discarded unless `extend_tail` keeps them for a follower.
+        // Lower `usual_base` from `upto` until the limit `tail_entries` or `tail_bytes_max` is reached. The entries
+        // after `usual_base` fit both limits; older ones are discarded unless `extend_tail` keeps them for a follower.
         let (mut usual_base, mut room) = (upto, limits.tail_bytes_max.unwrap_or(usize::MAX));
         while upto.since(usual_base) < limits.tail_entries
             && let Some(left) = tail.get(usual_base).and_then(|entry| room.checked_sub(entry.payload.bytes()))
@@ -48,7 +49,8 @@ impl Server {
         };
         let mut base = usual_base;
         for follower in &mut leading.followers {
-            // Keep the extra entries until the follower has acknowledged them, not only until it has the snapshot.
+            // After installing the snapshot, the follower still needs the entries up to `usual_base`. Keep them until
+            // it has acknowledged them.
             if follower.match_index >= usual_base {
                 follower.extends_tail.0 = false;
             }
@@ -56,7 +58,8 @@ impl Server {
                 Flow::Snapshot { last_included_index, .. } => last_included_index,
                 Flow::Probe { .. } | Flow::Replicate => follower.match_index,
             };
-            // Keep all entries after `resumes_after` or none: if one is missing, the follower needs a snapshot anyway.
+            // The follower needs every entry after `resumes_after`. Keeping only some is useless: it would need a
+            // snapshot anyway.
             if follower.extends_tail.0 && can_keep_all_after(&self.tail.0, resumes_after, bytes_max) {
                 base = base.min(resumes_after);
             }
@@ -64,7 +67,8 @@ impl Server {
         base
     }
 
-    /// The last index with this term. With `Limits::adaptive_tail`, compacted entries in `tail` are searched too.
+    /// The index of the last entry from `term`, if any. With `Limits::adaptive_tail`, compacted entries in `tail` are
+    /// searched too.
     pub(crate) fn last_index_of_term(&self, term: Term) -> Option<Index> {
         let is_compacted = term < self.log.base().term;
         let log = if is_compacted && self.limits.0.adaptive_tail { &self.tail.0 } else { &self.log };
@@ -80,7 +84,7 @@ fn can_keep_all_after(tail: &Log, base: Index, bytes_max: usize) -> bool {
     }
     let mut bytes = 0;
     for (_, entries) in tail.between(base.next(), tail.last_index()) {
-        // Count an overhead per entry: `tail_entries` does not apply here, so empty commands would be unbounded.
+        // Only bytes are limited here. Without an overhead per entry, any number of empty commands would fit.
         bytes += entries.bytes() + entries.len() * Limits::COMMAND_OVERHEAD_BYTES;
     }
     bytes <= bytes_max

@@ -30,17 +30,21 @@ impl Server {
         let Some(follower) = leading.follower(to) else { return };
         let match_index = follower.match_index;
         if match_index == last {
-            // Voters ignore the lease in the election that `TimeoutNow` starts, so lease reads are unsafe from now on.
+            // In the election that `TimeoutNow` starts, servers vote even if they have just heard from this leader.
+            // Lease reads are therefore unsafe from now on.
             leading.reads.end_lease();
             effects.emit(|| Event::TransferReady { to, match_index });
             self.send_now(to, Body::TimeoutNow, effects);
         }
     }
 
-    /// The voter with the highest matchIndex, if this leader has appended its own removal. It is to be the next leader.
+    /// Chooses the next leader after this leader has appended its own removal: the voter with the highest matchIndex.
     ///
-    /// Such a leader rejects proposals, so when its last entry commits, the successor has its whole log and can win.
-    /// Returns `None` while the log has no entry of this term: the leader then still needs a proposal to commit.
+    /// With `Limits::transfer_on_removal`, the leader rejects proposals once it has a successor, so its log stops
+    /// growing. When the last entry commits, the successor has the whole log and can win the election.
+    ///
+    /// Returns `None` while the log has no entry of this term, as can happen without `noop_on_election`. Such a leader
+    /// must accept a proposal, because its removal commits only together with an entry of this term.
     pub(crate) fn successor(&self) -> Option<&Progress> {
         if self.configuration.is_voter(self.id) || self.log.last().term != self.current_term {
             return None;

@@ -13,8 +13,8 @@ macro_rules! number {
         impl $name {
             /// Zero, the initial value.
             pub const ZERO: Self = Self(0);
-            /// The largest value accepted in a message or from disk, 2^53 - 1. No real cluster reaches it, and it is
-            /// exact in JSON and JavaScript.
+            /// The largest value accepted in a message or from disk: 2^53 - 1. No real cluster reaches this limit, and
+            /// JavaScript represents every integer up to it exactly.
             pub const LIMIT: Self = Self((1 << 53) - 1);
 
             /// The next value. Saturates at `u64::MAX`, far above [`Self::LIMIT`].
@@ -79,8 +79,9 @@ number! {
 }
 
 number! {
-    /// The number of a leader's round of heartbeats, counted from 1 in each term. A reply shows that the follower knew
-    /// of no newer leader when the round began (D§6.4).
+    /// The number of a heartbeat round, in which a leader sends a heartbeat to every follower. Rounds count from 1 in
+    /// each term. A reply with this number shows that the follower knew of no newer leader when the round began
+    /// (D§6.4).
     Round
 }
 

@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::time::Duration;
 
-/// `cargo test` builds the examples beside the tests, but no environment variable has their path.
+/// The command that runs the example. Cargo does not provide its path, so it is derived from this test's own path.
 fn example() -> Command {
     let program = std::env::current_exe().unwrap();
     let program = program.parent().unwrap().with_file_name("examples").join("three_threads");

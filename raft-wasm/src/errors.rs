@@ -15,7 +15,7 @@ pub(crate) fn range_error(error: impl ToString) -> JsValue {
     without_details(RangeError::new(&error.to_string()).into())
 }
 
-/// Gives `error` an empty `refusal` property, so that only its English message says what is wrong.
+/// Sets `error.refusal` to `{}`. This marks the error as caused by invalid input; only its message gives details.
 pub(crate) fn without_details(error: JsValue) -> JsValue {
     refusal(error, Ok(Object::new().into()))
 }

@@ -13,7 +13,7 @@ use crate::read::tree;
 pub struct Evaluator {
     start: Replay,
     replay: Replay,
-    /// The moment that `holds` was last asked about. For a later moment the replay continues; otherwise it restarts.
+    /// The moment that `holds` was last asked about. Asking about an earlier moment restarts the replay.
     target: Moment,
 }
 
@@ -52,7 +52,7 @@ impl Evaluator {
         }
         self.target = target;
         let has_reached_target = self.replay.advance_to(target, max_steps);
-        // The target is after the violation, so the original run must have continued with `play_on`.
+        // A violation stopped the replay before the target. The original run got further, so continue as it did.
         if self.replay.world().is_stopped() && self.replay.world().now().0 < target.time_us {
             self.replay.continue_after_violation();
             return Ok(None);

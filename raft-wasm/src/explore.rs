@@ -1,4 +1,5 @@
-//! Searches for safety violations. They run in a web worker, in a lazily loaded WebAssembly module compiled for speed.
+//! Searches for safety violations. This code runs in a web worker.
+//! It is part of a WebAssembly module that is compiled for speed and loaded on demand.
 
 use js_sys::{RangeError, TypeError};
 use raft_sim::explore::{
@@ -200,7 +201,7 @@ enum RequestRefusal<'a> {
 fn request_error<E: Into<JsValue>>(error: &FieldError, new_error: fn(&str) -> E) -> JsValue {
     let FieldError { field, found, expected } = error;
     let details = if matches!(field.as_str(), "goal" | "search.goal") {
-        // `FieldError` has no field for a position, so the goal parser appends it to `found`.
+        // `FieldError` has no field for a position, so the parser of goal expressions appends the position to `found`.
         let (found, at) = found.rsplit_once(" at character ").unwrap_or((found, ""));
         RequestRefusal::InvalidGoal { found, at: at.parse().ok(), expected }
     } else {

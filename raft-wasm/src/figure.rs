@@ -12,13 +12,14 @@ use crate::errors::{range_error, refusal};
 use crate::read::tree;
 use crate::small_result::small_result;
 
-/// The simulated runs of one `<raft-figure>` tag.
+/// The simulation behind one `<raft-figure>` tag. A figure can show more than one run.
 #[wasm_bindgen]
 pub struct Figure(figure::Figure);
 
 #[wasm_bindgen]
 impl Figure {
-    /// Creates a figure from the tag's attributes. `scenario` is undefined, a scenario object, or an encoded scenario.
+    /// Creates a figure from the tag's attributes.
+    /// `scenario` is undefined, a scenario object, or a scenario encoded as a `Uint8Array`.
     /// `timeout_ms` is the position of the figure's timeout slider, if the reader has moved it.
     ///
     /// @throws `TypeError` if an attribute or the scenario is invalid. Its `refusal` property says what is wrong.
@@ -51,7 +52,8 @@ impl Figure {
         small_result(&block.attributes.into_iter().map(|(name, value)| vec![name, value]).collect::<Vec<_>>())
     }
 
-    /// Converts `attribute` and `line` of an error's `refusal` to a line number, from 1, in the `raft` block `text`.
+    /// Finds the line of an error in `text`, a Markdown code block of type `raft`. Lines count from 1.
+    /// `attribute` and `line` come from the error's `refusal` property.
     #[must_use]
     pub fn line_in_block(text: &str, attribute: &str, line: Option<u32>) -> u32 {
         Block::parse(text).map_or_else(|mistake| mistake.line.unwrap_or(1), |block| block.line_of(attribute, line))
@@ -74,7 +76,7 @@ impl Figure {
         small_result(self.0.outline())
     }
 
-    /// The picture of the current moment, as data.
+    /// The data that the page needs to draw the figure at the current simulated time.
     pub fn moment(&self) -> Result<JsValue, JsValue> {
         small_result(&self.0.moment())
     }
@@ -101,12 +103,13 @@ impl Figure {
     }
 
     /// Goes to the moment that best represents the figure as a still image.
-    /// Returns the index of the step at that moment, or `undefined` if the moment was not chosen from the steps.
+    /// If it picks one of the `steps` in `outline()`, it returns that step's index. Otherwise it returns `undefined`.
     pub fn go_to_telling_moment(&mut self) -> Option<usize> {
         self.0.go_to_telling_moment()
     }
 
-    /// Does what a reader would do with the controls, such as crashing the leader. For exported images and videos.
+    /// Operates the figure's controls automatically, for example by crashing the leader.
+    /// Exported images and videos need this, because they have no reader to press the buttons.
     pub fn demonstrate(&mut self) {
         self.0.demonstrate();
     }
@@ -116,8 +119,10 @@ impl Figure {
         self.0.settle();
     }
 
-    /// Does what the reader asked for with a control. `crash` crashes or restarts server `number`. `wall` separates the
-    /// first `number` servers from the rest. `cut` cuts or restores the link between servers `number` and `other`.
+    /// Performs the action of a control that the reader has used. These controls take arguments:
+    /// - `crash` crashes or restarts server `number`.
+    /// - `wall` partitions the network between the first `number` servers and the rest.
+    /// - `cut` cuts or restores the link between servers `number` and `other`.
     ///
     /// @throws `RangeError` unless `control` is `crash-leader`, `crash`, `cut`, `write`, `destroy` or `wall`.
     pub fn act(&mut self, control: &str, number: u32, other: u32) -> Result<(), JsValue> {

@@ -56,7 +56,7 @@ const fn bit(server: ServerId) -> u64 {
 }
 
 impl Frame {
-    /// Fills the records from the current state, and returns the header's address.
+    /// Fills the frame from `world`. Returns the address of its `Header`, through which JavaScript finds the records.
     pub(crate) fn refresh(&mut self, world: &World) -> u32 {
         let now = world.now();
         self.messages.clear();
@@ -93,7 +93,7 @@ impl Frame {
         address(&raw const self.header)
     }
 
-    /// A header with the time, the event count, and the sizes and addresses of the records.
+    /// Builds a `Header` with the time, the event count, and the length, record size and address of the vectors.
     fn layout(&self, now: Time, events: u64) -> Header {
         Header {
             version: LAYOUT_VERSION,
@@ -219,7 +219,7 @@ fn server_record(node: &Node, world: &World) -> ServerRecord {
     }
 }
 
-/// The value of `ServerRecord::faults`. A crashed server keeps its faults.
+/// The bits of `ServerRecord::faults`: slow processing, a wrong clock or a bad disk. A crash does not clear them.
 fn faults(node: &Node, world: &World) -> u32 {
     let (clock, disk, now) = (node.clock(), node.disk(), world.now());
     let rate = clock.rate_ppm().cmp(&1_000_000);

@@ -37,7 +37,7 @@ extern "C" {
     fn acted(this: &Servers, kept: usize, added: &str);
 }
 
-/// Adapts the JavaScript object to raft-sim's `Program`.
+/// Implements raft-sim's `Program` trait by calling the JavaScript object `servers`.
 struct Bridge<'a> {
     servers: &'a Servers,
     now: Time,
@@ -123,7 +123,8 @@ struct OutcomeView<'a> {
     /// The number of inputs that had an effect.
     took_effect: usize,
     failure: Option<&'a Failure>,
-    /// Settings for another search that ignores this kind of failure. Null if there is no failure that can be ignored.
+    /// Settings for a further search that ignores failures of the same kind as `failure`.
+    /// Null if the run did not fail, or if its kind of failure cannot be ignored.
     onward: Option<Search>,
 }
 
@@ -133,7 +134,7 @@ pub struct HostedSearch(Search);
 
 #[wasm_bindgen]
 impl HostedSearch {
-    /// Measures the servers' election timeout, and returns matching search settings as JSON.
+    /// Runs the servers to measure their election timeout. Returns search settings based on that timeout, as JSON.
     pub fn measure(servers: &Servers, cluster: &str) -> Result<String, JsValue> {
         let cluster: Cluster = parse(cluster)?;
         Bridge::run(servers, |program| Search::measure(program, cluster.servers, cluster.profile)).map(|it| text(&it))
@@ -145,7 +146,8 @@ impl HostedSearch {
         parse(settings).map(Self)
     }
 
-    /// The schedule of the random run with this seed, as JSON, but without inputs. Those are chosen during the run.
+    /// The schedule that the random run with this seed starts from, as JSON.
+    /// Its list of actions (`inputs`) is empty, because the search chooses the actions during the run.
     pub fn empty_schedule(&self, seed: f64) -> Result<String, JsValue> {
         Ok(text(&self.0.empty_schedule(whole_number(seed, "seed")?)))
     }
@@ -162,7 +164,8 @@ impl HostedSearch {
         Bridge::run(servers, |program| self.0.replay(program, &schedule)).map(|outcome| self.outcome(&outcome))
     }
 
-    /// Searches for a way in which the violation in `schedule` leads to damage, such as a lost write.
+    /// Replays `schedule` until it violates a safety property.
+    /// Then tries random continuations, looking for damage such as a lost write.
     /// Returns JSON, which is `null` if the schedule violates no property.
     pub fn harm(&self, servers: &Servers, schedule: &JsValue) -> Result<String, JsValue> {
         let schedule = read_schedule(schedule, self.0.cluster.servers)?;
@@ -188,7 +191,8 @@ impl HostedSearch {
     }
 }
 
-/// The active faults. `walls` and `links_cut` have the format of `ClusterState`.
+/// The active faults. A wall is a line drawn between servers that blocks messages crossing it.
+/// `walls` and `links_cut` have the same format as in the TypeScript type `ClusterState`.
 #[derive(Serialize)]
 struct WiringView {
     walls: Vec<WallView>,
@@ -217,7 +221,7 @@ pub struct HostedWiring {
 
 #[wasm_bindgen]
 impl HostedWiring {
-    /// Validates a whole schedule, and starts before its first action.
+    /// Validates the whole schedule, but applies none of its actions yet.
     #[wasm_bindgen(constructor)]
     pub fn new(cluster: &str, schedule: &JsValue) -> Result<Self, JsValue> {
         let cluster: Cluster = parse(cluster)?;

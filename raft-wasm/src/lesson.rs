@@ -59,18 +59,19 @@ impl Lesson {
         format!("{:08x}", self.0.definition().id())
     }
 
-    /// What the page needs to present a step: the learner's starting scenario, the scripted run, and the solutions.
+    /// What the page needs to present a step. This includes the scenario that the learner starts from, the run that
+    /// the lesson's author prepared, and the correct answers.
     pub fn plan(&self, step: f64) -> Result<JsValue, JsValue> {
         small_result(self.0.plan(index(step)?).map_err(refuse)?)
     }
 
-    /// The complete scenario of which a step shows a part.
+    /// The whole scenario that this step is taken from. The step itself shows only one period of that scenario.
     pub fn scene(&self, step: f64) -> Result<JsValue, JsValue> {
         small_result(self.0.scene(index(step)?).map_err(refuse)?)
     }
 
-    /// Judges the learner's run of a step, up to `now_us`.
-    /// `refused` lists the learner's inputs that the simulator rejected, because `scenario` omits them.
+    /// Checks whether the learner's run, given as `scenario`, has solved the step by `now_us`.
+    /// A scenario omits the inputs that the simulator rejected, so pass those inputs in `refused`.
     pub fn judge(&self, step: f64, scenario: &JsValue, refused: &JsValue, now_us: f64) -> Result<JsValue, JsValue> {
         let refused = read_inputs(refused)?;
         let verdict = self.0.judge(index(step)?, &read_scenario(scenario)?, &refused, whole_number(now_us, "now_us")?);
@@ -88,14 +89,15 @@ impl Lesson {
         small_result(&self.0.advise_on_range(index(step)?, read_range(min_ms, max_ms)?).map_err(refuse)?)
     }
 
-    /// Whether the learner's `run` meets the goal at index `part` of the challenge that follows the lesson.
-    /// `before` is the run with which the lesson ended. Only the time after the learner first changed that run counts.
+    /// Whether the learner's `run` has met a goal of the challenge, an extra task after the lesson, by `now_us`.
+    /// `part` is the index of the goal. `before` is the run as it was at the end of the lesson.
+    /// Only the time from the first difference between `run` and `before` counts.
     pub fn meets_challenge(&self, part: f64, before: &JsValue, run: &JsValue, now_us: f64) -> Result<bool, JsValue> {
         let (before, run) = (read_scenario(before)?, read_scenario(run)?);
         Ok(self.0.meets_challenge(index(part)?, &before, &run, whole_number(now_us, "now_us")?))
     }
 
-    /// Judges the items that the learner has selected in the picture.
+    /// For a step that asks the learner to select things, such as servers or log entries: checks the selection `picks`.
     pub fn pick(&self, step: f64, picks: &JsValue) -> Result<JsValue, JsValue> {
         let picks = tree(picks).and_then(Point::read_picks).map_err(type_error)?;
         small_result(&self.0.pick(index(step)?, &picks).map_err(refuse)?)

@@ -4,14 +4,16 @@
 //! the project's web page reads directly from WebAssembly's memory.
 //!
 //! An invalid argument throws a `TypeError` or `RangeError` that names the argument and has a `refusal` property.
-//! An exception without that property is a bug.
+//! Any other exception comes from a user's broken program, from a missing source of randomness, or from a bug.
 //!
-//! Each cargo feature adds classes for the web page. Unlike `Playground`, they let JavaScript coerce numeric arguments.
+//! Each cargo feature adds classes for the web page. These classes let JavaScript convert an argument such as `"1"` to
+//! a number. `Playground` rejects such an argument.
 //!
 //! Write the comments of exported items for JavaScript users: wasm-bindgen copies them into the `.d.ts` files.
 //!
-//! `--cfg without_playground` leaves out [`Playground`], for a module that needs only the classes of a feature.
-//! `--cfg only_hosted` leaves out the simulator and the file readers, for a module that runs only the user's servers.
+//! Two compiler options make a WebAssembly module smaller. `--cfg without_playground` leaves out [`Playground`].
+//! `--cfg only_hosted` leaves out the code that needs the simulator or reads files. It is for the module that runs only
+//! hosted servers, which are servers of the user's own Raft implementation.
 //!
 //! Tests compile the classes of all features, so that a plain `wasm-pack test` covers them.
 #![cfg_attr(without_playground, allow(dead_code, unused_imports))]

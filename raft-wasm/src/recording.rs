@@ -1,6 +1,6 @@
 //! The class `Recording`, which plays back a trace. The page reads it through the same methods as a `Playground`.
 //!
-//! Numeric arguments must be whole and from 0 to 2^53 - 1; others throw a `RangeError`.
+//! Arguments of type `f64` must be whole and from 0 to 2^53 - 1; others throw a `RangeError`.
 //! An unreadable trace throws a `RangeError` whose `refusal` property is `{kind, source, message}`.
 //! Methods without a comment work as in `Playground`.
 #![allow(clippy::cast_precision_loss)] // All numbers of a trace are below 2^53.
@@ -41,7 +41,8 @@ impl Recording {
         Ok(Self { recorder: start(options.map_err(type_error)?), frame: RecordedFrame::default() })
     }
 
-    /// Reads the next bytes, and returns the number of violations so far. For files, that is 0 until `finish` is done.
+    /// Reads the next bytes of the trace, and returns the number of violations found so far.
+    /// With the option `mode: "file"`, it returns 0, because violations are known only after `finish` returns true.
     pub fn push(&mut self, bytes: &[u8]) -> Result<usize, JsValue> {
         let push = if cfg!(only_hosted) { Recorder::push_ordered } else { Recorder::push };
         push(&mut self.recorder, bytes).map_err(load_error)?;
@@ -54,13 +55,15 @@ impl Recording {
         Ok(())
     }
 
-    /// Discards all but the first `lines` lines, and moves the end to `time_us`. Only for the mode `growing`.
+    /// Keeps only the trace's first `lines` lines. The recording then ends at `time_us`, or at its last event if later.
+    /// Requires the option `mode: "growing"`, in which a trace can be played while more lines arrive.
     pub fn cut(&mut self, lines: f64, time_us: f64) -> Result<(), JsValue> {
         let (lines, time_us) = (small_number(lines, "lines")?, whole_number(time_us, "time_us")?);
         self.recorder.cut(lines as usize, Time(time_us)).map_err(load_error)
     }
 
-    /// Sets the walls and link states that `frame` reports from now on, packed as in `frame`.
+    /// Sets the walls (lines drawn between servers to block messages) and link states that `frame` reports from now on.
+    /// `walls` has the six numbers of a `WallRecord` per wall. `links` has `LINK_*` bits per sender and receiver.
     pub fn set_network(&mut self, walls: &[u32], links: Vec<u32>) {
         self.frame.set_network(walls, links);
     }
@@ -76,7 +79,8 @@ impl Recording {
         write::value(&self.recorder.info())
     }
 
-    /// For server logs such as etcd's, a table of who led when; otherwise null. Each `position` is an event number.
+    /// A table of who led when. Null unless the input is servers' text logs, such as etcd's.
+    /// In the table, the fields named `position` hold event numbers.
     pub fn leaderships(&self) -> Result<JsValue, JsValue> {
         small_result(&self.recorder.leadership_table())
     }
@@ -93,7 +97,8 @@ impl Recording {
         small_result(&Vec::from_iter(self.view().violations().iter().map(view)))
     }
 
-    /// The damage to clients that the whole trace shows, such as a lost write. Null if there is none.
+    /// The damage to clients that the whole trace shows, such as a lost write.
+    /// Null if there is none, or if the trace lacks the information to be certain.
     pub fn harm(&self) -> Result<JsValue, JsValue> {
         small_result(&self.recorder.harm())
     }
@@ -126,8 +131,8 @@ impl Recording {
         self.view().next_event_at().map(|at| at.0 as f64)
     }
 
-    /// Plays `us` microseconds, and returns flags like `Playground.advance`, plus 32 at the end of the recording.
-    /// Stops early at a violation; the next call continues past it.
+    /// Plays `us` microseconds. Stops early at a violation; the next call continues past it.
+    /// Returns a sum of flags, as `Playground.advance` does. The extra flag 32 means that the recording has ended.
     pub fn advance(&mut self, us: f64, max_steps: f64) -> Result<u32, JsValue> {
         let played = self.view_mut().advance(whole_number(us, "us")?, whole_number(max_steps, "max_steps")?);
         Ok(self.flags(played))
@@ -201,7 +206,8 @@ impl Recording {
         tree_to_js(state::server(self.view(), server_id(server)?, false))
     }
 
-    /// The counts of the linearizability check, for the whole trace regardless of the current moment.
+    /// How many client operations the linearizability check has seen in the whole trace, regardless of the current
+    /// playback position.
     pub fn linearizability(&self) -> Result<JsValue, JsValue> {
         to_js(&self.recorder.linearizability())
     }
@@ -314,14 +320,15 @@ impl Recording {
 #[cfg(any(test, feature = "hosted"))]
 #[wasm_bindgen]
 impl Recording {
-    /// The faulty step that probably explains why `follower` keeps refusing its leader's requests, or null.
-    /// It has the format of a violation's `cause`.
+    /// Finds the step that broke a Raft rule and probably explains why `follower` keeps refusing its leader's requests.
+    /// The result has the format of a violation's `cause`. Null if no such step is found.
     pub fn cause_of_refusals(&self, follower: u32) -> Result<JsValue, JsValue> {
         let cause = self.view().cause_of_refusals(raft_core::ServerId(follower));
         small_result(&cause.map(|cause| findings::CauseView::of(&cause, self.view())))
     }
 
-    /// Copies the walls, links, server positions, pauses and clock rates from `shown`, for all later calls of `frame`.
+    /// Makes all later calls of `frame` report the network and servers as they are in `shown`.
+    /// Copies the links, walls (lines that block messages), server positions, pauses and clock rates.
     pub fn show_wiring(&mut self, shown: &crate::hosted::HostedWiring) {
         self.frame.set_wiring(&shown.wiring, &shown.schedule.link.options());
         for (server, position, ..) in shown.wiring.servers() {

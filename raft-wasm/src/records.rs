@@ -39,12 +39,13 @@ pub(crate) const CLOCK_SLOW: u32 = 4;
 pub(crate) const CLOCK_AHEAD: u32 = 8;
 /// A save can take longer than the run's `disk_us_max`.
 pub(crate) const DISK_SLOW: u32 = 16;
-/// The disk acknowledges saves that are only cached.
+/// The disk reports a save as durable while the data is only in its cache.
 pub(crate) const DISK_LIES: u32 = 32;
 
-/// The bit of `MessageRecord::flags` for a message that a `hold` input has stopped.
+/// The bit of `MessageRecord::flags` for a message that is held: it stays in flight, without moving, until released.
 pub(crate) const HELD: u32 = 2;
-/// From this bit up, `MessageRecord::flags` holds the index of the last entry that an append carries; 0 if none.
+/// `MessageRecord::flags >> LAST_INDEX_SHIFT` is the index of the last entry in an AppendEntries, or 0 without entries.
+/// This applies only to simulated runs, not to the playback of a trace.
 pub(crate) const LAST_INDEX_SHIFT: u32 = 4;
 
 // The bits of the `u32` that describes one direction of a link.
@@ -97,7 +98,8 @@ pub(crate) struct Header {
     pub(crate) follower_count: u32,
     pub(crate) follower_lanes: u32,
     pub(crate) followers_ptr: u32,
-    /// The address of one `u32` per server, whose bits mark the values that a trace lacks. 0 in a simulated run.
+    /// In the playback of a trace: the address of one `u32` per server. Its bits say which of that server's values
+    /// the trace does not contain. In a simulated run, the address is 0.
     pub(crate) unknown_ptr: u32,
 }
 
@@ -128,7 +130,8 @@ pub(crate) struct ServerRecord {
     pub(crate) votes_counted: u32,
     /// In joint consensus, the number of votes from the old voters. They count towards `old_needed`.
     pub(crate) old_counted: u32,
-    /// 1 if the election timer has over 20 seconds left. Lessons set such timers so that only inputs start elections.
+    /// 1 if the election timer has over 20 seconds left. Lessons use such long timeouts so that no election starts
+    /// unless the lesson or the user triggers it.
     pub(crate) timer_held: u32,
     pub(crate) tail_first: u32,
     pub(crate) tail_count: u32,
@@ -163,7 +166,7 @@ pub(crate) struct FollowerRecord {
     pub(crate) match_index: u32,
     /// 0 ready to probe, 1 a probe is in flight, 2 replicating, 3 sending a snapshot.
     pub(crate) flow: u32,
-    /// The number of entries in flight. For a snapshot, the byte offset of the first unacknowledged chunk.
+    /// The number of entries in flight. While a snapshot is sent, the byte offset of its first unacknowledged chunk.
     pub(crate) in_flight: u32,
 }
 
@@ -185,12 +188,13 @@ pub(crate) struct MessageRecord {
     pub(crate) since_sent: u32,
     /// The time from sending to the planned arrival.
     pub(crate) until_arrival: u32,
-    /// The time from sending to the arrival, loss or blocking.
+    /// The time from sending until the message arrives, is lost or is blocked.
     pub(crate) until_end: u32,
-    /// 0 in flight, 1 lost, 2 blocked.
+    /// 0 in flight, 1 lost, 2 blocked by a wall or a cut link, 3 unknown (a recorded trace shows no arrival).
     pub(crate) state: u32,
     pub(crate) since_end: u32,
-    /// Bit 0 is set for a duplicate. [`HELD`] and [`LAST_INDEX_SHIFT`] describe the other bits.
+    /// Bit 0 is set for a duplicate. See also [`HELD`] and [`LAST_INDEX_SHIFT`].
+    /// `frame/recorded.rs` defines more bits for the playback of a trace.
     pub(crate) flags: u32,
     pub(crate) wall: u32,
 }

@@ -1,12 +1,12 @@
 //! Converts small results to JavaScript values with serde-wasm-bindgen. The lazily loaded WebAssembly modules use this.
 //!
-//! [`crate::write`] produces the same values, so the generated TypeScript types describe both converters.
-//! [`crate::write`] is twice as fast, so it converts the results that the page requests in every animation frame.
+//! The other converter, [`crate::write`], produces the same values, so the generated TypeScript types fit both.
+//! That converter is twice as fast, so it handles the results that the page requests in every animation frame.
 //!
 //! Arguments go through `read.rs` instead, because serde-wasm-bindgen would ignore a misspelt field.
 //!
-//! The classes that run the user's own Raft code return JSON strings instead, as they did in earlier releases.
-//! Their results can also contain integers above 2^53 - 1 from that code, which both converters refuse.
+//! The classes that run the user's own Raft code use neither converter. They return JSON strings, as in earlier
+//! releases. The user's code can put integers above 2^53 - 1 into their results, and both converters refuse those.
 
 use serde::Serialize;
 use serde_wasm_bindgen::Serializer;

@@ -16,12 +16,13 @@ use crate::errors::{range_error, type_error};
 use crate::read::tree;
 use crate::small_result::small_result;
 
-/// How the logs that the user typed can arise (`history`), what can follow (`future`), and a run that shows both.
+/// The result of `Solver::play`. `history` has the steps that produce the logs that the user typed.
+/// `future` has the later steps, in which the chosen entry survives or is lost. `playback` is a run of both.
 #[derive(Serialize)]
 struct PlayedRows {
     history: Vec<TermStep>,
     future: Vec<TermStep>,
-    /// The logs after each term of the history, and then of the future.
+    /// All servers' logs after each term, first for the terms in `history` and then for those in `future`.
     logs_by_term: Vec<Vec<Vec<u32>>>,
     playback: Playback,
 }
@@ -38,8 +39,9 @@ impl Solver {
         small_result(&solve_text(text))
     }
 
-    /// Finds a run that produces the logs in `text`, or returns null. If `index` is above 0, the run continues to show
-    /// `server`'s entry at `index` surviving or being lost, as `survives` selects.
+    /// Finds a run that produces the logs in `text`. An `index` above 0 selects an entry in the log of `server`.
+    /// The run then continues, and shows that entry surviving if `survives` is true, or being lost if it is false.
+    /// Null if no such run is found.
     ///
     /// @throws `RangeError` if the logs or a number are invalid.
     pub fn play(text: &str, server: f64, index: f64, survives: bool) -> Result<JsValue, JsValue> {
@@ -78,7 +80,7 @@ impl Solver {
         small_result(&raft_sim::solve::clients::HistoryQuestion::draw(odd_seed))
     }
 
-    /// The question of `read_question`, with its values renamed at random.
+    /// Like `read_question`, but renames the written values at random, so that their order does not hint at the answer.
     pub fn shuffled_read_question(seed: f64) -> Result<JsValue, JsValue> {
         let odd_seed = 2 * whole_number(seed, "seed")? + 1;
         small_result(&raft_sim::solve::clients::HistoryQuestion::draw_shuffled(odd_seed))

@@ -1,4 +1,5 @@
-//! The results of `state` and similar methods. The TypeScript types are generated from these structs and comments.
+//! The values that `Playground::state` and similar methods return.
+//! The TypeScript types and their documentation are generated from these structs and their doc comments.
 
 #[cfg(any(test, feature = "trace"))]
 pub(crate) mod findings;
@@ -42,7 +43,7 @@ pub(crate) struct ServerView<'a> {
     step_ms: f64,
     /// The number of messages and other events that wait because the server is paused or slow.
     backlog: usize,
-    /// The local clock: its rate in microseconds per second, and its current time.
+    /// The server's own clock: its current time, and how many microseconds it advances per simulated second.
     clock: ClockView,
     /// How long a disk write takes, and whether the disk acknowledges writes before they are durable (`lies`).
     disk: DiskView,
@@ -59,7 +60,7 @@ pub(crate) struct ServerView<'a> {
     log: Vec<EntryView>,
     next_index: Option<ByServer>,
     match_index: Option<ByServer>,
-    /// A leader's replication mode for each other member.
+    /// How a leader sends its log to each other member: `probe`, `replicate` or `snapshot`.
     flow: Option<ByServer<&'static str>>,
     /// The active configuration; `None` for a crashed server.
     configuration: Option<MembersView>,
@@ -200,7 +201,7 @@ struct ViolationView {
     property: String,
     section: String,
     time_ms: f64,
-    /// A description in English. Its wording stays as in the first release.
+    /// A description in English. Its wording does not change between releases.
     text: String,
     /// The violation as data, such as `{ kind: 'two_leaders', first: 1, second: 3, term: 2 }`. More kinds may be added.
     details: Option<ViolationKind>,
@@ -218,7 +219,8 @@ fn milliseconds(time: Time) -> f64 {
 }
 
 impl<'a> StateView<'a> {
-    /// With `is_complete`, includes the logs, the messages' fields and the fingerprint. Their cost grows with the logs.
+    /// Includes the logs, the messages' fields and the fingerprint only if `is_complete` is true.
+    /// They take longer to compute as the logs grow.
     pub(crate) fn of(world: &'a World, is_complete: bool) -> Self {
         let now = world.now();
         let mut links_cut = Vec::new();
@@ -386,7 +388,7 @@ pub(crate) fn entries(node: &Node, first: Index, count: u64) -> Vec<EntryView> {
 /// Facts about a server's log that the simulator knows, even if the server does not.
 #[derive(Serialize)]
 pub(crate) struct LogFactsView {
-    /// Up to this index, the server's entries are committed in the cluster.
+    /// The server's entries up to this index are committed, even if its own commit index is still lower.
     committed_up_to: Index,
     /// The entries that the server has recently deleted because they conflicted with a leader's.
     lost: Vec<EntryView>,

@@ -67,7 +67,7 @@ fn a_run_has_the_native_fingerprint_with_any_frame_rate() {
         for rate in [60.0, 144.0, 1000.0] {
             let mut playground = Playground::new(scenario()).unwrap();
             let step = (1_000_000.0_f64 / rate).floor();
-            // Count frames instead of waiting for `until`: after a violation, the time no longer advances.
+            // A violation stops the simulated time, so a loop that waits for `until` might never end. Count the calls.
             for _ in 0..(until / step).ceil() as u32 {
                 let rest = until - playground.time_us();
                 playground.advance(step.min(rest).into(), None).unwrap();

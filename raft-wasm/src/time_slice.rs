@@ -1,6 +1,7 @@
 //! Limits the wall-clock time of a long call, so that its web worker can report progress and read messages.
 //!
-//! The clock decides only when a call returns. The next call continues the same work, so the final result is the same.
+//! The wall clock affects only how the work is split into calls, not the final result.
+//! Each call continues where the previous call stopped.
 
 use wasm_bindgen::prelude::*;
 use web_sys::Performance;

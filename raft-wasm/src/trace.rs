@@ -41,11 +41,11 @@ impl Trace {
             return Ok(None);
         }
         let mut text = self.header.take().map_or_else(String::new, |header| header.to_json() + "\n");
-        // `advance` cannot stop at a given event of a microsecond, so it stops one microsecond before the target.
-        // `run_until` simulates the rest, and ignores `max_steps`.
+        // The target may lie between two events of the same microsecond, where `advance` cannot stop.
+        // So `advance` runs to one microsecond before the target. Then `run_until` does the rest, without `max_steps`.
         let is_near_end = self.target.time_us.checked_sub(1).is_none_or(|before| {
             let advanced = self.world.advance(before.saturating_sub(self.world.now().0), max_steps);
-            // The target is after the violation, so the original run must have continued with `play_on`.
+            // A violation stopped the replay before the target. The original run got further, so continue as it did.
             if advanced.violation && self.world.now().0 < self.target.time_us {
                 self.world.continue_after_violation();
                 return false;

@@ -31,7 +31,8 @@ impl Unpacker {
         name.to_owned()
     }
 
-    /// Adds the file to read next. Set `is_found` if the file was found in a folder: a binary file is then skipped.
+    /// Adds the file to read next. Set `is_found` if the user chose the file's folder, not the file itself.
+    /// Such a file is skipped if it is binary and not an archive.
     pub fn add(&mut self, name: &str, bytes: Vec<u8>, is_found: bool) {
         self.0.add(name, Input::Bytes(Rc::new(bytes)), is_found);
     }

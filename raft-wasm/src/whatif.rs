@@ -37,14 +37,16 @@ pub struct ChangeSearch(WhatIfSearch<Interpreter>);
 
 #[wasm_bindgen]
 impl ChangeSearch {
-    /// `proposer` is an interpreter that generates candidate runs. `servers` is a JSON list of cluster sizes to try.
+    /// `proposer` is an interpreter that holds the edited code together with the code that generates random runs.
+    /// `servers` is a JSON list of cluster sizes to try.
     #[wasm_bindgen(constructor)]
     pub fn new(proposer: Interpreter, servers: &str, seed: f64) -> Result<Self, JsValue> {
         let servers: Vec<u32> = parse(servers)?;
         WhatIfSearch::new(proposer, &servers, small_number(seed, "seed")?).map(Self).map_err(range_error)
     }
 
-    /// Searches until `max_ms` have passed or `revision()` rises. Each call does some work, even if `max_ms` is 0.
+    /// Searches until `max_ms` milliseconds have passed, or until the search finds new evidence (see `revision`).
+    /// Each call does some work, even if `max_ms` is 0.
     /// Returns false once the search has ended or has tried `runs_max` runs.
     pub fn advance(&mut self, rafts: &mut ChangedRaft, runs_max: f64, max_ms: Option<f64>) -> Result<bool, JsValue> {
         let (runs_max, revision) = (whole_number(runs_max, "runsMax")?, self.0.revision());
@@ -62,7 +64,9 @@ impl ChangeSearch {
         self.0.revision()
     }
 
-    /// The search's results so far, as JSON: the worst verdict, the number of runs, and the evidence for the verdict.
+    /// The search's results so far, as JSON. `runs` counts the random runs.
+    /// `verdict` is the worst effect of the edit that was found, such as `slower` or `unsafe`.
+    /// `comparison` is the evidence: one run, played on both the edited and the original code.
     pub fn findings(&self) -> String {
         text(self.0.findings())
     }

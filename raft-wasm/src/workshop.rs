@@ -44,9 +44,10 @@ struct TestRun<'a> {
     /// The cluster's settings. With `schedule`, they let the page replay the run.
     cluster: Cluster,
     schedule: &'a Schedule,
-    /// The election timeout of the user's code, as measured.
+    /// The election timeout of the user's code, which `WorkshopTests::new` measured by running that code.
     timeout_us: u64,
-    /// The failure, or null. It has two extra fields: `cause.text` in English, and `symptom.violation.details`.
+    /// The serialized `Failure`, or null if the test passed. Where they apply, two fields are added to it.
+    /// `cause.text` describes the cause in English. `symptom.violation.details` holds the violation as data.
     failure: Value,
     /// The source lines to highlight for a failure: first its cause, if known, then the failure itself.
     marks: Vec<Mark>,
@@ -71,8 +72,10 @@ impl WorkshopTests {
         text(&Vec::from_iter(STAGES.iter().map(outline)))
     }
 
-    /// Measures the election timeout of the user's code. Both interpreters run that code. `plain` runs the tests, and
-    /// `hooked` also reports each executed line, to explain failures.
+    /// Prepares the tests, and runs the user's code to measure its election timeout.
+    ///
+    /// Both interpreters must hold the user's code. `plain` runs the tests.
+    /// `hooked` also reports each line that it executes, and is used to explain failures.
     #[wasm_bindgen(constructor)]
     pub fn new(plain: Interpreter, hooked: Interpreter) -> Result<Self, JsValue> {
         let mut plain = Handlers::new(plain);
@@ -97,7 +100,8 @@ impl WorkshopTests {
         self.result(stage, &outcome)
     }
 
-    /// Searches for a way in which the violation in `schedule` leads to damage, such as a lost write.
+    /// Replays `schedule` until it violates a safety property.
+    /// Then tries random continuations, looking for damage such as a lost write.
     /// Returns JSON, which is `null` if the schedule violates no property.
     pub fn harm(&mut self, stage: f64, schedule: &JsValue) -> Result<String, JsValue> {
         let search = self.workshop.search(stage_numbered(stage)?);
@@ -105,7 +109,8 @@ impl WorkshopTests {
         harm_after(&search, &mut self.plain, &schedule).map_err(program_error)
     }
 
-    /// A JSON list of flaws that the code has although it passed `stage`, such as `no_reset_on_grant`.
+    /// Looks for flaws that do not fail the tests, in code that has passed `stage`. Returns them as a JSON list.
+    /// For example, `no_reset_on_grant` means that granting a vote does not restart the election timer.
     pub fn notes(&mut self, stage: f64) -> Result<String, JsValue> {
         let stage = small_number(stage, "stage")? as usize;
         self.workshop.notes(&mut self.plain, stage).map(|notes| text(&notes)).map_err(program_error)
@@ -151,7 +156,7 @@ impl WorkshopTests {
     }
 }
 
-/// A run of the user's code for the page to display. Each step has a note with the source lines that it executed.
+/// A run of the user's code for the page to display. It records which source lines each call into that code executes.
 #[wasm_bindgen]
 pub struct WorkshopRun {
     servers: u32,

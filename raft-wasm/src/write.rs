@@ -16,7 +16,8 @@ use crate::read::SAFE_INTEGER_MAX;
 
 #[wasm_bindgen]
 extern "C" {
-    /// A plain object. Unlike `Reflect::set`, its setter needs no `try` block.
+    /// A plain JavaScript object. Its `set` replaces `Reflect::set`, for which wasm-bindgen generates a JavaScript
+    /// `try`/`catch` around every call.
     type Fields;
     #[wasm_bindgen(method, structural, indexing_setter)]
     fn set(this: &Fields, name: &JsValue, value: &JsValue);
@@ -25,7 +26,8 @@ extern "C" {
 /// A static string's address and length, and its JavaScript copy.
 type StaticText = (usize, usize, JsValue);
 
-/// The limits of `RECENT`, the cache of non-static strings. Some, such as message names, recur in most event records.
+/// `RECENT` caches non-static strings, because some of them, such as message names, recur in most event records.
+/// These constants limit the number of cached strings, and the length of each.
 const RECENT_MAX: usize = 32;
 const RECENT_BYTES_MAX: usize = 24;
 
@@ -35,7 +37,7 @@ thread_local! {
     static STATIC_TEXTS: RefCell<Vec<StaticText>> = const { RefCell::new(Vec::new()) };
 }
 
-/// Converts a value to the JavaScript form of its JSON.
+/// Converts `data` to plain JavaScript objects, arrays and primitives, in the same shape as its JSON.
 pub(crate) fn to_js(data: &impl Serialize) -> Result<JsValue, JsValue> {
     value(&ValueTree::of(data).map_err(range_error)?)
 }

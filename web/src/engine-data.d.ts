@@ -125,7 +125,10 @@ export type EntryId = {
 };
 
 // prettier-ignore
-/** A count of voters towards a quorum. Joint consensus needs a majority of the new voters and one of the old. */
+/**
+ * A count of voters towards a quorum. Joint consensus needs a majority of the new voters and a majority of the old
+ * voters.
+ */
 export type Tally = {
   /** The count among the voters; in joint consensus, among the new voters. */
   readonly voters: Majority;
@@ -418,7 +421,7 @@ export type Reception = {
 // prettier-ignore
 /** Facts about a server's log that the simulator knows, even if the server does not. */
 export type LogFacts = {
-  /** Up to this index, the server's entries are committed in the cluster. */
+  /** The server's entries up to this index are committed, even if its own commit index is still lower. */
   readonly committed_up_to: number;
   /** The entries that the server has recently deleted because they conflicted with a leader's. */
   readonly lost: readonly EntryState[];
@@ -1669,11 +1672,14 @@ export type QuizQuestion = {
 };
 
 // prettier-ignore
-/** How the logs that the user typed can arise (`history`), what can follow (`future`), and a run that shows both. */
+/**
+ * The result of `Solver::play`. `history` has the steps that produce the logs that the user typed.
+ * `future` has the later steps, in which the chosen entry survives or is lost. `playback` is a run of both.
+ */
 export type PlayedRows = {
   readonly history: readonly TermStep[];
   readonly future: readonly TermStep[];
-  /** The logs after each term of the history, and then of the future. */
+  /** All servers' logs after each term, first for the terms in `history` and then for those in `future`. */
   readonly logs_by_term: readonly (readonly (readonly number[])[])[];
   readonly playback: { readonly scenario: Scenario; readonly term_ends_us: readonly number[]; readonly rows_us: number };
 };

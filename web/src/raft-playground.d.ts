@@ -841,7 +841,7 @@ export interface ServerState {
   step_ms: number;
   /** The number of messages and other events that wait because the server is paused or slow. */
   backlog: number;
-  /** The local clock: its rate in microseconds per second, and its current time. */
+  /** The server's own clock: its current time, and how many microseconds it advances per simulated second. */
   clock: { rate_ppm: number; shows_ms: number };
   /** How long a disk write takes, and whether the disk acknowledges writes before they are durable (`lies`). */
   disk: { ms_min: number; ms_max: number; lies: boolean };
@@ -858,7 +858,7 @@ export interface ServerState {
   log: EntryState[];
   next_index: Record<string, number> | null;
   match_index: Record<string, number> | null;
-  /** A leader's replication mode for each other member. */
+  /** How a leader sends its log to each other member: `probe`, `replicate` or `snapshot`. */
   flow: Record<string, 'probe' | 'replicate' | 'snapshot'> | null;
   /** The active configuration; null for a crashed server. */
   configuration: Members | null;
@@ -912,7 +912,7 @@ export interface Violation {
   property: string;
   section: string;
   time_ms: number;
-  /** A description in English. Its wording stays as in the first release. */
+  /** A description in English. Its wording does not change between releases. */
   text: string;
   /** The violation as data, such as `{ kind: 'two_leaders', first: 1, second: 3, term: 2 }`. More kinds may be added. */
   details?: { kind: string; [field: string]: string | number } | null;

@@ -32,14 +32,15 @@ const REPLICATES: u32 = 2;
 pub(crate) struct RecordedFrame {
     frame: Frame,
     unknown: Vec<u32>,
-    /// A square table of `LINK_*` bits, by sender and receiver. It can have more or fewer servers than the frame.
+    /// A square table of `LINK_*` bits, by sender and receiver. Its number of servers may differ from the recording's.
     links: Vec<u32>,
-    /// Each server's `ServerRecord::up` and `faults` when the user's own servers run. Their trace does not show these.
+    /// Each server's `ServerRecord::up` and `faults`. Set only when the simulator runs the user's own Raft code,
+    /// because the trace of such a run does not show pauses or clock rates.
     conditions: Vec<(u32, u32)>,
 }
 
 impl RecordedFrame {
-    /// Sets the walls and links of all later frames.
+    /// Sets the walls (lines drawn between servers to block messages) and link states that `refresh` uses from now on.
     pub(crate) fn set_network(&mut self, walls: &[u32], links: Vec<u32>) {
         let wall = |&[id, ax, ay, bx, by, openings]: &[u32; 6]| WallRecord { id, ax, ay, bx, by, openings };
         self.frame.walls = walls.as_chunks().0.iter().map(wall).collect();
@@ -57,7 +58,8 @@ impl RecordedFrame {
             wiring.servers().map(|(_, _, paused, rate)| (if paused { PAUSED } else { 1 }, clock(rate))).collect();
     }
 
-    /// The sides of the partition at the current playback position, using the links and pauses that were set last.
+    /// The sides of a network partition at the current playback position.
+    /// Links and paused servers come from the latest `set_network` or `set_wiring`, not from the trace.
     pub(crate) fn groups(&self, recording: &Recording) -> Vec<Group> {
         let place = |server: ServerId| server.0 as usize - 1;
         let lane = |from, to| link_between(&self.links, place(from), place(to));

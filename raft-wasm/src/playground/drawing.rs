@@ -21,8 +21,8 @@ impl Playground {
     }
 
     /// For the project's web page: reads the logs of `servers` consecutive servers, starting with server `server`.
-    /// Each log yields `count` entries from index `first`; `count` is at most 4,096.
-    /// Each entry is one number: its term, plus bits for its kind. A missing entry is 0.
+    /// Returns `count` numbers per server, for the entries from index `first` on. `count` is at most 4,096.
+    /// Each number is the entry's term, with a flag bit set for a no-op or a configuration. A missing entry is 0.
     pub fn cells(&self, first: Number, count: Number, server: Number, servers: Number) -> Result<Vec<u32>, JsValue> {
         let (first, count) = (Index(whole_number(first, "first")?), cell_count(count)?);
         let (server, servers) = (small_number(server, "server")? as usize, small_number(servers, "servers")? as usize);
@@ -40,7 +40,7 @@ impl Playground {
         link_settings(self.history.world())
     }
 
-    /// Finds the servers that a drawn line encloses or separates. The result does not depend on the run.
+    /// Finds the servers that a drawn line encloses or separates. It uses only its arguments, not the simulation.
     ///
     /// `path` holds x and y for each point of the line, in pixels. `discs` holds x, y and a group number for each
     /// server; servers on one side of a partition share that number. `radius` is the radius of a drawn server.

@@ -31,7 +31,8 @@ impl Playground {
         self.events_where(after, max, |record| !is_routine(&record.happening))
     }
 
-    /// Explains the event with the record number `event`: its record, then its causes. Null if it has not happened.
+    /// Explains why the event with the record number `event` happened.
+    /// Returns the event's own record, followed by its causes. Returns null if the event has not happened yet.
     /// If the event concerns several log entries, `entry` is the index of the one to explain.
     #[wasm_bindgen(unchecked_return_type = "Reason[] | null")]
     pub fn why(&self, event: Number, entry: Option<Number>) -> Result<JsValue, JsValue> {
@@ -66,10 +67,12 @@ impl Playground {
         Ok(self.history.origin(subject).unwrap_or(0) as f64)
     }
 
-    /// A message's fields and status, and how its receiver handled it. Null if it has not been sent yet.
+    /// A message's fields and status, and how its receiver handled it. Null if the message has not been sent yet.
     ///
-    /// `by` says what `number` is. `'message'`: the `id` of a message between servers. `'client'`: a message number
-    /// from `user_requests`. `'event'`: the record number of a client's request, or of the answer to it.
+    /// `by` says how `number` identifies the message:
+    /// - `'message'`: it is the `id` of a message between servers.
+    /// - `'client'`: it is a message number from `user_requests`.
+    /// - `'event'`: it is the record number of a client's request, or of the answer to that request.
     #[wasm_bindgen(unchecked_return_type = "MessageReading | null")]
     pub fn message(
         &mut self,
@@ -91,7 +94,9 @@ impl Playground {
         self.records_to_js(records.map(ValueTree::List), &[self.history.branch()])
     }
 
-    /// Converts a value with event records of `branches`. Adds the reason, as `refusal`, to records of refused inputs.
+    /// Converts a value that contains event records to JavaScript.
+    /// Each record of a refused input gains a `refusal` field, which gives the reason as data.
+    /// `branches` lists the branches of the run's history that the records come from.
     pub(super) fn records_to_js(
         &self,
         value: Result<ValueTree, Unwritable>,
@@ -105,8 +110,9 @@ impl Playground {
     }
 }
 
-/// Whether an event is a message, a timer reset or a heartbeat. Most are, and converting them costs more than
-/// simulating them. The page lists them only on request: see `isQuiet` in its `event-text.ts`.
+/// Whether an event is a message, a timer reset or a heartbeat.
+/// Most events are of these kinds, and converting them to JavaScript takes longer than simulating them.
+/// The page lists them only on request: see `isQuiet` in its `event-text.ts`.
 const fn is_routine(kind: &EventKind) -> bool {
     match kind {
         EventKind::Sent { .. } | EventKind::Delivered { .. } | EventKind::Lost { .. } | EventKind::Blocked { .. } => {

@@ -40,7 +40,7 @@ impl Playground {
 
     /// Goes to the next or previous event of a kind, within the simulated part of the current branch.
     ///
-    /// @returns The event's record number, or 0 if there is no such event.
+    /// @returns The event's `number`, as listed by `events`, or 0 if there is no such event.
     pub fn jump(
         &mut self,
         #[wasm_bindgen(unchecked_param_type = "JumpKind")] kind: &JsValue,
@@ -63,7 +63,8 @@ impl Playground {
         to_js(&self.history.lead_changes().get(small_number(index, "index")? as usize))
     }
 
-    /// How often a leader advanced its commit index in the current branch, from the fork to `simulated_until_us()`.
+    /// The number of times that a leader advanced its commit index in the current branch.
+    /// It counts from the moment when the branch split off from its parent, up to `simulated_until_us()`.
     pub fn commit_count(&self) -> f64 {
         self.history.commit_count() as f64
     }

@@ -44,15 +44,17 @@ impl Playground {
         to_js(&node.map_or_else(Vec::new, |node| entries(node, first, count)))
     }
 
-    /// How much of a server's log is committed in the cluster, and which conflicting entries the server just deleted.
+    /// The index up to which a server's entries are committed, even if the server does not know that yet.
+    /// Also lists the entries that it recently deleted because they conflicted with a leader's.
     /// Null if there is no such server.
     #[wasm_bindgen(unchecked_return_type = "LogFacts | null")]
     pub fn log_facts(&self, server: Number) -> Result<JsValue, JsValue> {
         to_js(&self.node(server)?.map(|node| LogFactsView::of(node, self.history.world())))
     }
 
-    /// The number of copies of the entry at `index` that the leader `server` knows of, and the number needed to commit.
-    /// Null if the server is not a leader, lacks the entry, or may not commit it by counting because of its older term.
+    /// How many voters the leader `server` knows to have the entry at `index`, and how many are needed to commit it.
+    /// Null if the server is not a leader or lacks the entry.
+    /// Also null for an entry of an older term, unless the rule against committing those by counting is turned off.
     #[wasm_bindgen(unchecked_return_type = "Tally | null")]
     pub fn confirmations(&self, server: Number, index: Number) -> Result<JsValue, JsValue> {
         let index = Index(whole_number(index, "index")?);
@@ -91,7 +93,8 @@ impl Playground {
         to_js(&self.history.world().linearizability())
     }
 
-    /// The worst damage to clients so far, such as a lost write. Null if there is none, or `play_on` was not called.
+    /// The worst damage to clients so far, such as a lost write. Null if there is none.
+    /// Always null until `play_on` is called, which turns on this check and lets the run continue after a violation.
     #[wasm_bindgen(unchecked_return_type = "Harm | null")]
     pub fn harm(&self) -> Result<JsValue, JsValue> {
         to_js(&self.history.world().harm())

@@ -25,7 +25,7 @@ const TYPES: &str = include_str!("types.d.ts");
 /// The memory budget, in bytes, for the copies of past states that make `seek` fast. The current logs are not counted.
 const CHECKPOINT_BYTES: usize = 12 << 20;
 
-/// A simulated Raft cluster. Its time is virtual, and passes only in `advance` and `step`.
+/// A simulated Raft cluster. Its time is virtual: only `advance` and `step` simulate new time.
 /// The same scenario and calls give the same run on every machine.
 ///
 /// Servers are numbered from 1. A call with an invalid argument changes nothing, and throws a `TypeError` or
@@ -34,7 +34,8 @@ const CHECKPOINT_BYTES: usize = 12 << 20;
 pub struct Playground {
     history: History,
     frame: Frame,
-    /// The microseconds requested from `advance` minus their rounded total: at least -0.5, and less than 0.5.
+    /// The rounding error of earlier `advance` calls, in microseconds: at least -0.5, and less than 0.5.
+    /// It is positive if the durations were rounded down overall.
     carried_us: f64,
 }
 
@@ -104,7 +105,8 @@ impl Playground {
         })
     }
 
-    /// Lets every branch continue after a violation instead of stopping. Also turns on the checks that `harm` reports.
+    /// Makes the run continue after a safety violation instead of stopping, in all its branches.
+    /// Also starts looking for damage to clients, such as a lost write. The method `harm` returns that damage.
     pub fn play_on(&mut self) {
         self.history.play_on();
     }
@@ -115,7 +117,8 @@ impl Playground {
         to_js(&self.history.world().scenario())
     }
 
-    /// The result of `scenario` in the compact binary format of shared URLs. `page` replaces the scenario's bookmarks.
+    /// Encodes the result of `scenario()` in the compact binary format that is used to share a run in a URL.
+    /// If `page` is given, its bookmarks (named moments of the run) replace those of the scenario.
     pub fn encode(
         &self,
         #[wasm_bindgen(unchecked_optional_param_type = "Scenario['page']")] page: &JsValue,
@@ -129,7 +132,8 @@ impl Playground {
         scenario.to_bytes().map_err(range_error)
     }
 
-    /// Reads a scenario from the result of `encode`. Only `new Playground` checks that its values are in range.
+    /// Reads a scenario from the result of `encode`.
+    /// It does not check that the scenario's values are in range. `new Playground` does that.
     ///
     /// @throws `TypeError` if the bytes are not an encoded scenario.
     #[wasm_bindgen(unchecked_return_type = "Scenario")]

@@ -561,7 +561,7 @@ export interface ServerState {
   step_ms: number;
   /** The number of messages and other events that wait because the server is paused or slow. */
   backlog: number;
-  /** The local clock: its rate in microseconds per second, and its current time. */
+  /** The server's own clock: its current time, and how many microseconds it advances per simulated second. */
   clock: { rate_ppm: number; shows_ms: number };
   /** How long a disk write takes, and whether the disk acknowledges writes before they are durable (`lies`). */
   disk: { ms_min: number; ms_max: number; lies: boolean };
@@ -578,7 +578,7 @@ export interface ServerState {
   log: EntryState[];
   next_index: Record<string, number> | null;
   match_index: Record<string, number> | null;
-  /** A leader's replication mode for each other member. */
+  /** How a leader sends its log to each other member: `probe`, `replicate` or `snapshot`. */
   flow: Record<string, 'probe' | 'replicate' | 'snapshot'> | null;
   /** The active configuration; null for a crashed server. */
   configuration: Members | null;
@@ -632,7 +632,7 @@ export interface Violation {
   property: string;
   section: string;
   time_ms: number;
-  /** A description in English. Its wording stays as in the first release. */
+  /** A description in English. Its wording does not change between releases. */
   text: string;
   /** The violation as data, such as `{ kind: 'two_leaders', first: 1, second: 3, term: 2 }`. More kinds may be added. */
   details?: { kind: string; [field: string]: string | number } | null;
@@ -734,7 +734,10 @@ export type Role =
   /** Appends and replicates entries (P§5.3). */
   | 'leader';
 
-/** A count of voters towards a quorum. Joint consensus needs a majority of the new voters and one of the old. */
+/**
+ * A count of voters towards a quorum. Joint consensus needs a majority of the new voters and a majority of the old
+ * voters.
+ */
 export type Tally = {
   /** The count among the voters; in joint consensus, among the new voters. */
   readonly voters: Majority;
@@ -984,7 +987,7 @@ export type ReceiverStep =
 
 /** Facts about a server's log that the simulator knows, even if the server does not. */
 export type LogFacts = {
-  /** Up to this index, the server's entries are committed in the cluster. */
+  /** The server's entries up to this index are committed, even if its own commit index is still lower. */
   readonly committed_up_to: number;
   /** The entries that the server has recently deleted because they conflicted with a leader's. */
   readonly lost: readonly EntryState[];

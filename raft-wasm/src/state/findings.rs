@@ -15,7 +15,7 @@ pub(crate) struct RecordedViolationView {
     violation: ViolationView,
     id: Property,
     event: u32,
-    /// `None` if the event was not kept for playback. Only part of a long trace is.
+    /// `None` if the event is outside the part of a long trace that is kept for playback.
     moment: Option<Moment>,
     source: Source,
     /// Set if the violation may be a false alarm, because the trace lacks some information.
@@ -48,7 +48,7 @@ pub(crate) struct CauseView {
     time_us: Time,
     /// A description of the step, in English.
     text: String,
-    /// `moment` and `source` are `None` if the event was not kept for playback. Only part of a long trace is.
+    /// `moment` and `source` are `None` if the event is outside the part of a long trace that is kept for playback.
     moment: Option<Moment>,
     source: Option<Source>,
 }

@@ -11,7 +11,8 @@ use serde::Serialize;
 use super::{EntryView, MembersView, ServerView, entries};
 use crate::frame::log;
 
-/// The excerpt of the receiver's log starts this many entries before `prevLogIndex`, or else before the log's end.
+/// The excerpt of the receiver's log starts this many entries before the message's `prevLogIndex`.
+/// If the message has no `prevLogIndex`, or the log is too short, the excerpt starts this far before the last entry.
 const ENTRIES_BEFORE: u64 = 3;
 const ENTRIES_SHOWN: u64 = 12;
 /// The number that represents the client as a sender or receiver.

@@ -101,7 +101,8 @@ pub(crate) fn server(recording: &Recording, id: ServerId, log: bool) -> Result<V
         x: server.position.x,
         y: server.position.y,
     })?;
-    // Merged manually, because `#[serde(flatten)]` would copy every field name, for each server in each frame.
+    // The fields are merged by hand, because `#[serde(flatten)]` would copy every field name.
+    // That is costly, as this code runs for each server in each animation frame.
     let added = RecordedFields { unknown: server.unknown, silent_since_ms: server.silent_since.map(milliseconds) };
     if let (ValueTree::Fields(fields), ValueTree::Fields(added)) = (&mut view, ValueTree::of(&added)?) {
         fields.extend(added);

@@ -1,11 +1,13 @@
-//! Compares the frames of a recording with those of the run that wrote its trace, after every event.
+//! Simulates a run, writes its trace, and plays that trace back as a recording. After every event, the run and the
+//! recording must produce the same frame (the data that the page draws).
 //!
 //! These fields are not compared, because no trace contains them:
 //!
-//! - header: the event count (a trace has different events), the addresses, the walls and the links;
-//! - servers: timers, `saving`, `snapshot_bytes`, `faults`, pauses, Pre-Vote answers, and positions of moved servers;
-//! - followers: `flow`, `in_flight`, and `next_index` (sending entries changes it without a `progress` event);
-//! - messages: `entries`, and the `verdict` of Pre-Vote and ReadIndex replies.
+//! - header: the event count, memory addresses, link states, and walls (lines that the user draws to block messages);
+//! - servers: timers, `saving`, `snapshot_bytes`, `faults`, pauses and Pre-Vote answers. Screen positions are skipped
+//!   too, if the scenario moves a server or adds a wall;
+//! - followers: `flow`, `in_flight`, and `next_index` (sending entries advances it, but the trace does not record that);
+//! - messages: `entries`, `until_end`, `flags`, and whether a Pre-Vote or ReadIndex reply grants the request.
 //!
 //! Messages that are never received are skipped. So are duplicated ones: a trace does not show which copy arrives.
 //!
@@ -109,8 +111,8 @@ impl Comparison {
             let recorded = &recorded.frame;
             for line in &lines {
                 let Some(server) = line.fact.server().map(|id| &run.servers[id.0 as usize - 1]) else { continue };
-                // A Pre-Vote can leave late, after a disk write, when its sender is no longer a pre-candidate.
-                // The recording then infers the wrong role, so that server's role and votes are skipped in this term.
+                // A PreVote can wait for a disk write, and be sent when its sender is no longer a pre-candidate.
+                // The recording then infers the wrong role. So skip that server's role and votes in this term.
                 let misleads = match &line.fact {
                     TraceEvent::Send { kind: Some(kind), .. } => kind == "PreVote" && server.role != PRE_CANDIDATE,
                     _ => false,
@@ -150,7 +152,8 @@ impl Comparison {
                 self.differs("entries", &tails[0], &tails[1]);
             }
         }
-        // A trace shows a vote only after the server has handled the end of its disk write. Skip servers that may lag.
+        // A vote appears in the trace only after the server has learned that the vote is on disk.
+        // So skip the remaining fields while the server has unfinished disk writes or unhandled events.
         if run.saving > 0 || node.backlog() > 0 {
             return;
         }
@@ -178,7 +181,8 @@ impl Comparison {
             if !matches!(run.kind, 5 | 10) {
                 same!(self, run, recorded; verdict);
             }
-            // A trace does not show holds or queueing, so compare times only for messages received as planned.
+            // A message can be held in flight, or wait in its receiver's queue. A trace shows neither delay.
+            // So compare the times only if the message was received at its planned arrival time.
             if self.now.0 + u64::from(run.until_arrival) == received.0 + u64::from(run.since_sent)
                 && run.since_sent >= recorded.since_sent
             {

@@ -163,7 +163,7 @@ export type RecordedServer = {
 export type RecordedViolation = {
   readonly id: Property;
   readonly event: number;
-  /** null if the event was not kept for playback. Only part of a long trace is. */
+  /** null if the event is outside the part of a long trace that is kept for playback. */
   readonly moment: Moment | null;
   readonly source: Source;
   /** Set if the violation may be a false alarm, because the trace lacks some information. */
@@ -179,7 +179,7 @@ export type Cause = {
   readonly time_us: number;
   /** A description of the step, in English. */
   readonly text: string;
-  /** `moment` and `source` are null if the event was not kept for playback. Only part of a long trace is. */
+  /** `moment` and `source` are null if the event is outside the part of a long trace that is kept for playback. */
   readonly moment: Moment | null;
   readonly source: Source | null;
 } & (DepartureKind);

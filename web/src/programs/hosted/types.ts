@@ -282,12 +282,18 @@ export type Outcome = {
   /** The number of inputs that had an effect. */
   readonly took_effect: number;
   readonly failure: Failure | null;
-  /** Settings for another search that ignores this kind of failure. Null if there is no failure that can be ignored. */
+  /**
+   * Settings for a further search that ignores failures of the same kind as `failure`.
+   * Null if the run did not fail, or if its kind of failure cannot be ignored.
+   */
   readonly onward: SearchSettings | null;
 };
 
 // prettier-ignore
-/** The active faults. `walls` and `links_cut` have the format of `ClusterState`. */
+/**
+ * The active faults. A wall is a line drawn between servers that blocks messages crossing it.
+ * `walls` and `links_cut` have the same format as in the TypeScript type `ClusterState`.
+ */
 export type WiringView = {
   readonly walls: Standing['walls'];
   readonly links_cut: Standing['links_cut'];

@@ -116,9 +116,12 @@ export type TestRun = {
   /** The cluster's settings. With `schedule`, they let the page replay the run. */
   readonly cluster: Cluster;
   readonly schedule: Schedule;
-  /** The election timeout of the user's code, as measured. */
+  /** The election timeout of the user's code, which `WorkshopTests::new` measured by running that code. */
   readonly timeout_us: number;
-  /** The failure, or null. It has two extra fields: `cause.text` in English, and `symptom.violation.details`. */
+  /**
+   * The serialized `Failure`, or null if the test passed. Where they apply, two fields are added to it.
+   * `cause.text` describes the cause in English. `symptom.violation.details` holds the violation as data.
+   */
   readonly failure: Failure | null;
   /** The source lines to highlight for a failure: first its cause, if known, then the failure itself. */
   readonly marks: readonly Mark[];
