@@ -278,7 +278,7 @@ fn invalid_inputs_and_scenarios_are_named_and_change_nothing() {
     assert_range_error(refused(r#"{"servers": 0}"#), "servers");
     assert_range_error(refused(r#"{"servers": 51}"#), "servers");
     assert_type_error(refused(r#"{"seed": 9007199254740992}"#), "9007199254740992");
-    assert_range_error(refused(r#"{"version": 4}"#), "version");
+    assert_range_error(refused(r#"{"version": 5}"#), "version");
     assert_type_error(refused(r#"{"sevrers": 5}"#), "sevrers");
     assert_type_error(refused(r#"{"options": {"loss": 1}}"#), "loss");
     assert_type_error(refused(r#"{"inputs": [{"at_us": 1, "when": 2, "input": {"kind": "heal"}}]}"#), "when");
