@@ -98,14 +98,14 @@ test('when the leader commits, only its own copy is solid and only it has x', ()
   assert.deepEqual(solid(), [leader]);
   assert.deepEqual(
     IDS.map((id) => page.disc(id)[1]),
-    IDS.map((id) => (id === leader ? 'x = 1' : 'no x')),
+    IDS.map((id) => (id === leader ? 'x = 1' : 'term 1')),
   );
   page.advance(200);
   assert.deepEqual(solid(), IDS);
   assert.match(serverLabel(page.item(page.follower)), /commit index 2, x = 1$/);
 });
 
-test('a crashed and a restarted server have nothing solid and no x', () => {
+test('a crashed and a restarted server have nothing solid and no value', () => {
   const page = new Page().write('x=1', 'x=2');
   const server = page.follower;
   const solid = (): boolean[] => page.log(server).map(({ isSolid }) => isSolid);
@@ -113,7 +113,8 @@ test('a crashed and a restarted server have nothing solid and no x', () => {
   page.ui.dispatch({ kind: 'crash', server });
   assert.deepEqual([solid(), page.disc(server)[1]], [[false, false, false], 'crashed']);
   page.ui.dispatch({ kind: 'restart', server });
-  assert.deepEqual([solid(), page.disc(server)[1]], [[false, false, false], 'no x']);
+  assert.deepEqual([solid(), page.disc(server)[1]], [[false, false, false], 'term 1']);
+  assert.match(serverLabel(page.item(server)), /no x$/);
 });
 
 test('a candidate keeps its role and term, and its value where there is room', () => {

@@ -155,6 +155,19 @@ test('a wall moves off a disc that it would touch, but not towards a nearer one'
   assert.deepEqual([shiftBetween(radius, -radius - 4), shiftBetween(1), shiftBetween(80)], [-2, -10, 0]);
 });
 
+test("a wall's handle moves off a disc and a crown, and no further than it must", () => {
+  const layout = layoutFor(375, 177, 5);
+  const wall = { ax: 5_000, ay: 5_000, bx: 10_000, by: 5_000 };
+  const [x, y] = [375 / 2, toPixelY(layout, 5_000)];
+  const { radius } = layout;
+  const shiftBy = (server: Parameters<typeof clearedWall>[1][number]): number =>
+    Math.round(clearedWall(wall, [server], layout).ax - x);
+  assert.deepEqual([shiftBy({ x: x - radius - 8, y }), shiftBy({ x: x - radius - 20, y })], [5, 0]);
+  const below = { x: x - 14, y: y + radius + 10 };
+  assert.ok(shiftBy({ ...below, role: 'leader' }) > 0);
+  assert.equal(shiftBy({ ...below, role: 'follower' }), 0);
+});
+
 test("on a phone, a slow link's label is clear of every disc", () => {
   const run = led(4);
   const delay = { delay_us_min: 500_000, delay_us_max: 500_000, loss_ppm: 0, duplicate_ppm: 0 };

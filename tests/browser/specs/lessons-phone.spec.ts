@@ -4,6 +4,7 @@ import { unreadableTexts, watchCanvases } from '../covered-texts';
 import { jumpFromLearn } from '../learn';
 import { LessonStrip } from '../lesson';
 import { expect, Playground, test } from '../page';
+import { paintedTexts } from '../painted-texts';
 
 const read = <T>(file: string): T =>
   JSON.parse(readFileSync(new URL(`../../../lessons/${file}`, import.meta.url), 'utf8')) as T;
@@ -128,6 +129,19 @@ for (const [title, names] of [
     }
   });
 }
+
+test('five servers and a wall leave room for the legend, and a result for its lost entries', async ({ page }) => {
+  await page.goto('./?lesson=figure-8');
+  const playground = new Playground(page);
+  const strip = new LessonStrip(playground);
+  await strip.expectAt(1, 'task');
+  expect(await paintedTexts(playground, '.logs')).toContain('committed');
+
+  await page.goto('./?lesson=figure-8&steps=6');
+  await strip.button('show').tap();
+  await strip.expectAt(1, 'done');
+  await expect.poll(() => paintedTexts(playground, '.logs')).toEqual(expect.arrayContaining(['lost', 'committed']));
+});
 
 test('in a long step, the page scrolls to the play bar, and Next stays in view', async ({ page }) => {
   await page.setViewportSize({ width: 375, height: 560 });

@@ -184,6 +184,16 @@ test.describe('on a phone', () => {
     await expect(page.locator('[aria-pressed="true"][data-wrong]')).toHaveText(['Reject']);
   });
 
+  test('after a wrong reply, the entries that follow from it are marked too', async ({ page }) => {
+    await page.goto('./#logs=v1;server=2.2');
+    await page.locator('[data-choice="ok=false"]').tap();
+    await part(page, 'check').tap();
+    await expect(page.locator('.drill-verdict')).toHaveText(
+      'You must accept it. The log must be [1 1 3], not [1 1 2 2].',
+    );
+    await expect(page.locator('.drill-form [data-blamed]')).toHaveText(['2', '2']);
+  });
+
   test('a wrongly selected entry has a cross in place of its tick', async ({ page }) => {
     await page.goto('./#logs=quiz=5');
     const entry = page.locator('[data-cell="1,3"]');

@@ -3,7 +3,7 @@ import type { Locator, Page } from '@playwright/test';
 import { clickLine } from '../editor';
 import { expect, FRESH, test } from '../page';
 import { frames } from '../scheduler';
-import { TESTED, Workshop, written } from '../workshop';
+import { linkWith, TESTED, Workshop, written } from '../workshop';
 
 test('the editor completes, keeps its lines under an error, and can be left by keyboard', FRESH, async ({ page }) => {
   const workshop = await Workshop.open(page);
@@ -123,3 +123,18 @@ for (const [screen, viewport] of Object.entries(SCREENS)) {
     expect(await layoutsInPause(page, line, ' = =', answered)).toHaveLength(1);
   });
 }
+
+test.describe('under a finger', () => {
+  test.use({ viewport: SCREENS.phone, hasTouch: true, isMobile: true });
+
+  test('a tap shows the whole of a note that its line cuts off', FRESH, async ({ page }) => {
+    const workshop = await Workshop.open(page, `./${linkWith(written(8), undefined, 9)}`);
+    const line = workshop.code.locator('.cm-line[data-note^="nextIndex"]');
+    const noteWidth = (): Promise<number> => line.evaluate((it) => parseFloat(getComputedStyle(it, '::after').width));
+    await expect(line).toHaveAttribute('data-note', 'nextIndex[3] 2 → 3', TESTED);
+    const [cutOff, before] = [await noteWidth(), await line.boundingBox()];
+    await line.tap({ position: { x: 60, y: 8 } });
+    await expect.poll(noteWidth).toBeGreaterThan(1.5 * cutOff);
+    expect((await line.boundingBox())?.height).toBe(before?.height);
+  });
+});

@@ -57,7 +57,8 @@ export class StoreValues {
 
 function textsOf(key: string, value: string | undefined): ServerItem['stored'] {
   const [shortKey, longKey] = [shorten(key, LENGTH_MAX.key), shorten(key, LENGTH_MAX.label)];
-  if (value === undefined) return { disc: WORDS.server.unset(shortKey), label: WORDS.server.unset(longKey) };
+  // On a disc, "no x" would seem to contradict a log that holds x=1.
+  if (value === undefined) return { disc: '', label: WORDS.server.unset(longKey) };
   const spaced = `${shortKey} = ${value}`;
   return {
     disc: spaced.length < LENGTH_MAX.disc ? spaced : shorten(`${shortKey}=${value}`, LENGTH_MAX.disc),

@@ -2,13 +2,20 @@
 
 import { type Extension, type Range, RangeSet, StateEffect, type StateEffectType, StateField } from '@codemirror/state';
 import type { ChangeSet, RangeValue, Text } from '@codemirror/state';
-import { Decoration, type DecorationSet, EditorView, gutterLineClass, GutterMarker } from '@codemirror/view';
+import {
+  Decoration,
+  type DecorationSet,
+  EditorView,
+  gutterLineClass,
+  GutterMarker,
+  highlightActiveLine,
+} from '@codemirror/view';
 
 export interface LineMark {
   readonly line: number;
   /** A line that ran, the one among them that is chosen or that led to a failure, or a line with an error. */
   readonly kind: 'ran' | 'chosen' | 'marked' | 'problem';
-  /** A short text after the line's code. If it is cut off, the line's tooltip has all of it. */
+  /** A short text after the line's code. If it is cut off, the line's tooltip or a tap shows all of it. */
   readonly note?: string;
 }
 
@@ -65,4 +72,4 @@ function markField(type: StateEffectType<readonly LineMark[]>): StateField<Marks
   });
 }
 
-export const marks: Extension = [markField(marksEffect), markField(problemEffect)];
+export const marks: Extension = [markField(marksEffect), markField(problemEffect), highlightActiveLine()];

@@ -67,16 +67,37 @@ const marks = {
   // A chosen line is no failure.
   '.cm-chosen:not(.cm-problem), .cm-chosen-number': { '--warning': 'var(--accent)' },
   '.cm-line.cm-ran:not(.cm-problem)': { borderColor: 'var(--accent)', backgroundColor: tint('accent', 7) },
-  // Without offsets it stands after the code, and cannot wrap its line.
+  // Without offsets it stands after the code, and cannot wrap its line. What does not fit ends in an ellipsis.
   '.cm-line[data-note]::after': {
     content: 'attr(data-note)',
     position: 'absolute',
+    display: '-webkit-inline-box',
+    WebkitBoxOrient: 'vertical',
+    WebkitLineClamp: '1',
+    overflow: 'hidden',
     marginLeft: '10px',
     color: 'var(--accent)',
     font: `var(--text-small) ${FONT}`,
     lineHeight: '1lh',
     textIndent: '0',
-    whiteSpace: 'nowrap',
+    whiteSpace: 'normal',
+    wordBreak: 'break-all',
+  },
+  '.cm-activeLine': { backgroundColor: 'transparent' },
+  // A finger gets no tooltip, so a tap hangs the whole note below its line.
+  '@media (hover: none)': {
+    '.cm-content:focus .cm-line.cm-activeLine[data-note]::after': {
+      inset: '100% 4px auto auto',
+      zIndex: '1',
+      display: 'block',
+      padding: '0 6px',
+      border: '1px solid',
+      borderTop: '0',
+      borderRadius: '0 0 var(--radius-small) var(--radius-small)',
+      backgroundColor: 'color-mix(in srgb, currentcolor 8%, var(--panel))',
+      wordBreak: 'normal',
+      pointerEvents: 'none',
+    },
   },
   '.cm-line:is(.cm-chosen, .cm-marked, .cm-problem)[data-note]::after': { color: 'var(--warning)', fontWeight: '600' },
   '.cm-ran-number': { color: 'var(--ink)' },

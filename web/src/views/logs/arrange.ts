@@ -77,6 +77,12 @@ function arrangeStep(logs: Logs, options: TableOptions): Table | undefined {
   return form && arrangeAs(logs, options, form);
 }
 
+/** The height in which a step's table omits nothing: no lost entry, no count and no legend. */
+export function leastStepHeight(logs: Logs, options: TableOptions): number {
+  const forms = stepForms(options.width, options.textMin);
+  return arrangeAs(logs, options, forms.findLast(({ legend }) => legend !== 'none') as Sizes).height;
+}
+
 /** Where a guide's text or a server's variables take the table's space, everything else goes before any log does. */
 export function arrangeTable(logs: Logs, options: TableOptions): Table {
   const step = options.isStep && (arrangeStep(logs, options) ?? arrangeStep(logs, { ...options, hidesLost: true }));

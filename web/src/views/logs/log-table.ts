@@ -9,7 +9,7 @@ import { measure } from '../../stage/text-width';
 import styles from '../../styles/logs.css';
 import { adopt } from '../../ui/adopt-styles';
 import type { Colours } from '../../ui/theme';
-import { arrangeTable } from './arrange';
+import { arrangeTable, leastStepHeight } from './arrange';
 import { carried } from './cursor';
 import { Logs } from './logs';
 import { gridRows, gridSurroundings } from './overlay';
@@ -138,8 +138,15 @@ export class LogTable {
     const logs = new Logs(cluster, ui.scene);
     const options = { ...asked, measure, first: scroller.firstIn(logs) };
     this.drawn = { logs, options, table: arrangeTable(logs, options) };
+    if (options.isStep) this.askForRoom(leastStepHeight(logs, options));
     Object.assign(versions, { arranged: version, table: JSON.stringify(this.drawn.table), described: '' });
     return this.drawn;
+  }
+
+  /** On a phone, the lessons' picture.css lets the table of a finished step grow to this height. */
+  private askForRoom(height: number): void {
+    const margin = this.root.clientHeight - this.room.height;
+    this.root.closest<HTMLElement>('.picture')?.style.setProperty('--table-needs', `${height + margin}px`);
   }
 
   /** A violation's line takes its room from the table. The row of the server that it names stays in view, until the user selects something. */

@@ -7,7 +7,7 @@ import { DRILL } from '../texts/en';
 import type { LogCell } from '../../../views/parts/log-cell';
 import { logCells, senderOf } from '../log-cells';
 import { INDEXES, logLine, row, sceneCards, type Take } from './picture';
-import { type Draft, requestOf, withEntry, wrongParts } from './response';
+import { differingParts, type Draft, requestOf, withEntry } from './response';
 
 export interface Form {
   readonly round: DrillRound;
@@ -18,7 +18,7 @@ export interface Form {
 
 /** Only a locked form may tell. */
 const isWrong = ({ round, draft, change }: Form, part: DrillPart): boolean =>
-  !change && wrongParts(round, draft).includes(part);
+  !change && differingParts(round, draft).includes(part);
 
 function choice<Part extends DrillPart>(form: Form, part: Part, value: Draft[Part], label: unknown): TemplateResult {
   return html`<button type="button" data-choice="${part}=${value}" aria-pressed=${form.draft[part] === value} ?data-wrong=${isWrong(form, part)} @click=${() => form.change?.({ [part]: value })}>${label}</button>`;

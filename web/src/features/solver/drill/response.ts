@@ -38,9 +38,12 @@ export function readDraft(code: string): Draft | undefined {
 
 const agree = (a: Draft, b: Draft, part: DrillPart): boolean => String(a[part]) === String(b[part]);
 
-/** After a wrong reply, the log and the commit index are only its consequences. */
-export function wrongParts({ right }: Pick<DrillRound, 'right'>, given: Draft): DrillPart[] {
-  const wrong = PARTS.filter((part) => !agree(right, given, part));
+export const differingParts = ({ right }: Pick<DrillRound, 'right'>, given: Draft): DrillPart[] =>
+  PARTS.filter((part) => !agree(right, given, part));
+
+/** The parts that count as mistakes. After a wrong reply, the log and the commit index are only its consequences. */
+export function wrongParts(round: Pick<DrillRound, 'right'>, given: Draft): DrillPart[] {
+  const wrong = differingParts(round, given);
   return wrong.includes('ok') ? wrong.filter((part) => part !== 'log' && part !== 'commit') : wrong;
 }
 

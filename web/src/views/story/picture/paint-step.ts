@@ -5,7 +5,10 @@ import { HARM } from '../../../i18n/en/harm';
 import { WORDS } from '../../../i18n/format';
 import { clientRoute, pointsOf } from '../../../stage/client-route';
 import type { Layout, Point } from '../../../stage/geometry';
-import { paintPlate, strokePath } from '../../../stage/paint-signs';
+import { clears, disc, type Obstacle, placeLabels } from '../../../stage/label-places';
+import { writtenOnStage } from '../../../stage/paint-labels';
+import { signSize } from '../../../stage/paint-messages';
+import { paintPlate, plateBox, strokePath } from '../../../stage/paint-signs';
 import type { Scene } from '../../../stage/scene';
 import { STROKES } from '../../../ui/look';
 import { type Colours, FONT } from '../../../ui/theme';
@@ -26,24 +29,65 @@ export interface Exchange {
   readonly tone: 'soft' | 'good' | 'warning';
 }
 
+interface Plate extends Point {
+  readonly text: string;
+}
+
+/** Shares of the way from the sender, the best first. */
+const PLATE_SHARES = [0.5, 0.58, 0.66, 0.72, 0.42, 0.34];
+const CROSS = '×';
+/** A message's sign with the mark of its delay, in the sign's own units. */
+const SIGN_RADIUS = 14;
 /** A server with its badges, in radii. */
 const CLEARANCE = 1.5;
 const STOPPED = { ...STROKES.cutLink, width: 2.5, opacity: 1 };
 const CLIENT_LINE = { ...STROKES.timer, dash: [2, 4], opacity: 1 };
 
-/** A dashed line leaves the sender, and ends halfway at the word for the messages' fate. */
-export function paintUndelivered({ ctx, scene, layout, colours }: Ground, step: StoryStep): void {
+/** The servers, the plates so far and the messages that are drawn. */
+function obstaclesOn({ ctx, scene, layout }: Ground): Obstacle[] {
+  const drawn = scene.messages.items.slice(0, scene.messages.count).filter(({ state }) => state === 0);
+  const signs = drawn.map(({ x, y }) => disc(x, y, SIGN_RADIUS * signSize(layout)));
+  return [...writtenOnStage(ctx, scene, layout), ...signs];
+}
+
+const along = (from: Point, to: Point, share: number): Point => ({
+  x: from.x + (to.x - from.x) * share,
+  y: from.y + (to.y - from.y) * share,
+});
+
+/** The first free place on a link, for the first text that has one. */
+function plateOnLink(ground: Ground, from: Point, to: Point, texts: readonly string[]): Plate | undefined {
+  const { ctx, layout } = ground;
+  const obstacles = obstaclesOn(ground);
+  const isFree = ({ text, x, y }: Plate): boolean =>
+    obstacles.every((obstacle) => clears(plateBox(ctx, text, x, y, layout), obstacle));
+  return texts.flatMap((text) => PLATE_SHARES.map((share) => ({ text, ...along(from, to, share) }))).find(isFree);
+}
+
+function plateBeside(ground: Ground, point: Point, text: string): Plate {
+  const { ctx, layout } = ground;
+  const [, , width, height] = plateBox(ctx, text, 0, 0, layout);
+  const room = { ...layout, foot: 0, labelHeight: height, obstacles: obstaclesOn(ground), signs: [] };
+  const [place] = placeLabels([{ ...point, dx: -1, dy: 0, widths: [width], urgent: true }], room);
+  return place ? { text, x: place.box[0] + width / 2, y: place.box[1] + height / 2 } : { text, ...point };
+}
+
+/** A dashed line leaves the sender, and ends at the word for the messages' fate. Without room, a loss is only a cross. */
+export function paintUndelivered(ground: Ground, step: StoryStep): void {
+  const { ctx, scene, layout, colours } = ground;
   for (const link of step.undelivered ?? []) {
     const [from, to] = [scene.server(link.from), scene.server(link.to)];
     if (!from || !to) continue;
-    const at = (share: number): Point => ({ x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share });
-    const length = Math.hypot(to.x - from.x, to.y - from.y);
-    const end = at(0.5);
+    const word = fateText(link, step);
+    const onLink = plateOnLink(ground, from, to, link.delayed ? [word] : [word, CROSS]);
+    const end = onLink ?? along(from, to, 0.5);
+    const plate = onLink ?? (link.delayed ? plateBeside(ground, end, word) : { ...end, text: CROSS });
+    const length = Math.hypot(end.x - from.x, end.y - from.y);
     const colour = link.delayed ? colours.accent : colours.warning;
     ctx.beginPath();
-    tracePath(ctx, [at(Math.min(0.5, (layout.radius * CLEARANCE) / length)), end]);
+    tracePath(ctx, [along(from, end, Math.min(1, (layout.radius * CLEARANCE) / length)), end]);
     strokePath(ctx, STOPPED, colour, layout);
-    paintPlate(ctx, fateText(link, step), end.x, end.y, layout, { ...colours, soft: colour });
+    paintPlate(ctx, plate.text, plate.x, plate.y, layout, { ...colours, soft: colour });
   }
 }
 
