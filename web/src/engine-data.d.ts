@@ -1656,6 +1656,8 @@ export type DrillRound = {
   readonly timed_out: boolean;
   /** The sender's whole log when it sent the request. */
   readonly sender_log: readonly number[];
+  /** Its commit index at that time. */
+  readonly sender_commit: number;
   /** The entries that the cluster has committed when the request arrives, at the end of the latest term. */
   readonly committed_log: readonly number[];
   /** The state, the request and the reasons. */

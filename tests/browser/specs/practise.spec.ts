@@ -192,6 +192,7 @@ test.describe('on a phone', () => {
       'You must accept it. The log must be [1 1 3], not [1 1 2 2].',
     );
     await expect(page.locator('.drill-form [data-blamed]')).toHaveText(['2', '2']);
+    await expect(page.locator('.drill-correction')).toContainText('rule 3');
   });
 
   test('a wrongly selected entry has a cross in place of its tick', async ({ page }) => {
@@ -202,6 +203,22 @@ test.describe('on a phone', () => {
     expect(await sign()).toBe('"✓"');
     await part(page, 'check').tap();
     await expect.poll(sign).toBe('"✗"');
+  });
+
+  test('a wrongly selected server has a cross too', async ({ page }) => {
+    await page.goto('./#logs=quiz=384');
+    const name = page.locator('[data-cell="5,0"]');
+    await name.tap();
+    await part(page, 'check').tap();
+    await expect.poll(() => name.locator('b').evaluate((it) => getComputedStyle(it, '::after').content)).toContain('✗');
+  });
+
+  test('a candidate’s log shows the commits that it has announced as leader', async ({ page }) => {
+    // Round 3 of this game has S2's leaderCommit 5.
+    await page.goto('./#logs=v1;server=92.5');
+    await page.locator('[data-choice="ok=false"]').tap();
+    await part(page, 'check').tap();
+    await expect(page.locator('[data-row="sender"] .log-entry.solid')).toHaveCount(5);
   });
 
   test('the question stays in view below long notes', async ({ page }) => {

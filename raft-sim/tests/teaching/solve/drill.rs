@@ -149,16 +149,39 @@ fn the_solver_finds_a_history_for_each_receiver_with_its_sender() {
 fn the_committed_log_only_grows_and_covers_every_commit_index() {
     for (seed, game) in GAMES.iter().enumerate() {
         let mut earlier: &[u32] = &[];
-        for GameRound { committed_log, sender_log, played, .. } in &game.rounds {
-            let senders_commit = match played.step.action {
-                Action::AppendEntries { leader_commit, .. } => leader_commit,
-                _ => 0,
-            };
-            let known = [&played.after.log[..played.after.commit as usize], &sender_log[..senders_commit as usize]];
+        for GameRound { committed_log, sender_log, sender_commit, played, .. } in &game.rounds {
+            let known = [&played.after.log[..played.after.commit as usize], &sender_log[..*sender_commit as usize]];
             assert!(known.iter().chain([&earlier]).all(|start| committed_log.starts_with(start)), "game {seed}");
             earlier = committed_log;
         }
     }
+}
+
+#[test]
+fn a_sender_knows_every_commit_that_it_has_announced_in_an_earlier_term() {
+    let mut candidates = 0;
+    for game in GAMES.iter() {
+        let announced = |sender: u32, before: u32| {
+            game.rounds.iter().filter_map(move |round| match round.played.step.action {
+                Action::AppendEntries { from, term, leader_commit, .. } if from == sender && term < before => {
+                    Some(leader_commit)
+                }
+                _ => None,
+            })
+        };
+        for GameRound { sender_commit, played, .. } in &game.rounds {
+            match played.step.action {
+                Action::AppendEntries { leader_commit, .. } => assert_eq!(*sender_commit, leader_commit),
+                Action::RequestVote { from, term, .. } => {
+                    let known = announced(from, term).max().unwrap_or(0);
+                    assert!(*sender_commit >= known);
+                    candidates += usize::from(known > 0);
+                }
+                _ => unreachable!(),
+            }
+        }
+    }
+    assert!(candidates > 0);
 }
 
 #[test]

@@ -16,11 +16,12 @@ const TERMS_WITH_S1: u32 = 2;
 /// The page also offers the next term as an answer, and stores it as one digit.
 const TERMS: u32 = 8;
 
-/// A request to S1, with its sender's log at that time.
+/// A request to S1, with its sender's log and commit index at that time.
 #[derive(Clone)]
 pub(super) struct Request {
     pub(super) action: Action,
     pub(super) sender_log: Vec<u32>,
+    pub(super) sender_commit: u32,
 }
 
 /// The last term and the length. Tuples compare as P§5.4.1 compares logs.
@@ -73,7 +74,8 @@ impl Cluster {
 
     fn send(&mut self, server: usize, action: Action) {
         if server != 0 {
-            self.requests.push(Request { action, sender_log: self.servers[server].log.clone() });
+            let ServerState { log, commit, .. } = &self.servers[server];
+            self.requests.push(Request { action, sender_log: log.clone(), sender_commit: *commit });
         }
     }
 

@@ -94,7 +94,7 @@ impl Attempt {
         // A learner may go by the paper or by raft-core, so both must give the same answer.
         let played = round::play(&self.state, &request.action, RuleSet::default()).filter(|it| it.figure2.is_none())?;
         self.state = played.after.clone();
-        Some(GameRound::new(topic, timed_out, request.sender_log, self.cluster.committed_log(), played))
+        Some(GameRound::new(topic, timed_out, request, self.cluster.committed_log(), played))
     }
 
     /// Chooses a topic, and a request on it. There are few terms, so a request in flight goes before a future one.

@@ -4,7 +4,7 @@ use raft_core::{Rule, RuleSet};
 use serde::Serialize;
 
 use super::Topic;
-use super::cluster::SERVERS;
+use super::cluster::{Request, SERVERS};
 use crate::solve::server::{Action, Case, PlayedStep, ServerRole, ServerState};
 
 /// The rules that can change a response, each with the part that it governs. A narrow rule precedes a wider one.
@@ -69,6 +69,8 @@ pub struct GameRound {
     pub timed_out: bool,
     /// The sender's whole log when it sent the request.
     pub sender_log: Vec<u32>,
+    /// Its commit index at that time.
+    pub sender_commit: u32,
     /// The entries that the cluster has committed when the request arrives, at the end of the latest term.
     pub committed_log: Vec<u32>,
     /// The state, the request and the reasons.
@@ -106,11 +108,12 @@ impl GameRound {
     pub(super) fn new(
         topic: Topic,
         timed_out: bool,
-        sender_log: Vec<u32>,
+        Request { sender_log, sender_commit, .. }: Request,
         committed_log: Vec<u32>,
         played: PlayedStep,
     ) -> Self {
-        Self { topic, timed_out, sender_log, committed_log, right: Response::of(&played), played, mistakes: Vec::new() }
+        let right = Response::of(&played);
+        Self { topic, timed_out, sender_log, sender_commit, committed_log, right, played, mistakes: Vec::new() }
     }
 
     /// This plays the request once per rule, so it waits until a game is complete.

@@ -11,7 +11,7 @@ import { DRILL } from '../texts/en';
 import { formCard } from './form';
 import { lineOfPart } from './marking';
 import { afterCard, answeredScene, sceneCards } from './picture';
-import { differingParts, type Draft, requestOf, wrongParts } from './response';
+import { differingParts, type Draft, requestOf } from './response';
 
 /** The part of a response that each line decides. No round asks about the timer. */
 const PARTS: Partial<Record<LineName, DrillPart>> = {
@@ -90,11 +90,11 @@ function difference(round: DrillRound, given: Draft, part: DrillPart): string {
 }
 
 function correctionCard(round: DrillRound, given: Draft, story: unknown): TemplateResult {
-  const wrong = wrongParts(round, given);
+  const wrong = differingParts(round, given);
   const isRight = wrong.length === 0;
-  const differences = differingParts(round, given).map((part) => difference(round, given, part));
+  const differences = wrong.map((part) => difference(round, given, part)).join(WORDS.sign.gap);
   return html`<section class="drill-card drill-correction" data-right=${isRight}>
-    ${isRight ? nothing : html`<p class="drill-verdict">${differences.join(WORDS.sign.gap)}</p>`}
+    ${isRight ? nothing : html`<p class="drill-verdict">${differences}</p>`}
     <ul>${rules(round, wrong)}</ul>
     ${story}
   </section>`;

@@ -6,7 +6,7 @@ import { WORDS } from '../../../i18n/format';
 import { fieldList } from '../../../views/message/parts';
 import { type LogCell, logCell } from '../../../views/parts/log-cell';
 import { logLegend, type LogRow, logTable } from '../../../views/parts/log-table';
-import { logCells, namedCell, requestCells, senderOf, type TermLog } from '../log-cells';
+import { logCells, namedCell, requestCells, type TermLog } from '../log-cells';
 import { DRILL } from '../texts/en';
 import { type Request, requestOf } from './response';
 
@@ -82,7 +82,7 @@ export const sceneCards = (round: DrillRound, scene: Scene): TemplateResult =>
   html`${stateCard(round, scene)} ${requestCard(requestOf(round), scene)}`;
 
 /** What the receiver could not see. */
-const senderLog = (round: DrillRound): TermLog => ({ ...senderOf(requestOf(round)), log: round.sender_log });
+const senderLog = (round: DrillRound): TermLog => ({ log: round.sender_log, commit: round.sender_commit });
 
 export const answeredScene = ({ committed_log: log }: DrillRound): Scene => ({
   cluster: [{ log, commit: log.length }],

@@ -42,7 +42,8 @@ export const REASONS = translatable({
       `S${me} has not voted in this term, so it votes for S${candidate}.`,
     vote_repeated: (me: number, candidate: number) =>
       `S${me} has already voted for S${candidate} in this term, and grants the same vote again.`,
-    already_voted: (me: number, voted: number) => `S${me} refuses: it has already voted for S${voted} in this term.`,
+    already_voted: (me: number, voted: number) =>
+      `S${me} refuses: it has already voted for ${voted === me ? 'itself' : `S${voted}`} in this term.`,
     log_newer: (me: number, text: string) => `S${me} refuses. The candidate’s log is less up to date: ${text}.`,
     election_started: (me: number, term: number, index: number, lastTerm: number) =>
       `S${me} becomes a candidate in term ${term}, and votes for itself. Its RequestVote has lastLogIndex ${index} and lastLogTerm ${lastTerm}.`,

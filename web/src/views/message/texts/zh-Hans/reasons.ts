@@ -29,7 +29,7 @@ export const REASONS: typeof en.REASONS = {
     log_up_to_date: (text) => `候选人的日志至少一样新：${text}。`,
     vote_granted: (me, candidate) => `S${me} 在本任期还没有投票，于是投给 S${candidate}。`,
     vote_repeated: (me, candidate) => `S${me} 在本任期投的就是 S${candidate}，因此再次同意。`,
-    already_voted: (me, voted) => `S${me} 拒绝：本任期已经投给了 S${voted}。`,
+    already_voted: (me, voted) => `S${me} 拒绝：本任期已经投给了${voted === me ? '自己' : ` S${voted}`}。`,
     log_newer: (me, text) => `S${me} 拒绝。候选人的日志较旧：${text}。`,
     election_started: (me, term, index, lastTerm) =>
       `S${me} 成为任期 ${term} 的候选人，并投票给自己。RequestVote 中的 lastLogIndex 为 ${index}，lastLogTerm 为 ${lastTerm}。`,
