@@ -118,5 +118,7 @@ export function unreadableTexts(host: Element): string[] {
     });
   }
 
-  return visible.filter((it): it is WatchedCanvas => it.matches('.stage canvas, .logs canvas')).flatMap(faultsOf);
+  return visible
+    .filter((it): it is WatchedCanvas => it.matches('.stage canvas, .logs canvas, .story-cluster canvas'))
+    .flatMap(faultsOf);
 }

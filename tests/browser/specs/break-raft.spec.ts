@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Locator, Page } from '@playwright/test';
 import { axeViolations } from '../axe';
+import { unreadableTexts, watchCanvases } from '../covered-texts';
 import { DIST } from '../dist';
 import { expect, Playground, test, valuesOf } from '../page';
 
@@ -179,4 +180,20 @@ test.describe('the change and the reason of the marked step are in view', () => 
     await part(page, 'next').click();
     await expect(picture(page, 'on')).toBeHidden();
   });
+});
+
+test.describe('in a story on a phone', () => {
+  test.use({ viewport: { width: 375, height: 667 }, reducedMotion: 'reduce' });
+
+  for (const change of ['joint-new-majority', 'reply-of-earlier-term']) {
+    test(`no text of ${change} is covered or cut off`, async ({ page }) => {
+      await page.addInitScript(watchCanvases);
+      await page.goto(`./?break=${change}.story`);
+      for (let step = 1; step <= 5; step += 1) {
+        await expect(current(page)).toContainText(String(step));
+        await expect.poll(() => new Playground(page).host.evaluate(unreadableTexts), `step ${step}`).toEqual([]);
+        await part(page, 'next').click();
+      }
+    });
+  }
 });

@@ -135,9 +135,11 @@ test('five servers and a wall leave room for the legend, and a result for its lo
   const playground = new Playground(page);
   const strip = new LessonStrip(playground);
   await strip.expectAt(1, 'task');
-  expect(await paintedTexts(playground, '.logs')).toContain('committed');
+  await expect.poll(() => paintedTexts(playground, '.logs')).toContain('committed');
 
   await page.goto('./?lesson=figure-8&steps=6');
+  await strip.expectAt(1, 'task');
+  await expect.poll(() => paintedTexts(playground, '.logs')).toContain('committed');
   await strip.button('show').tap();
   await strip.expectAt(1, 'done');
   await expect.poll(() => paintedTexts(playground, '.logs')).toEqual(expect.arrayContaining(['lost', 'committed']));

@@ -132,9 +132,15 @@ test.describe('under a finger', () => {
     const line = workshop.code.locator('.cm-line[data-note^="nextIndex"]');
     const noteWidth = (): Promise<number> => line.evaluate((it) => parseFloat(getComputedStyle(it, '::after').width));
     await expect(line).toHaveAttribute('data-note', 'nextIndex[3] 2 → 3', TESTED);
+    await line.evaluate((it) => it.scrollIntoView({ block: 'end' }));
     const [cutOff, before] = [await noteWidth(), await line.boundingBox()];
     await line.tap({ position: { x: 60, y: 8 } });
     await expect.poll(noteWidth).toBeGreaterThan(1.5 * cutOff);
     expect((await line.boundingBox())?.height).toBe(before?.height);
+    const roomBelow = (): Promise<number> =>
+      line.evaluate(
+        (it) => it.closest('.cm-scroller').getBoundingClientRect().bottom - it.getBoundingClientRect().bottom,
+      );
+    await expect.poll(roomBelow).toBeGreaterThan(18);
   });
 });

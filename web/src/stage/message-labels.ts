@@ -7,6 +7,7 @@ import { disc, placeLabels, type Room, type Wish } from './label-places';
 import { signOf, SIGNS } from './message-signs';
 import { messageTexts } from './message-texts';
 import {
+  clipOutPlates,
   labelHeight,
   labelWidths,
   paintLabel,
@@ -17,7 +18,6 @@ import {
   writtenOnStage,
 } from './paint-labels';
 import { hueOf, paintMessage, signSize } from './paint-messages';
-import { paintedPlates } from './paint-signs';
 import type { MessageItem, Scene } from './scene';
 import { spreadSigns } from './sign-places';
 
@@ -76,14 +76,6 @@ const hasPlainSign = ({ state, flags, x, y }: MessageItem, scene: Scene, layout:
   !(flags & (MESSAGE_FLAG.inferred | MESSAGE_FLAG.kindUnknown)) &&
   scene.servers.items.slice(0, scene.servers.count).every((it) => Math.hypot(it.x - x, it.y - y) > layout.radius + 2);
 
-/** Signs that are too many to move apart pass behind votes and terms, as they do during playback. */
-function clipOutPlates(ctx: CanvasRenderingContext2D, { width, height }: Layout): void {
-  ctx.beginPath();
-  ctx.rect(0, 0, width, height);
-  for (const plate of paintedPlates.get(ctx) ?? []) ctx.rect(...plate);
-  ctx.clip('evenodd');
-}
-
 export class MessageLabels {
   /** The labels of the latest picture, by the numbers of their messages. */
   boxes: ReadonlyMap<number, Box> = new Map();
@@ -114,6 +106,7 @@ export class MessageLabels {
       .filter(({ id }) => labelling.all || id === labelling.chosen || id === labelling.pointed);
     signs.sort((a, b) => Number(isRoutine(b, scene)) - Number(isRoutine(a, scene)));
     ctx.save();
+    // Signs that are too many to move apart pass behind votes and terms, as they do during playback.
     if (scene.messages.count > SPREAD_MAX) clipOutPlates(ctx, layout);
     for (const message of signs) if (hasPlainSign(message, scene, layout)) paintMessage(ctx, message, layout, colours);
     ctx.restore();

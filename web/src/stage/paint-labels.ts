@@ -48,6 +48,15 @@ export function stageObstacles(ctx: CanvasRenderingContext2D, scene: Scene, layo
   return obstacles;
 }
 
+/** What is painted next passes behind the plates. */
+export function clipOutPlates(ctx: CanvasRenderingContext2D, { width, height }: Layout): void {
+  ctx.beginPath();
+  // The stage is traced anticlockwise, so the plates are holes in it.
+  ctx.rect(width, 0, -width, height);
+  for (const plate of paintedPlates.get(ctx) ?? []) ctx.rect(...plate);
+  ctx.clip();
+}
+
 /** The outline of a label, wider by `margin`, as the present path. */
 export function traceLabel(ctx: CanvasRenderingContext2D, [x, y, width, height]: Box, margin = 0): void {
   ctx.beginPath();

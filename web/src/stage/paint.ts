@@ -47,6 +47,7 @@ const VOTES_WIDTH_MIN = 280;
 const ROLE_WIDTH = 1.62;
 /** The room for a server's value, in radii. */
 const VALUE_WIDTH = 1.4;
+const SPACED_VALUE_RADIUS_MIN = 25;
 /** In a smaller disc, a role's word takes the place of the value. */
 const FOUR_LINES_RADIUS_MIN = 34;
 /** In a smaller disc, "candidate" cannot be read. The plate with its votes shows the role. */
@@ -55,6 +56,9 @@ const CANDIDATE_RADIUS_MIN = 26;
 const LINES = [[0.02], [-0.18, 0.3], [-0.44, 0.04, 0.47], [-0.58, -0.19, 0.16, 0.52]];
 /** The name is at least this far above the next line, whose Chinese characters fill their height. */
 const NAME_LINE_PX = 13;
+/** Closer together, the "p" of "pre-vote" would reach into the term. */
+const LINE_PX_MIN = 12;
+const OUTSIDE_PLATE_HEIGHT_MIN = 220;
 /** A learner's disc, beside a voter's. */
 const LEARNER_SIZE = 0.84;
 
@@ -87,12 +91,24 @@ function paintEvidenceKey(ctx: CanvasRenderingContext2D, { width, termSize, unit
   ctx.font = `400 ${termSize}px ${FONT}`;
   const length = ctx.measureText(WORDS.legend.evidence).width;
   paintedPlates.get(ctx)?.push([width - 2.5 * termSize - length, termSize / 2, length + 1.5 * termSize, termSize]);
-  ctx.fillStyle = ctx.strokeStyle = colours.warning;
+  ctx.fillStyle = colours.warning;
   ctx.fillText(WORDS.legend.evidence, width - termSize - length / 2, termSize);
   disc(ctx, width - 2 * termSize - length, termSize, termSize / 2);
-  ctx.lineWidth = 2 * unit;
-  ctx.stroke();
+  strokeEvidence(ctx, unit, colours);
 }
+
+/** A double line, because a single one in this colour is the outline of a group without a majority. */
+function strokeEvidence(ctx: CanvasRenderingContext2D, unit: number, colours: Colours): void {
+  for (const [width, colour] of [[4.5, colours.warning], [1.5, colours.stage]] as const) {
+    ctx.lineWidth = width * unit;
+    ctx.strokeStyle = colour;
+    ctx.stroke();
+  }
+}
+
+/** A low stage has no room for the plate "not a member", so the disc says it. The crown or the votes show the role. */
+const isOutsideInDisc = (server: ServerItem, { height }: Layout): boolean =>
+  server.membership === 'none' && height < OUTSIDE_PLATE_HEIGHT_MIN && server.up && !server.paused;
 
 const radiusOf = (server: ServerItem, layout: Layout): number => layout.radius * (server.membership === 'learner' ? LEARNER_SIZE : 1);
 
@@ -113,7 +129,7 @@ function paintServer(ctx: CanvasRenderingContext2D, server: ServerItem, scene: S
   const hasTerm = scene.picture?.terms !== false;
   const overflow = paintName(ctx, server, r, layout, hasTerm);
   if (!layout.roomy && hasTerm) paintTermBeside(ctx, server, scene, layout, colours, marks);
-  const mark = WORDS.marks[membership] || overflow;
+  const mark = (isOutsideInDisc(server, layout) ? '' : WORDS.marks[membership]) || overflow;
   if (mark && layout.roomy) paintMark(ctx, mark, server, scene, layout, colours, marks);
   faultPainters.paintFaultBadges?.(ctx, server, r, layout, colours);
   if (server.countsVotes) paintVotes(ctx, server, scene, layout, colours);
@@ -167,7 +183,7 @@ function markY(server: ServerItem, { servers }: Scene, layout: Layout, marks: Ma
   const others = servers.items.slice(0, servers.count).filter((other) => other !== server);
   const isNearOther = (plateY: number): boolean => others.some((other) => Math.hypot(other.x - x, other.y - plateY) < haloOf(layout) + layout.termSize);
   // Just below a neighbour, the plate would seem to be that one's. Badges and votes have the lower rim.
-  const goesBelow = isNearOther(y - distance) && !isNearOther(y + distance) && !(server.ails || server.paused || server.countsVotes);
+  const goesBelow = y + distance + layout.termSize * 0.7 <= layout.height && isNearOther(y - distance) && !isNearOther(y + distance) && !(server.ails || server.paused || server.countsVotes);
   return goesBelow ? y + distance : Math.max(layout.termSize, y - distance);
 }
 
@@ -191,6 +207,7 @@ function paintHalo(ctx: CanvasRenderingContext2D, server: ServerItem, layout: La
   if (selected || evidence) {
     ctx.beginPath();
     ctx.arc(x, y, haloOf(layout), 0, TURN);
+    if (evidence) return strokeEvidence(ctx, layout.unit, colours);
     ctx.lineWidth = 2 * layout.unit;
     ctx.strokeStyle = colour;
     ctx.stroke();
@@ -261,10 +278,11 @@ export function discLines(server: ServerItem, layout: Layout, hasTerm: boolean):
   const r = radiusOf(server, layout);
   // The fill and the crown show a follower and a leader. Any other state takes a line.
   const votesSuffice = server.role === 'candidate' && server.countsVotes && r < CANDIDATE_RADIUS_MIN;
-  const plain = server.up && !server.paused && (votesSuffice || !asksForVotes(server));
+  const plain = server.up && !server.paused && (votesSuffice || !asksForVotes(server)) && !isOutsideInDisc(server, layout);
   const value = (plain && !votesSuffice) || r >= Math.max(FOUR_LINES_RADIUS_MIN, 2.8 * layout.textMin) ? server.stored?.disc : undefined;
   const lines = LINES[Number(!plain) + Number(hasTerm) + Number(!!value)] as number[];
   const offsets = lines.map((share) => r * share);
+  if (offsets.length === 3) offsets[1] = Math.min(offsets[1] as number, (offsets[2] as number) - LINE_PX_MIN);
   offsets[0] = Math.min(offsets[0] as number, (offsets[1] ?? Infinity) - NAME_LINE_PX);
   return { plain, value, lineY: (line) => server.y + (offsets.at(line) as number) };
 }
@@ -284,7 +302,7 @@ function paintName(ctx: CanvasRenderingContext2D, server: ServerItem, r: number,
   const { plain, value, lineY } = discLines(server, layout, hasTerm);
   ctx.fillText(`S${server.id}`, x, lineY(0));
   ctx.font = `700 ${termSize}px ${FONT}`;
-  if (value) ctx.fillText(value, x, lineY(-1), r * VALUE_WIDTH);
+  if (value) ctx.fillText(r < SPACED_VALUE_RADIUS_MIN ? value.replace(' = ', '=') : value, x, lineY(-1), r * VALUE_WIDTH);
   ctx.font = `400 ${termSize}px ${FONT}`;
   if (server.up && hasTerm) ctx.fillText(`${WORDS.term} ${term}`, x, lineY(plain ? 1 : 2), r * ROLE_WIDTH);
   if (plain) return '';
@@ -294,6 +312,6 @@ function paintName(ctx: CanvasRenderingContext2D, server: ServerItem, r: number,
     paintPause(ctx, x, lineY(1), r * 0.15);
     return role;
   }
-  ctx.fillText(role, x, lineY(1), r * ROLE_WIDTH);
+  ctx.fillText(isOutsideInDisc(server, layout) ? WORDS.outside : role, x, lineY(1), r * ROLE_WIDTH);
   return '';
 }

@@ -12,6 +12,7 @@ import { button } from '../../views/parts/button';
 import { cardView, reservedCard } from './card-view';
 import type { Actions, Button, Card } from './cards';
 import type { Help } from './help/help';
+import { offerSpareHeight } from './spare-height';
 import styles from './styles/lesson.css';
 import { LESSONS } from './texts/en/lessons';
 
@@ -89,7 +90,7 @@ export class Strip {
     const { position } = view;
     const isFramed = hasRoomForFrame(this.ui);
     const layout = isFramed ? ['guide', 'hands-on'] : ['lesson-strip'];
-    this.followFocus(view);
+    this.followPhase(view);
     if (isFramed) this.revealNextAction(view);
     return html`<section class="lesson ${layout.join(' ')}" aria-label=${view.title} data-phase=${view.phase} data-step=${position + 1} ?data-own-actions=${view.hasOwnActions} ?data-play-bar=${view.hasPlayBar} ?data-runs=${view.actions.runs} ?data-tries=${view.actions.tries} data-next=${view.nextInput ?? nothing}>
       ${isFramed ? this.framed(view) : this.strip(view)}
@@ -188,13 +189,14 @@ export class Strip {
     return (event) => void (isSecondClick(event) || this.ui.attempt(press));
   }
 
-  private followFocus({ title, position, phase }: StripView): void {
+  private followPhase({ title, position, phase }: StripView): void {
     const root = this.ui.renderRoot as ShadowRoot;
     const focused = root.activeElement;
     const state = [title, position, phase].join();
     const changed = state !== this.shown;
     const isNewStep = !this.shown.startsWith([title, position, ''].join());
     this.shown = state;
+    if (changed) queueMicrotask(() => offerSpareHeight(root));
     if (!focused || focused.closest('dialog, [popover], .guide-head, .guide-back, [data-part="lesson-forward"]'))
       return;
     const inStrip = focused.closest(`.lesson-answers, .lesson-actions, ${NEXT}, ${STEP_ACTION}`) !== null;

@@ -69,6 +69,7 @@ export const WORDS = spoken('page', {
   roles: { follower: 'follower', pre_candidate: 'pre-candidate', candidate: 'candidate', leader: 'leader' },
   memberships: { voter: 'voter', old_voter: 'leaving (old voter)', learner: 'learner', none: 'not a member' },
   /** Over a server on the stage that is no plain voter. */
+  outside: 'outside',
   marks: { voter: '', old_voter: 'leaving', learner: 'learner', none: 'not a member' },
   twoMajorities: (old: number, now: number) =>
     `joint consensus: ${majorityOf(old)} of ${old} old and ${majorityOf(now)} of ${now} new voters needed`,

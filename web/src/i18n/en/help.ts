@@ -43,7 +43,7 @@ export const HELP = spoken('help', {
     ['Fill', 'the colour of a server’s term; solid, with a crown: leader; tinted: follower; hollow: crashed'],
     ['Value', '“x = 2”: the value of x in this server’s own state machine, which changes when it applies a committed entry; without it, the server has applied no write to x since it started; a run without x shows its first key'],
     ['Stripes', 'the six colours of the terms repeat, so from term 7 on, stripes distinguish terms of the same colour; in a recording, with “?”: the role is unknown'],
-    ['Outline', 'continuous and coloured: candidate; dotted, with “pre-vote”: pre-candidate; a red halo: the violation involves this server'],
+    ['Outline', 'continuous and coloured: candidate; dotted, with “pre-vote”: pre-candidate; a double red ring: the violation involves this server'],
     ['Lines', 'the links of a leader, a candidate or the selected server; red and dashed: cut; an arrow: the direction that still passes'],
     ['Members', 'smaller, with a dashed outline: a learner, which receives the log but does not vote; faint: not a member'],
     ['Ring', 'the election timer, running out; a ring of ticks: the timer is held, and “Time out” ends it'],

@@ -51,7 +51,6 @@ export const LOGS = spoken('logs', {
     roles: { pre_candidate: 'pre-vote', candidate: 'candidate', leader: 'leader' },
     knows: (term: number, commit: number | string, applied: number | string) => `currentTerm ${term}, commitIndex ${commit}, lastApplied ${applied}`,
     disk: (term: number) => `crashed: state on disk, currentTerm ${term}`,
-    memberships: { learner: 'learner', none: 'outside' },
     equal: 'with equal logs',
     lost: (names: string) => `lost by ${names}`,
     snapshot: (index: number) => `a snapshot covers the log up to index ${index}`,

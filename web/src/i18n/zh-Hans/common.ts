@@ -59,6 +59,7 @@ export const page: Catalogue['page'] = {
   jointVotes: (have, oldHave) => `新 ${have} 票，旧 ${oldHave} 票`,
   roles: { follower: '跟随者', pre_candidate: '预候选人', candidate: '候选人', leader: '领导者' },
   memberships: { voter: '投票成员', old_voter: '即将离开（旧投票成员）', learner: '学习者', none: '非成员' },
+  outside: '非成员',
   marks: { voter: '', old_voter: '即将离开', learner: '学习者', none: '非成员' },
   twoMajorities: (old, now) => `联合共识：需要 ${old} 个旧投票成员中的 ${majorityOf(old)} 个，以及 ${now} 个新投票成员中的 ${majorityOf(now)} 个`,
   panels: {

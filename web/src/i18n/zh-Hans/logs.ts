@@ -50,7 +50,6 @@ export const logs: Catalogue['logs'] = {
     roles: { pre_candidate: '预投票', candidate: '候选人', leader: '领导者' },
     knows: (term, commit, applied) => `currentTerm ${term}，commitIndex ${commit}，lastApplied ${applied}`,
     disk: (term) => `已崩溃：显示磁盘上的内容，currentTerm ${term}`,
-    memberships: { learner: '学习者', none: '非成员' },
     equal: '日志相同',
     lost: (names) => `${names} 丢失的条目`,
     snapshot: (index) => `快照代表到索引 ${index} 为止的一切`,

@@ -1,6 +1,14 @@
 /** The editor's marks. They take no space, so no line moves. They follow their lines, and an edit of a line removes them. */
 
-import { type Extension, type Range, RangeSet, StateEffect, type StateEffectType, StateField } from '@codemirror/state';
+import {
+  EditorState,
+  type Extension,
+  type Range,
+  RangeSet,
+  StateEffect,
+  type StateEffectType,
+  StateField,
+} from '@codemirror/state';
 import type { ChangeSet, RangeValue, Text } from '@codemirror/state';
 import {
   Decoration,
@@ -72,4 +80,10 @@ function markField(type: StateEffectType<readonly LineMark[]>): StateField<Marks
   });
 }
 
-export const marks: Extension = [markField(marksEffect), markField(problemEffect), highlightActiveLine()];
+/** After a tap, a note hangs below its line, and that place may be beyond the editor's lower edge. */
+const NOTE_IN_VIEW = EditorState.transactionExtender.of((transaction) => {
+  if (!transaction.isUserEvent('select.pointer') || !matchMedia('(hover: none)').matches) return null;
+  return { effects: EditorView.scrollIntoView(transaction.newDoc.lineAt(transaction.newSelection.main.head).to) };
+});
+
+export const marks: Extension = [markField(marksEffect), markField(problemEffect), highlightActiveLine(), NOTE_IN_VIEW];

@@ -87,6 +87,7 @@ const marks = {
   // A finger gets no tooltip, so a tap hangs the whole note below its line.
   '@media (hover: none)': {
     '.cm-content:focus .cm-line.cm-activeLine[data-note]::after': {
+      content: '"↑ " attr(data-note)',
       inset: '100% 4px auto auto',
       zIndex: '1',
       display: 'block',
@@ -94,7 +95,7 @@ const marks = {
       border: '1px solid',
       borderTop: '0',
       borderRadius: '0 0 var(--radius-small) var(--radius-small)',
-      backgroundColor: 'color-mix(in srgb, currentcolor 8%, var(--panel))',
+      backgroundColor: 'var(--chip)',
       wordBreak: 'normal',
       pointerEvents: 'none',
     },

@@ -80,7 +80,8 @@ function arrangeStep(logs: Logs, options: TableOptions): Table | undefined {
 /** The height in which a step's table omits nothing: no lost entry, no count and no legend. */
 export function leastStepHeight(logs: Logs, options: TableOptions): number {
   const forms = stepForms(options.width, options.textMin);
-  return arrangeAs(logs, options, forms.findLast(({ legend }) => legend !== 'none') as Sizes).height;
+  const smallest = forms.findLast(({ legend }) => legend !== 'none') as Sizes;
+  return arrangeAs(logs, { ...options, hidesVerdicts: false }, smallest).height;
 }
 
 /** Where a guide's text or a server's variables take the table's space, everything else goes before any log does. */

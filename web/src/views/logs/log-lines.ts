@@ -3,6 +3,7 @@
 import type { Point } from '../../engine-data';
 import { LOGS } from '../../i18n/en/logs';
 import { PARTITION } from '../../i18n/en/partition';
+import { WORDS } from '../../i18n/format';
 import type { ServerItem } from '../../stage/scene';
 import { isSame } from './entry';
 import { leads, type Logs, type Progress } from './logs';
@@ -14,7 +15,7 @@ import type { Cell, CellMark, Column, Content, Line, TableOptions } from './type
 type Equals = [ServerItem, ...ServerItem[]];
 
 const membershipWord = (membership: ServerItem['membership']): string =>
-  membership === 'learner' || membership === 'none' ? LOGS.row.memberships[membership] : '';
+  membership === 'learner' ? WORDS.marks.learner : membership === 'none' ? WORDS.outside : '';
 
 function roleOf({ up, paused, role, membership }: Pick<ServerItem, 'up' | 'paused' | 'role' | 'membership'>): string {
   if (!up) return LOGS.row.crashed;

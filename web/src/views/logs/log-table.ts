@@ -50,6 +50,7 @@ export class LogTable {
   /** What the table was last arranged for, and what the canvas and the elements show. */
   private readonly versions = { arranged: '', table: '', painted: '', described: '' };
   private wasResized = false;
+  private asked: { readonly step: object | undefined; readonly height: number } | undefined;
   private revealedEntry: EntryChosen | null = null;
   private wanted: { server: number; index: number } | undefined;
 
@@ -143,10 +144,12 @@ export class LogTable {
     return this.drawn;
   }
 
-  /** On a phone, the lessons' picture.css lets the table of a finished step grow to this height. */
+  /** On a phone, the lessons' picture.css lets the table grow. Within a step it never shrinks, so that the text below it does not jitter. */
   private askForRoom(height: number): void {
+    const step = this.ui.scene.picture;
+    this.asked = { step, height: Math.max(height, step === this.asked?.step ? (this.asked?.height ?? 0) : 0) };
     const margin = this.root.clientHeight - this.room.height;
-    this.root.closest<HTMLElement>('.picture')?.style.setProperty('--table-needs', `${height + margin}px`);
+    this.root.closest<HTMLElement>('.picture')?.style.setProperty('--table-needs', `${this.asked.height + margin}px`);
   }
 
   /** A violation's line takes its room from the table. The row of the server that it names stays in view, until the user selects something. */

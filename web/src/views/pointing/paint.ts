@@ -4,6 +4,7 @@ import type { Point } from '../../engine-data';
 import { POINTING } from '../../i18n/en/pointing';
 import { type Box, clamp, coveredArea, type Layout, squareAround } from '../../stage/geometry';
 import { discLines, haloOf, paint, ringOf, termPlace } from '../../stage/paint';
+import { clipOutPlates } from '../../stage/paint-labels';
 import { paintedPlates } from '../../stage/paint-signs';
 import type { Scene, ServerItem } from '../../stage/scene';
 import type { Painter } from '../../stage/stage';
@@ -99,11 +100,7 @@ function paintServer(brush: Brush, server: ServerItem, points: readonly Point[])
 /** The timer's arc passes behind a candidate's votes. */
 function paintTimer({ ctx, layout }: Brush, { x, y, timer }: ServerItem): void {
   ctx.save();
-  ctx.beginPath();
-  // The stage is traced anticlockwise, so the plates are holes in it.
-  ctx.rect(layout.width, 0, -layout.width, layout.height);
-  for (const box of platesOf(ctx)) ctx.rect(...box);
-  ctx.clip();
+  clipOutPlates(ctx, layout);
   ring(ctx, x, y, ringOf(layout.radius, layout), timer);
   ctx.restore();
 }
@@ -175,10 +172,20 @@ function paintLabel({ ctx, layout, labels, discs, colours }: Brush, server: Serv
   // On a small stage, some of the equal labels are enough: the ring shows a held timer too.
   if (text === POINTING.timerHeld && covered(box) > 0 && labels.length > 0) return ctx.restore();
   labels.push(box);
+  // Between two discs, a label could belong to either.
+  if (box === inside) paintStem(ctx, server, box, layout);
   ctx.fillRect(...box);
   ctx.fillStyle = colours.stage;
   ctx.fillText(text, box[0] + half, box[1] + size * 0.8 + 0.5);
   ctx.restore();
+}
+
+/** A line from a disc's rim to the label beside it. */
+function paintStem(ctx: CanvasRenderingContext2D, { x, y }: ServerItem, [left]: Box, { radius }: Layout): void {
+  ctx.beginPath();
+  ctx.moveTo(x + Math.sign(left - x) * radius, y);
+  ctx.lineTo(left, y);
+  ctx.stroke();
 }
 
 /** An arc between two shares of a turn, clockwise from the top. */

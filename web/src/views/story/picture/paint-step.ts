@@ -6,10 +6,11 @@ import { WORDS } from '../../../i18n/format';
 import { clientRoute, pointsOf } from '../../../stage/client-route';
 import type { Layout, Point } from '../../../stage/geometry';
 import { clears, disc, type Obstacle, placeLabels } from '../../../stage/label-places';
-import { writtenOnStage } from '../../../stage/paint-labels';
+import { clipOutPlates, writtenOnStage } from '../../../stage/paint-labels';
 import { signSize } from '../../../stage/paint-messages';
 import { paintPlate, plateBox, strokePath } from '../../../stage/paint-signs';
 import type { Scene } from '../../../stage/scene';
+import { spreadSigns } from '../../../stage/sign-places';
 import { STROKES } from '../../../ui/look';
 import { type Colours, FONT } from '../../../ui/theme';
 import { tracePath } from '../../partition/outlines';
@@ -35,6 +36,7 @@ interface Plate extends Point {
 
 /** Shares of the way from the sender, the best first. */
 const PLATE_SHARES = [0.5, 0.58, 0.66, 0.72, 0.42, 0.34];
+const DASHED_SHARES = [0.2, 0.25, 0.3, 0.35, 0.4, 0.45, 0.5, 0.55];
 const CROSS = '×';
 /** A message's sign with the mark of its delay, in the sign's own units. */
 const SIGN_RADIUS = 14;
@@ -72,6 +74,16 @@ function plateBeside(ground: Ground, point: Point, text: string): Plate {
   return place ? { text, x: place.box[0] + width / 2, y: place.box[1] + height / 2 } : { text, ...point };
 }
 
+/** Moves messages off the plates, and off the links of lost messages, where they would seem lost too. Returns whether any has moved. */
+export function spreadMessages({ ctx, scene, layout }: Ground, step: StoryStep): boolean {
+  const lost = (step.undelivered ?? []).flatMap((link) => {
+    const [from, to] = [scene.server(link.from), scene.server(link.to)];
+    if (!from || !to || link.delayed) return [];
+    return DASHED_SHARES.map((share) => along(from, to, share)).map(({ x, y }) => disc(x, y, layout.termSize / 2));
+  });
+  return spreadSigns(scene, layout, [...writtenOnStage(ctx, scene, layout), ...lost]);
+}
+
 /** A dashed line leaves the sender, and ends at the word for the messages' fate. Without room, a loss is only a cross. */
 export function paintUndelivered(ground: Ground, step: StoryStep): void {
   const { ctx, scene, layout, colours } = ground;
@@ -84,10 +96,15 @@ export function paintUndelivered(ground: Ground, step: StoryStep): void {
     const plate = onLink ?? (link.delayed ? plateBeside(ground, end, word) : { ...end, text: CROSS });
     const length = Math.hypot(end.x - from.x, end.y - from.y);
     const colour = link.delayed ? colours.accent : colours.warning;
+    ctx.save();
+    clipOutPlates(ctx, layout);
     ctx.beginPath();
     tracePath(ctx, [along(from, end, Math.min(1, (layout.radius * CLEARANCE) / length)), end]);
     strokePath(ctx, STOPPED, colour, layout);
-    paintPlate(ctx, plate.text, plate.x, plate.y, layout, { ...colours, soft: colour });
+    ctx.restore();
+    // A ground would cut into the discs between which a cross is wedged.
+    const stage = onLink || link.delayed ? colours.stage : 'transparent';
+    paintPlate(ctx, plate.text, plate.x, plate.y, layout, { stage, soft: colour });
   }
 }
 

@@ -19,7 +19,7 @@ import type { SideName } from '../steps';
 import { clientRecord, requestText, resultText, toneOf } from './client-record';
 import { recordCommits, type WasCommitted } from './commits';
 import { logRows } from './log-rows';
-import { type Exchange, paintClient, paintUndelivered } from './paint-step';
+import { type Exchange, paintClient, paintUndelivered, spreadMessages } from './paint-step';
 import { storyLogs } from './table-rows';
 
 export interface PaintedRun {
@@ -49,8 +49,10 @@ export interface Narration {
 
 /** The smallest disc that has room for its term. */
 const RADIUS_MIN = 24;
-/** The room above the highest server's centre, for its crown, and below the lowest one's, for its votes. In radii. */
-const MARGIN = { top: 1.7, bottom: 1.5 };
+/** The room above the highest server's centre, for its crown, below the lowest one's, for its votes, and at the sides. In radii. */
+const MARGIN = { top: 1.7, bottom: 1.5, side: 1.4 };
+/** A ring is flat up to this height, in radii. */
+const FLAT_RADII = 8;
 /** A message that has come less than this share of its way has only just left. */
 const DEPARTED_SHARE = 0.01;
 
@@ -100,12 +102,19 @@ export class StoryPicture {
     canvas.width = Math.round(layout.width * density);
     canvas.height = Math.round(layout.height * density);
     ctx.scale(density, density);
-    for (const item of [...scene.servers.items, ...scene.messages.items]) item.y += shift;
+    const stretch = stretchFor(scene, layout);
+    for (const item of [...scene.servers.items, ...scene.messages.items]) {
+      item.x = layout.width / 2 + (item.x - layout.width / 2) * stretch;
+      item.y += shift;
+    }
     if (narration.isStepComplete) hideIdleMessages(scene);
     painter(ctx, scene, layout, colours, NOTHING_MARKED());
     const ground = { ctx, scene, layout, colours };
-    paintClient(ground, exchangeOf(narration, requests));
     const step = narration.steps.at(-1);
+    // The plates are known only once they are painted.
+    if (step && narration.isStepComplete && spreadMessages(ground, step))
+      painter(ctx, scene, layout, colours, NOTHING_MARKED());
+    paintClient(ground, exchangeOf(narration, requests));
     if (step) paintUndelivered(ground, step);
   }
 
@@ -151,6 +160,13 @@ export class StoryPicture {
       this.root,
     );
   }
+}
+
+/** A flat ring of more than three servers takes the whole width, or its discs would touch. Small discs need the sides for their terms. */
+function stretchFor({ servers }: Scene, { width, height, radius, roomy }: Layout): number {
+  if (!roomy || servers.count <= 3 || height > FLAT_RADII * radius) return 1;
+  const reach = Math.max(...servers.items.slice(0, servers.count).map(({ x }) => Math.abs(x - width / 2)));
+  return Math.max(1, (width / 2 - radius * MARGIN.side) / reach);
 }
 
 /** At rest, losses have their mark. Messages that leave at the step's very end would pile up on their sender. */
