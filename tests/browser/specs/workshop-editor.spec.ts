@@ -137,10 +137,9 @@ test.describe('under a finger', () => {
     await line.tap({ position: { x: 60, y: 8 } });
     await expect.poll(noteWidth).toBeGreaterThan(1.5 * cutOff);
     expect((await line.boundingBox())?.height).toBe(before?.height);
-    const roomBelow = (): Promise<number> =>
-      line.evaluate(
-        (it) => it.closest('.cm-scroller').getBoundingClientRect().bottom - it.getBoundingClientRect().bottom,
-      );
+    const bottomOf = (part: Locator): Promise<number> => part.evaluate((it) => it.getBoundingClientRect().bottom);
+    const roomBelow = async (): Promise<number> =>
+      (await bottomOf(page.locator('.cm-scroller'))) - (await bottomOf(line));
     await expect.poll(roomBelow).toBeGreaterThan(18);
   });
 });

@@ -45,7 +45,7 @@ export const HELP = spoken('help', {
     ['Stripes', 'the six colours of the terms repeat, so from term 7 on, stripes distinguish terms of the same colour; in a recording, with “?”: the role is unknown'],
     ['Outline', 'continuous and coloured: candidate; dotted, with “pre-vote”: pre-candidate; a double red ring: the violation involves this server'],
     ['Lines', 'the links of a leader, a candidate or the selected server; red and dashed: cut; an arrow: the direction that still passes'],
-    ['Members', 'smaller, with a dashed outline: a learner, which receives the log but does not vote; faint: not a member'],
+    ['Members', 'smaller, with a dashed outline: a learner, which receives the log but does not vote; faint: not a member, or “outside”; all as the newest leader sees them'],
     ['Ring', 'the election timer, running out; a ring of ticks: the timer is held, and “Time out” ends it'],
     ['2 votes, needs 3', 'a candidate or pre-candidate has counted 2 votes, including its own, and needs 3'],
     ['Messages', 'each has the colour of its term, and points to its receiver; pause, or point at one, to see its name; click it to read it'],
