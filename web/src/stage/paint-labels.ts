@@ -48,12 +48,16 @@ export function stageObstacles(ctx: CanvasRenderingContext2D, scene: Scene, layo
   return obstacles;
 }
 
-/** What is painted next passes behind the plates. */
-export function clipOutPlates(ctx: CanvasRenderingContext2D, { width, height }: Layout): void {
+/** What is painted next passes behind the plates, and behind `others`. */
+export function clipOutPlates(
+  ctx: CanvasRenderingContext2D,
+  { width, height }: Layout,
+  others: readonly Box[] = [],
+): void {
   ctx.beginPath();
   // The stage is traced anticlockwise, so the plates are holes in it.
   ctx.rect(width, 0, -width, height);
-  for (const plate of paintedPlates.get(ctx) ?? []) ctx.rect(...plate);
+  for (const plate of [...(paintedPlates.get(ctx) ?? []), ...others]) ctx.rect(...plate);
   ctx.clip();
 }
 

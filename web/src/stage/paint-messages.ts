@@ -94,10 +94,13 @@ export function paintSign(ctx: CanvasRenderingContext2D, at: Anchor, sign: Sign,
   if (sign.glyph) label(ctx, sign.glyph, at.x, at.y, Math.max(layout.textMin, 13 * sign.size * unit), sign.hollow ? colours.ink : colours.forced ? colours.stage : ON_TERM);
 }
 
+/** The bars of a held message: how far up and to the right they stand, and half their size, in the sign's units. */
+export const HELD_MARK = { offset: 14, half: 5 } as const;
+
 /** Beside a message that is held where it is: two bars. */
 function paintHeld(ctx: CanvasRenderingContext2D, message: MessageItem, unit: number, colours: Colours): void {
   ctx.fillStyle = colours.ink;
-  paintPause(ctx, message.x + 14 * unit, message.y - 14 * unit, 5 * unit);
+  paintPause(ctx, message.x + HELD_MARK.offset * unit, message.y - HELD_MARK.offset * unit, HELD_MARK.half * unit);
 }
 
 /** An append's last value, with the size of its text. */

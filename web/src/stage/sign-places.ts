@@ -3,7 +3,7 @@
 import { clears, disc, type Obstacle } from './label-places';
 import type { Layout, Point } from './geometry';
 import { signOf, SIGNS } from './message-signs';
-import { signSize } from './paint-messages';
+import { HELD_MARK, signSize } from './paint-messages';
 import { type MessageItem, type Scene, Way } from './scene';
 
 /** A sign's body, and the distance of its tip from the body's centre, in its own units. */
@@ -22,10 +22,13 @@ const SHIFTS = within(STEPS_MAX.along)
   .flatMap((along) => within(STEPS_MAX.across).map((across): Shift => [along, across]))
   .sort((a, b) => costOf(a) - costOf(b));
 
-/** Its body and its tip, if it stood at this place. */
+/** Its body, its tip and the bars of a held one, if it stood at this place. */
 function shapeAt(message: MessageItem, { x, y }: Point, layout: Layout): Obstacle[] {
-  const scale = SIGNS[signOf(message)].size * signSize(layout);
-  return [disc(x, y, BODY_RADIUS * scale), disc(x + message.dx * TIP * scale, y + message.dy * TIP * scale, 0)];
+  const unit = signSize(layout);
+  const scale = SIGNS[signOf(message)].size * unit;
+  const shape = [disc(x, y, BODY_RADIUS * scale), disc(x + message.dx * TIP * scale, y + message.dy * TIP * scale, 0)];
+  if (message.held) shape.push(disc(x + HELD_MARK.offset * unit, y - HELD_MARK.offset * unit, HELD_MARK.half * unit));
+  return shape;
 }
 
 /** Places between sender and receiver, the nearest first. */

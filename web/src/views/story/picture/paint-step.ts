@@ -4,7 +4,7 @@ import type { StoryStep } from '../../../engine-data';
 import { HARM } from '../../../i18n/en/harm';
 import { WORDS } from '../../../i18n/format';
 import { clientRoute, pointsOf } from '../../../stage/client-route';
-import type { Layout, Point } from '../../../stage/geometry';
+import { type Layout, type Point, squareAround } from '../../../stage/geometry';
 import { clears, disc, type Obstacle, placeLabels } from '../../../stage/label-places';
 import { clipOutPlates, writtenOnStage } from '../../../stage/paint-labels';
 import { signSize } from '../../../stage/paint-messages';
@@ -38,17 +38,20 @@ interface Plate extends Point {
 const PLATE_SHARES = [0.5, 0.58, 0.66, 0.72, 0.42, 0.34];
 const DASHED_SHARES = [0.2, 0.25, 0.3, 0.35, 0.4, 0.45, 0.5, 0.55];
 const CROSS = '×';
-/** A message's sign with the mark of its delay, in the sign's own units. */
+/** A message's sign with the mark of its delay and without it, in the sign's own units. */
 const SIGN_RADIUS = 14;
+const SIGN_BODY = 9;
 /** A server with its badges, in radii. */
 const CLEARANCE = 1.5;
 const STOPPED = { ...STROKES.cutLink, width: 2.5, opacity: 1 };
 const CLIENT_LINE = { ...STROKES.timer, dash: [2, 4], opacity: 1 };
 
-/** The servers, the plates so far and the messages that are drawn. */
+const drawnMessages = ({ messages }: Scene): Point[] =>
+  messages.items.slice(0, messages.count).filter(({ state }) => state === 0);
+
+/** The servers, the plates so far and the messages. */
 function obstaclesOn({ ctx, scene, layout }: Ground): Obstacle[] {
-  const drawn = scene.messages.items.slice(0, scene.messages.count).filter(({ state }) => state === 0);
-  const signs = drawn.map(({ x, y }) => disc(x, y, SIGN_RADIUS * signSize(layout)));
+  const signs = drawnMessages(scene).map(({ x, y }) => disc(x, y, SIGN_RADIUS * signSize(layout)));
   return [...writtenOnStage(ctx, scene, layout), ...signs];
 }
 
@@ -87,6 +90,7 @@ export function spreadMessages({ ctx, scene, layout }: Ground, step: StoryStep):
 /** A dashed line leaves the sender, and ends at the word for the messages' fate. Without room, a loss is only a cross. */
 export function paintUndelivered(ground: Ground, step: StoryStep): void {
   const { ctx, scene, layout, colours } = ground;
+  const signs = drawnMessages(scene).map((message) => squareAround(message, SIGN_BODY * signSize(layout)));
   for (const link of step.undelivered ?? []) {
     const [from, to] = [scene.server(link.from), scene.server(link.to)];
     if (!from || !to) continue;
@@ -97,7 +101,7 @@ export function paintUndelivered(ground: Ground, step: StoryStep): void {
     const length = Math.hypot(end.x - from.x, end.y - from.y);
     const colour = link.delayed ? colours.accent : colours.warning;
     ctx.save();
-    clipOutPlates(ctx, layout);
+    clipOutPlates(ctx, layout, signs);
     ctx.beginPath();
     tracePath(ctx, [along(from, end, Math.min(1, (layout.radius * CLEARANCE) / length)), end]);
     strokePath(ctx, STOPPED, colour, layout);
