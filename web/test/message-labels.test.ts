@@ -271,7 +271,9 @@ test('signs that are too many to move apart are not painted on plates', () => {
   const plate: Box = [10, 20, 30, 12];
   const sparedBy = (count: number): Box[] => {
     const [path, spared]: [Box[], Box[]] = [[], []];
-    const clip = (rule: string): unknown => rule === 'evenodd' && spared.push(...path.slice(1));
+    // A rectangle is a hole if it is traced in the other direction than the first.
+    const turnOf = ([, , width, height]: Box): number => Math.sign(width * height);
+    const clip = (): unknown => spared.push(...path.filter((box) => turnOf(box) !== turnOf(path[0] ?? box)));
     const ctx = { ...BLIND, rect: (...box: Box) => void path.push(box), clip } as CanvasRenderingContext2D;
     paintedPlates.set(ctx, [plate]);
     const messages = Array.from({ length: count }, (_, at) => ({ id: at + 1, from: 1, to: 2, kind: KIND.vote }));
