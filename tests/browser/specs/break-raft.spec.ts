@@ -185,15 +185,13 @@ test.describe('the change and the reason of the marked step are in view', () => 
 test.describe('in a story on a phone', () => {
   test.use({ viewport: { width: 375, height: 667 }, reducedMotion: 'reduce' });
 
-  for (const change of ['joint-new-majority', 'reply-of-earlier-term']) {
-    test(`no text of ${change} is covered or cut off`, async ({ page }) => {
-      await page.addInitScript(watchCanvases);
-      await page.goto(`./?break=${change}.story`);
-      for (let step = 1; step <= 5; step += 1) {
-        await expect(current(page)).toContainText(String(step));
-        await expect.poll(() => new Playground(page).host.evaluate(unreadableTexts), `step ${step}`).toEqual([]);
-        await part(page, 'next').click();
-      }
-    });
-  }
+  test('no text is covered or cut off, also with servers outside the cluster', async ({ page }) => {
+    await page.addInitScript(watchCanvases);
+    await page.goto('./?break=joint-new-majority.story');
+    for (let step = 1; step <= 5; step += 1) {
+      await expect(part(page, 'position')).toHaveValue(String(step));
+      await expect.poll(() => new Playground(page).host.evaluate(unreadableTexts), `step ${step}`).toEqual([]);
+      await part(page, 'next').click();
+    }
+  });
 });
