@@ -7,7 +7,7 @@ import { HELD_MARK, signSize } from './paint-messages';
 import { type MessageItem, type Scene, Way } from './scene';
 
 /** A sign's body, and the distance of its tip from the body's centre, in its own units. */
-const BODY_RADIUS = 9;
+export const BODY_RADIUS = 9;
 const TIP = 13;
 const STEP = 4;
 const STEPS_MAX = { along: 14, across: 12 } as const;

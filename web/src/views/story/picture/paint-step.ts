@@ -10,7 +10,7 @@ import { clipOutPlates, writtenOnStage } from '../../../stage/paint-labels';
 import { signSize } from '../../../stage/paint-messages';
 import { paintPlate, plateBox, strokePath } from '../../../stage/paint-signs';
 import type { Scene } from '../../../stage/scene';
-import { spreadSigns } from '../../../stage/sign-places';
+import { BODY_RADIUS, spreadSigns } from '../../../stage/sign-places';
 import { STROKES } from '../../../ui/look';
 import { type Colours, FONT } from '../../../ui/theme';
 import { tracePath } from '../../partition/outlines';
@@ -38,9 +38,8 @@ interface Plate extends Point {
 const PLATE_SHARES = [0.5, 0.58, 0.66, 0.72, 0.42, 0.34];
 const DASHED_SHARES = [0.2, 0.25, 0.3, 0.35, 0.4, 0.45, 0.5, 0.55];
 const CROSS = '×';
-/** A message's sign with the mark of its delay and without it, in the sign's own units. */
+/** A message's sign with the mark of its delay, in the sign's own units. */
 const SIGN_RADIUS = 14;
-const SIGN_BODY = 9;
 /** A server with its badges, in radii. */
 const CLEARANCE = 1.5;
 const STOPPED = { ...STROKES.cutLink, width: 2.5, opacity: 1 };
@@ -90,7 +89,7 @@ export function spreadMessages({ ctx, scene, layout }: Ground, step: StoryStep):
 /** A dashed line leaves the sender, and ends at the word for the messages' fate. Without room, a loss is only a cross. */
 export function paintUndelivered(ground: Ground, step: StoryStep): void {
   const { ctx, scene, layout, colours } = ground;
-  const signs = drawnMessages(scene).map((message) => squareAround(message, SIGN_BODY * signSize(layout)));
+  const signs = drawnMessages(scene).map((message) => squareAround(message, BODY_RADIUS * signSize(layout)));
   for (const link of step.undelivered ?? []) {
     const [from, to] = [scene.server(link.from), scene.server(link.to)];
     if (!from || !to) continue;
