@@ -145,6 +145,19 @@ test('five servers and a wall leave room for the legend, and a result for its lo
   await expect.poll(() => paintedTexts(playground, '.logs')).toEqual(expect.arrayContaining(['lost', 'committed']));
 });
 
+test('two answers that reach the client together do not cover each other', async ({ page }) => {
+  await page.addInitScript(watchCanvases);
+  await page.goto('./?lesson=lease&steps=6');
+  const playground = new Playground(page);
+  const strip = new LessonStrip(playground);
+  await strip.answer('The read').tap();
+  await strip.button('show').tap();
+  await strip.expectAt(1, 'done');
+  await playground.settled();
+  expect(await playground.host.evaluate(unreadableTexts)).toEqual([]);
+  expect(await paintedTexts(playground, '.stage')).toEqual(expect.arrayContaining(['OK', 'read x: 1']));
+});
+
 test('in a long step, the page scrolls to the play bar, and Next stays in view', async ({ page }) => {
   await page.setViewportSize({ width: 375, height: 560 });
   await page.goto('./?lesson=who-knows-first&steps=3');

@@ -7,7 +7,7 @@ import { WORDS } from '../i18n/format';
 import type { Colours } from '../ui/theme';
 import { clientRoute, pointsOf } from './client-route';
 import { requestText, valueText, wrongReadOf } from './client-rows';
-import { type Box, inBox, type Layout, type Point } from './geometry';
+import { type Box, inBox, type Layout, type Point, squareAround } from './geometry';
 import { type Anchor, clears, disc, placeLabels } from './label-places';
 import { SIGNS } from './message-signs';
 import { labelHeight, labelWidths, paintLabel, paintTie, stageObstacles } from './paint-labels';
@@ -58,12 +58,15 @@ export class Client {
     if (this.requests.length === 0 || scene.withoutClient) return;
     ctx.save();
     const corner = freeCorner(ctx, layout, regions);
-    const messages = this.requests
-      .flatMap((request) => paintRoute(ctx, request, corner, scene, layout, colours) ?? [])
-      .map((message) => ({ ...message, isWrong: message.request === this.wrongRead }));
+    const messages: Travelling[] = [];
+    for (const request of this.requests) {
+      const message = paintRoute(ctx, request, corner, scene, layout, colours, messages);
+      if (message) messages.push({ ...message, isWrong: request === this.wrongRead });
+    }
     if (messages.length > 0) {
       paintPlate(ctx, HARM.client.name, corner.x, corner.y, layout, colours);
-      this.targets = paintMessages(ctx, messages, scene, layout, colours, regions);
+      // The latest request is the news, so its label gets a place first.
+      this.targets = paintMessages(ctx, messages.reverse(), scene, layout, colours, regions);
     }
     ctx.restore();
   }
@@ -100,6 +103,7 @@ function paintRoute(
   scene: Scene,
   layout: Layout,
   colours: Colours,
+  placed: readonly Point[],
 ): Travelling | undefined {
   const server = scene.server(request.server);
   const share = (scene.timeUs - request.sent_us) / (request.arrives_us - request.sent_us || DIRECT_US);
@@ -123,7 +127,8 @@ function paintRoute(
   const pointAt = (part: number): Point =>
     at(start + (1 - margin - start) * (request.message === 'request' ? part : 1 - part));
   let travelled = request.arrives_us === request.sent_us ? 1 : share;
-  while (travelled > 0 && covers(pointAt(travelled), paintedPlates.get(ctx) ?? [])) travelled -= 0.02;
+  const taken = [...(paintedPlates.get(ctx) ?? []), ...placed.map((sign) => squareAround(sign, SIGN_PX / 2))];
+  while (travelled > 0 && covers(pointAt(travelled), taken)) travelled -= 0.02;
   const [{ x, y }, ahead] = [pointAt(travelled), pointAt(travelled + 0.01)];
   const angle = Math.atan2(ahead.y - y, ahead.x - x);
   return { request, x, y, dx: Math.cos(angle), dy: Math.sin(angle) };
