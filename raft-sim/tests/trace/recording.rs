@@ -118,6 +118,19 @@ fn missing_values_are_unknown_and_missing_messages_are_marked_as_inferred() {
 }
 
 #[test]
+fn a_separate_heartbeat_is_not_called_append_entries() {
+    let shown = |kind: &str| {
+        let mut recorder =
+            open(&SENDS.replace(r#""vote":1,"kind":"MsgVote""#, &format!(r#""kind":"{kind}""#)), Options::default());
+        recorder.recording_mut().seek_event(u32::MAX);
+        let send = recorder.recording().messages()[0].number;
+        json!(recorder.recording().read_message(send))["name"].clone()
+    };
+    let names = ["MsgHeartbeat", "MsgHeartbeatResp", "HeartbeatReply", "MsgApp", "MsgAppResp"].map(shown);
+    assert_eq!(names, ["Heartbeat", "Heartbeat reply", "Heartbeat reply", "AppendEntries", "AppendEntries reply"]);
+}
+
+#[test]
 fn a_message_without_a_receive_fades_and_a_received_one_disappears() {
     let text = SENDS.to_owned()
         + r#"{"time_us":0,"server":1,"event":"send","to":2,"term":1,"kind":"Gossip","message":8}

@@ -72,7 +72,7 @@ class Builder {
       place: `S${from}${arrives ? '->>' : '-x'}S${to}`,
       text: EXPORTS.mermaid.message(name, Number(record['term'])) + (arrives ? '' : EXPORTS.mermaid[end]),
       timeUs: record.time_us,
-      idle: arrives && name.startsWith('AppendEntries'),
+      idle: arrives && /^(AppendEntries|Heartbeat)/.test(name),
       ...(isReply(record) && { request: request() }),
     };
     this.rows.push(row);

@@ -112,7 +112,7 @@ pub(super) struct Message {
     pub(super) to: ServerId,
     /// Its number in the trace.
     pub(super) id: Option<u64>,
-    /// Its name in the trace, if that is not recognised.
+    /// Its name, if that is not the name of its kind.
     pub(super) name: Option<Box<str>>,
     pub(super) matched: Option<Index>,
     pub(super) entries: Option<u32>,

@@ -182,19 +182,24 @@ fn sent(
         MessageKind::Other if matched.is_some() => MessageKind::AppendEntriesReply,
         kind => kind,
     };
+    // etcd/raft, raft-rs and TinyKV have separate heartbeats. Their replies neither accept nor reject.
+    let is_heartbeat = name.is_some_and(|name| name.contains("eartbeat"));
     let accepts = match kind {
         MessageKind::RequestVoteReply => Some(vote.is_some()),
-        // Replies to the separate heartbeats of etcd/raft and raft-rs neither accept nor reject.
-        MessageKind::AppendEntriesReply if matched.is_none() && !name.is_some_and(|name| name.contains("eartbeat")) => {
-            Some(false)
-        }
+        MessageKind::AppendEntriesReply if matched.is_none() && !is_heartbeat => Some(false),
         _ => matched.map(|_| true),
+    };
+    let name = match kind {
+        MessageKind::AppendEntries if is_heartbeat => Some("Heartbeat"),
+        MessageKind::AppendEntriesReply if is_heartbeat => Some("Heartbeat reply"),
+        MessageKind::Other => name,
+        _ => None,
     };
     Message {
         label: Label { from, kind, term, vote: vote.unwrap_or(NO_SERVER) },
         to,
         id: None,
-        name: name.filter(|_| kind == MessageKind::Other).map(Box::from),
+        name: name.map(Box::from),
         matched,
         entries: (!matches!(kind, MessageKind::AppendEntries | MessageKind::InstallSnapshot)).then_some(0),
         accepts,

@@ -217,7 +217,7 @@ export class Model extends EventModel {
     }
     const { from, term, name } = message;
     const asks: Role | null = name === 'RequestVote' ? 'candidate' : name === 'PreVote' ? 'pre_candidate' : null;
-    const leads = name === 'AppendEntries' || name === 'InstallSnapshot' || name === 'TimeoutNow';
+    const leads = ['AppendEntries', 'Heartbeat', 'InstallSnapshot', 'TimeoutNow'].includes(name);
     // Who sends says what he is, where that was not known yet. A vote reply is no sign of a role.
     const span = this.now(from);
     if (span.role === null && (asks || leads)) this.learn(span, { role: asks ?? 'leader', term });
