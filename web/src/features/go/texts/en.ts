@@ -122,7 +122,8 @@ export const OWN = translatable({
     },
     within: (name: string) => `in ${name}`,
     calledFrom: ', called from',
-    caution: 'The bug may be elsewhere, such as in a line that is missing. You can edit the code below.',
+    caution:
+      'The bug may be elsewhere, such as in a missing line or in the sender of a message. You can edit the code below.',
   },
   search: {
     start: 'Find a bug',

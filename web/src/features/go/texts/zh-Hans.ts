@@ -116,7 +116,7 @@ export const OWN: typeof en.OWN = {
     },
     within: (name) => `（函数 ${name}）`,
     calledFrom: '，调用自',
-    caution: '缺陷可能在别处，比如少写了一行。你可以直接修改下面的代码。',
+    caution: '缺陷可能在别处，比如少写了一行，或者出在消息的发送方。你可以直接修改下面的代码。',
   },
   search: {
     start: '查找缺陷',
