@@ -769,6 +769,11 @@ export type LeadershipTable = {
   readonly unordered: readonly number[];
   /** The only server with lines, if they show an outage. If it was cut off, the others may have had a leader. */
   readonly only_witness: number | null;
+  /**
+   * Whether a length may count from one "No cluster leader" error to another, in a log without lines about roles.
+   * Such a log would not show a restart in between, or a leader before that restart.
+   */
+  readonly joins_errors: boolean;
   /** All warnings and errors: at most 1,000 wordings, the most frequent first. */
   readonly warnings: UnusedLines;
   /** The lines of `not_recognised` that are not in `warnings`. */

@@ -90,6 +90,29 @@ fn a_servers_outage_counts_from_its_first_error_about_the_leader() {
 }
 
 #[test]
+fn a_table_says_when_it_joins_errors_between_which_a_restart_would_not_show() {
+    let joins = |seconds, others| after_errors(OWN_ERROR, seconds, others).leadership_table().joins_errors;
+    assert_eq!([joins(&[10, 45], &[]), joins(&[10], &[]), joins(&[10, 45], &ELECTION)], [true, false, false]);
+}
+
+#[test]
+fn a_log_is_left_out_if_nothing_orders_its_win_among_the_others() {
+    let left_out = |other_win_at: &str| {
+        let own = "[INFO]  raft: entering candidate state: node=\"Node at a:1 [Candidate]\" term=6\n\
+                   [INFO]  raft: entering leader state: leader=\"Node at a:1 [Leader]\"\n\
+                   2026-01-01T00:00:40.000Z [INFO]  nomad: cluster leadership acquired\n";
+        let other = format!(
+            "2026-01-01T00:00:{other_win_at}Z [INFO]  raft: entering leader state: leader=\"Node at b:1 [Leader]\"\n"
+        );
+        let first =
+            "2026-01-01T00:00:01.000Z [INFO]  raft: entering follower state: follower=\"Node at b:1 [Follower]\"\n";
+        let files = [("a.log".to_owned(), own.to_owned()), ("b.log".to_owned(), first.to_owned() + &other)];
+        try_load(&files, None).unwrap().leadership_table().unordered
+    };
+    assert_eq!([left_out("30.000"), left_out("50.000")], [vec![ServerId(1)], vec![]]);
+}
+
+#[test]
 fn a_leader_after_an_error_ends_that_outage() {
     let last_row = |lines: &[&str]| rows(&after_errors(OWN_ERROR, &[100], &[lines, &ELECTION].concat())).pop().unwrap();
     for lines in [

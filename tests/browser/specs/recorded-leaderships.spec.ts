@@ -1,5 +1,5 @@
 /** The page and the command show the same table of leaderships for every log fixture. */
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { raftSim } from '../cli';
 import { expect, type Playground, test } from '../page';
@@ -94,12 +94,23 @@ test('the headline is what happened to the leader, and a log without times has n
   const bar = playground.host.locator('.recording-bar');
   await drop(playground, [['a.log', readFileSync(join(FIXTURES, 'logs/etcd/n1.log'), 'utf8')]]);
   await expect(bar).toContainText(/The last known leader is S2.*outages took/s);
+  await expect(bar.locator('tr.leadership').last()).toHaveAttribute('aria-current', 'true');
   // The next log replaces the totals too.
   await drop(playground, [['a.log', `${lines.join('\n')}\n`]]);
   await expect(bar.locator('h2')).toHaveText('At the end of its log, S1 has no leader');
   await expect(bar).toContainText('The lines have no times');
   await expect(bar).toContainText('This is only the view of S1.');
   await expect(bar).not.toContainText(/\d\sms/);
+});
+
+test('the page and the command say when they count repeated errors as one outage', async ({ playground }, info) => {
+  const error = (at: string): string =>
+    `2026-03-04T00:00:${at}Z [ERROR] agent: sync failed: error="No cluster leader"\n`;
+  const log = info.outputPath('a.log');
+  writeFileSync(log, error('03.827') + error('31.722'));
+  const note = 'Repeated errors count as one outage. Without INFO lines, a leader between them may not show.';
+  expect(tableOfCommand([log]).summary).toContain(note);
+  expect((await tableOfPage(playground, [log])).summary).toContain(note);
 });
 
 test('on a phone, the clock covers no name of the timeline', async ({ playground, page }) => {

@@ -34,9 +34,12 @@ test('a log opens on its leaderships, which lead to their moments and to the lin
   await expect(rows).toHaveText([/2025-06-10 02:00:06\.500\s*4\s*S1/, /2025-06-16 09:30:06\.500\s*5\s*S2.*timeout/s], {
     timeout: 60_000,
   });
-  await expect.poll(() => leaders(playground)).toEqual([1]);
+  await expect.poll(() => leaders(playground)).toEqual([2]);
 
-  await host.getByRole('slider', { name: 'Leaders over time' }).press('ArrowRight');
+  const strip = host.getByRole('slider', { name: 'Leaders over time' });
+  await strip.press('ArrowLeft');
+  await expect.poll(() => leaders(playground)).toEqual([1]);
+  await strip.press('ArrowRight');
   await expect(host.locator('.controls .time')).toContainText('2025-06-16 09:30:06.500');
   await expect.poll(() => leaders(playground)).toEqual([2]);
 

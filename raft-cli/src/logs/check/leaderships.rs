@@ -54,6 +54,12 @@ impl<'a> Table<'a> {
                     "This is only the view of {server}. If it was cut off, other servers may have had a leader."
                 )?;
             }
+            if self.table.joins_errors {
+                writeln!(
+                    out,
+                    "Repeated errors count as one outage. Without INFO lines, a leader between them may not show."
+                )?;
+            }
         }
         let LeadershipTable { warnings, about_leaders, .. } = &self.table;
         let (frequent, rare) = warnings.quotes.split_at(warnings.quotes.len().min(FREQUENT_MAX));

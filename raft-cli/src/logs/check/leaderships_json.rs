@@ -17,6 +17,7 @@ pub(crate) struct Fields<'a> {
     ending: Ending,
     unordered_servers: &'a [ServerId],
     only_witness: Option<ServerId>,
+    joins_errors: bool,
     clock: ZonedClock,
 }
 
@@ -116,6 +117,7 @@ impl<'a> Fields<'a> {
             ending: table.ending,
             unordered_servers: &table.unordered,
             only_witness: table.only_witness,
+            joins_errors: table.joins_errors,
             clock: ZonedClock { clock: trace.clock, zone: trace.clock.zone(), has_times: table.has_times },
         }
     }

@@ -9,6 +9,7 @@
 //!
 //! - Times and lengths may differ by one step of the log's clock.
 //! - A report of one server's view is judged by that view. Files that it names as left out do not count.
+//! - A report that says that it joins errors may count across a restart of their writer.
 //! - A row with "stop or restart" and no length states that a shutdown has begun. The leader may still work.
 //! - A leader without a term is matched with its latest election. In a replayed list, an earlier one counts too.
 //!
@@ -222,7 +223,9 @@ impl Judge<'_> {
         let Some((length, bound)) = row.length.as_ref().zip(row.bounds.at_least) else { return };
         let (from, to) = (self.at(bound.from), self.at(bound.to));
         let longest = self.gaps(from.min(to), to.max(from)).iter().map(|gap| gap.end - gap.start).max().unwrap_or(0);
-        self.require(self.least_us(length) <= longest, "length: the lower bound is too high");
+        let writer = self.excerpt.line(bound.to.source).server;
+        let hides_restart = self.table.joins_errors && !self.truth.runs(writer, from..to);
+        self.require(self.least_us(length) <= longest || hides_restart, "length: the lower bound is too high");
         let is_timed = self.trace.has_time(bound.from.source) && self.trace.has_time(bound.to.source);
         self.require(is_timed, "length: from a line without a time");
         self.verdict.lower_bounds += 1;

@@ -56,10 +56,10 @@ export class LeadershipsView {
     this.isOpen = run.violations().length === 0 && !ui.isCompact;
   }
 
-  /** Goes to an event, by default to the first viewable leadership. */
+  /** Goes to an event, by default to the last viewable row, because the headline is about the end. */
   start(event?: number): void {
-    const first = this.rows.find(({ place }) => place.position >= this.info.first_event);
-    this.seek(event ?? first?.place.position ?? this.info.last_event);
+    const last = this.rows.findLast(({ place }) => this.isViewable(place.position));
+    this.seek(event ?? last?.place.position ?? this.info.last_event);
   }
 
   /** What happened to the leader in the end. */
@@ -97,13 +97,14 @@ export class LeadershipsView {
 
   private summary(): TemplateResult {
     const words = LOG_TABLE.leaderships;
-    const { totals, ending, has_times, unordered, only_witness } = this.leaderships;
+    const { totals, ending, has_times, unordered, only_witness, joins_errors } = this.leaderships;
     // A violation or a panic takes the headline.
     const hasHeadline = this.run.violations().length === 0 && this.info.failures.length === 0;
     const limits = [
       ...(has_times ? [] : [words.noTimes]),
       ...unordered.map(words.unordered),
       ...(only_witness ? [words.onlyWitness(only_witness)] : []),
+      ...(joins_errors ? [words.joinsErrors] : []),
       ...(this.rows.slice(0, -1).some((row) => row.kind === 'unnamed_leader') ? [words.mayBeOne] : []),
     ];
     const notes = html`${ending === 'no_leader' && !hasHeadline ? html`<b class="bad">${this.endingText()}</b>` : nothing}
@@ -259,8 +260,12 @@ export class LeadershipsView {
     this.ui.emit('focusTab', 'file');
   }
 
+  private isViewable(event: number): boolean {
+    return event >= this.info.first_event && event <= this.info.last_event;
+  }
+
   private goTo({ position }: Place): void {
-    if (position >= this.info.first_event && position <= this.info.last_event) this.seek(position);
+    if (this.isViewable(position)) this.seek(position);
     else this.readAgain?.({ around: position });
   }
 

@@ -6,7 +6,7 @@ use raft_core::ServerId;
 
 use super::Place;
 use super::bounds::Times;
-use super::history::{History, Line};
+use super::history::{History, Line, Spell};
 use super::members::Majorities;
 use super::reasons::Hints;
 use super::signs;
@@ -86,6 +86,13 @@ impl<'a> Facts<'a> {
     /// The server of a log, if no other has lines.
     pub(super) fn only_writer(&self) -> Option<ServerId> {
         self.writers().map(|(&server, _)| server).next().filter(|_| self.habits.is_log && self.writers().count() == 1)
+    }
+
+    /// Whether a server without lines about roles has a spell that only its repeated error continues.
+    pub(super) fn joins_errors(&self) -> bool {
+        let is_joined = |spell: &Spell| spell.complaint.is_some_and(|latest| latest != spell.first);
+        let mut without_roles = self.servers.values().filter(|history| history.first_role.is_none());
+        self.habits.format == Format::Hashicorp && without_roles.any(|history| history.spells.iter().any(is_joined))
     }
 
     /// Whether every server with lines has begun an orderly shutdown.

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use raft_core::{ServerId, Term};
 
 use super::Place;
+use super::bounds::Times;
 use crate::trace::convert::details;
 use crate::trace::{Clue, Content, Event, Format, Proof, ServerRole, Stated, Statement, Trace, TraceEvent};
 
@@ -70,7 +71,7 @@ impl Sign {
     }
 }
 
-/// The servers whose lines nothing orders among those of the others, because they have no times, or a win has neither time nor term.
+/// The servers whose lines nothing orders among those of the others, because they have no times, or a win has no place.
 pub(super) fn unordered(trace: &Trace) -> Vec<ServerId> {
     if trace.untimed.is_empty() {
         return Vec::new();
@@ -86,15 +87,34 @@ pub(super) fn unordered(trace: &Trace) -> Vec<ServerId> {
     if ordered.is_empty() && (is_merged || matches!(trace.format, Format::EtcdLog | Format::Kraft)) {
         return Vec::new();
     }
-    for (server, event) in lines().filter(|(_, event)| !trace.has_time(event.source)) {
-        if matches!(event.fact, Some(TraceEvent::Leader(_, Term::ZERO))) {
-            ordered.remove(&server);
-        }
+    for server in winners_without_place(trace) {
+        ordered.remove(&server);
     }
     if ordered.is_empty() {
         ordered.extend(counts.keys().max_by_key(|&server| counts[server]));
     }
     counts.into_keys().filter(|server| !ordered.contains(server)).collect()
+}
+
+/// A win without a time stands as early as possible, and only terms can order it among the wins until its next line
+/// with a time. So it has no place if it lacks a term, or one of those wins does.
+fn winners_without_place(trace: &Trace) -> Vec<ServerId> {
+    let win = |(position, event): (usize, &Event)| match event.fact {
+        Some(TraceEvent::Leader(winner, term)) if !event.assumed => {
+            Some((Place { position, at_us: event.at, source: event.source }, winner, term))
+        }
+        _ => None,
+    };
+    let wins = || trace.events().enumerate().filter_map(win);
+    let without_term: Vec<usize> =
+        wins().filter(|&(.., term)| term == Term::ZERO).map(|(line, ..)| line.position).collect();
+    let times = Times::new(trace);
+    let has_no_place = |&(line, ..): &(Place, ServerId, Term)| {
+        let until = times.at_or_after(line).map_or(usize::MAX, |next| next.position);
+        let next_without_term = without_term.get(without_term.partition_point(|&position| position < line.position));
+        next_without_term.is_some_and(|&position| position < until)
+    };
+    wins().filter(has_no_place).map(|(_, winner, _)| winner).collect()
 }
 
 /// Passes the signs of all servers but those `left_out` to `take`, in order.

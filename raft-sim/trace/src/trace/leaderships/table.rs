@@ -31,6 +31,9 @@ pub struct LeadershipTable {
     pub unordered: Vec<ServerId>,
     /// The only server with lines, if they show an outage. If it was cut off, the others may have had a leader.
     pub only_witness: Option<ServerId>,
+    /// Whether a length may count from one "No cluster leader" error to another, in a log without lines about roles.
+    /// Such a log would not show a restart in between, or a leader before that restart.
+    pub joins_errors: bool,
     /// All warnings and errors: at most 1,000 wordings, the most frequent first.
     pub warnings: UnusedLines,
     /// The lines of `not_recognised` that are not in `warnings`.
@@ -139,6 +142,7 @@ impl Trace {
             untimed: Vec::new(),
             unordered,
             only_witness: facts.only_writer().filter(|_| rows.iter().any(|row| row.outage.is_some())),
+            joins_errors: facts.joins_errors() && rows.iter().any(|row| row.length.is_some()),
             rows,
         };
         let mut untimed = Vec::new();

@@ -83,6 +83,7 @@ export const LOG_TABLE = translatable({
     unordered: (server: number) => `The lines of S${server} lack times, and are left out.`,
     onlyWitness: (server: number) =>
       `This is only the view of S${server}. If it was cut off, others may have had a leader.`,
+    joinsErrors: 'Repeated errors count as one outage. Without INFO lines, a leader between them may not show.',
     mayBeOne: 'A row with “after” and the next row may be one outage.',
     withoutEnd: 'These figures leave out the outage at the end.',
     withoutViews: 'The total leaves out rows with “seen by”.',

@@ -75,6 +75,7 @@ export const LOG_TABLE: typeof en.LOG_TABLE = {
     unordered: (server) => `S${server} 的日志行没有时间，未计入。`,
     onlyWitness: (server) => `这只是 S${server} 的视角。如果它当时被隔离，其他服务器可能一直有领导者。`,
     line: '行',
+    joinsErrors: '重复出现的错误算作同一次中断。没有 INFO 日志行时，其间出现过的领导者可能看不出来。',
     mayBeOne: '标有“晚于”的行与下一行可能是同一次中断。',
     withoutEnd: '这些数字不含末尾的那次中断。',
     withoutViews: '总时长不含标有“所见”的行。',
