@@ -16,9 +16,15 @@ pub(super) struct Leader<'a> {
     pub(super) line: Mention,
     /// What its own lines show.
     pub(super) office: Option<&'a Office>,
+    /// Whether `line` has its successor's place, because no earlier line names it.
+    pub(super) has_line_of_successor: bool,
 }
 
-impl Leader<'_> {
+impl<'a> Leader<'a> {
+    const fn new(line: Mention, office: Option<&'a Office>) -> Self {
+        Self { line, office, has_line_of_successor: false }
+    }
+
     pub(super) fn win(&self) -> Option<Place> {
         self.office.filter(|office| office.is_won).map(|office| office.proofs[0])
     }
@@ -53,10 +59,10 @@ pub(super) fn list<'a>(facts: &'a Facts<'_>) -> (Vec<Leader<'a>>, Vec<Leader<'a>
 fn claims<'a>(facts: &'a Facts<'_>) -> Vec<Leader<'a>> {
     let mut claims = Vec::new();
     for (&witness, history) in &facts.servers {
-        claims.extend(history.mentions.iter().map(|&line| Leader { line, office: None }));
+        claims.extend(history.mentions.iter().map(|&line| Leader::new(line, None)));
         claims.extend(history.offices.iter().map(|office| {
             let (place, term, is_past) = (office.proofs[0], office.term, !office.is_won);
-            Leader { line: Mention { place, witness, leader: witness, term, is_past }, office: Some(office) }
+            Leader::new(Mention { place, witness, leader: witness, term, is_past }, Some(office))
         }));
     }
     claims.sort_by_key(|claim| claim.line.place.position);
@@ -130,14 +136,14 @@ fn in_order<'a>(facts: &Facts<'_>, by_time: Vec<Leader<'a>>) -> (Vec<Leader<'a>>
     for number in (1..leaders.len()).rev() {
         let (later, leader) = (leaders[number].line.place, &mut leaders[number - 1]);
         if leader.win().is_none() && later.position < leader.line.place.position {
-            leader.line.place = later;
+            (leader.line.place, leader.has_line_of_successor) = (later, true);
         }
     }
     (leaders, overtaken)
 }
 
 /// Whether a line without a term must mean an earlier leadership than `next`.
-fn precedes(facts: &Facts<'_>, Leader { line, office }: Leader<'_>, next: Leader<'_>) -> bool {
+fn precedes(facts: &Facts<'_>, Leader { line, office, .. }: Leader<'_>, next: Leader<'_>) -> bool {
     let terms = &facts.servers[&line.witness].terms;
     let later_term = terms.get(terms.partition_point(|(place, _)| place.position < line.place.position));
     let is_lower = later_term.is_some_and(|&(_, term)| Some(term) <= next.line.term);
@@ -172,7 +178,7 @@ impl<'a> List<'a> {
     }
 
     /// Whether a line can mean a listed leadership. Its witness has then reached the first such one.
-    fn may_have(&mut self, Leader { line, office }: Leader<'a>) -> bool {
+    fn may_have(&mut self, Leader { line, office, .. }: Leader<'a>) -> bool {
         if office.is_some() {
             let same = self.leaders.last_mut().filter(|it| it.line.leader == line.leader && it.office.is_none());
             return same.map(|same| same.office = office).is_some();
@@ -191,7 +197,7 @@ impl<'a> List<'a> {
     }
 
     /// Whether a line must mean a later leadership than the last one. A server that was away can mean an earlier one.
-    fn ends_before(&self, Leader { line, office }: Leader<'_>) -> bool {
+    fn ends_before(&self, Leader { line, office, .. }: Leader<'_>) -> bool {
         let Some(last) = self.leaders.last().map(|last| last.line) else { return true };
         let rounds = self.facts.servers[&line.witness].rounds_in(last.place, line.place);
         let has_campaigned = rounds.last().is_some_and(|round| self.facts.times.are_in_order(last.place, round.line));

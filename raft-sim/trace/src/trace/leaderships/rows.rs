@@ -76,6 +76,8 @@ impl Gap<'_> {
             (Some(new), _) => {
                 let kind = if new.win().is_some() { RowKind::Elected } else { RowKind::ElectedEarlier };
                 let row = TableRow::led(kind, new.line, new.office.is_none());
+                // The outage before a borrowed line is the successor's.
+                let last = last.filter(|_| !new.has_line_of_successor);
                 rows.push(if let Some(group) = last { self.with_outage(row, group, since) } else { row });
             }
             (None, Some(group)) => {
@@ -177,7 +179,12 @@ impl Gap<'_> {
     fn resumption(&self, span: Span) -> Option<Mention> {
         let (old, found) = (self.old?.line, span.spell.found?);
         let is_same = found.leader == old.leader && found.term.is_none_or(|term| Some(term) == old.term);
-        let is_in_time = found.place.position < self.to.position || self.new.is_none();
+        let is_in_time = match self.new {
+            // Within one step of the clock, the line can mean the same server's next leadership.
+            Some(new) if new.line.leader == old.leader => self.facts.times.are_in_order(found.place, self.to),
+            Some(_) => found.place.position < self.to.position,
+            None => true,
+        };
         (is_same && is_in_time && self.own_end().is_none_or(|end| found.place.position < end.position)).then_some(found)
     }
 

@@ -38,8 +38,8 @@ pub(super) fn assign(
 /// A word in a line without a statement may only look like an id, so it cannot introduce a server beside others.
 fn drop_unknown_names(lines: &mut [Line], format: Format, names: &mut Names) {
     lines.iter_mut().for_each(|line| line.writer = line.writer.map(|name| names.server(name)));
-    // NATS names its server once, at the start.
-    if format != Format::Nats {
+    // NATS names its server once, at the start. Kafka's prefixes leave no doubt.
+    if !matches!(format, Format::Nats | Format::Kraft) {
         let mut known: BTreeSet<NameId> = lines.iter().filter_map(|line| line.statement().and(line.writer)).collect();
         known.retain(|&name| Some(name) != names.wildcard);
         lines.iter_mut().for_each(|line| line.writer = line.writer.filter(|name| known.contains(name)));
