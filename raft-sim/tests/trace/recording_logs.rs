@@ -96,6 +96,29 @@ fn a_replaced_leader_keeps_its_role_only_while_it_writes() {
 }
 
 #[test]
+fn a_server_that_is_down_is_not_known_to_have_crashed() {
+    let lines = [(1, "a1 became leader at term 2"), (5, "received signal; shutting down"), (6, "closed etcd server")];
+    let is_end_unknown = |lines: &[(u32, &str)]| lacks(open(&[&etcd(lines)]).recording(), A, unknown::END);
+    assert_eq!([is_end_unknown(&lines[..1]), is_end_unknown(&lines)], [false, true]);
+}
+
+#[test]
+fn a_win_without_a_time_follows_the_lower_terms_and_shows_no_time() {
+    let line = |time: &str, state: &str, node: &str, rest: &str| {
+        let time = if time.is_empty() { String::new() } else { format!("2025-06-10T10:{time}.125Z ") };
+        format!("{time}[INFO]  raft: entering {state} state: node=\"Node at {node}:1 [Role]\" {rest}\n")
+    };
+    let first = [("00:05", "candidate", "term=2"), ("00:06", "leader", ""), ("05:00", "follower", "")];
+    let second = [("00:01", "follower", ""), ("", "candidate", "term=3"), ("", "leader", "")];
+    let first = first.map(|(time, state, rest)| line(time, state, "a", rest)).concat();
+    let second = second.map(|(time, state, rest)| line(time, state, "b", rest)).concat();
+    let recorder = open(&[&first, &second]);
+    let wins: Vec<_> =
+        records(recorder.recording(), "leader").iter().map(|win| json(&[&win["term"], &win["untimed"]])).collect();
+    assert_eq!(json(&wins), serde_json::json!([[2, null], [3, true]]));
+}
+
+#[test]
 fn a_leader_without_lines_is_inferred_and_a_first_term_has_no_predecessor() {
     let mut recorder = open(&[&etcd(&SUCCESSOR[..2])]);
     let recording = recorder.recording_mut();

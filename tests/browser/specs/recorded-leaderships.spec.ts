@@ -103,12 +103,23 @@ test('the headline is what happened to the leader, and a log without times has n
   await expect(bar).not.toContainText(/\d\sms/);
 });
 
+test('a log that ends without a leader opens without a crown', async ({ playground }) => {
+  const lines = [
+    '[WARN] raft: Failed to contact b:1 in 500ms',
+    '[ERR] raft: peer b:1 has newer term, stopping replication',
+    '[INFO] raft: Node at a:1 [Follower] entering Follower state (Leader: "")',
+  ];
+  await drop(playground, [['a.log', lines.map((line, at) => `2016/08/03 18:27:0${at} ${line}\n`).join('')]]);
+  await expect(playground.host.locator('.recording-bar h2')).toContainText(/no leader/i);
+  expect((await playground.state()).servers.map(({ role }) => role)).not.toContain('leader');
+});
+
 test('the page and the command say when they count repeated errors as one outage', async ({ playground }, info) => {
   const error = (at: string): string =>
     `2026-03-04T00:00:${at}Z [ERROR] agent: sync failed: error="No cluster leader"\n`;
   const log = info.outputPath('a.log');
   writeFileSync(log, error('03.827') + error('31.722'));
-  const note = 'Repeated errors count as one outage. Without INFO lines, a leader between them may not show.';
+  const note = 'Errors up to 40 s apart count as one outage. Without INFO lines, a leader between them may not show.';
   expect(tableOfCommand([log]).summary).toContain(note);
   expect((await tableOfPage(playground, [log])).summary).toContain(note);
 });

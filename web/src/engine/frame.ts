@@ -5,6 +5,7 @@ const TWO_TO_32 = 0x1_0000_0000;
 export const TERM_UNKNOWN = 2;
 export const VOTE_UNKNOWN = 4;
 export const COMMIT_UNKNOWN = 16;
+export const END_UNKNOWN = 2048;
 
 /**
  * A view of the door's frame records. It is taken anew after each call into wasm and read at once: a later call may

@@ -1,6 +1,6 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { ServerItem } from '../stage/scene';
-import { serverNames, WORDS } from '../i18n/format';
+import { downText, serverNames, WORDS } from '../i18n/format';
 import { actionButton, moreButton } from '../commands/action-buttons';
 import type { StepAction } from '../controller/guide';
 import type { Answer } from '../controller/last-read';
@@ -55,7 +55,7 @@ function cutButton(ui: UiController): TemplateResult {
 
 /** What it is now: its term is on the stage, so that what it is to the cluster may stand in its place. */
 const state = (server: ServerItem): string =>
-  WORDS.deck.state(server.up ? WORDS.roles[server.role] : WORDS.crashed, WORDS.marks[server.membership] || WORDS.deck.inTerm(server.term));
+  WORDS.deck.state(server.up ? WORDS.roles[server.role] : downText(server.endUnknown), WORDS.marks[server.membership] || WORDS.deck.inTerm(server.term));
 
 function answerText(answer: Answer): TemplateResult {
   const words = WORDS.deck;

@@ -1,4 +1,4 @@
-import { votesText, WORDS } from '../i18n/format';
+import { downText, votesText, WORDS } from '../i18n/format';
 import { CROWN, rimOf, STROKES, TINT } from '../ui/look';
 import { FONT, ON_TERM, type Colours, mixed, termColour } from '../ui/theme';
 import { type Box, clamp, type Crown, crownOf, type Layout, type Point } from './geometry';
@@ -307,7 +307,7 @@ function paintName(ctx: CanvasRenderingContext2D, server: ServerItem, r: number,
   if (server.up && hasTerm) ctx.fillText(`${WORDS.term} ${term}`, x, lineY(plain ? 1 : 2), r * ROLE_WIDTH);
   if (plain) return '';
   // As in the table of logs: "pre-candidate" is too long.
-  const role = !server.up ? WORDS.crashed : server.role === 'pre_candidate' ? WORDS.legend.preVote : WORDS.roles[server.role];
+  const role = !server.up ? downText(server.endUnknown) : server.role === 'pre_candidate' ? WORDS.legend.preVote : WORDS.roles[server.role];
   if (server.paused) {
     paintPause(ctx, x, lineY(1), r * 0.15);
     return role;

@@ -1,5 +1,5 @@
 import type { StepPicture } from '../engine-data';
-import { COMMIT_UNKNOWN, type Frame, TERM_UNKNOWN, VOTE_UNKNOWN } from '../engine/frame';
+import { COMMIT_UNKNOWN, END_UNKNOWN, type Frame, TERM_UNKNOWN, VOTE_UNKNOWN } from '../engine/frame';
 import { HELD, LAST_INDEX_SHIFT, LETS, LINK, MEMBER, MEMBERS_BIT, MESSAGE, NO_OP_BIT, NO_TIMER, PAUSED, SERVER, WALL } from '../engine/frame-layout';
 import type { Role } from '../engine/types';
 import { type Layout, toPixelX, toPixelY } from './geometry';
@@ -56,6 +56,8 @@ export class ServerItem {
   commitIndex = 0;
   /** True in a recording without commits, which has no entries either. */
   declare commitUnknown?: boolean;
+  /** True if it is down, and a log does not show whether it has crashed. */
+  declare endUnknown?: boolean;
   lastApplied = 0;
   lastIndex = 0;
   durableIndex = 0;
@@ -273,6 +275,7 @@ export class Scene {
     item.paused = lane(SERVER.up) === PAUSED;
     item.unknown = (frame.unknown(which) & TERM_UNKNOWN) !== 0;
     item.commitUnknown = (frame.unknown(which) & COMMIT_UNKNOWN) !== 0;
+    item.endUnknown = (frame.unknown(which) & END_UNKNOWN) !== 0;
     item.role = ROLES[lane(SERVER.role)] ?? 'follower';
     // A candidate's own vote is shown at once. The engine counts it when it is saved, before any other can arrive.
     const ownVote = item.votedFor === item.id ? lane(SERVER.member) : 0;

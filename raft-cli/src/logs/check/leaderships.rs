@@ -38,7 +38,11 @@ impl<'a> Table<'a> {
     pub(crate) fn write(&self, all_reasons: bool, out: &mut impl Write) -> io::Result<()> {
         writeln!(out, "{}", self.headline())?;
         for &server in &self.table.unordered {
-            writeln!(out, "The lines of {} lack times, and are left out. Check its log alone.", self.name(server))?;
+            writeln!(
+                out,
+                "The log of {} is left out, because it lacks the times to order it. Check it alone.",
+                self.name(server)
+            )?;
         }
         if !self.table.rows.is_empty() {
             self.write_totals(out)?;
@@ -57,7 +61,7 @@ impl<'a> Table<'a> {
             if self.table.joins_errors {
                 writeln!(
                     out,
-                    "Repeated errors count as one outage. Without INFO lines, a leader between them may not show."
+                    "Errors up to 40 s apart count as one outage. Without INFO lines, a leader between them may not show."
                 )?;
             }
         }
@@ -206,6 +210,7 @@ impl<'a> Table<'a> {
         if length.is_some() || length_max.is_some() {
             write!(out, "The outages below took {total} in total. ")?;
         }
+        let when = row.seen_by.map_or(when.clone(), |server| format!("{when}, seen by {server}"));
         if *is_longest_certain {
             writeln!(out, "The longest took {longest}, {when}.")
         } else {

@@ -77,10 +77,11 @@ impl LogImport {
         if !self.kept[position] {
             recording.notes_left_out += 1;
         } else if !ends_nothing {
-            let has_more = event.fact.is_some() || statement.is_some();
+            let is_untimed = self.table.has_times && !trace.has_time(event.source);
+            let has_more = event.fact.is_some() || statement.is_some() || is_untimed;
             // An assumed restart comes from a line of the server itself.
             let assumed = event.assumed && !matches!(event.fact, Some(TraceEvent::Restart(..)));
-            let logged = has_more.then(|| Box::new(Logged { assumed, statement, ..Logged::default() }));
+            let logged = has_more.then(|| Box::new(Logged { assumed, is_untimed, statement, ..Logged::default() }));
             // The page has the lines of a log. A converted log has them only in its events.
             let text = trace.text(position).filter(|_| event.fact.is_none() && trace.format == Format::RaftTrace);
             recording.add_event(event, text.unwrap_or_default(), logged);

@@ -61,6 +61,9 @@ impl Recording {
         let own = Some((event.server, logged.own)).filter(|(_, [before, after])| before != after);
         let lanes = own.iter().chain(&logged.others).map(|&(id, change)| lane(id, change));
         fields = fields.value("lanes", ValueTree::List(lanes.collect())).truth("assumed", logged.assumed);
+        if logged.is_untimed {
+            fields = fields.truth("untimed", true);
+        }
         if let Some(statement) = logged.statement {
             fields = stated(fields, statement);
         }

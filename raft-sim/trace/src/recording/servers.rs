@@ -34,6 +34,8 @@ pub mod unknown {
     pub const SILENT: u32 = 512;
     /// The role and the term come from other servers' lines.
     pub const INFERRED: u32 = 1_024;
+    /// Whether a server that is down has crashed or was shut down.
+    pub const END: u32 = 2_048;
 }
 
 /// A running server counts as silent from this long after its last line.
@@ -145,6 +147,9 @@ impl Recording {
             Known::Inferred => (server.unknown, server.silent_since) = (self.setup.unknown | unknown::INFERRED, None),
             Known::NotSince(at) => (server.unknown, server.silent_since) = (server.unknown | unknown::SILENT, Some(at)),
             Known::Nothing | Known::Stated => {}
+        }
+        if shown.down {
+            server.unknown |= unknown::END;
         }
         if shown.role.is_none() {
             server.unknown |= unknown::ROLE;

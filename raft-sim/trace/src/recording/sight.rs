@@ -40,6 +40,8 @@ pub(super) struct Shown {
 #[derive(Default)]
 pub(super) struct Logged {
     pub(super) assumed: bool,
+    /// Whether its line lacks a time, although other lines have one.
+    pub(super) is_untimed: bool,
     pub(super) statement: Option<Statement>,
     /// The event's server before and after it.
     pub(super) own: [Shown; 2],

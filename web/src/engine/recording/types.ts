@@ -13,7 +13,7 @@ import type {
   Risk,
   Source,
 } from '../../engine-data';
-import { TERM_UNKNOWN } from '../frame';
+import { END_UNKNOWN, TERM_UNKNOWN } from '../frame';
 import type { RunEngine } from '../run';
 import type { Harm, Moment, Playground, Violation } from '../types';
 
@@ -51,6 +51,7 @@ export const UNKNOWN = {
   timer: 256,
   silent: 512,
   inferred: 1024,
+  end: END_UNKNOWN,
 } as const;
 /** Bits that recordings add to a message's flags. */
 export const MESSAGE_FLAG = { inferred: 4, kindUnknown: 8, entriesUnknown: 16 } as const;

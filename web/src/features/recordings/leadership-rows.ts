@@ -28,6 +28,13 @@ export function rowAt(rows: readonly Row[], event: number): number {
 
 const outageUs = (row: Row): number => row.length?.us ?? 0;
 
+/** When the leader before a row has ended. Its own step-down can precede the outage that another server sees. */
+function endOfLeadershipUs({ outage, cause_line, place }: Row): number {
+  const isStepDown = outage?.cause === 'lost_quorum' || outage?.cause === 'higher_term';
+  const startUs = (outage?.start ?? place).at_us;
+  return isStepDown && cause_line ? Math.min(startUs, cause_line.at_us) : startUs;
+}
+
 export function stretchesOf(rows: readonly Row[], endUs: number): { led: Stretch[]; leaderless: Stretch[] } {
   const [led, leaderless]: [Stretch[], Stretch[]] = [[], []];
   const share = (us: number): number => Math.min(1, us / Math.max(1, endUs));
@@ -35,10 +42,10 @@ export function stretchesOf(rows: readonly Row[], endUs: number): { led: Stretch
   for (const [at, row] of rows.entries()) {
     const next = rows[at + 1];
     if (row.leader !== null) {
-      const toUs = next ? (next.outage?.start ?? next.place).at_us : endUs;
-      const unnoticedUs = next?.outage?.at_most_us ? next.outage.at_most_us - next.outage.duration_us : 0;
+      const toUs = next ? endOfLeadershipUs(next) : endUs;
+      const lastSeenUs = Math.min(toUs, next?.bounds.at_most?.from.at_us ?? toUs);
       const within = (us: number): number => share(Math.max(us, row.place.at_us));
-      const stretch = { from: within(0), to: within(toUs), doubtFrom: within(toUs - unnoticedUs), row };
+      const stretch = { from: within(0), to: within(toUs), doubtFrom: within(lastSeenUs), row };
       // Of the leaderships that start in one cell, only the last reaches beyond it.
       if (cell(led.at(-1)) === cell(stretch)) led.pop();
       led.push(stretch);

@@ -56,10 +56,10 @@ export class LeadershipsView {
     this.isOpen = run.violations().length === 0 && !ui.isCompact;
   }
 
-  /** Goes to an event, by default to the last viewable row, because the headline is about the end. */
+  /** Goes to an event, by default to what the headline is about: the last leader's row, or else the end. */
   start(event?: number): void {
-    const last = this.rows.findLast(({ place }) => this.isViewable(place.position));
-    this.seek(event ?? last?.place.position ?? this.info.last_event);
+    const elected = this.leaderships.ending === 'leader' ? this.rows.at(-1)?.place.position : undefined;
+    this.seek(event ?? (elected !== undefined && this.isViewable(elected) ? elected : this.info.last_event));
   }
 
   /** What happened to the leader in the end. */
@@ -116,9 +116,10 @@ export class LeadershipsView {
       this.isOpen = true;
       this.goTo(longest.place);
     };
+    const witness = longest.seen_by ? WORDS.sign.comma + words.seenBy(longest.seen_by) : '';
     return html`${notes} ${(totals.length ?? totals.length_max) ? html`<span>${words.changes(totals.changes, lengthText(totals))}</span>` : nothing}
-      ${totals.changes > 1 || longest.seen_by ? button({ look: 'link', label: name(lengthText(longest)), press: show }) : nothing}
       ${this.rows.some((row) => row.seen_by) ? html`<span class="quiet">${words.withoutViews}</span>` : nothing}
+      ${totals.changes > 1 || longest.seen_by ? button({ look: 'link', label: name(lengthText(longest) + witness), press: show }) : nothing}
       ${ending === 'no_leader' ? html`<span class="quiet">${words.withoutEnd}</span>` : nothing}`;
   }
 

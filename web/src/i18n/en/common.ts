@@ -8,6 +8,7 @@ export const WORDS = spoken('page', {
   title: 'Raft Playground',
   term: 'term',
   crashed: 'crashed',
+  stopped: 'stopped',
   paused: 'paused',
   /** Between members of a list, parts of a sentence, clauses, and a name and what is said of it. */
   sign: { list: ', ', comma: ', ', semicolon: '; ', colon: ': ', gap: ' ' },

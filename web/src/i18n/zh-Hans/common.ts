@@ -11,6 +11,7 @@ export const page: Catalogue['page'] = {
   title: 'Raft Playground',
   term: '任期',
   crashed: '已崩溃',
+  stopped: '已停止',
   paused: '已暂停',
   sign: { list: '、', comma: '，', semicolon: '；', colon: '：', gap: '' },
   list: listed,

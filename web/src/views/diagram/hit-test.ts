@@ -1,6 +1,6 @@
 /** What on the diagram a hand points at, which of it comes next, and what it is in words. */
 
-import { WORDS } from '../../i18n/format';
+import { downText, WORDS } from '../../i18n/format';
 import { sentence } from '../../i18n/event-text';
 import { DIAGRAM } from '../../i18n/en/diagram';
 import { distance, inSight, type Line, lineOf, type Plan, serverAt, timeAt, type View, xOf, yOf } from './layout';
@@ -109,7 +109,7 @@ export function tellSpot(spot: Spot, present: (server: number) => { readonly rol
     case 'commit':
       return [DIAGRAM.committed(spot.commit.server, spot.commit.index, spot.commit.counted), DIAGRAM.at(spot.commit.atUs, time)];
     case 'mark':
-      return [spot.mark.kind === 'note' ? sentence(spot.mark.record).text : DIAGRAM.markAt(spot.mark.server, DIAGRAM.marks[spot.mark.kind]), DIAGRAM.at(spot.mark.atUs, time)];
+      return [spot.mark.kind === 'note' || (spot.mark.kind === 'crashed' && model?.isLog) ? sentence(spot.mark.record).text : DIAGRAM.markAt(spot.mark.server, DIAGRAM.marks[spot.mark.kind]), DIAGRAM.at(spot.mark.atUs, time)];
     case 'election': {
       const { fromUs, toUs } = spot.election;
       return [electionText(spot.election, model), toUs < 0 ? DIAGRAM.since(fromUs, time) : DIAGRAM.took(fromUs, toUs, time)];
@@ -121,7 +121,7 @@ export function tellSpot(spot: Spot, present: (server: number) => { readonly rol
     case 'span': {
       const { role, term, up, paused, unknown } = withPresent(spot.span, present(spot.server));
       if (unknown) return [`S${spot.server}`, DIAGRAM.unknownState];
-      const is = !up ? WORDS.crashed : role === null ? DIAGRAM.unknownState : `${WORDS.roles[role]}${paused ? `${WORDS.sign.comma}${WORDS.paused}` : ''}`;
+      const is = !up ? downText(model?.isLog) : role === null ? DIAGRAM.unknownState : `${WORDS.roles[role]}${paused ? `${WORDS.sign.comma}${WORDS.paused}` : ''}`;
       return [DIAGRAM.span(spot.server, is, model?.termText(term) ?? term), spot.span.fromUs > 0 ? DIAGRAM.since(spot.span.fromUs, time) : ''];
     }
   }

@@ -104,7 +104,7 @@ export class Model extends EventModel {
   /** What a message takes on its way, on the average. */
   private usualUs = 0;
   /** The records of an ordinary log give its lanes. Its term 0 is unknown. */
-  private isLog = false;
+  isLog = false;
 
   constructor(
     after?: number,

@@ -8,7 +8,7 @@ export function finishLine(run: RecordedRun, record: EventRecord, item: HTMLLIEl
   const when = item.querySelector('.when');
   if (clock && when) {
     item.classList.add('clocked');
-    when.textContent = clock.text(record.time_us);
+    when.textContent = record['untimed'] ? '?' : clock.text(record.time_us);
   }
   const source = { file: Number(record['file']), line: Number(record['line']) };
   const line = run.sources?.line(source);

@@ -8,7 +8,7 @@ import { adopt } from '../../ui/adopt-styles';
 import { submitWith } from '../../ui/submit';
 import recordsStyle from '../../styles/event-records.css';
 import style from '../../styles/server.css';
-import { entryText, WORDS } from '../../i18n/format';
+import { downText, entryText, WORDS } from '../../i18n/format';
 import { sectionText } from '../../i18n/section-text';
 import { EVENT_LIST } from '../../i18n/en/event-list';
 import { DEFINITIONS, EDIT, STATE, type Term } from '../../i18n/en/state';
@@ -43,7 +43,7 @@ export function openEditor(root: ParentNode): boolean {
 export function statePanel(view: StateView, chosen: EntryName | null, ui: UiController): TemplateResult {
   const { server } = view;
   const leads = server.up && server.role === 'leader';
-  const state = !server.up ? WORDS.crashed : unknownOf(view) & UNKNOWN.role ? STATE.unknown : WORDS.roles[server.role];
+  const state = !server.up ? downText((unknownOf(view) & UNKNOWN.end) !== 0) : unknownOf(view) & UNKNOWN.role ? STATE.unknown : WORDS.roles[server.role];
   return html`<div class="state" @pointerover=${definitionListeners.over} @pointerout=${definitionListeners.out} @focusin=${definitionListeners.focus} @focusout=${definitionListeners.blur} @click=${definitionListeners.click} @keydown=${definitionListeners.key}>
     <p class="who"><b>S${server.id}</b> ${state}${server.paused ? `${WORDS.sign.comma}${WORDS.paused}` : nothing}
       ${leads ? html`<button type="button" class="ask" data-why-leader=${server.id}>${STATE.whyLeads}</button>` : nothing} ${unknownOf(view) & UNKNOWN.role ? nothing : questions(view)}

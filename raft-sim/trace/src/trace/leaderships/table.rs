@@ -27,7 +27,7 @@ pub struct LeadershipTable {
     pub has_times: bool,
     /// The lines in this table that have no time, in the order of the files. Show their numbers instead.
     pub untimed: Vec<Source>,
-    /// The servers whose lines are left out. They have no times, so their order among the others is unknown.
+    /// The servers whose lines are left out. They lack times, so their order among the others is unknown.
     pub unordered: Vec<ServerId>,
     /// The only server with lines, if they show an outage. If it was cut off, the others may have had a leader.
     pub only_witness: Option<ServerId>,

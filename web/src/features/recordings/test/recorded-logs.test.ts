@@ -121,6 +121,17 @@ test('the strip of thousands of leaderships has few marks, and keeps the longest
     [8, 9, 18, 19, 1e9].map((event) => rowAt(rows, event)),
     [-1, 0, 0, 1, count - 1],
   );
+
+  // The leader steps down 2 s before the outage that a follower sees, and its successor's time is uncertain.
+  const stepDown = place(2, 3 * SECOND_US);
+  const next: LeadershipRow = {
+    ...row(2, SECOND_US),
+    outage: { ...outage(2, SECOND_US), cause: 'lost_quorum', at_most_us: 9 * SECOND_US },
+    cause_line: stepDown,
+    bounds: { at_least: null, at_most: { us: 9 * SECOND_US, from: stepDown, to: place(2, -6 * SECOND_US) } },
+  };
+  const [deposed] = stretchesOf([row(1, SECOND_US), next], place(3).at_us).led;
+  assert.deepEqual([deposed?.to, deposed?.doubtFrom], Array(2).fill(stepDown.at_us / place(3).at_us));
 });
 
 test('long names keep the part in which they differ', () => {

@@ -77,13 +77,14 @@ export const LOG_TABLE = translatable({
       shutdown: () => 'The log ends with a shutdown',
     },
     changes: (count: number, total: string) =>
-      count === 1 ? `One outage took ${total}.` : `These outages took ${total} in total.`,
+      count === 1 ? `One outage took ${total}.` : `The outages took ${total} in total.`,
     range: (least: string, most: string) => `${least} to ${most}`,
     noTimes: 'The lines have no times, so no length is known.',
-    unordered: (server: number) => `The lines of S${server} lack times, and are left out.`,
+    unordered: (server: number) =>
+      `The table leaves out the log of S${server}, because it lacks the times to order it.`,
     onlyWitness: (server: number) =>
       `This is only the view of S${server}. If it was cut off, others may have had a leader.`,
-    joinsErrors: 'Repeated errors count as one outage. Without INFO lines, a leader between them may not show.',
+    joinsErrors: 'Errors up to 40 s apart count as one outage. Without INFO lines, a leader between them may not show.',
     mayBeOne: 'A row with “after” and the next row may be one outage.',
     withoutEnd: 'These figures leave out the outage at the end.',
     withoutViews: 'The total leaves out rows with “seen by”.',
@@ -102,7 +103,7 @@ export const LOG_TABLE = translatable({
     cause: 'Cause',
     without: 'No leader for',
     nobody: 'none',
-    unnamed: 'not named',
+    unnamed: 'not identified',
     earlier: 'elected earlier',
     inferredLeader: 'Only other servers’ lines show this leader.',
     inferredCause: 'No line states the cause. It follows from how the election began.',

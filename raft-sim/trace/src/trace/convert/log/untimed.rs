@@ -1,6 +1,6 @@
 //! Lines without a time. Each lies between two lines that have one, and gets a time only to have a place in the order.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use raft_core::Term;
 
@@ -28,6 +28,7 @@ pub(super) fn place(lines: &mut [Line]) -> Vec<Untimed> {
         enclose(own, &mut found);
         own.sort_by_key(|line| line.time_us);
     }
+    delay_wins(lines);
     order_by_terms(lines);
     found.sort_unstable_by_key(|line| line.source);
     found
@@ -87,27 +88,70 @@ fn stages(own: &[Line]) -> Vec<(Term, Phase)> {
     stages
 }
 
+/// When each stage has begun at the latest. A server can reach a stage after the others have left it.
+fn first_times(lines: Vec<((Term, Phase), u64)>) -> BTreeMap<(Term, Phase), u64> {
+    let mut times = BTreeMap::<(Term, Phase), u64>::new();
+    for (stage, time_us) in lines {
+        times.entry(stage).and_modify(|first_us| *first_us = time_us.min(*first_us)).or_insert(time_us);
+    }
+    let mut later_us = u64::MAX;
+    for time_us in times.values_mut().rev() {
+        later_us = later_us.min(*time_us);
+        *time_us = later_us;
+    }
+    times
+}
+
+/// Moves a won election without times behind the leaders of lower terms, as far as its server's next time allows.
+fn delay_wins(lines: &mut [Line]) {
+    let mut of_leaders = Vec::new();
+    for own in by_server(lines) {
+        for ((term, phase), line) in stages(own).into_iter().zip(&*own) {
+            if has_time(line) && term != Term::ZERO && phase != Phase::Election {
+                of_leaders.push(((term, phase), line.time_us));
+            }
+        }
+    }
+    let of_leaders = first_times(of_leaders);
+    for own in by_server(lines).filter(|own| own.iter().any(has_time)) {
+        let stages = stages(own);
+        let untimed = || stages.iter().zip(&*own).filter(|(_, line)| !has_time(line));
+        let won: BTreeSet<Term> =
+            untimed().filter(|(stage, _)| stage.1 == Phase::Won).map(|(stage, _)| stage.0).collect();
+        let mut earliest_us = 0;
+        for (line, (term, _)) in own.iter_mut().zip(stages) {
+            if has_time(line) {
+                earliest_us = line.time_us;
+            } else if won.contains(&term)
+                && let Some((_, &lower_us)) = of_leaders.range(..(term, Phase::Election)).next_back()
+            {
+                earliest_us = earliest_us.max(lower_us);
+            }
+            line.time_us = line.time_us.max(earliest_us);
+        }
+        let mut next_us = u64::MAX;
+        for line in own.iter_mut().rev() {
+            next_us = next_us.min(line.time_us);
+            line.time_us = next_us;
+        }
+    }
+}
+
 /// Terms are all that orders the files of servers without any time among the other files.
 fn order_by_terms(lines: &mut [Line]) {
-    let mut timed = BTreeMap::<(Term, Phase), u64>::new();
+    let mut timed = Vec::new();
     let mut untimed = Vec::new();
     let mut first = 0;
     for own in by_server(lines) {
         let stages = stages(own).into_iter().zip(&*own);
         if own.iter().any(has_time) {
-            for (stage, line) in stages {
-                timed.entry(stage).and_modify(|time_us| *time_us = line.time_us.min(*time_us)).or_insert(line.time_us);
-            }
+            timed.extend(stages.map(|(stage, line)| (stage, line.time_us)));
         } else {
             untimed.extend(stages.zip(first..).map(|((stage, _), at)| (stage, at)));
         }
         first += own.len();
     }
-    // A server can reach a stage after the others have left it.
-    timed.values_mut().rev().fold(u64::MAX, |later_us, time_us| {
-        *time_us = later_us.min(*time_us);
-        *time_us
-    });
+    let timed = first_times(timed);
     let start_us = timed.values().min().copied();
     if start_us.is_none() && lines.iter().all(|line| line.file() == lines[0].file()) {
         return;

@@ -12,6 +12,7 @@ use crate::trace::leaderships::signs::Sign;
 use crate::trace::{Clue, Format, Proof};
 
 /// Consul repeats `No cluster leader` within this time: it asks every 15 to 30 s, and a request waits for 7 s.
+/// The notes for `joins_errors` state this time.
 const REPEAT_US: u64 = 40 * SECOND_US;
 /// A line of another thread can be this late.
 const THREAD_DELAY_US: u64 = SECOND_US;
