@@ -271,6 +271,7 @@ export type ViolationKind =
   | { readonly kind: 'committed_without_joint_quorum'; readonly leader: number; readonly term: number; readonly index: number; readonly copies: number; readonly needed: number; readonly old_copies: number; readonly old_needed: number }
   | { readonly kind: 'committed_entry_lost'; readonly index: number; readonly server: number }
   | { readonly kind: 'acknowledged_entry_lost'; readonly index: number; readonly server: number }
+  | { readonly kind: 'committed_entry_missing'; readonly server: number; readonly index: number }
   | { readonly kind: 'acknowledged_uncommitted'; readonly server: number; readonly index: number }
   | { readonly kind: 'commit_index_decreased'; readonly server: number; readonly from: number; readonly to: number }
   | { readonly kind: 'committed_beyond_log'; readonly server: number; readonly index: number }
@@ -765,7 +766,7 @@ export type LeadershipTable = {
   readonly has_times: boolean;
   /** The lines in this table that have no time, in the order of the files. Show their numbers instead. */
   readonly untimed: readonly Source[];
-  /** The servers whose lines are left out. They have no times, so their order among the others is unknown. */
+  /** The servers whose lines are left out. They lack times, so their order among the others is unknown. */
   readonly unordered: readonly number[];
   /** The only server with lines, if they show an outage. If it was cut off, the others may have had a leader. */
   readonly only_witness: number | null;

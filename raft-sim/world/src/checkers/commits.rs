@@ -138,10 +138,15 @@ impl Checkers {
         let term = self.chain.term(lost).unwrap_or_default();
         let voters = members.members().into_iter().filter(|&server| members.is_voter(server));
         let without: Vec<ServerId> = voters.filter(|&server| lacks(lost)(server)).collect();
-        let (property, kind) = if lost <= self.acknowledged {
-            (Property::AcknowledgedWritesSurvive, ViolationKind::AcknowledgedEntryLost { index: lost, server })
-        } else {
-            (Property::CommittedIsDurable, ViolationKind::CommittedEntryLost { index: lost, server })
+        // Only a leader's commit is compared with the disks. What a follower commits first may never have been on a quorum.
+        let compared = self.committed_in.last().map_or(self.begun, |&(_, index)| index.max(self.begun));
+        let has_lost = lost <= compared.max(self.acknowledged) && lacks(lost)(server);
+        let is_acknowledged = lost <= self.acknowledged;
+        let property = if is_acknowledged { Property::AcknowledgedWritesSurvive } else { Property::CommittedIsDurable };
+        let kind = match self.chain.first_by(lost) {
+            Some(first) if !has_lost => ViolationKind::CommittedEntryMissing { server: first, index: lost },
+            _ if is_acknowledged => ViolationKind::AcknowledgedEntryLost { index: lost, server },
+            _ => ViolationKind::CommittedEntryLost { index: lost, server },
         };
         Violation::new(property, now, kind, &without, &[lost], &[term])
     }

@@ -179,6 +179,7 @@ fn committed_is_durable_a_leader_that_commits_what_no_quorum_has_on_disk_is_foun
 #[test]
 fn a_loss_on_a_quorum_of_disks_names_the_first_entry_and_whether_it_was_acknowledged() {
     let mut checkers = three_committed();
+    checkers.leader_commits(NOW, S1, Term(2), Index(3), &Upto([3, 3, 3])).unwrap();
     checkers.acknowledged(NOW, S1, EntryId::new(2, 1)).unwrap();
     checkers.stopped(NOW, S2, &Upto([3, 0, 3])).unwrap();
     let text = "S2, S3 are a quorum, and no disk of theirs holds the entry at index 3 any more since S3's lost it; it is \
@@ -194,6 +195,17 @@ fn a_loss_on_a_quorum_of_disks_names_the_first_entry_and_whether_it_was_acknowle
     checkers.saved(NOW, S3, EntryId::new(4, 2), &Upto([3, 0, 0])).unwrap();
     assert!(checkers.clone().saved(NOW, S3, EntryId::new(3, 2), &Upto([3, 0, 0])).is_err());
     assert!(checkers.saved(NOW, S3, EntryId::new(5, 3), &Upto([3, 0, 0])).is_err());
+}
+
+#[test]
+fn a_crash_is_not_blamed_for_an_entry_that_was_never_on_a_quorum() {
+    let mut checkers = three_committed();
+    checkers.wrote_noops(S2, None, Index(4), &[2]).unwrap();
+    checkers.commits(NOW, S2, Index(4)).unwrap();
+    let text = "S1, S3 are a quorum, and their disks lack what S2 committed at index 4.";
+    for crashed in [S2, S3] {
+        assert_violated(checkers.clone().stopped(NOW, crashed, &Upto([3, 4, 3])), Property::CommittedIsDurable, text);
+    }
 }
 
 #[test]

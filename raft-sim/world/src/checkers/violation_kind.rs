@@ -170,6 +170,10 @@ kinds! {
             "{server} lost entry {index} from its disk, after it was acknowledged to a client. Now $servers could \
              elect a leader without it."
         ),
+        CommittedEntryMissing { server: ServerId, index: Index } = (
+            "$servers are a quorum, and their disks lack what S{} committed at index {}.",
+            "{server} committed entry {index}, but the disks of $servers lack it. They could elect a leader without it."
+        ),
         AcknowledgedUncommitted { server: ServerId, index: Index } = (
             "S{} tells a client that its write stands at index {}, which is not committed.",
             "{server} acknowledged a client's write at index {index}, although that entry is not committed."

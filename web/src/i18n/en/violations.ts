@@ -69,6 +69,8 @@ export const VIOLATIONS = spoken<ViolationTexts>('violations', {
     `S${v.leader}, leader of term ${v.term}, committed entry ${v.index}, which no quorum had on disk. Copies on disk: ${v.copies}, needed: ${v.needed}. Among the old voters: ${v.old_copies}, needed: ${v.old_needed}.`,
   committed_entry_lost: (v, { servers }) =>
     `S${v.server} lost committed entry ${v.index} from its disk. Now ${listed(servers.map(s))} could elect a leader without it.`,
+  committed_entry_missing: (v, { servers }) =>
+    `S${v.server} committed entry ${v.index}, but the disks of ${listed(servers.map(s))} lack it. They could elect a leader without it.`,
   acknowledged_entry_lost: (v, { servers }) =>
     `S${v.server} lost entry ${v.index} from its disk, after it was acknowledged to a client. Now ${listed(servers.map(s))} could elect a leader without it.`,
   acknowledged_uncommitted: (v) =>

@@ -122,6 +122,7 @@ impl WrongSteps {
                 effect.servers = vec![server];
                 effect.terms.last = self.terms_of(&[server]).last.max(effect.terms.first);
             }
+            Some(ViolationKind::CommittedEntryMissing { server, .. }) => effect.servers.push(server),
             _ => {}
         }
         effect
