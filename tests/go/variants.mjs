@@ -215,6 +215,11 @@ export const VARIANTS = [
     ),
   },
   {
+    name: 'an election within Make',
+    seeds: [1, 2, 3, 4],
+    files: files([['\tgo rf.ticker', '\trf.startElection()\n\tgo rf.ticker']]),
+  },
+  {
     name: 'a send on applyCh under the lock',
     finding: 'stuck',
     seeds: [6],

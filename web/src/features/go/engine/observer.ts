@@ -79,13 +79,16 @@ export class Observation {
     this.shared = context.shared;
     const before = (this.before = { ...server });
     const now = context.build.layout ? this.read() : this.readFromOutside();
+    const startsWithElection = now !== undefined && this.startsWithElection(now);
     if (now) this.update(now, context.compacted);
     else this.updateRole(server.log);
     // A crash may come between a message and a later save.
     const lastSave = this.last(REPORT.save);
     if (lastSave) {
       this.takeSendsAndSaves(reports.indexOf(lastSave));
-      this.save(lastSave, true);
+      // A save within Make reports no state.
+      if (startsWithElection && lastSave.numbers[1] === undefined) this.saveElectionOfStart();
+      else this.save(lastSave, true);
     }
     if (now && this.mayBeCommitting(now.commit)) this.doubt ??= { kind: 'committing', index: now.commit };
     if (now) this.commit(now.commit);
@@ -258,11 +261,24 @@ export class Observation {
     this.endPart();
   }
 
-  /** A server may campaign within its restart. It has then restarted with the saved term and vote. */
+  private startsWithElection({ term, vote }: Reading): boolean {
+    const { id, phase, savedTerm } = this.server;
+    const followsStart = phase === 'new' ? term > 0 : phase === 'down' && term === savedTerm + 1;
+    return followsStart && vote === id && this.reports.some(asksForVote);
+  }
+
+  /** A server that campaigns within its start has started in the term before, with the saved vote. */
   private startingState(now: Reading): Reading {
-    const { id, phase, savedTerm, savedVote } = this.server;
-    const campaigns = now.term === savedTerm + 1 && now.vote === id && this.reports.some(asksForVote);
-    return phase === 'down' && campaigns ? { ...now, term: savedTerm, vote: savedVote } : now;
+    return this.startsWithElection(now) ? { ...now, term: now.term - 1, vote: this.server.savedVote } : now;
+  }
+
+  /** The save may have preceded the election. A second process shows the disk's term, and may campaign at once too. */
+  private saveElectionOfStart(): void {
+    const { server, context } = this;
+    const reports = context.readDisk();
+    const termAfterStart = server.term + (reports.some(asksForVote) ? 1 : 0);
+    if (context.build.abilities.saves && readingOf(reports, [])?.term === termAfterStart)
+      this.noteSaved(server.term, server.vote, server.savedLog.length);
   }
 
   private start({ term, vote, base }: Reading, log: readonly Entry[]): void {
@@ -316,16 +332,13 @@ export class Observation {
         saved = { ...saved, term: disk.term, vote: disk.vote };
       if (disk && disk.base + disk.tail.length === server.log.length) saved.length = server.log.length;
     }
-    Object.assign(server, {
-      savedLog: server.log.slice(0, saved.length),
-      savedTerm: saved.term,
-      savedVote: saved.vote,
-    });
-    this.done.saved = {
-      term: saved.term,
-      vote: saved.vote || undefined,
-      last: idAt(server.log, server.savedLog.length),
-    };
+    this.noteSaved(saved.term, saved.vote, saved.length);
+  }
+
+  private noteSaved(term: number, vote: number, length: number): void {
+    const { server } = this;
+    Object.assign(server, { savedLog: server.log.slice(0, length), savedTerm: term, savedVote: vote });
+    this.done.saved = { term, vote: vote || undefined, last: idAt(server.log, server.savedLog.length) };
   }
 
   /**

@@ -79,6 +79,20 @@ test('a server that campaigns within its restart has restarted in its saved term
   assert.equal(restart(state({ kept: 0 }))[0], 'follower 2, writes  at 1', 'a wrong term on the disk is shown');
 });
 
+test('a save within a start counts for its election only if a second process finds that term', () => {
+  const start = (...disk: GoReport[]): string | undefined => {
+    const build = { layout: 'method', abilities: { saves: true, snapshots: false } } as const;
+    const server = { ...newObserved(1), phase: 'down', term: 1, savedTerm: 1, savedVote: 2 } as const;
+    const context = { shared: newShared(), build, compacted: false, readDisk: () => disk };
+    const step = [{ ...save(2, SELF, [0, 0]), numbers: [0] }, voteRequest(2, 0), state({ kept: 0 })];
+    return statesOf(new Observation({ ...server }, step, context).report)
+      .map(describe)
+      .at(-1);
+  };
+  const campaignsIn = (term: number): GoReport[] => [voteRequest(term, 0), state({ term, kept: 0 })];
+  assert.deepEqual([start(...campaignsIn(3)), start(...campaignsIn(2))], ['candidate 2, saves 0', 'candidate 2']);
+});
+
 test('a second reading within a step builds on the first', () => {
   const step = [state({}), entry(2, 'b'), save(2, SELF, [3, 2]), state({ kept: 2, commit: 3 }), entry(2, 'c')];
   assert.deepEqual(observe(LEADER, step), ['leader 2, writes b@2 c@2 at 2, saves 3, commits 3']);
