@@ -144,6 +144,12 @@ test('a commit without a majority is followed back to the false answer of succes
   assert.ok(!violation.servers.slice(0, 1).includes(violation.cause.server), 'the follower is named, not its leader');
 });
 
+test('a refusal of prevLogIndex 0 marks the handler of entries', async () => {
+  const compiled = await build([CONSISTENCY_CHECK, '\tif previous == 0 && len(args.Entries) > 0 || previous > rf.lastIncludedIndex && rf.termAt(previous)']);
+  const failure = firstFinding(compiled, 3);
+  assert.deepEqual([kindOf(failure), (await firstMark(compiled, failure)).mark], ['stall', ['cause', 'handler', 'AppendEntries']]);
+});
+
 test('the cause of a stall is the refusal that repeats, also after an unrelated departure', ONLY_LONG, async () => {
   const compiled = await build(
     ['rf.nextIndex[peer] = reply.ConflictIndex\n\t\trf.replicate(peer)', ''],

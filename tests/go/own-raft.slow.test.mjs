@@ -11,7 +11,7 @@ const APPEND = '\trf.log = append(rf.log, LogEntry{rf.currentTerm, command})\n';
 /** Correct, unless one of two commands is proposed. It also prints in colour through the standard output. */
 const SOURCES = editedRaftFiles(
   [
-    [APPEND, `\tif command == "panic" { rf.log[99].Term++ }\n\tif command == "deadlock" { rf.mu.Lock() }\n\tfmt.Println("\\033[0;32mstart\\033[0m", command, time.Now())\n${APPEND}`],
+    [APPEND, `\tif command == "panic" { rf.log[99].Term++ }\n\tif command == "deadlock" { rf.mu.Lock() }\n\tfmt.Println("\\033[0;32mstart\\033(B\\033[0m", command, time.Now())\n${APPEND}`],
     ['\t"log"\n', '\t"fmt"\n\t"log"\n'],
   ],
   { layout: 'raft1' },

@@ -186,6 +186,7 @@ test('a label says what the frame proves, and no more', () => {
     [noOp, 'AppendEntries no-op'],
     // Its sender has gone on to a later term, and may have replaced the entry.
     [{ ...noOp, term: 1 }, 'AppendEntries, 1 entry'],
+    [{ kind: KIND.appendReply }, 'reply'],
     [{ kind: KIND.appendReply, verdict: 2 }, 'refused: term 2'],
     // S3 is in the same term, so the reason may be the logs.
     [{ kind: KIND.appendReply, verdict: 2, to: 3 }, 'rejected'],

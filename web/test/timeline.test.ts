@@ -110,6 +110,12 @@ test('a leader that has just won is named at the end of the time without one', (
   };
   for (const wonUs of [990, 1_000]) assert.deepEqual(names(wonUs, 600), ['no leader', 'S3 wins']);
   assert.deepEqual(names(1_000, 100), ['', 'S3 wins']);
+  const later = { number: 1, time_us: 990, server: 3, term: 1 };
+  const beforeWin = layOutBars([{ ...later, start: later }], axisOf(1_000, 600), 980);
+  assert.deepEqual(
+    beforeWin.map(({ name }) => name),
+    ['no leader', ''],
+  );
 });
 
 test('a third leader gets its name where the second has stepped down', () => {

@@ -46,6 +46,8 @@ function requestTexts(message: MessageItem, scene: Scene): string[] {
 
 function replyTexts({ kind, verdict, term, to }: MessageItem, scene: Scene): string[] {
   const words = MESSAGE_LABELS;
+  // It may answer a separate heartbeat, which has the same kind.
+  if (verdict === 0 && kind === 'append') return [words.signs.reply];
   if (verdict === 0 || kind === 'timeout_now') return [words.reply(NAMES[kind])];
   if (verdict === 1) return [words.yes[kind]];
   // The term is given only where it is the reason: the request came from a server that is still in an older one.

@@ -1,7 +1,7 @@
 /** Finds the message in a line of a log, for display. The tab File shows the whole line. */
 
 // eslint-disable-next-line no-control-regex
-const COLOURS = /\u001b\[[0-?]*[ -/]*[@-~]/g;
+const COLOURS = /\u001b(?:\[[0-?]*[ -/]*[@-~]|\(B)/g;
 const MESSAGE_FIELDS = ['msg', '@message', 'message', 'MESSAGE', 'log', 'line', 'textPayload'];
 /** Log collectors write these. Their other fields describe the host. */
 const WRAPPER_FIELDS = ['MESSAGE', 'log', 'line', 'textPayload'];

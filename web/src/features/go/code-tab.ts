@@ -95,10 +95,10 @@ export class CodeTab {
       ui.invalidate();
     };
     return html`<input type="text" aria-label=${OWN.filter} placeholder=${OWN.filter} .value=${this.filter} @input=${setFilter} />
+      <p class="quiet">${lines.length > 0 ? OWN.output(LINES_MAX) : OWN.noOutput}</p>
       <ul>
         ${lines.map(({ us, server = 1, output }) => html`<li>${button({ look: 'link', classes: 'to-line', label: timeText(us), press: () => ui.goToTime(us) })}<code><b>${this.serverText(server)}</b> ${output}</code></li>`)}
-      </ul>
-      <p class="quiet">${lines.length > 0 ? OWN.output(LINES_MAX) : OWN.noOutput}</p>`;
+      </ul>`;
   }
 
   private run(): TemplateResult {

@@ -104,7 +104,10 @@ export async function showRun(
     name,
     label: () => OWN.label,
     tab,
-    summary: (verdicts) => html`${summary(shown, verdicts, surroundings)}${surroundings.searchStatus()}`,
+    summary: (verdicts) => {
+      const status = surroundings.searchStatus();
+      return html`${summary(shown, verdicts, surroundings, status !== undefined)}${status}`;
+    },
     extra: surroundings.searchButton,
   });
   ui.speed = SPEED;

@@ -26,10 +26,10 @@ export interface Shown {
   goTo(place: Place): void;
 }
 
-export function summary(shown: Shown, verdicts: Verdicts, further: Further): TemplateResult {
+export function summary(shown: Shown, verdicts: Verdicts, further: Further, isSearching: boolean): TemplateResult {
   const { ui, run, compiled } = shown;
   const hasFailed = verdicts.violations.length > 0 || run.problem !== undefined;
-  if (!hasFailed) return html`${noFailure(compiled)}${gaps(ui, compiled)}${shiftNote(shown)}`;
+  if (!hasFailed) return html`${noFailure(compiled, isSearching)}${gaps(ui, compiled)}${shiftNote(shown)}`;
   // The finding stays on the stage after a search that has found nothing more, and after an edit that has not helped.
   const { passed, stillFails } = compiled;
   const since = passed ? passedText(compiled, passed) : stillFails && OWN.verdict.stillFails;
@@ -62,14 +62,14 @@ export function searchStatus(search: BugSearch): TemplateResult {
 }
 
 /** Only a search in which commands were committed earns a green verdict. */
-function noFailure(compiled: Compiled): TemplateResult {
+function noFailure(compiled: Compiled, isSearching: boolean): TemplateResult {
   const { passed, stillFails, settings, trial } = compiled;
   const words = OWN.verdict;
   const show = (headline: string, text: string, look = ''): TemplateResult =>
     html`<div class="recording-verdict" role="status"><h2 class=${look}>${headline}</h2><p class="quiet">${text}</p></div>`;
   if (!passed) {
     if (compiled.hasFinding) return show(words.found, words.stillFailsAdvice, 'bad');
-    if (stillFails === undefined) return show(words.untested, words.untestedAdvice);
+    if (stillFails === undefined) return show(words.untested, isSearching ? '' : words.untestedAdvice);
     return stillFails ? show(words.stillFails, words.stillFailsAdvice, 'bad') : show(words.fixed, words.fixedAdvice);
   }
   const { elections, committed, restarts, snapshots } = passed.coverage;

@@ -89,9 +89,9 @@ function placeName(bar: Span & Extent, body: Extent, secondRow: readonly Extent[
 }
 
 /** A leader that has just won has no room in its bar, and "no leader" alone would contradict the stage. */
-function withWinner(bars: Bar[], axis: Axis): Bar[] {
+function withWinner(bars: Bar[], axis: Axis, nowUs: number): Bar[] {
   const [outage, last] = bars.slice(-2);
-  if (!outage || outage.leadership || !last?.leadership || last.name) return bars;
+  if (!outage || outage.leadership || !last?.leadership || last.name || last.fromUs > nowUs) return bars;
   const name = PAST.wins(last.leadership.server);
   const nameX = last.x - NAME_INSET_PX - axis.textWidth(name);
   if (nameX < outage.x) return bars;
@@ -99,7 +99,7 @@ function withWinner(bars: Bar[], axis: Axis): Bar[] {
   return [...bars.slice(0, -2), { ...outage, name: hasRoomForBoth ? outage.name : '' }, { ...last, name, nameX }];
 }
 
-export function layOutBars(leaderships: readonly Leadership[], axis: Axis): Bar[] {
+export function layOutBars(leaderships: readonly Leadership[], axis: Axis, nowUs = axis.livedUs): Bar[] {
   const spans = spansOf(leaderships, axis.livedUs);
   const gridPx = spans.length > EXACT_SPANS_MAX ? COARSE_GRID_PX : 1;
   const snapped = (us: number): number => Math.round(xOf(us, axis) / gridPx) * gridPx;
@@ -114,5 +114,5 @@ export function layOutBars(leaderships: readonly Leadership[], axis: Axis): Bar[
     const body = bar.lane === 0 ? bar : bodyOf(bar, secondRow);
     return { ...bar, body, ...placeName(bar, body, secondRow, axis) };
   });
-  return withWinner(named, axis);
+  return withWinner(named, axis, nowUs);
 }

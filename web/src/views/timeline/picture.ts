@@ -70,7 +70,7 @@ export function timelinePicture(view: TimelineState, bookmarks: readonly Bookmar
   const ticks = (kind: Mark['kind']): number[] => ticksOf(marks, kind, axis);
   const acrossBars = (name: string, x: number): TemplateResult =>
     svg`<path class=${name} d=${strokes([x], ROW_PX, BOTTOM_PX)} />`;
-  const placed = leaderships && layOutBars(leaderships, axis);
+  const placed = leaderships && layOutBars(leaderships, axis, nowUs);
   const bars = placed ? drawBars(placed) : svg`<rect class="rail" y="20" width="100%" height="4" />`;
   const ribbon = ({ timeUs }: Bookmark): TemplateResult => drawRibbon(xOf(timeUs, axis), placed ?? []);
   // The view box keeps the picture inside a track that has shrunk since it was measured.

@@ -293,7 +293,8 @@ function getsOtherReply(machine: Machine, sender: number, reports: readonly GoRe
 /** Whether a step saves, applies, or sends a message that a verdict may refer to. */
 const acts = (report: Report): boolean =>
   statesOf(report).some(
-    ({ saved, apply, send }) => saved ?? apply ?? send?.some(({ vote, match, refuses }) => vote ?? match ?? refuses),
+    ({ saved, apply, send }) =>
+      saved ?? apply ?? send?.some(({ vote, match, refuses }) => vote ?? match ?? refuses !== undefined),
   );
 
 const troubled = (ends: 'server' | 'run', detail: GoTrouble): Report => ({

@@ -200,7 +200,7 @@ export const OWN = translatable({
   },
   stalls: {
     waited: (seconds: string) =>
-      `This went on for ${seconds} s on a network without faults; the timeline shows the beginning.`,
+      `This went on for ${seconds} s on a fast network that loses nothing; the timeline shows the beginning.`,
     notApplied: (start: string) => `A command given to the leader’s ${start}() is never applied.`,
     fact: stallFact,
   },

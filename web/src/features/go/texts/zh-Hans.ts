@@ -182,7 +182,7 @@ export const OWN: typeof en.OWN = {
     hiddenNoops: '不测试快照：你的日志中似乎有 Start() 不计入的条目，因此页面无法判断快照覆盖了哪些条目。',
   },
   stalls: {
-    waited: (seconds) => `在没有故障的网络中，这种情况持续了 ${seconds} 秒；时间线只显示开头一段。`,
+    waited: (seconds) => `在快速且不丢消息的网络中，这种情况持续了 ${seconds} 秒；时间线只显示开头一段。`,
     notApplied: (start) => `交给领导者 ${start}() 的命令始终没有被应用。`,
     fact: stallFact,
   },
