@@ -145,8 +145,8 @@ test('a commit without a majority is followed back to the false answer of succes
 });
 
 test('a refusal of prevLogIndex 0 marks the handler of entries', async () => {
-  const compiled = await build([CONSISTENCY_CHECK, '\tif previous == 0 && len(args.Entries) > 0 || previous > rf.lastIncludedIndex && rf.termAt(previous)']);
-  const failure = firstFinding(compiled, 3);
+  const compiled = await build([CONSISTENCY_CHECK, '\tif previous == 0 || previous > rf.lastIncludedIndex && rf.termAt(previous)']);
+  const failure = searched(compiled, 3);
   assert.deepEqual([kindOf(failure), (await firstMark(compiled, failure)).mark], ['stall', ['cause', 'handler', 'AppendEntries']]);
 });
 
