@@ -119,6 +119,18 @@ fn a_win_without_a_time_follows_the_lower_terms_and_shows_no_time() {
 }
 
 #[test]
+fn a_timeout_without_a_time_shows_no_first_leader() {
+    let follows = |node| {
+        format!(
+            "2025-06-10T10:00:01.125Z [INFO]  raft: entering follower state: follower=\"Node at {node}:1 [Follower]\"\n"
+        )
+    };
+    let timeout = "[WARN]  raft: heartbeat timeout reached, starting election: last-leader-addr=a:1\n";
+    let recorder = open(&[&follows("a"), &(follows("b") + timeout)]);
+    assert_eq!(records(recorder.recording(), "leader"), [Value::Null; 0]);
+}
+
+#[test]
 fn a_leader_without_lines_is_inferred_and_a_first_term_has_no_predecessor() {
     let mut recorder = open(&[&etcd(&SUCCESSOR[..2])]);
     let recording = recorder.recording_mut();

@@ -35,7 +35,7 @@ test('a leader has Figure 2’s fields under its headings, and nextIndex and mat
   await expect(panel(playground)).toContainText('Only a leader keeps these');
   await expect(field(playground, 'leader')).toHaveText(`S${id}`);
   await playground.press('c');
-  await expect(panel(playground)).toContainText('Lost with the crash.');
+  await expect(panel(playground)).toContainText('Lost when its process ended.');
   await expect(field(playground, 'currentTerm')).toHaveText(String(state.current_term));
 });
 

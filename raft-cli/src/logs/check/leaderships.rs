@@ -46,9 +46,6 @@ impl<'a> Table<'a> {
         }
         if !self.table.rows.is_empty() {
             self.write_totals(out)?;
-            if self.table.totals.is_some() && self.table.rows.iter().any(|row| row.seen_by.is_some()) {
-                writeln!(out, "The total leaves out the outages that are marked \"seen by\".")?;
-            }
             if self.table.totals.is_some() && self.table.ending == Ending::NoLeader {
                 writeln!(out, "These figures leave out the outage at the end.")?;
             }
@@ -209,12 +206,15 @@ impl<'a> Table<'a> {
         }
         if length.is_some() || length_max.is_some() {
             write!(out, "The outages below took {total} in total. ")?;
+            if self.table.rows.iter().any(|row| row.seen_by.is_some()) {
+                writeln!(out, "That leaves out those marked \"seen by\".")?;
+            }
         }
-        let when = row.seen_by.map_or(when.clone(), |server| format!("{when}, seen by {server}"));
+        let witness = row.seen_by.map_or_else(String::new, |server| format!(", seen by {server}"));
         if *is_longest_certain {
-            writeln!(out, "The longest took {longest}, {when}.")
+            writeln!(out, "The longest took {longest}, {when}{witness}.")
         } else {
-            writeln!(out, "Possibly the longest: {longest}, {when}.")
+            writeln!(out, "Possibly the longest: {longest}, {when}{witness}.")
         }
     }
 

@@ -10,7 +10,7 @@
 //!
 //! This counts the false statements by kind, and prints the seeds of the shortest excerpts that have them.
 //!
-//! To measure, use seeds that never served to correct the reader. Those below 10,200,000 are spent. Twenty excerpts
+//! To measure, use seeds that never served to correct the reader. Those below 10,400,000 are spent. Twenty excerpts
 //! share one run, so counts vary between ranges.
 //!
 //! All wordings run on raft-core, which only approximates each system's algorithm. Clocks agree, each server has one
@@ -113,7 +113,7 @@ fn misleading_excerpts_are_true() {
     for seed in [
         2_382, 12_550, 13_044, 16_515, 16_656, 17_205, 18_689, 18_882, 20_894, 33_396, 34_011, 38_681, 63_060, 81_428,
         124_545, 131_692, 140_835, 9_517_545, 9_820_763, 9_822_397, 9_901_688, 9_916_847, 9_928_074, 10_010_578,
-        10_108_332, 10_143_447, 10_206_886, 10_207_952, 10_258_988, 10_268_427,
+        10_108_332, 10_143_447, 10_206_886, 10_207_952, 10_258_988, 10_268_427, 10_384_784,
     ] {
         let run = Run::of_excerpt(seed);
         let false_statements = run.verdict(&run.excerpt(seed)).false_statements;

@@ -7,7 +7,7 @@ use super::event::{Event, Kind, NO_SERVER, Number};
 use super::sight::{Logged, Shown};
 use super::{Recording, thinning};
 use crate::trace::{
-    Content, Format, LeadershipTable, Leaderships, Outage, ReasonKind, RowKind, Statement, Trace, TraceEvent,
+    Content, Format, LeadershipTable, Leaderships, Outage, ReasonKind, RowKind, Source, Statement, Trace, TraceEvent,
 };
 
 /// Lines of different servers that are this close can be in either order.
@@ -62,6 +62,10 @@ impl LogImport {
         Self { table, kept, last_lines, numbers: Vec::with_capacity(trace.len()), next_statement: 0 }
     }
 
+    fn is_untimed(&self, trace: &Trace, line: Source) -> bool {
+        self.table.has_times && !trace.has_time(line)
+    }
+
     /// Adds the event at the next position, unless it is left out.
     pub(super) fn add(&mut self, recording: &mut Recording, trace: &Trace, position: usize) {
         let Some(event) = trace.event(position) else { return };
@@ -77,7 +81,7 @@ impl LogImport {
         if !self.kept[position] {
             recording.notes_left_out += 1;
         } else if !ends_nothing {
-            let is_untimed = self.table.has_times && !trace.has_time(event.source);
+            let is_untimed = self.is_untimed(trace, event.source);
             let has_more = event.fact.is_some() || statement.is_some() || is_untimed;
             // An assumed restart comes from a line of the server itself.
             let assumed = event.assumed && !matches!(event.fact, Some(TraceEvent::Restart(..)));
@@ -106,7 +110,8 @@ impl LogImport {
                 && let Some(event) = trace.event(position)
             {
                 let kind = Kind::StepDown(server.term, RoleName::Leader);
-                let logged = Some(Box::new(Logged { assumed: true, ..Logged::default() }));
+                let is_untimed = self.is_untimed(trace, event.source);
+                let logged = Some(Box::new(Logged { assumed: true, is_untimed, ..Logged::default() }));
                 recording.add(Event {
                     at: recording.last_at,
                     source: event.source,

@@ -16,7 +16,7 @@ export const STATE = spoken('state', {
     leaders: 'Volatile state on leaders',
     besides: 'Other',
   },
-  lost: 'Lost with the crash.',
+  lost: 'Lost when its process ended.',
   onlyLeaders: 'Only a leader keeps these. They are reset after each election.',
   alone: 'There is no other member.',
   whyLeads: 'Why does it lead?',

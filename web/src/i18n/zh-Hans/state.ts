@@ -16,7 +16,7 @@ export const state: Catalogue['state'] = {
     leaders: '领导者上的易失状态',
     besides: '其他',
   },
-  lost: '已随崩溃丢失。',
+  lost: '已随进程结束而丢失。',
   onlyLeaders: '只有领导者才维护这些值，每次当选后重新初始化。',
   alone: '没有其他成员。',
   whyLeads: '它为什么是领导者？',

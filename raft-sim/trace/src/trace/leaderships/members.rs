@@ -6,11 +6,11 @@ use raft_core::ServerId;
 
 use super::Place;
 use crate::trace::convert::details;
-use crate::trace::{ServerRole, Statement, Trace};
+use crate::trace::{Format, ServerRole, Statement, Trace};
 
-/// The sizes of a majority that the lines state, with their positions.
+/// The sizes of a majority that the lines state, with their positions. `None` marks a change to an unknown size.
 pub(super) struct Majorities {
-    stated: Vec<(usize, usize)>,
+    stated: Vec<(usize, Option<usize>)>,
     servers: usize,
 }
 
@@ -25,7 +25,7 @@ pub(super) struct Size {
 impl Majorities {
     pub(super) fn of(trace: &Trace, is_log: bool) -> Self {
         let servers = trace.header.servers as usize;
-        let mut stated = if is_log { Vec::new() } else { vec![(0, servers / 2 + 1)] };
+        let mut stated = if is_log { Vec::new() } else { vec![(0, Some(servers / 2 + 1))] };
         let mut votes = BTreeMap::<ServerId, BTreeSet<ServerId>>::new();
         for line in &trace.statements {
             let mut majority = None;
@@ -40,7 +40,11 @@ impl Majorities {
                 _ => {}
             }
             let majority = trace.text(line.position).and_then(majority_in).or(majority);
-            stated.extend(majority.map(|majority| (line.position, majority)));
+            // A server of hashicorp/raft that starts without members joins the cluster. Only the leader logs the change.
+            let joins = trace.format == Format::Hashicorp && matches!(line.statement, Statement::Started(_));
+            if majority.is_some() || (joins && !stated.is_empty()) {
+                stated.push((line.position, majority));
+            }
         }
         // Only the first and the last of equal statements matter.
         let ends = stated.chunk_by(|one, other| one.1 == other.1).flat_map(|same| [same[0], same[same.len() - 1]]);
@@ -52,8 +56,10 @@ impl Majorities {
         let first = self.stated.partition_point(|&(position, _)| position <= from.position).saturating_sub(1);
         let last = self.stated.partition_point(|&(position, _)| position < to.position);
         let around = || self.stated.iter().take(last + 1).skip(first).map(|&(_, majority)| majority);
-        let servers = self.servers.max(2 * around().max()? - 1);
-        Some(Size { servers, blocking: servers + 1 - around().min()? })
+        // `None` is less than any size.
+        let least = around().min()??;
+        let servers = self.servers.max(2 * around().max()?? - 1);
+        Some(Size { servers, blocking: servers + 1 - least })
     }
 }
 

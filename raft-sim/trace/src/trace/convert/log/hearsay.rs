@@ -6,7 +6,7 @@ use raft_core::{ServerId, Term, Time};
 use raft_sim_world::internal::index_of;
 
 use super::events::Numbers;
-use super::line::Line;
+use super::line::{Line, Timed};
 use super::times::DISORDER_US;
 use crate::trace::convert::Builder;
 use crate::trace::duration::SECOND_US;
@@ -54,6 +54,7 @@ impl Hearsay {
             Self { servers: vec![Server::default(); numbers.len()], claims: BTreeSet::new(), first_leader: None };
         let (mut seeks_first, mut started, mut campaigned) = (true, BTreeSet::new(), BTreeSet::new());
         let mut candidacies = vec![None; numbers.len()];
+        let has_times = lines.iter().any(|line| line.timed != Timed::Not);
         for line in lines {
             let Some(&writer) = line.writer.and_then(|name| numbers.get(&name)) else { continue };
             let server = &mut new.servers[index_of(writer)];
@@ -91,7 +92,9 @@ impl Hearsay {
                 Statement::Clue(Clue::LostQuorum | Clue::LateHeartbeat | Clue::Resigns, _) => Some(writer),
                 _ => None,
             };
-            if let Some(leader) = shown.filter(|_| seeks_first && !started.contains(&writer)) {
+            // A line without a time stands as early as possible, so it may mean a later leader.
+            let has_place = line.timed != Timed::Not || !has_times;
+            if let Some(leader) = shown.filter(|_| seeks_first && has_place && !started.contains(&writer)) {
                 let is_timeout = matches!(statement, Statement::Clue(Clue::Timeout, _));
                 let from_us = if is_timeout { line.time_us.saturating_sub(BEFORE_TIMEOUT_US) } else { 0 };
                 new.first_leader = Some(FirstLeader { leader, witness: writer, source: line.source, from_us });
