@@ -91,6 +91,15 @@ fn time_stops_once_at_a_violation_and_then_at_the_end() {
 }
 
 #[test]
+fn a_winner_has_its_own_vote_before_any_save_or_message_shows_it() {
+    let own_vote = r#""server":1,"event":"vote","term":1,"for":1"#;
+    let mut recorder = open(&ELECTION.replace(own_vote, r#""server":1,"event":"candidate""#), Options::default());
+    let recording = recorder.recording_mut();
+    recording.seek_event(u32::MAX);
+    assert_eq!(json!(recording.why_leader(ServerId(1)))[0]["record"]["voters"], json!([1, 2]));
+}
+
+#[test]
 fn elections_and_commits_are_explained_by_lines_of_the_trace() {
     let mut recorder = open(ELECTION, Options::default());
     let recording = recorder.recording_mut();

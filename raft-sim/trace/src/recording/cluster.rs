@@ -122,6 +122,12 @@ impl Server {
         }
     }
 
+    /// A winner's own vote counts even if no save or message has shown it yet.
+    pub(super) fn votes_at_win(&self, id: ServerId, term: Term) -> Box<[(ServerId, Number)]> {
+        let is_uncounted = self.term == term && self.vote == Some(id) && self.granted.iter().all(|vote| vote.0 != id);
+        is_uncounted.then_some((id, self.origins.vote)).into_iter().chain(self.granted.iter().copied()).collect()
+    }
+
     fn follow(&mut self, term: Term, leader: ServerId, number: Number) {
         if term >= self.term {
             self.leader = Some((term, leader));

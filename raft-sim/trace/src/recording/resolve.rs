@@ -53,7 +53,7 @@ impl Recording {
                 Kind::Candidate { term: server.term, lacks_own_vote: std::mem::take(&mut self.next_lacks_own_vote) }
             }
             TraceEvent::Vote(_, term, candidate) => Kind::Vote(term, candidate),
-            TraceEvent::Leader(_, term) => Kind::Leader(term, server.granted.as_slice().into()),
+            TraceEvent::Leader(_, term) => Kind::Leader(term, server.votes_at_win(id, term)),
             TraceEvent::StepDown(_) => Kind::StepDown(server.term, server.role),
             TraceEvent::Append(_, from, ref entries) => self.append(id, from, entries)?,
             TraceEvent::Snapshot(_, last) => Kind::Snapshot(self.logs.snapshot_end(last, number)),
