@@ -198,6 +198,7 @@ struct WiringView {
     walls: Vec<WallView>,
     links_cut: Vec<CutView>,
     links: Vec<LinkView>,
+    usual_link: LinkSetting,
     paused: Vec<ServerId>,
 }
 
@@ -215,7 +216,7 @@ struct LinkView {
 #[wasm_bindgen]
 pub struct HostedWiring {
     cluster: Cluster,
-    pub(crate) schedule: Schedule,
+    schedule: Schedule,
     pub(crate) wiring: Wiring,
 }
 
@@ -254,7 +255,8 @@ impl HostedWiring {
         self.wiring = Wiring::new(self.cluster, self.schedule.link);
     }
 
-    /// The active faults as JSON: `walls`, `links_cut`, the settings of all `links`, and the `paused` servers.
+    /// The active faults as JSON: `walls`, `links_cut`, the settings of all `links` and of a `usual_link`,
+    /// and the `paused` servers.
     pub fn view(&self) -> String {
         let links = || self.wiring.links().filter(|(from, to, _)| from != to);
         let cut = links().filter(|(_, _, link)| link.cut || link.wall.is_some());
@@ -274,6 +276,7 @@ impl HostedWiring {
             walls: self.wiring.walls().map(WallView::of).collect(),
             links_cut: cut.collect(),
             links: settings.collect(),
+            usual_link: self.wiring.usual_link(),
             paused: self.wiring.servers().filter_map(|(id, _, paused, _)| paused.then_some(id)).collect(),
         })
     }

@@ -330,7 +330,7 @@ impl Recording {
     /// Makes all later calls of `frame` report the network and servers as they are in `shown`.
     /// Copies the links, walls (lines that block messages), server positions, pauses and clock rates.
     pub fn show_wiring(&mut self, shown: &crate::hosted::HostedWiring) {
-        self.frame.set_wiring(&shown.wiring, &shown.schedule.link.options());
+        self.frame.set_wiring(&shown.wiring);
         for (server, position, ..) in shown.wiring.servers() {
             self.view_mut().move_server(server, position.x, position.y);
         }

@@ -150,6 +150,26 @@ test('a refusal of prevLogIndex 0 marks the handler of entries', async () => {
   assert.deepEqual([kindOf(failure), (await firstMark(compiled, failure)).mark], ['stall', ['cause', 'handler', 'AppendEntries']]);
 });
 
+test('a stall marks where the refusal arrives, not the reply to a snapshot, and shows a network without faults', async () => {
+  const compiled = await build(
+    [CONSISTENCY_CHECK, '\tif previous > 0 && previous == rf.lastIncludedIndex && len(rf.log) == 1 || previous > rf.lastIncludedIndex && rf.termAt(previous)'],
+    ['reply.Success && last > rf.matchIndex[peer]', 'reply.Success'],
+    ['!reply.Success && reply.ConflictIndex > rf.matchIndex[peer] && reply.ConflictIndex < rf.nextIndex[peer]', 'rf.nextIndex[peer] > 1'],
+    ['rf.nextIndex[peer] = reply.ConflictIndex', 'rf.nextIndex[peer] = 1'],
+  );
+  const failure = firstFinding(compiled, 10, 3);
+  const run = await openRun(compiled, failure.schedule);
+  const lines = page.codeMoments(run, compiled).flatMap((moment) => moment.lines);
+  const [{ line }] = lines.find(({ role }) => role === 'replied').places;
+  assert.match(compiled.sources['raft.go'].split('\n')[line - 1], /Call\("Raft.AppendEntries"/);
+
+  run.seek(run.livedUs);
+  const { link, links } = run.settings(run.state());
+  assert.notEqual(link.delay_us_max, failure.schedule.link.delay_us_max);
+  assert.ok(links.every(({ delay_us_max }) => delay_us_max === link.delay_us_max));
+  run.dispose();
+});
+
 test('the cause of a stall is the refusal that repeats, also after an unrelated departure', ONLY_LONG, async () => {
   const compiled = await build(
     ['rf.nextIndex[peer] = reply.ConflictIndex\n\t\trf.replicate(peer)', ''],

@@ -48,10 +48,11 @@ impl RecordedFrame {
     }
 
     #[cfg(any(test, feature = "hosted"))]
-    pub(crate) fn set_wiring(&mut self, wiring: &raft_sim::hosted::Wiring, defaults: &raft_sim::WorldOptions) {
+    pub(crate) fn set_wiring(&mut self, wiring: &raft_sim::hosted::Wiring) {
         use crate::records::{CLOCK_FAST, CLOCK_SLOW};
         self.frame.walls = wiring.walls().map(super::wall_record).collect();
-        self.links = wiring.links().map(|(_, _, link)| super::link_lane(link, defaults)).collect();
+        let usual = wiring.usual_link().options();
+        self.links = wiring.links().map(|(_, _, link)| super::link_lane(link, &usual)).collect();
         let clock =
             |rate_ppm: u32| u32::from(rate_ppm > 1_000_000) * CLOCK_FAST + u32::from(rate_ppm < 1_000_000) * CLOCK_SLOW;
         self.conditions =

@@ -38,7 +38,7 @@ func (e *ClientEnd) Call(name string, args any, reply any) bool {
 	if data = <-arrived; data == nil {
 		return false
 	}
-	report(reportPlaces, callers, callersOfReply)
+	report(reportPlaces, callers, callersOfReply, m.kind)
 	if err := readMessage(takeLongTexts(data), m.reply, reflect.ValueOf(reply)); err != nil {
 		Exit()
 		log.Fatalf("ClientEnd.Call(): decode reply: %v", err)

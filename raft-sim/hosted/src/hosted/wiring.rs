@@ -5,6 +5,7 @@ use raft_sim_world::internal::{Change, MILLION, Net, Network, NetworkInputs, Que
 use raft_sim_world::{InFlight, Input, Link, Position, Stage, Wall};
 
 use super::cluster::Cluster;
+use super::faults::calm_link;
 use super::messages::Parcel;
 use super::progress::calming_inputs;
 use super::schedule::{Action, LinkSetting};
@@ -12,6 +13,7 @@ use super::schedule::{Action, LinkSetting};
 /// The faults that are in force in a hosted run.
 pub struct Wiring {
     cluster: Cluster,
+    usual_link: LinkSetting,
     network: Network<Parcel>,
     stage: Stage,
     queue: Queue,
@@ -27,6 +29,7 @@ impl Wiring {
             (Network::new(0, cluster.servers, &link.options()), Stage::with_servers(cluster.servers));
         Self {
             cluster,
+            usual_link: link,
             network,
             stage,
             queue: Queue::default(),
@@ -39,6 +42,7 @@ impl Wiring {
         match *action {
             _ if action.check(self.cluster.servers).is_err() => {}
             Action::EndFaults { timeout_us, ref among, .. } => {
+                self.usual_link = calm_link(self.cluster.profile, timeout_us);
                 calming_inputs(self.cluster, timeout_us, among).iter().for_each(|input| self.act(input));
             }
             Action::Input(ref input) => self.act(input),
@@ -65,6 +69,12 @@ impl Wiring {
     pub fn links(&self) -> impl Iterator<Item = (ServerId, ServerId, &Link)> {
         let ids = || (1..=self.cluster.servers).map(ServerId);
         ids().flat_map(move |from| ids().map(move |to| (from, to, self.network.link(index_of(from), index_of(to)))))
+    }
+
+    /// The setting of a link that has no fault of its own. The end of the faults replaces the run's initial one.
+    #[must_use]
+    pub const fn usual_link(&self) -> LinkSetting {
+        self.usual_link
     }
 
     /// The walls.

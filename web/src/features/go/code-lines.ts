@@ -266,9 +266,10 @@ function appendHandler(run: StreamedRun, server: number): Mark[] {
   return [...appending, ...handlers].slice(0, 1);
 }
 
+/** Where the leader gets the refusal. It may send snapshots in between, whose replies refuse no entries. */
 function latestReply(run: StreamedRun, server: number, sender: number): Mark[] {
-  const replies = allMarks(run, server).filter((mark) => mark.role === 'replied' && mark.sender === sender);
-  return replies.slice(0, 1);
+  const isRefusal = (mark: Mark): boolean => mark.role === 'replied' && mark.sender === sender && !mark.toSnapshot;
+  return allMarks(run, server).filter(isRefusal).slice(0, 1);
 }
 
 function lineOf(mark: Mark, code: Code): CodeLine {

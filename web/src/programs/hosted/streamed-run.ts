@@ -98,7 +98,7 @@ export class StreamedRun extends RecordedRun {
     push(engine, wiring.header());
     super(engine, memory);
     const inputs = (): WiredInputs => [this.current.inputs, this.inputCount];
-    this.wired = new WiredFaults(wiring, initial.link, inputs, () => this.changing());
+    this.wired = new WiredFaults(wiring, inputs, () => this.changing());
     this.all = [
       { name: 'run', parent: null, forkedAt: null, inputs: initial.inputs, lines: [], knownUs: -1, shownUs: 0 },
     ];

@@ -295,5 +295,6 @@ export type WiringView = {
   readonly walls: Standing['walls'];
   readonly links_cut: Standing['links_cut'];
   readonly links: readonly ({ readonly from: number; readonly to: number; readonly flap: null } & (LinkSetting))[];
+  readonly usual_link: LinkSetting;
   readonly paused: readonly number[];
 };

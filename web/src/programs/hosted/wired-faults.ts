@@ -1,6 +1,6 @@
 /** The faults of a growing recording that its trace does not show: walls, cuts, link settings, positions and pauses. */
 
-import { type LinkSetting, type Settings, settingsOf } from '../../engine/fault-settings';
+import { type Settings, settingsOf } from '../../engine/fault-settings';
 import type { Recording } from '../../engine/recording/types';
 import type { Standing } from '../../engine/run';
 import type { WorldOptions } from '../../engine/types';
@@ -13,10 +13,9 @@ export class WiredFaults {
   /** The inputs that the wiring has taken, and its state then. */
   private wired: { readonly inputs: WiredInputs[0]; readonly count: number; readonly view: WiringView } | undefined;
 
-  /** `link` is the initial setting of all links. `inputs` returns those of the viewed moment. */
+  /** `inputs` returns those of the viewed moment. */
   constructor(
     readonly wiring: Wiring,
-    private readonly link: LinkSetting,
     private readonly inputs: () => WiredInputs,
     private readonly changing: () => Recording,
     private readonly wire = (input: Action): void => wiring.apply(input),
@@ -49,7 +48,8 @@ export class WiredFaults {
   }
 
   settings(state: Standing): Settings {
-    const options = { ...this.link, disk_us_min: 0, disk_us_max: 0 } as WorldOptions;
-    return { ...settingsOf(state, options, this.view().links), networkOnly: true };
+    const { links, usual_link } = this.view();
+    const options = { ...usual_link, disk_us_min: 0, disk_us_max: 0 } as WorldOptions;
+    return { ...settingsOf(state, options, links), networkOnly: true };
   }
 }

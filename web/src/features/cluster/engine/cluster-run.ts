@@ -75,7 +75,7 @@ export class ClusterRun extends RecordedRun {
     const wiring = new glue.HostedWiring(cluster, { seed: 0, link: status.link, inputs: [], time_us: 0 });
     super(window.shown.recording, memory);
     const [inputs, changing] = [this.wiredInputs.bind(this), this.changing.bind(this)];
-    this.wired = new WiredFaults(wiring, status.link, inputs, changing, (input) => wire(wiring, input));
+    this.wired = new WiredFaults(wiring, inputs, changing, (input) => wire(wiring, input));
     [this.backlog, this.window, this.firstUs] = [backlog, window, window.shown.firstUs];
     this.slowdown = first.start?.slowdown ?? status.slowdown;
     this.outbox = new Outbox(host.send, (error) => {

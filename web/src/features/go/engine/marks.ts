@@ -5,7 +5,7 @@
  */
 
 import { namesOf } from './layout';
-import { type Build, CALLERS, type GoReport, REPORT, type Site, textOf } from './protocol';
+import { type Build, CALLERS, type GoReport, MESSAGE_KINDS, REPORT, type Site, textOf } from './protocol';
 import type { Wait } from './waits';
 
 export type Field = 'term' | 'vote' | 'log' | 'commit' | 'snapshot' | 'applied';
@@ -16,7 +16,12 @@ export type Mark =
       readonly role: Field | 'cleared' | 'assigned' | 'saved' | 'erased' | 'sent' | 'stopped';
       readonly places: readonly string[];
     }
-  | { readonly role: 'replied'; readonly places: readonly string[]; readonly sender?: number }
+  | {
+      readonly role: 'replied';
+      readonly places: readonly string[];
+      readonly sender?: number;
+      readonly toSnapshot: boolean;
+    }
   /** These belong to no step: a line that a stall needs, and those that wait or leave under a lock. */
   | { readonly role: 'unreached' | 'underLock' | 'keptLock'; readonly places: readonly string[] }
   | ({ readonly role: 'waiting' } & Wait)
@@ -109,16 +114,17 @@ export function marksOf(
   const places = chainTo(({ fields }) => ROLE_NAME.test(fields.at(-1) ?? ''), sites);
   if (places.length > 0) marks.push({ role: 'assigned', places });
   for (const report of reports.filter(({ kind }) => kind === REPORT.places)) {
-    const [[what], text] = [report.numbers, textOf(report)];
-    if (what === CALLERS.exit) continue;
-    const role = what === CALLERS.save ? 'saved' : what === CALLERS.request ? 'sent' : 'replied';
-    marks.push(
-      what === CALLERS.handler
-        ? { role: 'handler', name: handlerAmong(text, sites) }
-        : { role, places: text.split('\n').filter(Boolean) },
-    );
-    if (what === CALLERS.handler && unstored)
-      marks.push({ role: 'unstored', name: handlerAmong(text, sites), index: unstored });
+    const [[what, kind = 0], text] = [report.numbers, textOf(report)];
+    const callers = text.split('\n').filter(Boolean);
+    if (what === CALLERS.save) marks.push({ role: 'saved', places: callers });
+    else if (what === CALLERS.request) marks.push({ role: 'sent', places: callers });
+    else if (what === CALLERS.reply)
+      marks.push({ role: 'replied', places: callers, toSnapshot: MESSAGE_KINDS[kind] === 'InstallSnapshot' });
+    else if (what === CALLERS.handler) {
+      const name = handlerAmong(text, sites);
+      marks.push({ role: 'handler', name });
+      if (unstored) marks.push({ role: 'unstored', name, index: unstored });
+    }
   }
   // The last save holds what is on the disk.
   return marks.filter((mark, i) => marks.findLastIndex(({ role }) => role === mark.role) === i);
