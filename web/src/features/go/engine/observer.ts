@@ -79,15 +79,15 @@ export class Observation {
     this.shared = context.shared;
     const before = (this.before = { ...server });
     const now = context.build.layout ? this.read() : this.readFromOutside();
-    const startsWithElection = now !== undefined && this.startsWithElection(now);
-    if (now) this.update(now, context.compacted);
+    const campaignsInMake = now !== undefined && this.campaignsInMake(now);
+    if (now) this.update(now, campaignsInMake);
     else this.updateRole(server.log);
     // A crash may come between a message and a later save.
     const lastSave = this.last(REPORT.save);
     if (lastSave) {
       this.takeSendsAndSaves(reports.indexOf(lastSave));
       // A save within Make reports no state.
-      if (startsWithElection && lastSave.numbers[1] === undefined) this.saveElectionOfStart();
+      if (campaignsInMake && lastSave.numbers[1] === undefined) this.saveElectionOfStart();
       else this.save(lastSave, true);
     }
     if (now && this.mayBeCommitting(now.commit)) this.doubt ??= { kind: 'committing', index: now.commit };
@@ -186,11 +186,13 @@ export class Observation {
     return { term, vote: 0, commit: 0, base: 0, tail: [] };
   }
 
-  private update(now: Reading, compacted: boolean): void {
+  private update(now: Reading, campaignsInMake: boolean): void {
     const { server, shared } = this;
     const log = [...shared.committed.slice(0, now.base), ...now.tail];
-    if (server.phase !== 'up') this.start(this.startingState(now), log);
-    const changedByCompaction = compacted && !this.finishesCall() && differ(server.log, log);
+    // A server that campaigns within its start has started in the term before, with the saved vote.
+    if (campaignsInMake) this.start({ ...now, term: now.term - 1, vote: server.savedVote }, log);
+    else if (server.phase !== 'up') this.start(now, log);
+    const changedByCompaction = this.context.compacted && !this.finishesCall() && differ(server.log, log);
     // To install a late snapshot over a newer one is a common bug, and no sign of misreading.
     const wentBack = now.base < server.base && !(now.base > 0 && this.answersSnapshot());
     if (now.base > shared.committed.length || wentBack || changedByCompaction)
@@ -261,23 +263,19 @@ export class Observation {
     this.endPart();
   }
 
-  private startsWithElection({ term, vote }: Reading): boolean {
+  private campaignsInMake({ term, vote }: Reading): boolean {
     const { id, phase, savedTerm } = this.server;
     const followsStart = phase === 'new' ? term > 0 : phase === 'down' && term === savedTerm + 1;
     return followsStart && vote === id && this.reports.some(asksForVote);
   }
 
-  /** A server that campaigns within its start has started in the term before, with the saved vote. */
-  private startingState(now: Reading): Reading {
-    return this.startsWithElection(now) ? { ...now, term: now.term - 1, vote: this.server.savedVote } : now;
-  }
-
   /** The save may have preceded the election. A second process shows the disk's term, and may campaign at once too. */
   private saveElectionOfStart(): void {
     const { server, context } = this;
+    if (!context.build.abilities.saves) return;
     const reports = context.readDisk();
     const termAfterStart = server.term + (reports.some(asksForVote) ? 1 : 0);
-    if (context.build.abilities.saves && readingOf(reports, [])?.term === termAfterStart)
+    if (readingOf(reports, [])?.term === termAfterStart)
       this.noteSaved(server.term, server.vote, server.savedLog.length);
   }
 
