@@ -71,6 +71,15 @@ test('a label has the votes of a candidate, by majority in joint consensus, and 
   ]);
 });
 
+test('a label of a recorded server names what is known, and calls the rest unknown', () => {
+  const leader = { ...sceneOf({ servers: [{ role: 2, votersLo: 1 }] }).servers.at(0), unknown: true, commitUnknown: true };
+  assert.deepEqual([leader, { ...leader, roleUnknown: true }, { ...leader, roleUnknown: true, up: false }].map(serverLabel), [
+    'S1, leader, term unknown, commit index unknown',
+    'S1, unknown',
+    'S1, crashed, term unknown, commit index unknown',
+  ]);
+});
+
 test('roles and kinds of messages are as the door numbers them', () => {
   const messages = [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10].map((kind) => ({ from: 1, to: 2, kind, wholeWay: 1 }));
   const scene = sceneOf({ servers: [0, 1, 2, 3].map((role) => ({ role })), messages });

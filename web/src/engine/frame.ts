@@ -2,6 +2,7 @@ import { FOLLOWER, HEADER, LAYOUT_VERSION, LINK, MESSAGE, SERVER, WALL } from '.
 
 const TWO_TO_32 = 0x1_0000_0000;
 /** The UNKNOWN bits that the first script needs. */
+export const ROLE_UNKNOWN = 1;
 export const TERM_UNKNOWN = 2;
 export const VOTE_UNKNOWN = 4;
 export const COMMIT_UNKNOWN = 16;

@@ -1,5 +1,5 @@
 import type { StepPicture } from '../engine-data';
-import { COMMIT_UNKNOWN, END_UNKNOWN, type Frame, TERM_UNKNOWN, VOTE_UNKNOWN } from '../engine/frame';
+import { COMMIT_UNKNOWN, END_UNKNOWN, type Frame, ROLE_UNKNOWN, TERM_UNKNOWN, VOTE_UNKNOWN } from '../engine/frame';
 import { HELD, LAST_INDEX_SHIFT, LETS, LINK, MEMBER, MEMBERS_BIT, MESSAGE, NO_OP_BIT, NO_TIMER, PAUSED, SERVER, WALL } from '../engine/frame-layout';
 import type { Role } from '../engine/types';
 import { type Layout, toPixelX, toPixelY } from './geometry';
@@ -47,6 +47,7 @@ export class ServerItem {
   paused = false;
   /** True if a recording does not know its term. It may not know its role either. */
   declare unknown?: boolean;
+  declare roleUnknown?: boolean;
   /** Bits of AILS. */
   ails = 0;
   role: Role = 'follower';
@@ -274,6 +275,7 @@ export class Scene {
     item.up = lane(SERVER.up) !== 0;
     item.paused = lane(SERVER.up) === PAUSED;
     item.unknown = (frame.unknown(which) & TERM_UNKNOWN) !== 0;
+    item.roleUnknown = (frame.unknown(which) & ROLE_UNKNOWN) !== 0;
     item.commitUnknown = (frame.unknown(which) & COMMIT_UNKNOWN) !== 0;
     item.endUnknown = (frame.unknown(which) & END_UNKNOWN) !== 0;
     item.role = ROLES[lane(SERVER.role)] ?? 'follower';

@@ -13,7 +13,7 @@ import type {
   Risk,
   Source,
 } from '../../engine-data';
-import { END_UNKNOWN, TERM_UNKNOWN } from '../frame';
+import { END_UNKNOWN, ROLE_UNKNOWN, TERM_UNKNOWN } from '../frame';
 import type { RunEngine } from '../run';
 import type { Harm, Moment, Playground, Violation } from '../types';
 
@@ -40,7 +40,7 @@ export const FORMATS = [
  * `inferred` means that its role comes from other servers' lines.
  */
 export const UNKNOWN = {
-  role: 1,
+  role: ROLE_UNKNOWN,
   term: TERM_UNKNOWN,
   vote: 4,
   log: 8,

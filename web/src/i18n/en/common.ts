@@ -9,6 +9,7 @@ export const WORDS = spoken('page', {
   term: 'term',
   crashed: 'crashed',
   stopped: 'stopped',
+  unknown: 'unknown',
   paused: 'paused',
   /** Between members of a list, parts of a sentence, clauses, and a name and what is said of it. */
   sign: { list: ', ', comma: ', ', semicolon: '; ', colon: ': ', gap: ' ' },
@@ -27,7 +28,7 @@ export const WORDS = spoken('page', {
     [voters ? `Voters: ${voters}.` : '', leaving ? `Leaving: ${leaving}.` : '', learners ? `Learners: ${learners}.` : ''].filter(Boolean).join(' '),
   /** What a server is at this moment, for those who do not see the stage. */
   server: {
-    label: (id: number, state: string, paused: string, membership: string, term: number, commit: number | string) =>
+    label: (id: number, state: string, paused: string, membership: string, term: number | string, commit: number | string) =>
       `S${id}, ${[state, paused, membership].filter(Boolean).join(', ')}, term ${term}, commit index ${commit}`,
     unset: (key: string) => `no ${key}`,
     /** After a log that is much shorter than the longest. */

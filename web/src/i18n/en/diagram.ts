@@ -16,7 +16,7 @@ export const DIAGRAM = spoken('diagram', {
     fit: ['Show all', 'All'],
     now: ['Show the present', 'Now'],
   },
-  legend: { append: 'AppendEntries', reply: 'reply', vote: 'RequestVote', lost: 'lost', blocked: 'blocked', commit: 'commit' },
+  legend: { append: 'entries or heartbeat', reply: 'reply', vote: 'RequestVote', lost: 'lost', blocked: 'blocked', commit: 'commit' },
   shown: (from: number, to: number, time = timeText) => `From ${time(from)} to ${time(to)}.`,
   nothing: 'Nothing has happened yet. Press Play, or step to the first event.',
   routine: 'The latest events are routine ones, such as heartbeats.',

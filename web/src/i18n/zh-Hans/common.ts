@@ -12,6 +12,7 @@ export const page: Catalogue['page'] = {
   term: '任期',
   crashed: '已崩溃',
   stopped: '已停止',
+  unknown: '未知',
   paused: '已暂停',
   sign: { list: '、', comma: '，', semicolon: '；', colon: '：', gap: '' },
   list: listed,

@@ -17,7 +17,7 @@ export const diagram: Catalogue['diagram'] = {
     fit: ['显示全部', '全部'],
     now: ['显示现在', '现在'],
   },
-  legend: { append: '追加条目', reply: '回复', vote: '请求投票', lost: '丢失', blocked: '被阻断', commit: '提交' },
+  legend: { append: '条目或心跳', reply: '回复', vote: '请求投票', lost: '丢失', blocked: '被阻断', commit: '提交' },
   shown: (from, to, time = timeText) => `从 ${time(from)} 到 ${time(to)}。`,
   nothing: '还没有发生任何事。按“播放”，或单步到第一个事件。',
   routine: '最近只有心跳之类的常规事件。',
