@@ -86,6 +86,16 @@ test('errors are quoted as text above the table, and properties wait for a reque
   await expect(host.locator('[data-property="election_safety"]')).toBeVisible();
 });
 
+test('if the last leader is not identified, the line that names it is in sight', async ({ playground }) => {
+  const timeout = line('10T02:00:58.000', 'heartbeat timeout reached, starting election: last-leader=10.0.0.2:8300');
+  const lost = line('10T02:01:00.000', 'entering follower state: follower="Node at 10.0.0.1:8300 [Follower]" leader=');
+  const warning = '2025-06-10T02:01:01.000Z [WARN]  agent.server.serf.lan: serf: Name conflict\n';
+  const gossip = '2025-06-10T02:01:02.000Z [INFO]  agent.server: New leader elected: payload=db-7\n';
+  await drop(playground, { 'a.log': [timeout, lost, warning, gossip].join('') });
+  await expect(playground.host.locator('.recording-bar h2')).toContainText('No leader is known', { timeout: 60_000 });
+  await expect(playground.host.locator('.unused-lines summary')).toContainText('payload=db-7');
+});
+
 test('a saved report and a file with CR alone are named beside the logs', async ({ playground }) => {
   await drop(playground, {
     'a.log': '\0'.repeat(70_000) + election('10T02:00', 1, 4),

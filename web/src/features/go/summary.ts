@@ -66,7 +66,7 @@ function noFailure(compiled: Compiled, isSearching: boolean): TemplateResult {
   const { passed, stillFails, settings, trial } = compiled;
   const words = OWN.verdict;
   const show = (headline: string, text: string, look = ''): TemplateResult =>
-    html`<div class="recording-verdict" role="status"><h2 class=${look}>${headline}</h2><p class="quiet">${text}</p></div>`;
+    html`<div class="recording-verdict" role="status"><h2 class=${look}>${headline}</h2><p class="quiet ${passed ? '' : 'own-next-step'}">${text}</p></div>`;
   if (!passed) {
     if (compiled.hasFinding) return show(words.found, words.stillFailsAdvice, 'bad');
     if (stillFails === undefined) return show(words.untested, isSearching ? '' : words.untestedAdvice);

@@ -26,7 +26,8 @@ export function rowAt(rows: readonly Row[], event: number): number {
   return low - 1;
 }
 
-const outageUs = (row: Row): number => row.length?.us ?? 0;
+/** Lines that are one step of the clock apart prove no length, but the strip still shows the stretch between them. */
+const outageUs = (row: Row): number => row.length?.us ?? row.bounds.at_least?.us ?? 0;
 
 /** When the leader before a row has ended. Its own step-down can precede the outage that another server sees. */
 function endOfLeadershipUs({ outage, cause_line, place }: Row): number {

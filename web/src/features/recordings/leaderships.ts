@@ -127,7 +127,7 @@ export class LeadershipsView {
     const words = LOG_TABLE.leaderships;
     const first = this.page * ROWS_A_PAGE;
     const shown = this.rows.slice(first, first + ROWS_A_PAGE);
-    return html`<div class="leaderships-table" ${ref(this.keepScroller)}>
+    return html`<div class="leaderships-table scroll-signs" ${ref(this.keepScroller)}>
         <table aria-label=${words.head}>
           <thead><tr>
             <th>${this.leaderships.has_times ? words.time : words.line} <span class="quiet">${this.run.clock?.context}</span></th>

@@ -41,14 +41,21 @@ export class UnusedLinesView {
   ) {
     this.info = run.info();
     const hasRoom = !ui.isCompact && run.violations().length === 0;
-    const first = LISTS.find((list) => this.count(list) > 0);
-    this.open = hasRoom && (first === 'warnings' || table.rows.length <= FEW_ROWS) ? first : undefined;
+    this.open = hasRoom ? this.mostUseful() : undefined;
   }
 
   render(...wanted: List[]): TemplateResult | typeof nothing {
     const lists = wanted.filter((list) => this.count(list) > 0);
     if (lists.length === 0) return nothing;
     return html`<div class="unused-lines">${lists.map((list) => [this.fold(list), this.content(list)])}</div>`;
+  }
+
+  private mostUseful(): List | undefined {
+    const { ending, rows } = this.table;
+    // Such a line can name the missing leader, by a name that no other line links to a server.
+    if (ending === 'unknown' && this.count('about_leaders') > 0) return 'about_leaders';
+    const first = LISTS.find((list) => this.count(list) > 0);
+    return first === 'warnings' || rows.length <= FEW_ROWS ? first : undefined;
   }
 
   private content(list: List): TemplateResult | typeof nothing {

@@ -33,6 +33,7 @@ import { Projection } from './projection';
 import { stagePicker, Task } from './stages';
 import { BUILD_PREFIX, type WorkshopLink, writeWorkshopLink } from './storage/link';
 import { languageOfFile } from './storage/file';
+import scrollStyle from '../../styles/scroll-signs.css';
 import columnStyle from './styles/workshop-column.css';
 import referenceStyle from './styles/workshop-reference.css';
 import style from './styles/workshop.css';
@@ -91,7 +92,7 @@ export class Screen implements ShownRecording {
       refusedLink: () => ui.tell(WORKSHOP.link.badTest),
     };
     this.trial = new Trial(ui, work.code, listener, this.closing.signal);
-    for (const sheet of [columnStyle, referenceStyle, style]) adopt(root, sheet);
+    for (const sheet of [scrollStyle, columnStyle, referenceStyle, style]) adopt(root, sheet);
     this.listen(this.closing.signal);
   }
 

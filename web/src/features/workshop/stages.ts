@@ -61,7 +61,7 @@ export class Task {
         <button type="button" class="link" data-part="fold-task" aria-expanded=${!isFolded} @click=${this.fold}>${isFolded ? WORKSHOP.unfold : WORKSHOP.fold}</button>
         ${isFolded ? nothing : this.pager(write.length)}
       </div>
-      <section class="workshop-task" tabindex="0" aria-label=${WORKSHOP.task} ?data-long=${write.length > SHORT_TASK_STEPS_MAX} ?hidden=${isFolded}>
+      <section class="workshop-task scroll-signs" tabindex="0" aria-label=${WORKSHOP.task} ?data-long=${write.length > SHORT_TASK_STEPS_MAX} ?hidden=${isFolded}>
         <p class="quiet">${richText(why, code.language)}</p>
         <ol>${write.map(item)}</ol>
       </section>`;

@@ -15,6 +15,10 @@ const TURN = Math.PI * 2;
 const NAME_CHARACTERS_MAX = 20;
 /** With more such messages, their labels would cover each other. */
 const FATE_LABELS_MAX = 3;
+/** In pixels. */
+const FATE_LABEL = { below: 22, halfWidth: 48 };
+/** The hint takes this many pixels at the bottom of the stage. */
+const HINT_HEIGHT = 20;
 
 /** Keeps the ends of long names, or their starts if more of those differ, as with `db-1.example.internal:8201`. */
 export function shortNames(names: readonly string[]): string[] {
@@ -41,8 +45,10 @@ export function recordingPainter(run: RecordedRun): typeof paint {
     const messages = { items: known, count: known.length, at: (at: number) => known[at] };
     paint(ctx, Object.create(scene, { messages: { value: messages } }) as Scene, layout, colours, marks);
     for (const message of inferred) paintInferred(ctx, scene, message, layout, colours);
-    for (const message of unknown)
-      paintUnknownMessage(ctx, message, unknown.length <= FATE_LABELS_MAX, layout, colours);
+    for (const message of unknown) {
+      const hasRoom = unknown.length <= FATE_LABELS_MAX && !isNearServer(message, scene, layout);
+      paintUnknownMessage(ctx, message, hasRoom, layout, colours);
+    }
     for (let at = 0; at < scene.servers.count; at += 1) {
       const bits = run.look().unknown(at);
       const server = scene.servers.at(at);
@@ -59,6 +65,13 @@ export function recordingPainter(run: RecordedRun): typeof paint {
       paintNotes(ctx, server, notes, layout, colours);
     }
   };
+}
+
+/** Whether the label below a message would cover a server or its signs. */
+function isNearServer({ x, y }: MessageItem, { servers }: Scene, { radius }: Layout): boolean {
+  const reach = radius * 1.55 + FATE_LABEL.halfWidth;
+  const covers = (server: ServerItem): boolean => Math.hypot(server.x - x, server.y - y - FATE_LABEL.below) < reach;
+  return servers.items.slice(0, servers.count).some(covers);
 }
 
 /** A dashed arrow from rim to rim, clear of a candidate's votes. */
@@ -101,13 +114,15 @@ function paintUnknownMessage(
   layout: Layout,
   colours: Colours,
 ): void {
+  // It fades where it stands, which can be on a server's label.
+  if (gone > 0 && paintedPlates.get(ctx)?.some((box) => inBox(box, x, y, layout.textMin))) return;
   ctx.globalAlpha = 1 - gone;
   paintDisc(ctx, x, y, layout.textMin - 2, colours);
   ctx.font = `700 ${layout.textMin}px ${FONT}`;
   ctx.fillStyle = colours.soft;
   ctx.fillText('?', x, y + 0.5);
   if (state === FATE_UNKNOWN && labelled && layout.roomy)
-    paintPlate(ctx, RECORDING.stage.fateUnknown, x, y + 22, layout, colours);
+    paintPlate(ctx, RECORDING.stage.fateUnknown, x, y + FATE_LABEL.below, layout, colours);
   ctx.globalAlpha = 1;
 }
 
@@ -175,7 +190,9 @@ function paintNotes(
     paintPlate(ctx, text, Math.max(half, Math.min(layout.width - half, left)), middle, layout, colours);
   };
   if (above) plate(above, y - radius * 1.55 - termSize * (membership === 'voter' ? 0.85 : 2.3));
-  if (below) plate(below, y + radius * 1.55 + termSize);
+  // Near the hint, the lower note moves up to the server's rim.
+  const lowest = Math.max(y + radius, layout.height - HINT_HEIGHT - termSize * 1.5) + termSize * 0.75;
+  if (below) plate(below, Math.min(lowest, y + radius * 1.55 + termSize));
 }
 
 function paintUnknownServer(

@@ -17,6 +17,7 @@ import { paint } from '../../stage/paint';
 import { keep } from '../../storage/recent-runs';
 import recordsStyle from '../../styles/event-records.css';
 import checksStyle from '../../styles/checks.css';
+import scrollStyle from '../../styles/scroll-signs.css';
 import style from '../../styles/recording.css';
 import { adopt } from '../../ui/adopt-styles';
 import { button } from '../parts/button';
@@ -62,7 +63,7 @@ export function makeRoom(ui: UiController): void {
   // Closing the page later must not lose the simulation.
   ui.emit('pageHidden');
   ui.recording?.dispose();
-  for (const sheet of [recordsStyle, checksStyle, style]) adopt(ui.renderRoot, sheet);
+  for (const sheet of [recordsStyle, checksStyle, scrollStyle, style]) adopt(ui.renderRoot, sheet);
 }
 
 export function showRecording(ui: UiController, run: RecordedRun, options: ShowOptions): Verdicts {

@@ -23,6 +23,7 @@ test('a line shows its message without time, colours and JSON', () => {
     [JSON.stringify({ log: `${json}\n`, stream: 'stderr' }), 'slow fdatasync took=2s'],
     ['{"@level":"info","@message":"entering leader state","leader":{}}', 'entering leader state'],
     ['2025-03-04 11:20:07.101200 I | raft: 5c1d \u001b[01;31m\u001b[Kbecame follower', 'raft: 5c1d became follower'],
+    ['raft: became \u001b[1mleader\u001b(B\u001b[m at term 2', 'raft: became leader at term 2'],
     ['Jun 10 02:14:00 host consul[7]: 2025-06-10T02:14:00.100Z [INFO]  raft: election won', 'raft: election won'],
     [
       '2025-06-10T02:14:00.100Z [ERROR] raft: failed: since="02:13:00 UTC"',
@@ -132,6 +133,10 @@ test('the strip of thousands of leaderships has few marks, and keeps the longest
   };
   const [deposed] = stretchesOf([row(1, SECOND_US), next], place(3).at_us).led;
   assert.deepEqual([deposed?.to, deposed?.doubtFrom], Array(2).fill(stepDown.at_us / place(3).at_us));
+
+  // With whole seconds, lines one second apart prove no length.
+  const [brief] = stretchesOf([{ ...row(1, SECOND_US), length: null }], place(1).at_us).leaderless;
+  assert.deepEqual([brief?.from, brief?.to], [1 - SECOND_US / place(1).at_us, 1]);
 });
 
 test('long names keep the part in which they differ', () => {
