@@ -45,6 +45,16 @@ fn refusal(files: &[&str]) -> (LoadErrorKind, u32) {
     (error.kind, error.source.unwrap_or_default().line)
 }
 
+/// The page's tests read the same lines.
+#[test]
+fn the_colour_codes_of_a_terminal_are_no_part_of_a_line() {
+    let pairs: Vec<[String; 2]> = serde_json::from_str(include_str!("../fixtures/coloured-lines.json")).unwrap();
+    for [coloured, plain] in pairs {
+        let trace = load(&[format!("10:00:00.1 [1] {coloured}\n10:00:00.2 [2] ready\n")]);
+        assert_eq!(trace.text(0), Some(&*format!("10:00:00.1 [1] {plain}")));
+    }
+}
+
 const RAFT_RS: &str = "\
 Apr 20 10:00:00.100 INFO became follower at term 1, term: 1, raft_id: 12
 Apr 20 10:00:00.101 INFO newRaft, peers: (3 12), last term: 0, last index: 0, applied: 0, commit: 0, term: 1, raft_id: 12

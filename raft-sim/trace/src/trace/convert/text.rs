@@ -39,8 +39,10 @@ pub(crate) fn plain(line: &[u8]) -> Cow<'_, str> {
     let mut parts = text.split('\x1b');
     let first = parts.next().unwrap_or_default().to_owned();
     let is_final = |byte: char| ('@'..='~').contains(&byte);
-    let after_sequence = |part| str::strip_prefix(part, '[').and_then(|rest| rest.split_once(is_final));
-    Cow::Owned(parts.fold(first, |all, part| all + after_sequence(part).map_or(part, |(_, rest)| rest)))
+    let after_sequence = |part| Some(str::strip_prefix(part, '[')?.split_once(is_final)?.1);
+    // `tput sgr0` also selects the character set ASCII.
+    let after_reset = |part| str::strip_prefix(part, "(B");
+    Cow::Owned(parts.fold(first, |all, part| all + after_sequence(part).or_else(|| after_reset(part)).unwrap_or(part)))
 }
 
 /// The word after `key`, as in `key=1`, `key: 1`, `"key":"1"` and `key 1`.

@@ -1,9 +1,10 @@
 /** Ordinary logs in the page: their messages, clock times, sentences, lanes and strip. */
 
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import type { Clock, LeadershipRow, Outage, Place } from '../../../engine-data';
-import { messageIn } from '../../../engine/recording/log-message';
+import { messageIn, withoutColours } from '../../../engine/recording/log-message';
 import { durationText, LogClock } from '../../../i18n/log-clock';
 import { recordedSentence } from '../../../i18n/recorded-event-text';
 import { planFor, ticks } from '../../../views/diagram/layout';
@@ -23,7 +24,6 @@ test('a line shows its message without time, colours and JSON', () => {
     [JSON.stringify({ log: `${json}\n`, stream: 'stderr' }), 'slow fdatasync took=2s'],
     ['{"@level":"info","@message":"entering leader state","leader":{}}', 'entering leader state'],
     ['2025-03-04 11:20:07.101200 I | raft: 5c1d \u001b[01;31m\u001b[Kbecame follower', 'raft: 5c1d became follower'],
-    ['raft: became \u001b[1mleader\u001b(B\u001b[m at term 2', 'raft: became leader at term 2'],
     ['Jun 10 02:14:00 host consul[7]: 2025-06-10T02:14:00.100Z [INFO]  raft: election won', 'raft: election won'],
     [
       '2025-06-10T02:14:00.100Z [ERROR] raft: failed: since="02:13:00 UTC"',
@@ -32,6 +32,11 @@ test('a line shows its message without time, colours and JSON', () => {
     ['panic: tocommit(5) is out of range {lastIndex', 'panic: tocommit(5) is out of range {lastIndex'],
   ] as const)
     assert.equal(messageIn(line), message);
+});
+
+test('the page removes the same colour codes as the reader of logs', () => {
+  const pairs = JSON.parse(readFileSync('../raft-sim/tests/fixtures/coloured-lines.json', 'utf8')) as string[][];
+  for (const [coloured = '', plain] of pairs) assert.equal(withoutColours(coloured), plain);
 });
 
 test('times are those of the log’s own zone, with a date only if it has several', () => {
