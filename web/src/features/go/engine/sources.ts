@@ -4,7 +4,7 @@ import type { Course } from '../../../../go/courses/course';
 import { COURSES } from '../../../../go/courses/known';
 import { declarationsOf, importsOf, masked, packageOf, variablesFilledBy, withoutComments } from './go-text';
 import { reportingSaves } from './instrument';
-import { standInFor } from './stand-in';
+import { isLoggerRepository, standInFor } from './stand-in';
 
 /** Texts by path. */
 export type Sources = Readonly<Record<string, string>>;
@@ -194,7 +194,7 @@ export function planBuild(sources: Sources, available: Available, undefinedNames
   const resolve = (name: string, alias: string, origin: Import): string => {
     if ((available.has(name) && !/^6\.5840\/(?!courses\/)/.test(name)) || name === 'unsafe') return name;
     const [replaced] = replacements.find(([, pattern]) => pattern.test(name)) ?? [];
-    const folder = findFolder(name);
+    const folder = isLoggerRepository(name) ? undefined : findFolder(name);
     const isEdited = folder !== undefined && course.editable?.includes(nameOf(name));
     if (replaced && !isEdited) return `6.5840/${replaced}`;
     if (nameOf(name) === 'tester1') {

@@ -56,6 +56,10 @@ test('a published logger, or a package of which only types are used, gets one st
   assert.deepEqual(replaced('github.com/x/clock', 'var c *clock.Vector'), ['github.com/x/clock']);
   assert.throws(() => replaced('github.com/x/clock', 'var c = clock.Zero'), /"package"/);
   assert.throws(() => replaced('6.5840/log', 'var l = log.New()'), /"package"/, 'it may be the Raft’s own log');
+
+  const besideOwnLog = (path: string): number =>
+    plan({ 'raft/raft.go': `${raft(`"${path}"`)}var _ = log.L()`, 'log/log.go': 'package log\n' }).standIns.length;
+  assert.deepEqual(['github.com/pingcap/log', 'github.com/me/project/log'].map(besideOwnLog), [1, 0]);
 });
 
 test('a missing package, a missing Make and two Rafts are named', () => {
