@@ -101,6 +101,19 @@ test('an election lasts until somebody is elected, a higher term is asked for, o
   );
 });
 
+test('an election ends with its own winner, although an older term had one in between', () => {
+  const model = modelOf(
+    decides(100, 1, 'became_candidate', { term: 3 }),
+    decides(200, 2, 'became_candidate', { term: 2 }),
+    decides(300, 2, 'became_leader', { term: 2 }),
+    decides(400, 1, 'became_leader', { term: 3 }),
+  );
+  assert.deepEqual(
+    model.elections.map(({ term, fromUs, toUs, leader }) => [term, fromUs, toUs, leader]),
+    [[3, 100, 400, 1], [2, 200, 300, 2]],
+  );
+});
+
 test('commits have their index and whether the leader counted them', () => {
   const model = modelOf(
     decides(5, 1, 'committed', { from: 0, to: 3, reason: { because: 'quorum_holds' } }),

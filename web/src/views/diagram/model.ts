@@ -101,6 +101,8 @@ export class Model extends EventModel {
   private readonly open = new Map<number, MessageLine>();
   private readonly cuts = new Set<string>();
   private readonly asking = new Set<number>();
+  /** By term. An older term can begin or be won during the election of a newer one. */
+  private readonly undecided = new Map<number, Election>();
   /** What a message takes on its way, on the average. */
   private usualUs = 0;
   /** The records of an ordinary log give its lanes. Its term 0 is unknown. */
@@ -128,8 +130,7 @@ export class Model extends EventModel {
     this.open.clear();
     this.asking.clear();
     for (const spans of this.lanes) spans?.push({ fromUs: nextUs, role: null, term: 0, up: true, paused: false });
-    const election = this.elections[this.elections.length - 1];
-    if (election && election.toUs < 0) election.toUs = this.endUs;
+    this.endElections(this.endUs, Infinity);
   }
 
   protected take(record: EventRecord): void {
@@ -290,6 +291,7 @@ export class Model extends EventModel {
         const election = this.election(term, us);
         election.toUs = us;
         election.leader = server;
+        this.undecided.delete(term);
         break;
       }
       case 'became_follower':
@@ -350,17 +352,25 @@ export class Model extends EventModel {
   }
 
   private election(term: number, us: number): Election {
-    const last = this.elections[this.elections.length - 1];
-    if (last && last.toUs < 0 && last.term === term) return last;
-    if (last && last.toUs < 0 && last.term < term) last.toUs = us;
+    this.endElections(us, term);
+    const known = this.undecided.get(term);
+    if (known) return known;
     const election: Election = { term, fromUs: us, toUs: -1, leader: 0 };
     this.elections.push(election);
+    this.undecided.set(term, election);
     return election;
   }
 
+  private endElections(us: number, belowTerm: number): void {
+    for (const [term, election] of this.undecided) {
+      if (term >= belowTerm) continue;
+      election.toUs = us;
+      this.undecided.delete(term);
+    }
+  }
+
   private endElectionWithoutCandidates(us: number): void {
-    const last = this.elections[this.elections.length - 1];
-    if (last && last.toUs < 0 && this.asking.size === 0) last.toUs = us;
+    if (this.asking.size === 0) this.endElections(us, Infinity);
   }
 
   /** The present stretch of a server; before anything is known of it, one that says so. */
