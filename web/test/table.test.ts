@@ -324,6 +324,17 @@ test('cells are marked for the variables, the selected entry and a violation', (
   assert.equal(marked('broken'), 'S4:2');
 });
 
+test('the entry before that of a violation is in view', () => {
+  const run = led();
+  write(run, 1, ...Array.from({ length: 12 }, (_, at) => `x=${at}`));
+  const shown = (indexes: number[]): number[] =>
+    linesOf(tableOf(run, { ...ROOMS.phone, evidence: { servers: [1], indexes } }))
+      .find(({ kind }) => kind === 'log')
+      ?.cells.map(({ index }) => index) ?? [];
+  const [first = 0] = shown([]);
+  assert.deepEqual(shown([first]).slice(0, 2), [first - 1, first]);
+});
+
 test('rows and cells say in words what their signs show', () => {
   const run = splitBrain();
   const spoken = (name: string, index = 0): string => {

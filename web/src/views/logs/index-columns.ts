@@ -49,7 +49,10 @@ class Chooser {
     if (isShown(logs.first)) return latest;
     const pointed = options.pointed?.flatMap(({ point }) => ('index' in point ? point.index : []))[0];
     const kept = pointed ?? options.evidence?.indexes[0] ?? logs.firstDifference();
-    if (kept === undefined || !this.exists(kept) || isShown(kept)) return latest;
+    if (kept === undefined || !this.exists(kept)) return latest;
+    // A violation can be about an entry and the one before it.
+    const needsPrevious = kept === options.evidence?.indexes[0] && this.exists(kept - 1);
+    if (isShown(kept) && (!needsPrevious || isShown(kept - 1))) return latest;
     // A text that points at an entry is about that part of the log. Otherwise, the news is at the end.
     const before = pointed === undefined ? LEAST.indexes - 2 : 1;
     const order = [kept, ...newestFirst.slice(0, before), kept - 1, kept + 1, ...newestFirst];
