@@ -73,9 +73,17 @@ test('a Pre-Vote that a field of any name marks is no vote', async () => {
   assert.deepEqual([compiled.trial.doubt, firstFinding(compiled, 3)], [undefined, null]);
 });
 
-test('snapshots are not tested if a restart loses their index', async () => {
-  const { trial } = await build(indexFromSnapshot('if len(rf.snapshot) > 0 && rf.snapshot[0] == 0xff {\nrf.lastIncludedIndex = int(rf.snapshot[1])\n}'));
-  assert.deepEqual([trial.abilities.snapshots, trial.snapshotGap], [false, 'lostIndex']);
+test('snapshots are not tested if a restart loses their index', async (t) => {
+  const compiled = await build(indexFromSnapshot('if len(rf.snapshot) > 0 && rf.snapshot[0] == 0xff {\nrf.lastIncludedIndex = int(rf.snapshot[1])\n}'));
+  assert.deepEqual([compiled.trial.abilities.snapshots, compiled.trial.snapshotGap], [false, 'lostIndex']);
+
+  const steps = t.mock.method(page.GoProgram.prototype, 'observe').mock;
+  const asksForSnapshot = (settings) => {
+    steps.resetCalls();
+    firstFinding({ ...compiled, settings }, 6);
+    return steps.calls.some(({ arguments: [, , command] }) => command.do === 'compact');
+  };
+  assert.deepEqual([compiled.settings, { ...compiled.settings, compacts: true }].map(asksForSnapshot), [false, true]);
 });
 
 /** The second send blocks with the lock held, unless the receiver has run since the first. */
@@ -167,6 +175,8 @@ test('a stall marks where the refusal arrives, not the reply to a snapshot, and 
   const { link, links } = run.settings(run.state());
   assert.notEqual(link.delay_us_max, failure.schedule.link.delay_us_max);
   assert.ok(links.every(({ delay_us_max }) => delay_us_max === link.delay_us_max));
+  run.seek(0);
+  assert.deepEqual([run.problem, run.hasProblem], [undefined, true], 'the failure is known before its moment');
   run.dispose();
 });
 

@@ -59,8 +59,8 @@ pub struct Search {
     /// The progress that is required.
     #[serde(default, skip_serializing_if = "Goal::is_default")]
     pub goal: Goal,
-    /// Whether servers are asked to take snapshots.
-    #[serde(skip, default = "yes")]
+    /// Whether servers are asked to take snapshots. JSON states it only if it is false.
+    #[serde(default = "yes", skip_serializing_if = "Clone::clone")]
     pub compacts: bool,
     /// For another lab than MIT's, the time in which a call to a server that is cut off fails.
     #[serde(default, skip_serializing_if = "Option::is_none")]

@@ -19,6 +19,8 @@ export interface Place {
 export interface CodeLine {
   readonly role: Mark['role'];
   readonly places: readonly Place[];
+  /** Whether further callers are left out. */
+  readonly isCut?: boolean;
   /** Set for the role `waiting`. */
   readonly wait?: Wait;
 }
@@ -303,6 +305,7 @@ function lineOf(mark: Mark, code: Code): CodeLine {
   return {
     role: mark.role,
     places: places.slice(first, first + CALLERS_MAX).map(({ place }) => place),
+    ...(places.length > first + CALLERS_MAX && { isCut: true }),
     ...(mark.role === 'waiting' && { wait: mark }),
   };
 }

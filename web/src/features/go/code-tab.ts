@@ -27,14 +27,14 @@ export interface TabParts {
 }
 
 /** Such as "votedFor was cleared by raft.go:756, in becomeLeader". Each place leads to its line. */
-function lineText({ role, places, wait }: CodeLine, goTo: Shown['goTo']): TemplateResult {
+function lineText({ role, places, isCut, wait }: CodeLine, goTo: Shown['goTo']): TemplateResult {
   const words = OWN.lines;
   const what = role === 'waiting' ? wait && words.waiting(wait.isAlone, words.waits[wait.reason]) : words.roles[role];
   const links = places.map(
     (place, i) =>
       html`${i > 0 ? words.calledFrom : what}<button type="button" class="link to-line" @click=${() => goTo(place)}>${place.file}:${place.line}</button>${words.within(place.function)}`,
   );
-  return html`${links}`;
+  return html`${links}${isCut ? `${words.calledFrom} …` : nothing}`;
 }
 
 export class CodeTab {
@@ -83,7 +83,7 @@ export class CodeTab {
     const marked = moments.flatMap(({ lines }) => lines.flatMap(({ places }) => places));
     // The caution stays in sight, unless the editor needs that room.
     const caution = html`<p class="quiet">${OWN.lines.caution}</p>`;
-    const [inside, below] = ui.isCompact ? [caution, nothing] : [nothing, caution];
+    const [inside, below] = ui.isPhone ? [caution, nothing] : [nothing, caution];
     const list = html`<div class="own-moments scroll-signs" tabindex="0">${moments.map(moment)}${inside}</div>${below}`;
     return html`${moments.length > 0 ? list : nothing}
     ${this.parts.source.render(compiled, marked)}`;

@@ -29,6 +29,7 @@ export interface Shown {
 export function summary(shown: Shown, verdicts: Verdicts, further: Further, isSearching: boolean): TemplateResult {
   const { ui, run, compiled } = shown;
   const hasFailed = verdicts.violations.length > 0 || run.problem !== undefined;
+  if (!hasFailed && run.hasProblem) return verdict(OWN.verdict.failsLater, OWN.verdict.failsLaterAdvice, 'bad');
   if (!hasFailed) return html`${noFailure(compiled, isSearching)}${gaps(ui, compiled)}${shiftNote(shown)}`;
   // The finding stays on the stage after a search that has found nothing more, and after an edit that has not helped.
   const { passed, stillFails } = compiled;
@@ -61,22 +62,25 @@ export function searchStatus(search: BugSearch): TemplateResult {
   return html`<p class="recording-row">${text}<progress class="grow" aria-label=${words.start} value=${shortening ? nothing : tried / total}></progress></p>`;
 }
 
+const verdict = (headline: string, text: string, look = ''): TemplateResult =>
+  html`<div class="recording-verdict" role="status"><h2 class=${look}>${headline}</h2><p class="quiet own-detail">${text}</p></div>`;
+
 /** Only a search in which commands were committed earns a green verdict. */
 function noFailure(compiled: Compiled, isSearching: boolean): TemplateResult {
   const { passed, stillFails, settings, trial } = compiled;
   const words = OWN.verdict;
-  const show = (headline: string, text: string, look = ''): TemplateResult =>
-    html`<div class="recording-verdict" role="status"><h2 class=${look}>${headline}</h2><p class="quiet ${passed ? '' : 'own-next-step'}">${text}</p></div>`;
   if (!passed) {
-    if (compiled.hasFinding) return show(words.found, words.stillFailsAdvice, 'bad');
-    if (stillFails === undefined) return show(words.untested, isSearching ? '' : words.untestedAdvice);
-    return stillFails ? show(words.stillFails, words.stillFailsAdvice, 'bad') : show(words.fixed, words.fixedAdvice);
+    if (compiled.hasFinding) return verdict(words.found, words.stillFailsAdvice, 'bad');
+    if (stillFails === undefined) return verdict(words.untested, isSearching ? '' : words.untestedAdvice);
+    return stillFails
+      ? verdict(words.stillFails, words.stillFailsAdvice, 'bad')
+      : verdict(words.fixed, words.fixedAdvice);
   }
   const { elections, committed, restarts, snapshots } = passed.coverage;
   const counts = committed > 0 ? words.coverage(elections, committed, restarts, snapshots) : words.elections(elections);
   const isGood = committed > 0 && passed.cutShort === 0 && compiled.doubted.length === 0 && settings === trial.settings;
   const sentences = [counts, ...(passed.cutShort > 0 ? [words.cutShort(passed.cutShort)] : []), words.noProof];
-  return show(passedText(compiled, passed), sentences.join(WORDS.sign.gap), isGood ? 'good' : '');
+  return verdict(passedText(compiled, passed), sentences.join(WORDS.sign.gap), isGood ? 'good' : '');
 }
 
 function passedText(

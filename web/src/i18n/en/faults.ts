@@ -19,7 +19,7 @@ export const FAULTS = spoken('faults', {
     list: {
       calm: {
         name: 'Quiet',
-        tells: 'The default: one way 15 to 25 ms, slow enough to watch; nothing is lost.',
+        tells: 'One way 15 to 25 ms, slow enough to watch; nothing is lost.',
         section: '',
       },
       data_centre: {

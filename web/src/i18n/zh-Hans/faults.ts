@@ -14,7 +14,7 @@ export const faults: Catalogue['faults'] = {
     head: '所有链路和磁盘',
     already: '所有链路和磁盘已经是这样了。',
     list: {
-      calm: { name: '平静', tells: '与运行开始时一样：单程 15 到 25 ms，让眼睛跟得上；什么都不丢失。', section: '' },
+      calm: { name: '平静', tells: '单程 15 到 25 ms，让眼睛跟得上；什么都不丢失。', section: '' },
       data_centre: {
         name: '数据中心',
         tells: '单程 0.2 到 0.5 ms。加上 0.5 到 1.5 ms 的写盘，一次广播约需 1 到 2.5 ms；论文给出的范围是 0.5 到 20 ms。',

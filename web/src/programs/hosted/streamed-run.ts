@@ -134,6 +134,12 @@ export class StreamedRun extends RecordedRun {
       .pop();
   }
 
+  /** Whether the run has failed at any moment that it has reached, also after the viewed one. */
+  get hasProblem(): boolean {
+    const endUs = this.current.end?.us ?? Infinity;
+    return this.problemLines.length > 0 || this.foreseenStall !== undefined || endUs <= this.livedUs;
+  }
+
   /** The step after which a follower cannot accept its leader's requests. */
   causeOfRefusals(follower: number): Cause | null {
     return this.engine.cause_of_refusals(follower);
@@ -321,9 +327,15 @@ export class StreamedRun extends RecordedRun {
 
   /** An input discards the stall's line with all others after it. */
   private get stallAhead(): StreamedRun['foreseen'] {
+    const stall = this.foreseenStall;
+    return stall && this.timeUs >= stall.fromUs ? stall : undefined;
+  }
+
+  /** Undefined once the stall's line is shown, or an action has replaced it. */
+  private get foreseenStall(): StreamedRun['foreseen'] {
     const { foreseen } = this;
     const isAhead = foreseen && foreseen.index >= this.shown && this.current.lines[foreseen.index] === foreseen.line;
-    return isAhead && this.timeUs >= foreseen.fromUs ? foreseen : undefined;
+    return isAhead ? foreseen : undefined;
   }
 
   /** The index of the line of the latest event; -1 before the first. */

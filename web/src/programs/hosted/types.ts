@@ -156,6 +156,8 @@ export type SearchSettings = {
   readonly checks_progress: boolean;
   /** The progress that is required. */
   readonly goal?: 'campaigns' | 'leader' | 'stable_leader' | 'logs' | 'applied' | 'snapshot' | 'applied_unread';
+  /** Whether servers are asked to take snapshots. JSON states it only if it is false. */
+  readonly compacts?: boolean;
   /** For another lab than MIT's, the time in which a call to a server that is cut off fails. */
   readonly lost_call_us_max?: number;
   /** A multiplier of the time with faults. */

@@ -183,6 +183,7 @@ export class Faults implements TabView {
     const end = (name: 'from' | 'to', label: string): TemplateResult =>
       select(`link-${name}`, label, words.anyone, settings.servers, this.scope[name], (id) => this.dial(name === 'from' ? id : this.scope.from, name === 'to' ? id : this.scope.to));
     const ordered = one('in_order');
+    const noFlap = this.ui.recording?.refusal('flap');
     return html`<section aria-labelledby="faults-links">
       <h3 id="faults-links" class="head">${words.head}</h3>
       <div class="row-of">${end('from', words.from)} ${end('to', words.to)}</div>
@@ -200,7 +201,7 @@ export class Faults implements TabView {
               <div class="row-of">
                 ${this.button('cut', words.cut, cut(links), words.cutAlready)}
                 ${this.button('mend', words.mend, mend(links), links.some(({ walled }) => walled) ? words.walled : words.notCut)}
-                ${this.button('flap', words.flap, flap(links, FLAP_US, FLAP_US), words.flapsAlready, undefined, words.flapAbout)}
+                ${this.button('flap', words.flap, noFlap ? [] : flap(links, FLAP_US, FLAP_US), noFlap ?? words.flapsAlready, undefined, words.flapAbout)}
               </div>`
       }
     </section>`;

@@ -72,8 +72,9 @@ export function indexShift({ driverTraits = 0, abilities, isVersion2 }: Build): 
 export function settingsWithout(settings: SearchSettings, leavesOut: readonly Part[]): SearchSettings {
   const readsState = !leavesOut.includes('state');
   const checks_disks = settings.checks_disks && readsState && !leavesOut.includes('saves');
+  const compacts = settings.compacts !== false && readsState && !leavesOut.includes('snapshots');
   const { goal = 'applied' } = settings;
-  return { ...settings, checks_disks, goal: goal === 'applied' && !readsState ? 'applied_unread' : goal };
+  return { ...settings, checks_disks, compacts, goal: goal === 'applied' && !readsState ? 'applied_unread' : goal };
 }
 
 /** What to leave out after a contradiction in the reading. */

@@ -35,6 +35,7 @@ export function runTrial(glue: HostedGlue, compiled: Binary, entering?: Entering
     ...measured,
     timeout_us: Math.max(TIMEOUT_US_MIN, measured.timeout_us),
     goal: accepts ? 'applied' : 'stable_leader',
+    compacts: abilities.snapshots,
     ...(lostCallUsMax && { lost_call_us_max: lostCallUsMax }),
   };
   return {

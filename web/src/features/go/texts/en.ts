@@ -139,6 +139,8 @@ export const OWN = translatable({
     untested: 'Not tested yet',
     untestedAdvice: 'Press “Find a bug” to test your code with random faults.',
     found: 'The search has found a failure',
+    failsLater: 'This run fails later',
+    failsLaterAdvice: 'The failure is shown here when the run reaches it.',
     fixed: 'The run that failed now passes',
     fixedAdvice: 'A change can also alter the timing, so press “Find a bug” again.',
     stillFails: 'The run that failed still fails',

@@ -134,6 +134,8 @@ export const OWN: typeof en.OWN = {
     fixedAdvice: '修改也可能改变时序，所以请再按一次“查找缺陷”。',
     found: '搜索发现了一个错误',
     stillFails: '先前失败的运行仍然失败',
+    failsLater: '这次运行稍后会失败',
+    failsLaterAdvice: '运行到那一刻时，这里会显示失败详情。',
     stillFailsAdvice: '要查看它，请在“代码”标签页的“运行”中按“重放操作序列”。',
     passed: (count) => `在 ${count} 个随机操作序列中未发现缺陷`,
     noOtherKind: (count) => `在 ${count} 个随机操作序列中未发现其他类型的缺陷`,
