@@ -73,8 +73,8 @@ test('a label has the votes of a candidate, by majority in joint consensus, and 
 
 test('a label of a recorded server names what is known, and calls the rest unknown', () => {
   const leader = { ...sceneOf({ servers: [{ role: 2, votersLo: 1 }] }).servers.at(0), unknown: true, commitUnknown: true };
-  assert.deepEqual([leader, { ...leader, roleUnknown: true }, { ...leader, roleUnknown: true, up: false }].map(serverLabel), [
-    'S1, leader, term unknown, commit index unknown',
+  assert.deepEqual([{ ...leader, inferred: true }, { ...leader, roleUnknown: true }, { ...leader, roleUnknown: true, up: false }].map(serverLabel), [
+    'S1, leader, term unknown, commit index unknown, inferred',
     'S1, unknown',
     'S1, crashed, term unknown, commit index unknown',
   ]);

@@ -174,5 +174,5 @@ test('a recording shows no value, and no commit index that it lacks', () => {
   scene.build(Object.assign(frameOf({ servers: RING }), { unknown: () => COMMIT_UNKNOWN }), LAPTOP, 0);
   const unread = (): never => assert.fail('a recording has no stores');
   new StoreValues().fill(scene, { isRecorded: true, server: unread });
-  assert.match(serverLabel(scene.servers.at(0)), /commit index \?$/);
+  assert.match(serverLabel(scene.servers.at(0)), /commit index unknown$/);
 });

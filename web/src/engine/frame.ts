@@ -6,6 +6,7 @@ export const ROLE_UNKNOWN = 1;
 export const TERM_UNKNOWN = 2;
 export const VOTE_UNKNOWN = 4;
 export const COMMIT_UNKNOWN = 16;
+export const INFERRED = 1024;
 export const END_UNKNOWN = 2048;
 
 /**

@@ -34,7 +34,7 @@ export const votesText = (server: Votes): string => WORDS.votes(server.votesCoun
 /** A log does not tell a crash from a shutdown. */
 export const downText = (endUnknown?: boolean): string => (endUnknown ? WORDS.stopped : WORDS.crashed);
 
-type Labelled = { unknown?: boolean; roleUnknown?: boolean; endUnknown?: boolean; commitUnknown?: boolean; id: number; up: boolean; paused?: boolean; timerHeld?: boolean; countsVotes?: boolean; stored?: { label: string } | undefined; role: Role; term: number; commitIndex: number; membership: keyof typeof WORDS.marks } & Partial<Votes>;
+type Labelled = { unknown?: boolean; roleUnknown?: boolean; inferred?: boolean; endUnknown?: boolean; commitUnknown?: boolean; id: number; up: boolean; paused?: boolean; timerHeld?: boolean; countsVotes?: boolean; stored?: { label: string } | undefined; role: Role; term: number; commitIndex: number; membership: keyof typeof WORDS.marks } & Partial<Votes>;
 
 /** What a server is at this moment, for those who do not see the stage. */
 export function serverLabel(server: Labelled): string {
@@ -42,7 +42,7 @@ export function serverLabel(server: Labelled): string {
   if (up && server.roleUnknown) return `S${id}${WORDS.sign.comma}${WORDS.unknown}`;
   const besides = membership === 'voter' ? '' : WORDS.memberships[membership];
   const label = WORDS.server.label(id, up ? WORDS.roles[role] : downText(server.endUnknown), paused ? WORDS.paused : '', besides, unknown ? WORDS.unknown : term, server.commitUnknown ? WORDS.unknown : commitIndex);
-  return [label, server.stored?.label, server.countsVotes && votesText(server as Votes), server.timerHeld && WORDS.legend.held].filter(Boolean).join(WORDS.sign.comma);
+  return [label, server.inferred && WORDS.inferred, server.stored?.label, server.countsVotes && votesText(server as Votes), server.timerHeld && WORDS.legend.held].filter(Boolean).join(WORDS.sign.comma);
 }
 
 /** A tenth of a millisecond. */

@@ -12,6 +12,9 @@ export function statedText(states: States, server: number, other: number): strin
   return text(server, other);
 }
 
+/** The role before a step-down. A log may not show it. */
+export const roleBefore = (record: EventRecord): unknown => (record['event'] as { from?: unknown } | undefined)?.from;
+
 /** Undefined if the sentence of a trace fits. */
 export function loggedText(record: EventRecord): string | undefined {
   const words = LOG.events;
@@ -27,8 +30,11 @@ export function loggedText(record: EventRecord): string | undefined {
       if (record['assumed']) return words.inferredLeader(server, term);
       return term === 0 ? words.leader(server) : undefined;
     case 'candidate':
+      return term === 0 ? words.candidate(server) : undefined;
     case 'step_down':
-      return term === 0 ? words[kind](server) : undefined;
+      // A candidate often gives up for a higher term, which its line may not state.
+      if (roleBefore(record) === 'candidate') return LOG.states.follower(server);
+      return term === 0 ? words.step_down(server) : undefined;
     case 'restart':
       return record['states'] === 'started_empty' ? LOG.states.started_empty(server) : words.start(server, term);
     case 'crash':

@@ -6,7 +6,7 @@ import { RECORDING } from './en/recording';
 import type { Sentence, Subject } from './event-category';
 import { excerpt, splitCommand } from './excerpt';
 import { serverNames, WORDS } from './format';
-import { loggedText } from './logged-event-text';
+import { loggedText, roleBefore } from './logged-event-text';
 
 const QUIET = new Set(['send', 'receive', 'save', 'progress', 'apply', 'omitted']);
 const SUBJECTS: readonly (readonly [Subject, RegExp])[] = [
@@ -33,7 +33,7 @@ function textOf(kind: string, record: EventRecord): string {
       return words[kind](server, n('term'));
     case 'step_down': {
       // Go's GetState does not tell a candidate from a follower, so that change is inferred.
-      const wasLeader = (record['event'] as { from?: unknown } | undefined)?.from === 'leader';
+      const wasLeader = roleBefore(record) === 'leader';
       return (wasLeader ? words.step_down : words.givesUp)(server, n('term'));
     }
     case 'leader':

@@ -1,5 +1,5 @@
 import type { StepPicture } from '../engine-data';
-import { COMMIT_UNKNOWN, END_UNKNOWN, type Frame, ROLE_UNKNOWN, TERM_UNKNOWN, VOTE_UNKNOWN } from '../engine/frame';
+import { COMMIT_UNKNOWN, END_UNKNOWN, type Frame, INFERRED, ROLE_UNKNOWN, TERM_UNKNOWN, VOTE_UNKNOWN } from '../engine/frame';
 import { HELD, LAST_INDEX_SHIFT, LETS, LINK, MEMBER, MEMBERS_BIT, MESSAGE, NO_OP_BIT, NO_TIMER, PAUSED, SERVER, WALL } from '../engine/frame-layout';
 import type { Role } from '../engine/types';
 import { type Layout, toPixelX, toPixelY } from './geometry';
@@ -48,6 +48,7 @@ export class ServerItem {
   /** True if a recording does not know its term. It may not know its role either. */
   declare unknown?: boolean;
   declare roleUnknown?: boolean;
+  declare inferred?: boolean;
   /** Bits of AILS. */
   ails = 0;
   role: Role = 'follower';
@@ -276,6 +277,7 @@ export class Scene {
     item.paused = lane(SERVER.up) === PAUSED;
     item.unknown = (frame.unknown(which) & TERM_UNKNOWN) !== 0;
     item.roleUnknown = (frame.unknown(which) & ROLE_UNKNOWN) !== 0;
+    item.inferred = (frame.unknown(which) & INFERRED) !== 0;
     item.commitUnknown = (frame.unknown(which) & COMMIT_UNKNOWN) !== 0;
     item.endUnknown = (frame.unknown(which) & END_UNKNOWN) !== 0;
     item.role = ROLES[lane(SERVER.role)] ?? 'follower';

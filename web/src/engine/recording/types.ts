@@ -13,7 +13,7 @@ import type {
   Risk,
   Source,
 } from '../../engine-data';
-import { END_UNKNOWN, ROLE_UNKNOWN, TERM_UNKNOWN } from '../frame';
+import { END_UNKNOWN, INFERRED, ROLE_UNKNOWN, TERM_UNKNOWN } from '../frame';
 import type { RunEngine } from '../run';
 import type { Harm, Moment, Playground, Violation } from '../types';
 
@@ -50,7 +50,7 @@ export const UNKNOWN = {
   members: 128,
   timer: 256,
   silent: 512,
-  inferred: 1024,
+  inferred: INFERRED,
   end: END_UNKNOWN,
 } as const;
 /** Bits that recordings add to a message's flags. */

@@ -8,7 +8,6 @@ import type { Bound, ChangeReason, LeadershipRow as Row, LeadershipTable, Outage
 import { messageIn } from '../../engine/recording/log-message';
 import type { RecordedRun } from '../../engine/recording/recorded-run';
 import type { RecordingInfo, RecordingOptions } from '../../engine/recording/types';
-import { LOG } from '../../i18n/en/log-recording';
 import { WORDS } from '../../i18n/format';
 import { durationText } from '../../i18n/log-clock';
 import { statedText } from '../../i18n/logged-event-text';
@@ -24,7 +23,7 @@ import { UnusedLinesView } from './unused-lines';
 const ROWS_A_PAGE = 50;
 
 const inferredMark = (about: string): TemplateResult =>
-  html` <span class="inferred" title=${about}>${LOG.inferred}</span>`;
+  html` <span class="inferred" title=${about}>${WORDS.inferred}</span>`;
 
 export class LeadershipsView {
   private readonly rows: readonly Row[];

@@ -60,7 +60,7 @@ export class UnusedLinesView {
 
   private content(list: List): TemplateResult | typeof nothing {
     if (list !== this.open) return nothing;
-    return html`<div class="reasons" role="group" tabindex="0" aria-label=${this.title(list)}>
+    return html`<div class="reasons scroll-signs" role="group" tabindex="0" aria-label=${this.title(list)}>
       ${guard([this, list, spokenVersion()], () => (list === 'skipped' ? this.skipped() : this.quotes(this.table[list])))}
     </div>`;
   }

@@ -10,6 +10,7 @@ export const WORDS = spoken('page', {
   crashed: 'crashed',
   stopped: 'stopped',
   unknown: 'unknown',
+  inferred: 'inferred',
   paused: 'paused',
   /** Between members of a list, parts of a sentence, clauses, and a name and what is said of it. */
   sign: { list: ', ', comma: ', ', semicolon: '; ', colon: ': ', gap: ' ' },

@@ -8,7 +8,6 @@ const term = (number: number): string => (number > 0 ? `term ${number}` : 'an un
 export const LOG = spoken('logRecording', {
   day: (day: number) => `day ${day}`,
   hint: 'Dashed is inferred; “?” means unknown.',
-  inferred: 'inferred',
   thinned: (count: number) =>
     `The log is long, so Events leaves out ${count} ordinary lines. It keeps the elections; the tab File has all lines.`,
   failure: {

@@ -13,6 +13,7 @@ export const page: Catalogue['page'] = {
   crashed: '已崩溃',
   stopped: '已停止',
   unknown: '未知',
+  inferred: '推断',
   paused: '已暂停',
   sign: { list: '、', comma: '，', semicolon: '；', colon: '：', gap: '' },
   list: listed,
@@ -26,7 +27,7 @@ export const page: Catalogue['page'] = {
   members: (voters, leaving, learners) =>
     [voters ? `投票成员：${voters}。` : '', leaving ? `即将离开：${leaving}。` : '', learners ? `学习者：${learners}。` : ''].join(''),
   server: {
-    label: (id, state, paused, membership, term, commit) => `S${id}，${[state, paused, membership].filter(Boolean).join('，')}，任期 ${term}，已提交到索引 ${commit}`,
+    label: (id, state, paused, membership, term, commit) => `S${id}，${[state, paused, membership].filter(Boolean).join('，')}，任期 ${term}，提交索引 ${commit}`,
     unset: (key) => `没有 ${key}`,
     stripes: '条纹：从任期 7 起，颜色重复使用',
     none: '在舞台上选择一台服务器，即可查看它的状态。',

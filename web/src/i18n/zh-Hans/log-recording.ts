@@ -7,7 +7,6 @@ const term = (number: number): string => (number > 0 ? `任期 ${number}` : '任
 export const logRecording: Catalogue['logRecording'] = {
   day: (day) => `第 ${day} 天`,
   hint: '虚线是推断的；“?”表示未知。',
-  inferred: '推断',
   thinned: (count) => `日志很长，“事件”省略了 ${count} 行普通内容，选举都已保留。所有行可在“文件”中查看。`,
   failure: {
     head: (count) => `文件记录了 ${count} 次故障`,

@@ -3,8 +3,8 @@
 import { MESSAGE } from '../../engine/frame-layout';
 import type { RecordedRun } from '../../engine/recording/recorded-run';
 import { FATE_UNKNOWN, MESSAGE_FLAG, UNKNOWN } from '../../engine/recording/types';
-import { LOG } from '../../i18n/en/log-recording';
 import { RECORDING } from '../../i18n/en/recording';
+import { WORDS } from '../../i18n/format';
 import { inBox, type Layout, type Point } from '../../stage/geometry';
 import { paint } from '../../stage/paint';
 import { paintedPlates, paintPlate } from '../../stage/paint-signs';
@@ -138,7 +138,7 @@ function paintDisc(ctx: CanvasRenderingContext2D, x: number, y: number, radius: 
 
 /** How far the picture of a server can be trusted; empty if its lines show it. */
 function stateText(run: RecordedRun, { id, up }: ServerItem, unknown: number): string {
-  if (unknown & UNKNOWN.inferred) return LOG.inferred;
+  if (unknown & UNKNOWN.inferred) return WORDS.inferred;
   if (!up || !(unknown & UNKNOWN.silent)) return '';
   const sinceMs = run.recordedServer(id).silent_since_ms;
   return sinceMs === null

@@ -74,6 +74,12 @@ test('no sentence about a log names term 0', () => {
   }
 });
 
+test('a candidate that gives up is not said to stay in its term', () => {
+  const record = { number: 1, time_us: 0, kind: 'decision', trace: 'step_down', server: 2, lanes: [], term: 23 };
+  const textAfter = (from: string): string => recordedSentence({ ...record, event: { from } }).text;
+  assert.deepEqual(['candidate', 'leader'].map(textAfter), ['S2 is a follower.', 'S2 steps down in term 23.']);
+});
+
 test('the diagram leaves a lane unknown before its first line and in a gap', () => {
   const nothing = { role: null, term: 0, up: true };
   const leader = { role: 'leader', term: 0, up: true };
