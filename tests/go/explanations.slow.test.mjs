@@ -180,6 +180,15 @@ test('a stall marks where the refusal arrives, not the reply to a snapshot, and 
   run.dispose();
 });
 
+test('the end of the faults lists the resumption of a paused server', async () => {
+  const compiled = await build();
+  const schedule = scheduleOf([100, { kind: 'pause', server: 2 }], [200, { kind: 'end_faults', timeout_us: compiled.settings.timeout_us }]);
+  const run = await openRun(compiled, schedule);
+  const inputs = run.events(0, run.eventCount).flatMap(({ input }) => input ?? []);
+  run.dispose();
+  assert.deepEqual(inputs.filter(({ kind }) => kind === 'resume'), [{ kind: 'resume', server: 2 }]);
+});
+
 test('the cause of a stall is the refusal that repeats, also after an unrelated departure', ONLY_LONG, async () => {
   const compiled = await build(
     ['rf.nextIndex[peer] = reply.ConflictIndex\n\t\trf.replicate(peer)', ''],

@@ -153,7 +153,11 @@ impl HostedWorld<'_> {
         among: Vec<ServerId>,
     ) {
         for input in calming_inputs(self.cluster, timeout_us, &among) {
-            self.act(&input);
+            match input {
+                // The page's diagram shows a pause until it sees this input.
+                Input::Resume { server } if self.host(server).paused.is_some() => self.act_openly(&input),
+                _ => _ = self.act(&input),
+            }
         }
         for server in (1..=self.cluster.servers).map(ServerId) {
             let is_needed = !leaves_minority_down || self.running().count() <= self.state.hosts.len() / 2;
