@@ -49,3 +49,13 @@ test('going back into a stretch that was passed over lists its events', () => {
   panel.render(new Set(), ([row]) => (newest = row?.told.number));
   assert.equal(newest, 2_000);
 });
+
+test('a long jump forward leaves no hole in the list', () => {
+  const panel = new EventsPanel(() => undefined, () => undefined);
+  const loud = new Set([50, 700]);
+  const events = (after: number, max: number): EventRecord[] => [...numbers(after + 1, after + max + 1)].map(record);
+  for (const eventCount of [100, 2_000]) panel.catchUp({ eventCount, events, notableEvents: events }, true, told(loud));
+  let listed: number[] = [];
+  panel.render(new Set(), (rows) => (listed = rows.map((row) => row.told.number)));
+  assert.deepEqual(listed, [700, 50]);
+});

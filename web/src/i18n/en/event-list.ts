@@ -30,7 +30,7 @@ export const EVENT_LIST = spoken('eventList', {
   readAbout: 'Read the message',
   whyAbout: 'show the cause',
   more: 'Show more',
-  gap: 'Not all earlier events are listed.',
+  gap: 'Not all events are listed.',
   ask: {
     message: 'Why was it sent?',
     role: {

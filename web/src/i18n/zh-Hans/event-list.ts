@@ -30,7 +30,7 @@ export const eventList: Catalogue['eventList'] = {
   readAbout: '查看这条消息',
   whyAbout: '是什么导致了它',
   more: '显示更多',
-  gap: '更早的事件没有全部列出。',
+  gap: '事件没有全部列出。',
   ask: {
     message: '它为什么被发送？',
     role: {

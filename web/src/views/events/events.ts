@@ -88,7 +88,8 @@ export class EventsPanel {
     const place = (record: EventRecord): Told => placed(record, tell);
     if (count < this.upTo) this.goBack(count);
     const max = paused ? FETCH_PAUSED_MAX : FETCH_MAX;
-    if (paused && this.skipped) {
+    // After a long jump the list starts anew, because only its beginning can be extended.
+    if (paused && (this.skipped || count - this.upTo > max)) {
       this.told = [];
       this.from = this.upTo = Math.max(0, count - max);
       this.skipped = this.hole = false;
@@ -103,7 +104,7 @@ export class EventsPanel {
     if (count === this.upTo && !(paused && this.lacks())) return;
     this.rushing = !paused && count - this.upTo > (this.rushing && this.skipped ? max / 4 : max);
     if (count - this.upTo > max) {
-      this.skipped = !paused;
+      this.skipped = true;
       this.upTo = count - max;
       if (this.told.length === 0) this.from = this.upTo;
       else this.hole = true;
