@@ -67,18 +67,23 @@ export function paintLinks(
     const [from, to] = [scene.server(label.from), scene.server(label.to)];
     if (!from || !to) continue;
     const onLink = { x: from.x + (to.x - from.x) * label.share, y: from.y + (to.y - from.y) * label.share };
-    const [left, top, width, height] = freePlate(ctx, label.text, onLink, scene, layout);
+    const box = freePlate(ctx, label.text, onLink, scene, layout);
+    if (!box) continue;
+    const [left, top, width, height] = box;
     paintPlate(ctx, label.text, left + width / 2, top + height / 2, layout, colours);
   }
 }
 
-/** A plate that would cover a server or another plate stands beside its place, towards the middle of the stage. */
-function freePlate(ctx: CanvasRenderingContext2D, text: string, { x, y }: Point, scene: Scene, layout: Layout): Box {
+/**
+ * A plate that would cover a server or another plate stands beside its place, towards the middle of the stage.
+ * Without room there, only a lesson's picture keeps it. Elsewhere, the tab Faults lists the link.
+ */
+function freePlate(ctx: CanvasRenderingContext2D, text: string, { x, y }: Point, scene: Scene, layout: Layout): Box | undefined {
   const box = plateBox(ctx, text, x, y, layout);
   const obstacles = writtenOnStage(ctx, scene, layout);
   if (obstacles.every((obstacle) => clears(box, obstacle))) return box;
   const room = { width: layout.width, height: layout.height - layout.foot, labelHeight: box[3], obstacles, signs: [] };
-  return placeLabels([{ x, y, dx: x - room.width / 2, dy: y - room.height / 2, widths: [box[2]], urgent: false }], room)[0]?.box ?? box;
+  return placeLabels([{ x, y, dx: x - room.width / 2, dy: y - room.height / 2, widths: [box[2]], urgent: false }], room)[0]?.box ?? (scene.picture ? box : undefined);
 }
 
 /** On the lower rim of a server. Where there is no room for words, two bars say that it is paused. */
