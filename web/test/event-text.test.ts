@@ -159,12 +159,12 @@ test('what the world does is told too, and unknown kinds are named', () => {
   assert.equal(told({ kind: 'blocked', message: 1, from: 1, to: 2, name: 'RequestVote', term: 3, wall: 4 }), 'A message from S1 to S2 is stopped by wall 4.');
   assert.equal(told({ kind: 'lost', from: 1, to: 2, why: 'receiver_down' }), 'A message from S1 to S2 is lost: its receiver has crashed.');
   assert.equal(told({ kind: 'input_applied', input: { kind: 'partition', groups: [[1, 2], [3]] } }), 'The network splits: S1 and S2 | S3.');
-  assert.equal(told({ kind: 'input_applied', input: { kind: 'transfer', server: 1, to: 3 } }), 'You ask S1 to transfer leadership to S3.');
+  assert.equal(told({ kind: 'input_applied', input: { kind: 'transfer', server: 1, to: 3 } }), 'S1 is asked to transfer leadership to S3.');
   assert.equal(told({ kind: 'input_applied', input: { kind: 'set_members', voters: [3, 1], learners: [2] } }), 'The leader is asked to change the members: S1 and S3 to vote, S2 to learn.');
   assert.equal(told({ kind: 'input_applied', input: { kind: 'set_members', voters: [1], server: 4 } }), 'S4 is asked to change the members: S1 to vote.');
-  assert.equal(told({ kind: 'input_applied', input: { kind: 'leave_joint' } }), 'You ask the leader to leave joint consensus.');
-  assert.equal(told({ kind: 'input_applied', input: { kind: 'compact', server: 2 } }), 'You let S2 take a snapshot.');
-  assert.equal(told({ kind: 'input_applied', input: { kind: 'read', key: 'colour' } }), 'You ask the cluster for “colour”.');
+  assert.equal(told({ kind: 'input_applied', input: { kind: 'leave_joint' } }), 'The leader is asked to leave joint consensus.');
+  assert.equal(told({ kind: 'input_applied', input: { kind: 'compact', server: 2 } }), 'S2 is asked to take a snapshot.');
+  assert.equal(told({ kind: 'input_applied', input: { kind: 'read', key: 'colour' } }), 'A client asks the cluster for “colour”.');
   assert.equal(told({ kind: 'read_answered', server: 2, read: 1, key: 'x', value: '1', index: 5 }), 'S2 reads “x” as of index 5: “1”.');
   assert.equal(told({ kind: 'read_answered', server: 2, read: 1, key: 'x', value: null, index: 5 }), 'S2 reads “x” as of index 5: nothing was written to it.');
   assert.equal(told({ kind: 'read_failed', server: 2, read: 1, key: 'x', why: 'crashed' }), 'S2 does not answer the read of “x”: it crashed.');

@@ -7,34 +7,34 @@ const told = (record: object): string => sentence({ number: 1, time_us: 0, ...re
 const done = (input: Input): string => told({ kind: 'input_applied', input });
 
 test('what is done to one message is told, and what becomes of it', () => {
-  assert.equal(done({ kind: 'hold', message: 17 }), 'You hold message 17.');
-  assert.equal(done({ kind: 'release', message: 17 }), 'You release message 17.');
-  assert.equal(done({ kind: 'drop', message: 17 }), 'You drop message 17.');
-  assert.equal(done({ kind: 'deliver', message: 17 }), 'You deliver message 17.');
-  assert.equal(done({ kind: 'duplicate', message: 17 }), 'You duplicate message 17.');
-  assert.equal(done({ kind: 'hold_latest', from: 1, to: 2 }), 'You hold the latest message from S1 to S2.');
-  assert.equal(done({ kind: 'release_all' }), 'You release all held messages.');
+  assert.equal(done({ kind: 'hold', message: 17 }), 'Message 17 is held.');
+  assert.equal(done({ kind: 'release', message: 17 }), 'Message 17 is released.');
+  assert.equal(done({ kind: 'drop', message: 17 }), 'Message 17 is dropped.');
+  assert.equal(done({ kind: 'deliver', message: 17 }), 'Message 17 is delivered at once.');
+  assert.equal(done({ kind: 'duplicate', message: 17 }), 'Message 17 is duplicated.');
+  assert.equal(done({ kind: 'hold_latest', from: 1, to: 2 }), 'The latest message from S1 to S2 is held.');
+  assert.equal(done({ kind: 'release_all' }), 'All held messages are released.');
   const label = { message: 17, from: 1, to: 2, name: 'AppendEntries', term: 3 };
   assert.equal(told({ kind: 'held', ...label }), 'A message from S1 to S2 is held.');
   assert.equal(told({ kind: 'released', ...label }), 'A message from S1 to S2 is released.');
-  assert.equal(told({ kind: 'lost', ...label, why: 'by_hand' }), 'A message from S1 to S2 is lost: you dropped it.');
+  assert.equal(told({ kind: 'lost', ...label, why: 'by_hand' }), 'A message from S1 to S2 is lost: it was dropped.');
 });
 
 test('a link that flaps is told, and each of its turns', () => {
-  assert.equal(done({ kind: 'flap', from: 1, to: 2, up_us: 1_000, down_us: 1_000 }), 'You make the link from S1 to S2 flap.');
+  assert.equal(done({ kind: 'flap', from: 1, to: 2, up_us: 1_000, down_us: 1_000 }), 'The link from S1 to S2 starts to flap.');
   assert.equal(told({ kind: 'link_turned', from: 1, to: 2, cut: true }), 'The link from S1 to S2 breaks.');
   assert.equal(told({ kind: 'link_turned', from: 1, to: 2, cut: false }), 'The link from S1 to S2 is restored.');
 });
 
 test('what is done to a server, its disk and its clock is told', () => {
-  assert.equal(done({ kind: 'pause', server: 2 }), 'You pause S2: its events are queued.');
-  assert.equal(done({ kind: 'resume', server: 2 }), 'You resume S2: it handles its queued events.');
-  assert.equal(done({ kind: 'slow', server: 2, step_us: 5_000 }), 'You slow S2 down: it needs 5 ms per event.');
-  assert.equal(done({ kind: 'slow', server: 2, step_us: 0 }), 'You let S2 work at its normal speed.');
-  assert.equal(done({ kind: 'set_disk', server: 2, us_min: 500, us_max: 1_500 }), "You set S2's disk: a save takes 0.5 ms to 1.5 ms.");
+  assert.equal(done({ kind: 'pause', server: 2 }), 'S2 is paused: its events are queued.');
+  assert.equal(done({ kind: 'resume', server: 2 }), 'S2 is resumed: it handles its queued events.');
+  assert.equal(done({ kind: 'slow', server: 2, step_us: 5_000 }), 'S2 is slowed down: it needs 5 ms per event.');
+  assert.equal(done({ kind: 'slow', server: 2, step_us: 0 }), 'S2 now works at its normal speed.');
+  assert.equal(done({ kind: 'set_disk', server: 2, us_min: 500, us_max: 1_500 }), "S2's disk is changed: a save takes 0.5 ms to 1.5 ms.");
   assert.equal(
     done({ kind: 'set_disk', server: 2, us_min: 500, us_max: 1_500, lies: true }),
-    "You set S2's disk: a save takes 0.5 ms to 1.5 ms, and is confirmed although a crash would lose it.",
+    "S2's disk is changed: a save takes 0.5 ms to 1.5 ms, and is confirmed although a crash would lose it.",
   );
   assert.equal(done({ kind: 'set_clock', server: 2, rate_ppm: 1_100_000 }), "S2's clock now runs at 110 % of true time.");
   assert.equal(done({ kind: 'set_clock', server: 2, rate_ppm: 1_000_000, ahead_us: 5_000 }), "S2's clock now runs at 100 % of true time, and is advanced by 5 ms.");

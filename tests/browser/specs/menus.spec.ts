@@ -51,7 +51,7 @@ test('a server is paused by its menu, and goes on by it; what was done is told a
   expect((await playground.serverState(2)).paused).toBe(true);
   await expect(playground.server(2)).toHaveAccessibleName(/paused/);
   await expect(playground.notice).toHaveText('S2: Pause.');
-  await expect(playground.host.locator('.events')).toContainText('You pause S2: its events are queued.');
+  await expect(playground.host.locator('.events')).toContainText('S2 is paused: its events are queued.');
   await openAt(playground, await playground.serverCentre(2));
   await choose(playground, 'resume');
   expect((await playground.serverState(2)).paused).toBe(false);
@@ -255,7 +255,7 @@ test('a wall is made to stop one direction, and to stop some messages only, by i
   await choose(playground, 'stops-50');
   expect(await cut(), 'no link is cut that some messages pass').toHaveLength(0);
   expect((await playground.look(near)).equals(arrows), 'it is dashed').toBe(false);
-  await expect(playground.host.locator('.events')).toContainText('You set wall 1: it stops 50 % of the messages that come from one side.');
+  await expect(playground.host.locator('.events')).toContainText('Wall 1 is changed: it stops 50 % of the messages that come from one side.');
   await playground.wall(1).focus();
   await playground.press('ArrowDown');
   expect((await playground.state()).walls[0]).toMatchObject({ stops: 'rightward', loss_ppm: 500_000 });

@@ -135,6 +135,6 @@ test.describe('on a phone', () => {
       await expect(part).toBeInViewport({ ratio: 1 });
     await expectNoServerCovered(playground);
     await card.getByRole('button', { name: 'Drop' }).tap();
-    await expect(card).toContainText('A message from S1 to S3 was lost: you dropped it.');
+    await expect(card).toContainText('A message from S1 to S3 was lost: it was dropped.');
   });
 });

@@ -46,7 +46,7 @@ export const DIAGRAM = spoken('diagram', {
     chance: 'the link lost it',
     receiver_down: 'its receiver had crashed',
     too_many_in_flight: 'too many were in flight',
-    by_hand: 'you dropped it',
+    by_hand: 'it was dropped',
     backlog_full: 'its receiver’s queue was full',
   },
   waited: (us: number, time = timeText) => `it waited at its receiver from ${time(us)}`,

@@ -18,7 +18,7 @@ export const HAPPENINGS = spoken('happenings', {
   sent: (r: RecordOf<'sent'>) => `${s(r['from'])} sends ${String(r['name'])} to ${s(r['to'])} in term ${n(r['term'])}.`,
   delivered: (r: RecordOf<'delivered'>) => `A message${ends(r)} arrives.`,
   lost: (r: RecordOf<'lost'>) => {
-    const why: Record<string, string> = { receiver_down: ': its receiver has crashed', too_many_in_flight: ': too many are in flight', by_hand: ': you dropped it', backlog_full: ': its receiver’s queue is full' };
+    const why: Record<string, string> = { receiver_down: ': its receiver has crashed', too_many_in_flight: ': too many are in flight', by_hand: ': it was dropped', backlog_full: ': its receiver’s queue is full' };
     return `A message${ends(r)} is lost${why[String(r['why'])] ?? ''}.`;
   },
   blocked: (r: RecordOf<'blocked'>) => `A message${ends(r)} is stopped ${n(r['wall']) > 0 ? `by wall ${n(r['wall'])}` : 'by a cut link'}.`,
@@ -79,14 +79,14 @@ export const HAPPENINGS = spoken('happenings', {
   violated: (r: RecordOf<'violated'>) => `${PROPERTIES.list[r['property'] as Property]?.[0] ?? String(r['property'])} is violated.`,
 });
 
-/** The inputs of a run. Those that built-in scenes make do not say "You", because the reader may only be watching. */
+/** The inputs of a run. None says "You", because a scene, a link or a search may have made it. */
 export const INPUTS = spoken('inputs', {
   crash: (input: InputOf<'crash'>) => `S${input.server} is made to crash.`,
   restart: (input: InputOf<'restart'>) => `S${input.server} is restarted.`,
-  pause: (input: InputOf<'pause'>) => `You pause S${input.server}: its events are queued.`,
-  resume: (input: InputOf<'resume'>) => `You resume S${input.server}: it handles its queued events.`,
-  slow: (input: InputOf<'slow'>) => input.step_us > 0 ? `You slow S${input.server} down: it needs ${milliseconds(input.step_us)} per event.` : `You let S${input.server} work at its normal speed.`,
-  set_disk: (input: InputOf<'set_disk'>) => `You set S${input.server}'s disk: a save takes ${milliseconds(input.us_min)} to ${milliseconds(input.us_max)}${input.lies ? ', and is confirmed although a crash would lose it' : ''}.`,
+  pause: (input: InputOf<'pause'>) => `S${input.server} is paused: its events are queued.`,
+  resume: (input: InputOf<'resume'>) => `S${input.server} is resumed: it handles its queued events.`,
+  slow: (input: InputOf<'slow'>) => input.step_us > 0 ? `S${input.server} is slowed down: it needs ${milliseconds(input.step_us)} per event.` : `S${input.server} now works at its normal speed.`,
+  set_disk: (input: InputOf<'set_disk'>) => `S${input.server}'s disk is changed: a save takes ${milliseconds(input.us_min)} to ${milliseconds(input.us_max)}${input.lies ? ', and is confirmed although a crash would lose it' : ''}.`,
   edit_disk: (input: InputOf<'edit_disk'>) => {
       const { term, voted_for: vote, keep, log } = input;
       const changes = [
@@ -95,37 +95,37 @@ export const INPUTS = spoken('inputs', {
         keep === undefined ? '' : keep > 0 ? `its log up to index ${keep}` : 'an empty log',
         log?.length ? 'new entries appended' : '',
       ];
-      return `You edit S${input.server}'s disk: ${changes.filter(Boolean).join(', ')}.`;
+      return `S${input.server}'s disk is edited: ${changes.filter(Boolean).join(', ')}.`;
   },
   set_clock: (input: InputOf<'set_clock'>) => `S${input.server}'s clock now runs at ${input.rate_ppm / 10_000} % of true time${input.ahead_us ? `, and is advanced by ${milliseconds(input.ahead_us)}` : ''}.`,
   time_out: (input: InputOf<'time_out'>) => `S${input.server} is made to time out.`,
-  heartbeat: (input: InputOf<'heartbeat'>) => `You let S${input.server} send its heartbeats.`,
-  compact: (input: InputOf<'compact'>) => `You let S${input.server} take a snapshot.`,
-  new_server: () => 'You start a new server.',
+  heartbeat: (input: InputOf<'heartbeat'>) => `S${input.server} is made to send its heartbeats.`,
+  compact: (input: InputOf<'compact'>) => `S${input.server} is asked to take a snapshot.`,
+  new_server: () => 'A new server is started.',
   set_members: (input: InputOf<'set_members'>) => `${input.server ? s(input.server) : 'The leader'} is asked to change the members: ${serverNames(input.voters)} to vote${input.learners?.length ? `, ${serverNames(input.learners)} to learn` : ''}.`,
-  leave_joint: (input: InputOf<'leave_joint'>) => `You ask ${input.server ? s(input.server) : 'the leader'} to leave joint consensus.`,
-  read: (input: InputOf<'read'>) => `You ask ${input.server ? s(input.server) : 'the cluster'} for ${quoted(input.key ?? 'x')}.`,
-  transfer: (input: InputOf<'transfer'>) => `You ask S${input.server} to transfer leadership to S${input.to}.`,
+  leave_joint: (input: InputOf<'leave_joint'>) => `${input.server ? s(input.server) : 'The leader'} is asked to leave joint consensus.`,
+  read: (input: InputOf<'read'>) => `A client asks ${input.server ? s(input.server) : 'the cluster'} for ${quoted(input.key ?? 'x')}.`,
+  transfer: (input: InputOf<'transfer'>) => `S${input.server} is asked to transfer leadership to S${input.to}.`,
   propose: (input: InputOf<'propose'>) => `A client writes ${quoted(input.value)} to ${input.server ? s(input.server) : 'the cluster'}.`,
-  cut: (input: InputOf<'cut'>) => `You cut the link from S${input.from} to S${input.to}.`,
-  uncut: (input: InputOf<'uncut'>) => `You repair the link from S${input.from} to S${input.to}.`,
+  cut: (input: InputOf<'cut'>) => `The link from S${input.from} to S${input.to} is cut.`,
+  uncut: (input: InputOf<'uncut'>) => `The link from S${input.from} to S${input.to} is repaired.`,
   partition: (input: InputOf<'partition'>) => `The network splits: ${input.groups.map((group) => serverNames(group)).join(' | ')}${input.groups.length === 1 ? ' cannot reach the rest' : ''}.`,
   heal: () => 'The network heals: all walls are removed and all links repaired.',
-  flap: (input: InputOf<'flap'>) => `You make the link from S${input.from} to S${input.to} flap.`,
-  hold: (input: InputOf<'hold'>) => `You ${input.kind} message ${input.message}.`,
-  release: (input: InputOf<'release'>) => `You ${input.kind} message ${input.message}.`,
-  drop: (input: InputOf<'drop'>) => `You ${input.kind} message ${input.message}.`,
-  deliver: (input: InputOf<'deliver'>) => `You ${input.kind} message ${input.message}.`,
-  duplicate: (input: InputOf<'duplicate'>) => `You duplicate message ${input.message}.`,
-  set_delay: (input: InputOf<'set_delay'>) => `You set the delay of message ${input.message}: ${milliseconds(input.us)} from now.`,
-  hold_latest: (input: InputOf<'hold_latest'>) => `You hold the latest message from S${input.from} to S${input.to}.`,
-  release_all: () => 'You release all held messages.',
-  set_link: (input: InputOf<'set_link'>) => `You change the link from S${input.from} to S${input.to}.`,
-  move: (input: InputOf<'move'>) => `You move S${input.server}.`,
+  flap: (input: InputOf<'flap'>) => `The link from S${input.from} to S${input.to} starts to flap.`,
+  hold: (input: InputOf<'hold'>) => `Message ${input.message} is held.`,
+  release: (input: InputOf<'release'>) => `Message ${input.message} is released.`,
+  drop: (input: InputOf<'drop'>) => `Message ${input.message} is dropped.`,
+  deliver: (input: InputOf<'deliver'>) => `Message ${input.message} is delivered at once.`,
+  duplicate: (input: InputOf<'duplicate'>) => `Message ${input.message} is duplicated.`,
+  set_delay: (input: InputOf<'set_delay'>) => `Message ${input.message} is set to arrive ${milliseconds(input.us)} from now.`,
+  hold_latest: (input: InputOf<'hold_latest'>) => `The latest message from S${input.from} to S${input.to} is held.`,
+  release_all: () => 'All held messages are released.',
+  set_link: (input: InputOf<'set_link'>) => `The link from S${input.from} to S${input.to} is changed.`,
+  move: (input: InputOf<'move'>) => `S${input.server} is moved.`,
   wall: (input: InputOf<'wall'>) => `Wall ${input.wall} is placed: it cuts the links that cross it.`,
   set_wall: (input: InputOf<'set_wall'>) => {
       const share = (input.loss_ppm ?? 1_000_000) / 10_000;
-      return `You set wall ${input.wall}: it stops ${share === 100 ? 'every message' : `${share} % of the messages`}${(input.stops ?? 'both') === 'both' ? '' : ' that come from one side'}.`;
+      return `Wall ${input.wall} is changed: it stops ${share === 100 ? 'every message' : `${share} % of the messages`}${(input.stops ?? 'both') === 'both' ? '' : ' that come from one side'}.`;
   },
-  remove_wall: (input: InputOf<'remove_wall'>) => `You remove wall ${input.wall}.`,
+  remove_wall: (input: InputOf<'remove_wall'>) => `Wall ${input.wall} is removed.`,
 });

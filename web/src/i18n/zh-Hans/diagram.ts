@@ -46,7 +46,7 @@ export const diagram: Catalogue['diagram'] = {
     chance: '链路丢失了它',
     receiver_down: '接收者已崩溃',
     too_many_in_flight: '在途的消息太多',
-    by_hand: '被你丢弃了',
+    by_hand: '被丢弃了',
     backlog_full: '接收者那里等待处理的太多',
   },
   waited: (us, time = timeText) => `自 ${time(us)} 起在接收者处等待`,

@@ -13,7 +13,7 @@ export const happenings: Catalogue['happenings'] = {
   sent: (r) => `${s(r['from'])} 在任期 ${n(r['term'])} 向 ${s(r['to'])} 发送 ${called(r['name'])}。`,
   delivered: (r) => `${way(r, '消息')}到达。`,
   lost: (r) => {
-    const why: Record<string, string> = { receiver_down: '：接收者已崩溃', too_many_in_flight: '：在途的消息太多', by_hand: '：被你丢弃了', backlog_full: '：接收者那里等待处理的太多' };
+    const why: Record<string, string> = { receiver_down: '：接收者已崩溃', too_many_in_flight: '：在途的消息太多', by_hand: '：被丢弃了', backlog_full: '：接收者那里等待处理的太多' };
     return `${way(r, '消息')}丢失${why[String(r['why'])] ?? ''}。`;
   },
   blocked: (r) => `${way(r, '消息')}${n(r['wall']) > 0 ? `被墙 ${n(r['wall'])} 挡住` : '遇到被切断的链路而停下'}。`,
@@ -73,10 +73,10 @@ const direction = ({ from, to }: { from: number; to: number }): string => `从 S
 export const inputs: Catalogue['inputs'] = {
   crash: ({ server }) => `S${server} 被强制崩溃。`,
   restart: ({ server }) => `S${server} 被重启。`,
-  pause: ({ server }) => `你暂停 S${server}：发给它的一切都要等待。`,
-  resume: ({ server }) => `你让 S${server} 继续；等待中的内容现在得到处理。`,
-  slow: ({ server, step_us }) => (step_us > 0 ? `你让 S${server} 变慢：每件事要用 ${ms(step_us)}。` : `你让 S${server} 以正常速度工作。`),
-  set_disk: ({ server, us_min, us_max, lies }) => `你设定 S${server} 的磁盘：一次写盘要用 ${ms(us_min)} 到 ${ms(us_max)}${lies ? '，而且会在崩溃仍会丢失内容时就报告已完成' : ''}。`,
+  pause: ({ server }) => `S${server} 被暂停：发给它的一切都要等待。`,
+  resume: ({ server }) => `S${server} 恢复运行；等待中的内容现在得到处理。`,
+  slow: ({ server, step_us }) => (step_us > 0 ? `S${server} 变慢：每件事要用 ${ms(step_us)}。` : `S${server} 恢复正常速度。`),
+  set_disk: ({ server, us_min, us_max, lies }) => `S${server} 的磁盘设置改变：一次写盘要用 ${ms(us_min)} 到 ${ms(us_max)}${lies ? '，而且会在崩溃仍会丢失内容时就报告已完成' : ''}。`,
   edit_disk: ({ server, term, voted_for: vote, keep, log }) => {
     const changes = [
       term === undefined ? '' : `任期 ${term}`,
@@ -84,37 +84,37 @@ export const inputs: Catalogue['inputs'] = {
       keep === undefined ? '' : keep > 0 ? `日志保留到索引 ${keep}` : '不保留日志',
       log?.length ? '其后是新的条目' : '',
     ];
-    return `你手动改写 S${server} 的磁盘：${changes.filter(Boolean).join('，')}。`;
+    return `S${server} 的磁盘被改写：${changes.filter(Boolean).join('，')}。`;
   },
   set_clock: ({ server, rate_ppm, ahead_us }) => `S${server} 的时钟现在以真实时间的 ${rate_ppm / 10_000}% 运行${ahead_us ? `，并拨快 ${ms(ahead_us)}` : ''}。`,
   time_out: ({ server }) => `S${server} 被强制超时。`,
-  heartbeat: ({ server }) => `你让 S${server} 发送心跳。`,
-  compact: ({ server }) => `你让 S${server} 创建快照。`,
-  new_server: () => '你启动一台新服务器。',
+  heartbeat: ({ server }) => `S${server} 被要求发送心跳。`,
+  compact: ({ server }) => `S${server} 被要求创建快照。`,
+  new_server: () => '一台新服务器启动。',
   set_members: ({ server, voters, learners }) => `请求${leader(server)}变更成员：投票成员为 ${servers(voters)}${learners?.length ? `，学习者为 ${servers(learners)}` : ''}。`,
-  leave_joint: ({ server }) => `你请${leader(server)}退出联合共识。`,
-  read: ({ server, key }) => `你向${server ? ` ${s(server)} ` : '集群'}读取${quoted(key ?? 'x')}。`,
-  transfer: ({ server, to }) => `你请 S${server} 把领导权移交给 S${to}。`,
+  leave_joint: ({ server }) => `请求${leader(server)}退出联合共识。`,
+  read: ({ server, key }) => `客户端向${server ? ` ${s(server)} ` : '集群'}读取${quoted(key ?? 'x')}。`,
+  transfer: ({ server, to }) => `S${server} 被要求把领导权移交给 S${to}。`,
   propose: ({ server, value }) => `向${server ? ` ${s(server)} ` : '集群'}写入${quoted(value)}。`,
-  cut: (link) => `你切断${direction(link)}的链路。`,
-  uncut: (link) => `你修复${direction(link)}的链路。`,
+  cut: (link) => `切断${direction(link)}的链路。`,
+  uncut: (link) => `修复${direction(link)}的链路。`,
   partition: ({ groups }) => `网络分区：${groups.map((group) => servers(group)).join(' | ')}${groups.length === 1 ? ' 与其余服务器断开' : ''}。`,
   heal: () => '网络恢复：所有的墙被移除，所有的链路被修复。',
-  flap: (link) => `你让${direction(link)}的链路反复断开又恢复。`,
-  hold: ({ message }) => `你扣住消息 ${message}。`,
-  release: ({ message }) => `你放行消息 ${message}。`,
-  drop: ({ message }) => `你丢弃消息 ${message}。`,
-  deliver: ({ message }) => `你立即送达消息 ${message}。`,
-  duplicate: ({ message }) => `你复制消息 ${message}。`,
-  set_delay: ({ message, us }) => `你设定消息 ${message} 还要走多久：从现在起 ${ms(us)}。`,
-  hold_latest: (link) => `你扣住${direction(link)}的最新一条消息。`,
-  release_all: () => '你放行所有被扣住的消息。',
-  set_link: (link) => `你改变${direction(link)}的链路。`,
-  move: ({ server }) => `你移动 S${server}。`,
+  flap: (link) => `让${direction(link)}的链路反复断开又恢复。`,
+  hold: ({ message }) => `消息 ${message} 被扣住。`,
+  release: ({ message }) => `消息 ${message} 被放行。`,
+  drop: ({ message }) => `消息 ${message} 被丢弃。`,
+  deliver: ({ message }) => `消息 ${message} 被立即送达。`,
+  duplicate: ({ message }) => `消息 ${message} 被复制。`,
+  set_delay: ({ message, us }) => `消息 ${message} 改为从现在起 ${ms(us)} 后到达。`,
+  hold_latest: (link) => `扣住${direction(link)}的最新一条消息。`,
+  release_all: () => '所有被扣住的消息都被放行。',
+  set_link: (link) => `改变${direction(link)}的链路。`,
+  move: ({ server }) => `S${server} 被移动。`,
   wall: ({ wall }) => `墙 ${wall} 已放置：它切断穿过它的链路。`,
   set_wall: ({ wall, loss_ppm = 1_000_000, stops = 'both' }) => {
     const what = stops === 'both' ? '消息' : '来自一侧的消息';
-    return `你设定墙 ${wall}：它挡住${loss_ppm === 1_000_000 ? `所有${what}` : `${spaced(`${loss_ppm / 10_000}%`)} 的${what}`}。`;
+    return `墙 ${wall} 的设置改变：它挡住${loss_ppm === 1_000_000 ? `所有${what}` : `${spaced(`${loss_ppm / 10_000}%`)} 的${what}`}。`;
   },
-  remove_wall: ({ wall }) => `你移除墙 ${wall}。`,
+  remove_wall: ({ wall }) => `墙 ${wall} 被移除。`,
 };
