@@ -127,6 +127,14 @@ for (const [screen, viewport] of Object.entries(SCREENS)) {
 test.describe('under a finger', () => {
   test.use({ viewport: SCREENS.phone, hasTouch: true, isMobile: true });
 
+  /** A real finger rests for some frames, while `tap` lifts it at once. */
+  async function tapSlowly(page: Page, at: { x: number; y: number }): Promise<void> {
+    const session = await page.context().newCDPSession(page);
+    await session.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [at] });
+    await frames(page, 6);
+    await session.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+  }
+
   test('a tap shows the whole of a note that its line cuts off', FRESH, async ({ page }) => {
     const workshop = await Workshop.open(page, `./${linkWith(written(8), undefined, 9)}`);
     const line = workshop.code.locator('.cm-line[data-note^="nextIndex"]');
@@ -134,7 +142,7 @@ test.describe('under a finger', () => {
     await expect(line).toHaveAttribute('data-note', 'nextIndex[3] 2 → 3', TESTED);
     await line.evaluate((it) => it.scrollIntoView({ block: 'end' }));
     const [cutOff, before] = [await noteWidth(), await line.boundingBox()];
-    await line.tap({ position: { x: 60, y: 8 } });
+    await tapSlowly(page, { x: (before?.x ?? 0) + 60, y: (before?.y ?? 0) + 8 });
     await expect.poll(noteWidth).toBeGreaterThan(1.5 * cutOff);
     expect((await line.boundingBox())?.height).toBe(before?.height);
     const bottomOf = (part: Locator): Promise<number> => part.evaluate((it) => it.getBoundingClientRect().bottom);

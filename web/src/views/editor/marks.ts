@@ -80,10 +80,15 @@ function markField(type: StateEffectType<readonly LineMark[]>): StateField<Marks
   });
 }
 
-/** After a tap, a note hangs below its line, and that place may be beyond the editor's lower edge. */
-const NOTE_IN_VIEW = EditorState.transactionExtender.of((transaction) => {
-  if (!transaction.isUserEvent('select.pointer') || !matchMedia('(hover: none)').matches) return null;
-  return { effects: EditorView.scrollIntoView(transaction.newDoc.lineAt(transaction.newSelection.main.head).to) };
+/**
+ * After a tap, a note hangs below its line, and that place may be beyond the editor's lower edge.
+ * CodeMirror calls a tap `select.pointer` only within 50 ms of the touch, so every move of the cursor counts.
+ * It is for lines that wrap. Others would scroll sideways to their end.
+ */
+export const noteInView: Extension = EditorState.transactionExtender.of((transaction) => {
+  const { empty, head } = transaction.newSelection.main;
+  if (!transaction.isUserEvent('select') || !empty || !matchMedia('(hover: none)').matches) return null;
+  return { effects: EditorView.scrollIntoView(transaction.newDoc.lineAt(head).to) };
 });
 
-export const marks: Extension = [markField(marksEffect), markField(problemEffect), highlightActiveLine(), NOTE_IN_VIEW];
+export const marks: Extension = [markField(marksEffect), markField(problemEffect), highlightActiveLine()];
