@@ -23,11 +23,16 @@ test('a message stands as far on its way as its time says, to the right of it', 
   assert.deepEqual([message.dx, message.dy, message.kind, message.reply, message.entries], [1, 0, 'append', false, 3]);
 });
 
+test('a server on the edge of the stage is drawn whole, and others stay in their places', () => {
+  const { servers } = sceneOf({ servers: [{ x: 0, y: 0 }, { x: 10_000, y: 10_000 }, { x: 1000, y: 5000 }] });
+  assert.deepEqual([0, 1, 2].map((at) => [servers.at(at).x, servers.at(at).y]), [[60, 102], [940, 780], [100, 400]]);
+});
+
 test('a message that a wall will stop never passes it, although it starts at the rim', () => {
-  const servers = [{ x: 0, y: 5000 }, { x: 10_000, y: 5000 }];
-  const xAt = (sinceSent: number): number => sceneOf({ servers, messages: [{ from: 1, to: 2, sinceSent, wholeWay: 100, untilEnd: 8 }] }).messages.at(0).x;
-  assert.ok(xAt(0) > layout.radius);
-  assert.equal(xAt(7), 80);
+  const servers = [{ x: 1000, y: 5000 }, { x: 9000, y: 5000 }];
+  const xAt = (sinceSent: number): number => sceneOf({ servers, messages: [{ from: 1, to: 2, sinceSent, wholeWay: 100, untilEnd: 10 }] }).messages.at(0).x;
+  assert.ok(xAt(0) > 100 + layout.radius);
+  assert.equal(xAt(9), 100 + 80);
 });
 
 test('both directions of a link keep apart', () => {
@@ -39,12 +44,12 @@ test('both directions of a link keep apart', () => {
 });
 
 test('a blocked message stays where it was stopped and fades', () => {
-  const servers = [{ x: 0, y: 5000 }, { x: 10_000, y: 5000 }];
+  const servers = [{ x: 1000, y: 5000 }, { x: 9000, y: 5000 }];
   const scene = sceneOf({
     servers,
     messages: [{ from: 1, to: 2, kind: 0, state: 2, sinceSent: 25_000, wholeWay: 20_000, untilEnd: 6_000, sinceEnd: AFTERGLOW_US / 4, wall: 1 }],
   });
-  assert.equal(scene.messages.at(0).x, 300);
+  assert.equal(scene.messages.at(0).x, 100 + 240);
   assert.equal(scene.messages.at(0).gone, 0.25);
 });
 

@@ -2,7 +2,7 @@
 
 import type { Input } from '../engine/types';
 import { FAULTS } from '../i18n/en/faults';
-import { WORDS } from '../i18n/format';
+import { settingText, WORDS } from '../i18n/format';
 import { mend, setClocks, setDisks, setLinks, slow } from './fault-inputs';
 import { CLOCK_RATE, type LinkNow, type LinkSetting, sameDisk, sameLink, type ServerNow, type Settings } from '../engine/fault-settings';
 
@@ -21,7 +21,7 @@ const NAMES_MAX = 4;
 export function linkText(link: LinkSetting): string {
   const { delay_us_min, delay_us_max, delay_tail_us, loss_ppm, duplicate_ppm, in_order } = link;
   return [
-    `${FAULTS.link.span(delay_us_min, delay_us_max)}${delay_tail_us > 0 ? ` + ${delay_tail_us / 1000} ms` : ''}`,
+    `${FAULTS.link.span(delay_us_min, delay_us_max)}${delay_tail_us > 0 ? ` + ${settingText(delay_tail_us / 1000)} ms` : ''}`,
     loss_ppm > 0 ? FAULTS.link.lost(loss_ppm) : '',
     duplicate_ppm > 0 ? FAULTS.link.twice(duplicate_ppm) : '',
     in_order ? FAULTS.link.inOrder : '',

@@ -56,6 +56,9 @@ export function timeText(us: number, resolutionUs = RESOLUTION_US): string {
   return `${whole}.${tenths % 10} ms`;
 }
 
+/** Random settings have more digits than anybody reads: 181.407 becomes "181.4". What a person would type stays whole. */
+export const settingText = (value: number): string => (value >= 1 && /\.\d{3}/.test(String(value)) ? value.toFixed(1) : String(value));
+
 /** "1/50 ×" or "2 ×". */
 export function speedText(speed: number): string {
   if (speed >= 0.995) return `${Number(speed.toPrecision(2))} ×`;

@@ -277,7 +277,7 @@ export class Shell {
     const cutHint = this.hasCut ? '' : this.coarse.matches && !draws ? WORDS.hintTouch : WORDS.hint;
     // In notes, both hints would take a second line from the ring.
     const messageHint = !calm || this.hasReadMessage || (inNotes && cutHint) ? '' : this.coarse.matches ? WORDS.hintMessageTouch : WORDS.hintMessage;
-    const hint = ui.recording?.hint ?? [cutHint, messageHint].filter(Boolean).join(' · ');
+    const hint = ui.recording?.hint ?? (cutHint && messageHint ? html`${cutHint}<span> · ${messageHint}</span>` : cutHint || messageHint);
     // The free playground's caption has room for a notice, except on a phone.
     const noticeAbove = full && ui.isFree && !ui.isPhone && !this.hasTwin && this.captions.isShown;
     const caption = this.captions.render(noticeAbove && !fullPage ? ui.notice : '');

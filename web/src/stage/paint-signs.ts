@@ -59,9 +59,13 @@ export function paintPlate(
   ctx.fillText(text, box[0] + box[2] / 2, y + 0.5);
 }
 
+/** A plate that touched the edge of the stage would seem cut off. */
+const EDGE_PX = 3;
+
 /** Also sets the font of plates. */
 export function plateBox(ctx: CanvasRenderingContext2D, text: string, x: number, y: number, layout: Layout): Box {
   ctx.font = `600 ${layout.termSize}px ${FONT}`;
   const width = ctx.measureText(text).width + 8 * layout.unit;
-  return [clamp(x - width / 2, 0, layout.width - width), y - layout.termSize * 0.7, width, layout.termSize * 1.4];
+  const left = clamp(x - width / 2, EDGE_PX, layout.width - width - EDGE_PX);
+  return [left, y - layout.termSize * 0.7, width, layout.termSize * 1.4];
 }

@@ -23,7 +23,7 @@ const LENGTH_MS: u64 = 6_000;
 const WORKSHOP_LENGTH_MS: u64 = 2_400;
 /// In the lab, a call to a server that is cut off fails within this time.
 const LAB_LOST_CALL_US_MAX: u64 = 7_000_000;
-/// The distance of the servers' ring from the edges of the stage. The page cuts off a server that is moved further out.
+/// The distance of the servers' ring from the edges of the stage. Further out, a server's labels have no room.
 const MARGIN: u32 = 1_600;
 
 /// Converts milliseconds of a usual program to microseconds of this one.

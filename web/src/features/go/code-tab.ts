@@ -81,10 +81,8 @@ export class CodeTab {
       html`<p><b>${OWN.lines[kind]}</b> ${this.serverText(server)}${button({ look: 'link', classes: 'to-line', label: OWN.lines.upTo(timeText(us)), press: () => ui.goToTime(us) })}</p>
         ${lines.map((line) => html`<p class="own-line">${lineText(line, goTo)}</p>`)}`;
     const marked = moments.flatMap(({ lines }) => lines.flatMap(({ places }) => places));
-    // The caution stays in sight, unless the editor needs that room.
-    const caution = html`<p class="quiet">${OWN.lines.caution}</p>`;
-    const [inside, below] = ui.isPhone ? [caution, nothing] : [nothing, caution];
-    const list = html`<div class="own-moments scroll-signs" tabindex="0">${moments.map(moment)}${inside}</div>${below}`;
+    const list = html`<div class="own-moments scroll-signs" tabindex="0">${moments.map(moment)}</div>
+      <p class="quiet">${OWN.lines.caution}</p>`;
     return html`${moments.length > 0 ? list : nothing}
     ${this.parts.source.render(compiled, marked)}`;
   }

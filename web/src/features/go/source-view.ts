@@ -73,7 +73,7 @@ export class SourceView {
       editor.showMarks([...new Set(lines)].map((line) => ({ line, kind: line === chosen ? 'chosen' : 'ran' })));
       return editor.dom;
     };
-    if (this.scrolls && chosen) requestAnimationFrame(() => this.editor?.goTo(chosen));
+    if (this.scrolls && chosen) requestAnimationFrame(() => this.showLine(chosen));
     [this.path, this.scrolls] = [path, false];
     return html`<div class="recording-row">
         <select aria-label=${OWN.source.file} @change=${choose}>${files.map((name) => html`<option .selected=${name === file}>${name}</option>`)}</select>
@@ -82,6 +82,12 @@ export class SourceView {
       </div>
       ${this.edits.size > 0 ? html`<p class="quiet">${OWN.source.edited}</p>` : nothing}
       <div class="own-source">${guard([editor, file, text, lines.join(), chosen], update)}</div>`;
+  }
+
+  /** On a phone, the editor may be below the visible part of the sheet. */
+  private showLine(line: number): void {
+    this.editor?.goTo(line);
+    if (this.ui.isPhone) this.editor?.dom.scrollIntoView({ block: 'nearest' });
   }
 
   private newEditor(): Editor {

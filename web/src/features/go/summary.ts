@@ -29,7 +29,7 @@ export interface Shown {
 export function summary(shown: Shown, verdicts: Verdicts, further: Further, isSearching: boolean): TemplateResult {
   const { ui, run, compiled } = shown;
   const hasFailed = verdicts.violations.length > 0 || run.problem !== undefined;
-  if (!hasFailed && run.hasProblem) return verdict(OWN.verdict.failsLater, OWN.verdict.failsLaterAdvice, 'bad');
+  if (!hasFailed && run.hasProblem) return advised(OWN.verdict.failsLater, OWN.verdict.failsLaterAdvice, 'bad');
   if (!hasFailed) return html`${noFailure(compiled, isSearching)}${gaps(ui, compiled)}${shiftNote(shown)}`;
   // The finding stays on the stage after a search that has found nothing more, and after an edit that has not helped.
   const { passed, stillFails } = compiled;
@@ -62,19 +62,23 @@ export function searchStatus(search: BugSearch): TemplateResult {
   return html`<p class="recording-row">${text}<progress class="grow" aria-label=${words.start} value=${shortening ? nothing : tried / total}></progress></p>`;
 }
 
-const verdict = (headline: string, text: string, look = ''): TemplateResult =>
-  html`<div class="recording-verdict" role="status"><h2 class=${look}>${headline}</h2><p class="quiet own-detail">${text}</p></div>`;
+const verdict = (headline: string, text: string, look = '', textClass = ''): TemplateResult =>
+  html`<div class="recording-verdict" role="status"><h2 class=${look}>${headline}</h2><p class="quiet ${textClass}">${text}</p></div>`;
+
+/** A verdict whose text says what to do next. */
+const advised = (headline: string, advice: string, look = ''): TemplateResult =>
+  verdict(headline, advice, look, 'own-advice');
 
 /** Only a search in which commands were committed earns a green verdict. */
 function noFailure(compiled: Compiled, isSearching: boolean): TemplateResult {
   const { passed, stillFails, settings, trial } = compiled;
   const words = OWN.verdict;
   if (!passed) {
-    if (compiled.hasFinding) return verdict(words.found, words.stillFailsAdvice, 'bad');
-    if (stillFails === undefined) return verdict(words.untested, isSearching ? '' : words.untestedAdvice);
+    if (compiled.hasFinding) return advised(words.found, words.stillFailsAdvice, 'bad');
+    if (stillFails === undefined) return advised(words.untested, isSearching ? '' : words.untestedAdvice);
     return stillFails
-      ? verdict(words.stillFails, words.stillFailsAdvice, 'bad')
-      : verdict(words.fixed, words.fixedAdvice);
+      ? advised(words.stillFails, words.stillFailsAdvice, 'bad')
+      : advised(words.fixed, words.fixedAdvice);
   }
   const { elections, committed, restarts, snapshots } = passed.coverage;
   const counts = committed > 0 ? words.coverage(elections, committed, restarts, snapshots) : words.elections(elections);

@@ -1,12 +1,13 @@
 /** The texts of the menus and of the faults: fetched with them. */
 
+import { settingText } from '../format';
 import { spoken } from '../registry';
 import { plural } from './grammar';
 
 /** "15", "0.5": a number of milliseconds without its unit. */
-const ms = (us: number): string => String(us / 1000);
+const ms = (us: number): string => settingText(us / 1000);
 /** "5 %", "0.1 %". */
-export const percent = (ppm: number): string => `${ppm / 10_000} %`;
+export const percent = (ppm: number): string => `${settingText(ppm / 10_000)} %`;
 /** "15 ms", or "15 to 25 ms". */
 export const span = (min: number, max: number): string => (min === max ? `${ms(min)} ms` : `${ms(min)} to ${ms(max)} ms`);
 

@@ -55,6 +55,7 @@ export const RECORDING = spoken('recording', {
     about: 'These verdicts cover the whole recording. Each violated property is listed with its first occurrence.',
     oneClock: 'Check again: all servers share one clock',
     partly: 'holds as far as checked',
+    unrecorded: 'This run does not record all that the check needs.',
   },
   gaps: {
     not_observed: (event: string) => `The check has no “${event}” events to examine.`,

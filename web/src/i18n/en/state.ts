@@ -1,6 +1,6 @@
 /** The texts of the panel of one server, which comes when its tab is opened. */
 
-import { serverNames } from '../format';
+import { serverNames, settingText } from '../format';
 import { plural } from './grammar';
 import { spoken } from '../registry';
 
@@ -67,7 +67,7 @@ export const STATE = spoken('state', {
   snapshot: (index: number, term: number | undefined, bytes: number) => `lastIncludedIndex ${index}${term === undefined ? '' : `, lastIncludedTerm ${term}`}; ${plural(bytes, 'byte', 'bytes')}`,
   disk: (min: number, max: number) => `a save takes ${min === max ? ms(min) : `${ms(min)} to ${ms(max)}`}`,
   lies: 'it confirms saves too early',
-  clock: (shows: number, ppm: number) => `shows ${ms(shows)}; ${ppm === 1_000_000 ? 'normal speed' : `${ppm / 10_000} % of normal speed`}`,
+  clock: (shows: number, ppm: number) => `shows ${ms(shows)}; ${ppm === 1_000_000 ? 'normal speed' : `${settingText(ppm / 10_000)} % of normal speed`}`,
   paused: 'paused: events are queued',
   slow: (step: number) => `${ms(step)} per event`,
   backlog: (count: number) => `${plural(count, 'event queued', 'events queued')}`,

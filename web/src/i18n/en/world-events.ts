@@ -1,14 +1,14 @@
 /** What happens around the servers, and what is done to the run, in whole sentences. */
 
 import { type EntryId, type InputOf, n, s, told, word, type RecordOf } from '../event-fields';
-import { serverNames } from '../format';
+import { serverNames, settingText } from '../format';
 import { spoken } from '../registry';
 import { plural } from './grammar';
 import { PROPERTIES, type Property } from './properties';
 import { REFUSED } from './rejected-messages';
 import { entries, entry } from './event-helpers';
 
-const milliseconds = (us: number): string => `${us / 1000} ms`;
+const milliseconds = (us: number): string => `${settingText(us / 1000)} ms`;
 const quoted = (value: unknown): string => `“${String(value ?? '')}”`;
 
 const ends = (r: { from: number; to: number }): string => (r['from'] && r['to'] ? ` from ${s(r['from'])} to ${s(r['to'])}` : '');
@@ -97,7 +97,7 @@ export const INPUTS = spoken('inputs', {
       ];
       return `S${input.server}'s disk is edited: ${changes.filter(Boolean).join(', ')}.`;
   },
-  set_clock: (input: InputOf<'set_clock'>) => `S${input.server}'s clock now runs at ${input.rate_ppm / 10_000} % of true time${input.ahead_us ? `, and is advanced by ${milliseconds(input.ahead_us)}` : ''}.`,
+  set_clock: (input: InputOf<'set_clock'>) => `S${input.server}'s clock now runs at ${settingText(input.rate_ppm / 10_000)} % of true time${input.ahead_us ? `, and is advanced by ${milliseconds(input.ahead_us)}` : ''}.`,
   time_out: (input: InputOf<'time_out'>) => `S${input.server} is made to time out.`,
   heartbeat: (input: InputOf<'heartbeat'>) => `S${input.server} is made to send its heartbeats.`,
   compact: (input: InputOf<'compact'>) => `S${input.server} is asked to take a snapshot.`,

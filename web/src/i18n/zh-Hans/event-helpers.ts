@@ -1,6 +1,7 @@
 /** 句子的组成部分。 */
 
 import { type EntryId, type Fields, type Majority, n, s, tally } from '../event-fields';
+import { settingText } from '../format';
 
 /** “索引 2，任期 1”；没有条目时是“空”。 */
 export const entry = (value: unknown): string => {
@@ -28,7 +29,7 @@ export const called = (name: unknown): string => String(name).replace(/ reply$/,
 /** “从 S1 到 S2 的消息”。 */
 export const way = (of: Fields, what: string): string => (of['from'] && of['to'] ? `从 ${s(of['from'])} 到 ${s(of['to'])} 的${what}` : what);
 
-export const ms = (us: number): string => `${us / 1000} ms`;
+export const ms = (us: number): string => `${settingText(us / 1000)} ms`;
 export const quoted = (value: unknown): string => `“${String(value ?? '')}”`;
 export const client = (of: Fields): string => (n(of['client']) <= 1 ? '你的客户端' : `客户端 ${n(of['client'])} `);
 

@@ -1,10 +1,11 @@
 /** 菜单和故障。 */
 
 import type { Catalogue } from '../catalogue';
+import { settingText } from '../format';
 import { called } from './event-helpers';
 
-const ms = (us: number): string => String(us / 1000);
-const percent = (ppm: number): string => `${ppm / 10_000}%`;
+const ms = (us: number): string => settingText(us / 1000);
+const percent = (ppm: number): string => `${settingText(ppm / 10_000)}%`;
 const span = (min: number, max: number): string => (min === max ? `${ms(min)} ms` : `${ms(min)} 到 ${ms(max)} ms`);
 
 export const faults: Catalogue['faults'] = {

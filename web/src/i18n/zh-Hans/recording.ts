@@ -55,6 +55,7 @@ export const recording: Catalogue['recording'] = {
     about: '这些结论涵盖整份记录。每条被违反的性质列出其首次出现之处。',
     oneClock: '重新检查：所有服务器共用一个时钟',
     partly: '在已检查的范围内成立',
+    unrecorded: '这次运行没有记录这项检查所需的全部内容。',
   },
   gaps: {
     not_observed: (event) => `这项检查没有可用的“${event}”事件。`,

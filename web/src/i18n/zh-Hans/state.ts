@@ -1,6 +1,7 @@
 /** 一台服务器的状态。字段保持论文中的名称。 */
 
 import type { Catalogue } from '../catalogue';
+import { settingText } from '../format';
 import { listed } from './common';
 
 const ms = (value: number): string => `${Number(value.toFixed(1))} ms`;
@@ -67,7 +68,7 @@ export const state: Catalogue['state'] = {
   snapshot: (index, term, bytes) => `lastIncludedIndex ${index}${term === undefined ? '' : `，lastIncludedTerm ${term}`}；${bytes} 字节`,
   disk: (min, max) => `一次写盘要用 ${min === max ? ms(min) : `${ms(min)} 到 ${ms(max)}`}`,
   lies: '还没有完成就报告已完成',
-  clock: (shows, ppm) => `显示 ${ms(shows)}；${ppm === 1_000_000 ? '与真实时间同速' : `速度为真实时间的 ${ppm / 10_000}%`}`,
+  clock: (shows, ppm) => `显示 ${ms(shows)}；${ppm === 1_000_000 ? '与真实时间同速' : `速度为真实时间的 ${settingText(ppm / 10_000)}%`}`,
   paused: '已暂停：到来的一切都要等待',
   slow: (step) => `每处理一件事要用 ${ms(step)}`,
   backlog: (count) => `${count} 件事在等待`,

@@ -2,6 +2,7 @@
 
 import { type EntryId, n, s, told, word } from '../event-fields';
 import type { Catalogue } from '../catalogue';
+import { settingText } from '../format';
 import { listed } from './common';
 import { properties } from './properties';
 import { refused } from './rejected-messages';
@@ -86,7 +87,7 @@ export const inputs: Catalogue['inputs'] = {
     ];
     return `S${server} 的磁盘被改写：${changes.filter(Boolean).join('，')}。`;
   },
-  set_clock: ({ server, rate_ppm, ahead_us }) => `S${server} 的时钟现在以真实时间的 ${rate_ppm / 10_000}% 运行${ahead_us ? `，并拨快 ${ms(ahead_us)}` : ''}。`,
+  set_clock: ({ server, rate_ppm, ahead_us }) => `S${server} 的时钟现在以真实时间的 ${settingText(rate_ppm / 10_000)}% 运行${ahead_us ? `，并拨快 ${ms(ahead_us)}` : ''}。`,
   time_out: ({ server }) => `S${server} 被强制超时。`,
   heartbeat: ({ server }) => `S${server} 被要求发送心跳。`,
   compact: ({ server }) => `S${server} 被要求创建快照。`,

@@ -112,7 +112,9 @@ export function placePart(sheet: Sheet, part: Part, top: number): PlacedPart {
   const besideNames = (height: number): Box => [padding + names, bottom, options.width - 2 * padding - names, height];
   if (logs.last === 0 && part === logs.parts[0]) {
     const texts = logs.run.origin === 'file' || !logs.run.knowsLogs ? [LOGS.noneRecorded] : LOGS.empty;
-    const room = besideNames(sizes.row - gap);
+    // The note keeps its distance from a role, which can fill the column of names.
+    const [left, top, width, height] = besideNames(sizes.row - gap);
+    const room: Box = [left + sizes.text / 2, top, width - sizes.text / 2, height];
     notes.push(noteIn(sheet, room, fitting(sheet, [...texts, ''], room[2])));
   }
 

@@ -6,8 +6,10 @@ import { FATE_UNKNOWN, MESSAGE_FLAG, UNKNOWN } from '../../engine/recording/type
 import { RECORDING } from '../../i18n/en/recording';
 import { WORDS } from '../../i18n/format';
 import { inBox, type Layout, type Point } from '../../stage/geometry';
+import { clears } from '../../stage/label-places';
 import { paint } from '../../stage/paint';
-import { paintedPlates, paintPlate } from '../../stage/paint-signs';
+import { stageObstacles } from '../../stage/paint-labels';
+import { paintedPlates, paintPlate, plateBox } from '../../stage/paint-signs';
 import type { MessageItem, Scene, ServerItem } from '../../stage/scene';
 import { type Colours, FONT, mixed } from '../../ui/theme';
 
@@ -15,10 +17,7 @@ const TURN = Math.PI * 2;
 const NAME_CHARACTERS_MAX = 20;
 /** With more such messages, their labels would cover each other. */
 const FATE_LABELS_MAX = 3;
-/** In pixels. */
-const FATE_LABEL = { below: 22, halfWidth: 48 };
-/** The hint takes this many pixels at the bottom of the stage. */
-const HINT_HEIGHT = 20;
+const FATE_LABEL_BELOW_PX = 22;
 
 /** Keeps the ends of long names, or their starts if more of those differ, as with `db-1.example.internal:8201`. */
 export function shortNames(names: readonly string[]): string[] {
@@ -45,10 +44,7 @@ export function recordingPainter(run: RecordedRun): typeof paint {
     const messages = { items: known, count: known.length, at: (at: number) => known[at] };
     paint(ctx, Object.create(scene, { messages: { value: messages } }) as Scene, layout, colours, marks);
     for (const message of inferred) paintInferred(ctx, scene, message, layout, colours);
-    for (const message of unknown) {
-      const hasRoom = unknown.length <= FATE_LABELS_MAX && !isNearServer(message, scene, layout);
-      paintUnknownMessage(ctx, message, hasRoom, layout, colours);
-    }
+    for (const message of unknown) paintUnknownMessage(ctx, message, layout, colours);
     for (let at = 0; at < scene.servers.count; at += 1) {
       const bits = run.look().unknown(at);
       const server = scene.servers.at(at);
@@ -64,14 +60,25 @@ export function recordingPainter(run: RecordedRun): typeof paint {
       const notes = run.isLog ? [above, state] : [[above, state].filter(Boolean).join(' · '), logUnknown];
       paintNotes(ctx, server, notes, layout, colours);
     }
+    if (!layout.roomy || unknown.length > FATE_LABELS_MAX) return;
+    for (const message of unknown) if (message.state === FATE_UNKNOWN) paintFate(ctx, scene, message, layout, colours);
   };
 }
 
-/** Whether the label below a message would cover a server or its signs. */
-function isNearServer({ x, y }: MessageItem, { servers }: Scene, { radius }: Layout): boolean {
-  const reach = radius * 1.55 + FATE_LABEL.halfWidth;
-  const covers = (server: ServerItem): boolean => Math.hypot(server.x - x, server.y - y - FATE_LABEL.below) < reach;
-  return servers.items.slice(0, servers.count).some(covers);
+/** The label below a message of unknown fate, unless it would cover a server or a plate. */
+function paintFate(
+  ctx: CanvasRenderingContext2D,
+  scene: Scene,
+  { x, y, gone }: MessageItem,
+  layout: Layout,
+  colours: Colours,
+): void {
+  const [text, middle] = [RECORDING.stage.fateUnknown, y + FATE_LABEL_BELOW_PX];
+  const box = plateBox(ctx, text, x, middle, layout);
+  if (!stageObstacles(ctx, scene, layout).every((obstacle) => clears(box, obstacle))) return;
+  ctx.globalAlpha = 1 - gone;
+  paintPlate(ctx, text, x, middle, layout, colours);
+  ctx.globalAlpha = 1;
 }
 
 /** A dashed arrow from rim to rim, clear of a candidate's votes. */
@@ -109,8 +116,7 @@ function paintInferred(
 
 function paintUnknownMessage(
   ctx: CanvasRenderingContext2D,
-  { x, y, gone, state }: MessageItem,
-  labelled: boolean,
+  { x, y, gone }: MessageItem,
   layout: Layout,
   colours: Colours,
 ): void {
@@ -121,8 +127,6 @@ function paintUnknownMessage(
   ctx.font = `700 ${layout.textMin}px ${FONT}`;
   ctx.fillStyle = colours.soft;
   ctx.fillText('?', x, y + 0.5);
-  if (state === FATE_UNKNOWN && labelled && layout.roomy)
-    paintPlate(ctx, RECORDING.stage.fateUnknown, x, y + FATE_LABEL.below, layout, colours);
   ctx.globalAlpha = 1;
 }
 
@@ -190,8 +194,8 @@ function paintNotes(
     paintPlate(ctx, text, Math.max(half, Math.min(layout.width - half, left)), middle, layout, colours);
   };
   if (above) plate(above, y - radius * 1.55 - termSize * (membership === 'voter' ? 0.85 : 2.3));
-  // Near the hint, the lower note moves up to the server's rim.
-  const lowest = Math.max(y + radius, layout.height - HINT_HEIGHT - termSize * 1.5) + termSize * 0.75;
+  // Near the hint, which is the lower half of the foot, the lower note moves up to the server's rim.
+  const lowest = Math.max(y + radius, layout.height - layout.foot / 2 - termSize * 1.5) + termSize * 0.75;
   if (below) plate(below, Math.min(lowest, y + radius * 1.55 + termSize));
 }
 

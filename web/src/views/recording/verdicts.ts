@@ -197,10 +197,19 @@ export class Verdicts {
           <span class="standing">${conclusion === 'holds' && gaps.length > 0 ? RECORDING.verdict.partly : CHECKS.standings[look]}</span></p>
         <p class="quiet">${says}</p>
         ${violation ? html`<p>${recordedText(violation)}</p>${this.causeLine(violation.cause)}${riskLine(this.ui, violation.risk)}<button type="button" @click=${() => this.goTo(violation)}>${CHECKS.broken.goThere}${WORDS.sign.colon}${this.where(violation.time_ms * 1_000, violation.source)}</button>` : nothing}
-        ${gaps.length > 0 ? html`<p>${gaps.map(gapText).join(WORDS.sign.gap)}</p>` : nothing}
+        ${gaps.length > 0 ? html`<p>${this.gapsText(gaps)}</p>` : nothing}
         ${gaps.some(({ kind }) => kind === 'commit_order' || kind === 'client_clocks') ? button({ label: RECORDING.verdict.oneClock, press: () => this.readAgain?.({ one_clock: true }) }) : nothing}
       </div>
     </li>`;
+  }
+
+  /** The names of missing events help only those who write a trace themselves. */
+  private gapsText(gaps: Verdict['gaps']): string {
+    const isFile = this.run.origin === 'file';
+    const texts = gaps.map((gap) =>
+      gap.kind === 'not_observed' && !isFile ? RECORDING.verdict.unrecorded : gapText(gap),
+    );
+    return [...new Set(texts)].join(WORDS.sign.gap);
   }
 
   private causeLine(cause: Cause | null | undefined): TemplateResult | undefined {

@@ -4,7 +4,7 @@ import type { Course } from '../../../../go/courses/course';
 import { COURSES } from '../../../../go/courses/known';
 import { declarationsOf, importsOf, masked, packageOf, variablesFilledBy, withoutComments } from './go-text';
 import { reportingSaves } from './instrument';
-import { isLoggerRepository, standInFor } from './stand-in';
+import { standInFor } from './stand-in';
 
 /** Texts by path. */
 export type Sources = Readonly<Record<string, string>>;
@@ -158,6 +158,13 @@ export function selectRaft(sources: Sources): Selection {
   return { ...first, folders, leftOut };
 }
 
+/** A repository such as github.com/pingcap/log is not the project's folder `log`, unless a go.mod has its name. */
+function isForeignLogger(path: string, sources: Sources): boolean {
+  if (!/^github\.com\/[^/]+\/log(ger|ging)?$/.test(path)) return false;
+  const modules = Object.entries(sources).filter(([file]) => nameOf(file) === 'go.mod');
+  return !modules.some(([, text]) => /^\s*module\s+"?([^\s"]+)/m.exec(text)?.[1] === path);
+}
+
 function addAdapter(files: Record<string, string>, adapter: string): void {
   const packageClause = Object.values(files).map(packageOf).find(Boolean);
   files[ADAPTER_FILE] = adapter.replace(/^package \w+/m, packageClause ?? '$&');
@@ -194,7 +201,7 @@ export function planBuild(sources: Sources, available: Available, undefinedNames
   const resolve = (name: string, alias: string, origin: Import): string => {
     if ((available.has(name) && !/^6\.5840\/(?!courses\/)/.test(name)) || name === 'unsafe') return name;
     const [replaced] = replacements.find(([, pattern]) => pattern.test(name)) ?? [];
-    const folder = isLoggerRepository(name) ? undefined : findFolder(name);
+    const folder = isForeignLogger(name, sources) ? undefined : findFolder(name);
     const isEdited = folder !== undefined && course.editable?.includes(nameOf(name));
     if (replaced && !isEdited) return `6.5840/${replaced}`;
     if (nameOf(name) === 'tester1') {

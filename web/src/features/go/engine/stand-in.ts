@@ -19,8 +19,6 @@ const usualName = (path: string): string =>
 const isLogger = (path: string): boolean => /log(ger|ging)?\d*$/.test(usualName(path));
 /** The path of a package of the standard library, or of the lab's module, begins with no domain. */
 const isPublished = (path: string): boolean => /^[\w.-]+\.[a-z]+\//.test(path);
-/** A logger with a repository of its own, such as github.com/pingcap/log. A project may have a folder of that name too. */
-export const isLoggerRepository = (path: string): boolean => /^github\.com\/[^/]+\/[^/]+$/.test(path) && isLogger(path);
 /** What stands before the name of a type: `*T`, `[]T`, `field T` or `func f() T`. */
 const BEFORE_TYPE = /([*\]]|(\b(?!(return|case|if|switch|range)\b)\w+|\))[ \t]+)$/;
 /** A type may be a logger's output, such as a rotating file. Nothing can be read back from it. */

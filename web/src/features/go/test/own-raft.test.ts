@@ -57,9 +57,15 @@ test('a published logger, or a package of which only types are used, gets one st
   assert.throws(() => replaced('github.com/x/clock', 'var c = clock.Zero'), /"package"/);
   assert.throws(() => replaced('6.5840/log', 'var l = log.New()'), /"package"/, 'it may be the Raft’s own log');
 
-  const besideOwnLog = (path: string): number =>
-    plan({ 'raft/raft.go': `${raft(`"${path}"`)}var _ = log.L()`, 'log/log.go': 'package log\n' }).standIns.length;
-  assert.deepEqual(['github.com/pingcap/log', 'github.com/me/project/log'].map(besideOwnLog), [1, 0]);
+  const isReplaced = (path: string, folder: string, more = {}): boolean => {
+    const own = { [`${folder}/log.go`]: `package ${folder}\n`, ...more };
+    return plan({ 'raft/raft.go': `${raft(`"${path}"`)}var _ = ${folder}.L()`, ...own }).standIns.length > 0;
+  };
+  assert.ok(isReplaced('github.com/pingcap/log', 'log'));
+  assert.ok(isReplaced('github.com/pingcap/log', 'log', { 'go.mod': 'module m\nrequire github.com/pingcap/log v1\n' }));
+  assert.ok(!isReplaced('github.com/me/project/log', 'log'));
+  assert.ok(!isReplaced('github.com/me/raftlog', 'raftlog'));
+  assert.ok(!isReplaced('github.com/me/log', 'log', { 'log/go.mod': '\uFEFFmodule github.com/me/log\r\n' }));
 });
 
 test('a missing package, a missing Make and two Rafts are named', () => {
