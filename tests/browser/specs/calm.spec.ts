@@ -60,6 +60,13 @@ for (const [name, device] of Object.entries(DEVICES)) {
   });
 }
 
+test('the second hint is shown only where it fits beside the first', async ({ playground, page }) => {
+  const second = playground.host.locator('.legend').getByText('Click a message');
+  await expect(second).toBeInViewport({ ratio: 0.8 });
+  await page.setViewportSize({ width: 340, height: 700 });
+  await expect(second).not.toBeInViewport({ ratio: 0.2 });
+});
+
 test('Details keeps the logs in view, shows all tabs, and is remembered', async ({ playground, page }) => {
   const { host } = playground;
   const leader = await pauseWithLeader(playground);

@@ -155,6 +155,10 @@ test('"Find a bug" names the property and its line, its link shows it again, and
   await expect(marked.getByText('true', { exact: true })).toBeVisible();
   expect(await axeViolations(page)).toEqual([]);
   await expect(part(playground, 'cause').first()).toContainText(/Likely cause: S\d voted for S\d, whose log/);
+  await host.locator('#tab-checks').click();
+  await expect(host.locator('.properties')).toContainText('This run does not record');
+  await expect(host.locator('.properties')).not.toContainText('events to examine');
+  await host.locator('#tab-file').click();
   const violatedAt = await playground.time();
   await part(playground, 'own-more').click();
   await part(playground, 'go-to-cause').click();
