@@ -117,7 +117,7 @@ test('a preset is set once, holds then, and its figures are those that are told'
   assert.deepEqual(applyPreset(settings(), 'calm'), [], 'a run begins calm');
 });
 
-test('random settings are rounded, and typed ones are not', () => {
+test('random settings are rounded, and short or small ones are not', () => {
   const { link } = settings();
   assert.equal(linkText({ ...link, delay_us_max: 181_407, loss_ppm: 327_539 }), '15 to 181.4 ms, 32.8 % lost');
   assert.equal(linkText({ ...link, delay_us_min: 125, loss_ppm: 999_900 }), '0.125 to 25 ms, 99.99 % lost');

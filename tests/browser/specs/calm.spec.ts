@@ -67,6 +67,19 @@ test('the second hint is shown only where it fits beside the first', async ({ pl
   await expect(second).not.toBeInViewport({ ratio: 0.2 });
 });
 
+test('a tab opens at its top, wherever the last one was scrolled', async ({ playground, page }) => {
+  await page.setViewportSize({ width: 375, height: 667 });
+  await pauseWithLeader(playground);
+  await part(playground, 'details').click();
+  const panel = playground.host.locator('.side > .panel');
+  await playground.host.locator('#tab-faults').click();
+  await playground.host.getByLabel('Clock speed').scrollIntoViewIfNeeded();
+  expect(await panel.evaluate((it) => it.scrollTop)).toBeGreaterThan(0);
+  await playground.host.locator('#tab-events').dispatchEvent('click');
+  await expect(playground.host.locator('.events')).toBeVisible();
+  expect(await panel.evaluate((it) => it.scrollTop)).toBe(0);
+});
+
 test('Details keeps the logs in view, shows all tabs, and is remembered', async ({ playground, page }) => {
   const { host } = playground;
   const leader = await pauseWithLeader(playground);

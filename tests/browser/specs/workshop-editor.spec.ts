@@ -135,6 +135,11 @@ test.describe('under a finger', () => {
     await session.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
   }
 
+  const roomBelow = (line: Locator): Promise<number> =>
+    line.evaluate(
+      (it) => (it.closest('.cm-scroller')?.getBoundingClientRect().bottom ?? 0) - it.getBoundingClientRect().bottom,
+    );
+
   test('a tap shows the whole of a note that its line cuts off', FRESH, async ({ page }) => {
     const workshop = await Workshop.open(page, `./${linkWith(written(8), undefined, 9)}`);
     const line = workshop.code.locator('.cm-line[data-note^="nextIndex"]');
@@ -145,9 +150,17 @@ test.describe('under a finger', () => {
     await tapSlowly(page, { x: (before?.x ?? 0) + 60, y: (before?.y ?? 0) + 8 });
     await expect.poll(noteWidth).toBeGreaterThan(1.5 * cutOff);
     expect((await line.boundingBox())?.height).toBe(before?.height);
-    const bottomOf = (part: Locator): Promise<number> => part.evaluate((it) => it.getBoundingClientRect().bottom);
-    const roomBelow = async (): Promise<number> =>
-      (await bottomOf(page.locator('.cm-scroller'))) - (await bottomOf(line));
-    await expect.poll(roomBelow).toBeGreaterThan(18);
+    await expect.poll(() => roomBelow(line)).toBeGreaterThan(18);
+  });
+
+  test('a tap shows all rows of a long note', FRESH, async ({ page }) => {
+    const failing = written(1).replace('this.currentTerm += 1;', 'this.one = this.two = this.three = 1;');
+    const workshop = await Workshop.open(page, `./${linkWith(failing, undefined, 1)}`);
+    const line = workshop.code.locator('.cm-line[data-note*="three"]');
+    await expect(line).toBeAttached(TESTED);
+    await line.evaluate((it) => it.scrollIntoView({ block: 'end' }));
+    const box = await line.boundingBox();
+    await tapSlowly(page, { x: (box?.x ?? 0) + 60, y: (box?.y ?? 0) + 8 });
+    await expect.poll(() => roomBelow(line)).toBeGreaterThan(2 * 18);
   });
 });

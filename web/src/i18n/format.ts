@@ -56,7 +56,7 @@ export function timeText(us: number, resolutionUs = RESOLUTION_US): string {
   return `${whole}.${tenths % 10} ms`;
 }
 
-/** Random settings have more digits than anybody reads: 181.407 becomes "181.4". What a person would type stays whole. */
+/** Random settings have more digits than anybody reads: 181.407 becomes "181.4". Up to two decimals stay, as do values below 1. */
 export const settingText = (value: number): string => (value >= 1 && /\.\d{3}/.test(String(value)) ? value.toFixed(1) : String(value));
 
 /** "1/50 ×" or "2 ×". */

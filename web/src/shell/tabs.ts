@@ -18,6 +18,8 @@ export class Tabs {
 
   show(tab: Tab): void {
     this.opens(tab);
+    // All tabs share the box that scrolls.
+    if (tab !== this.open) this.root().querySelector('#tab-panel')?.parentElement?.scrollTo(0, 0);
     this.open = tab;
   }
 

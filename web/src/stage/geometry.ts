@@ -134,6 +134,9 @@ export function toStage(layout: Layout, x: number, y: number): Point {
 /** How near to the edges a server's centre comes, in radii. At the top there is also its crown. */
 export const EDGE_MARGIN = { side: 1.3, top: 1.7 } as const;
 
+/** The upper edge of the hint, which is the last line of the foot. */
+export const hintTop = ({ height, foot }: Layout): number => height - Math.min(foot, 20);
+
 /** The nearest place where a server is seen whole. */
 export function standable(layout: Layout, place: Point): Point {
   const margin = layout.radius * EDGE_MARGIN.side;

@@ -2,7 +2,7 @@ import type { StepPicture } from '../engine-data';
 import { COMMIT_UNKNOWN, END_UNKNOWN, type Frame, INFERRED, ROLE_UNKNOWN, TERM_UNKNOWN, VOTE_UNKNOWN } from '../engine/frame';
 import { HELD, LAST_INDEX_SHIFT, LETS, LINK, MEMBER, MEMBERS_BIT, MESSAGE, NO_OP_BIT, NO_TIMER, PAUSED, SERVER, WALL } from '../engine/frame-layout';
 import type { Role } from '../engine/types';
-import { clamp, EDGE_MARGIN, type Layout, toPixelX, toPixelY } from './geometry';
+import { clamp, EDGE_MARGIN, hintTop, type Layout, toPixelX, toPixelY } from './geometry';
 import { travelledOf } from './message-way';
 
 export const ROLES: readonly Role[] = ['follower', 'candidate', 'leader', 'pre_candidate'];
@@ -287,10 +287,10 @@ export class Scene {
     item.oldCounted = lane(SERVER.oldCounted) || Math.sign(ownVote & MEMBER.oldVoter);
     item.stageX = lane(SERVER.x);
     item.stageY = lane(SERVER.y);
-    // Random faults and files can put a server on the very edge. It is drawn whole, with its crown.
-    const { width, height, radius } = layout;
-    item.x = clamp(toPixelX(layout, item.stageX), radius, width - radius);
-    item.y = clamp(toPixelY(layout, item.stageY), radius * EDGE_MARGIN.top, height - radius);
+    // Random faults and files can put a server on the very edge. It is drawn whole, with its timer and crown.
+    const margin = layout.radius * EDGE_MARGIN.side;
+    item.x = clamp(toPixelX(layout, item.stageX), margin, layout.width - margin);
+    item.y = clamp(toPixelY(layout, item.stageY), layout.radius * EDGE_MARGIN.top, hintTop(layout) - margin);
     const left = lane(SERVER.timerLeft);
     const total = lane(SERVER.timerTotal);
     item.timerLeftUs = left;

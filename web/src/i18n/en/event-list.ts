@@ -23,7 +23,7 @@ export const EVENT_LIST = spoken('eventList', {
     done: 'actions and crashes',
   },
   noneSuch: 'No matching events.',
-  onlyRoutine: 'Only routine messages and timers lately.',
+  onlyRoutine: 'Only minor events lately, such as routine messages and timers.',
   goTo: 'go to this moment',
   why: 'why?',
   read: 'Message',

@@ -23,7 +23,7 @@ export const eventList: Catalogue['eventList'] = {
     done: '操作与崩溃',
   },
   noneSuch: '这类事件还没有发生过。',
-  onlyRoutine: '最近只有例行的消息和定时器。',
+  onlyRoutine: '最近只有次要事件，例如例行的消息和定时器。',
   goTo: '转到这一时刻',
   why: '为什么？',
   read: '消息',

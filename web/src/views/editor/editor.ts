@@ -9,7 +9,7 @@ import { EditorView, keymap, lineNumbers } from '@codemirror/view';
 import { CODE_EDITOR } from '../../i18n/en/editor';
 import { whenSpoken } from '../../i18n/languages';
 import { completion } from './completion';
-import { type LineMark, marks, marksEffect, noteInView, problemEffect } from './marks';
+import { type LineMark, marks, marksEffect, problemEffect } from './marks';
 import { look } from './theme';
 
 export interface EditorLanguage {
@@ -145,7 +145,7 @@ export class Editor {
       [lineNumbers(), history(), indentOnInput(), bracketMatching(), closeBrackets(), search({ top: true })],
       completion(completions),
       [KEYS, FILE_DROPS, marks, look],
-      [wrapsLines ? [EditorView.lineWrapping, noteInView] : [], ownScrolling(scrollsPage)],
+      [wrapsLines ? EditorView.lineWrapping : [], ownScrolling(scrollsPage)],
       EditorState.transactionFilter.of((transaction) => (this.admits(transaction) ? transaction : [])),
       EditorView.updateListener.of((update) => {
         if (update.docChanged) this.options.onChange(this.source);

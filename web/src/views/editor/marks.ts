@@ -1,14 +1,6 @@
 /** The editor's marks. They take no space, so no line moves. They follow their lines, and an edit of a line removes them. */
 
-import {
-  EditorState,
-  type Extension,
-  type Range,
-  RangeSet,
-  StateEffect,
-  type StateEffectType,
-  StateField,
-} from '@codemirror/state';
+import { type Extension, type Range, RangeSet, StateEffect, type StateEffectType, StateField } from '@codemirror/state';
 import type { ChangeSet, RangeValue, Text } from '@codemirror/state';
 import {
   Decoration,
@@ -29,6 +21,8 @@ export interface LineMark {
 
 export const marksEffect = StateEffect.define<readonly LineMark[]>();
 export const problemEffect = StateEffect.define<readonly LineMark[]>();
+
+const NOTE_MARGIN_PX = 4;
 
 interface Marks {
   readonly lines: DecorationSet;
@@ -80,15 +74,22 @@ function markField(type: StateEffectType<readonly LineMark[]>): StateField<Marks
   });
 }
 
+/** How far to scroll for the note that hangs below the cursor's line. The line itself stays in view. */
+function scrollForNote({ contentDOM, scrollDOM }: EditorView): number {
+  const line = contentDOM.querySelector('.cm-activeLine[data-note]');
+  if (!line) return 0;
+  const [lineBox, view] = [line.getBoundingClientRect(), scrollDOM.getBoundingClientRect()];
+  const noteBottom = lineBox.bottom + parseFloat(getComputedStyle(line, '::after').height) + NOTE_MARGIN_PX;
+  return Math.max(0, Math.min(noteBottom - view.bottom, lineBox.top - view.top));
+}
+
 /**
  * After a tap, a note hangs below its line, and that place may be beyond the editor's lower edge.
  * CodeMirror calls a tap `select.pointer` only within 50 ms of the touch, so every move of the cursor counts.
- * It is for lines that wrap. Others would scroll sideways to their end.
  */
-export const noteInView: Extension = EditorState.transactionExtender.of((transaction) => {
-  const { empty, head } = transaction.newSelection.main;
-  if (!transaction.isUserEvent('select') || !empty || !matchMedia('(hover: none)').matches) return null;
-  return { effects: EditorView.scrollIntoView(transaction.newDoc.lineAt(head).to) };
+const NOTE_IN_VIEW = EditorView.updateListener.of(({ view, selectionSet, focusChanged }) => {
+  if (!(selectionSet || focusChanged) || !view.hasFocus || !matchMedia('(hover: none)').matches) return;
+  view.requestMeasure({ read: scrollForNote, write: (by) => view.scrollDOM.scrollBy(0, by) });
 });
 
-export const marks: Extension = [markField(marksEffect), markField(problemEffect), highlightActiveLine()];
+export const marks: Extension = [markField(marksEffect), markField(problemEffect), highlightActiveLine(), NOTE_IN_VIEW];

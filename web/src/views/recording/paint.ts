@@ -6,18 +6,16 @@ import { FATE_UNKNOWN, MESSAGE_FLAG, UNKNOWN } from '../../engine/recording/type
 import { RECORDING } from '../../i18n/en/recording';
 import { WORDS } from '../../i18n/format';
 import { inBox, type Layout, type Point } from '../../stage/geometry';
-import { clears } from '../../stage/label-places';
 import { paint } from '../../stage/paint';
-import { stageObstacles } from '../../stage/paint-labels';
-import { paintedPlates, paintPlate, plateBox } from '../../stage/paint-signs';
+import { paintedPlates } from '../../stage/paint-signs';
 import type { MessageItem, Scene, ServerItem } from '../../stage/scene';
 import { type Colours, FONT, mixed } from '../../ui/theme';
+import { type Canvas, paintAbove, paintBelow, paintFate } from './paint-notes';
 
 const TURN = Math.PI * 2;
 const NAME_CHARACTERS_MAX = 20;
 /** With more such messages, their labels would cover each other. */
 const FATE_LABELS_MAX = 3;
-const FATE_LABEL_BELOW_PX = 22;
 
 /** Keeps the ends of long names, or their starts if more of those differ, as with `db-1.example.internal:8201`. */
 export function shortNames(names: readonly string[]): string[] {
@@ -45,40 +43,39 @@ export function recordingPainter(run: RecordedRun): typeof paint {
     paint(ctx, Object.create(scene, { messages: { value: messages } }) as Scene, layout, colours, marks);
     for (const message of inferred) paintInferred(ctx, scene, message, layout, colours);
     for (const message of unknown) paintUnknownMessage(ctx, message, layout, colours);
-    for (let at = 0; at < scene.servers.count; at += 1) {
+    const servers = scene.servers.items.slice(0, scene.servers.count);
+    for (const [at, server] of servers.entries()) {
       const bits = run.look().unknown(at);
-      const server = scene.servers.at(at);
       // The servers of a log are silent most of the time, so a note is enough.
       paintDoubt(ctx, server, run.isLog && layout.roomy ? bits & ~UNKNOWN.silent : bits, layout, colours);
-      if (!layout.roomy) continue;
-      const name = names[at];
-      const isNamed = name && name !== `S${server.id}` && name !== String(server.id);
-      const above = isNamed ? `“${name}”` : '';
-      const state = stateText(run, server, bits);
-      const logUnknown = bits & UNKNOWN.log && server.lastIndex === 0 ? RECORDING.stage.logUnknown : '';
-      // All logs are unknown in an ordinary log, so the place below a server is free.
-      const notes = run.isLog ? [above, state] : [[above, state].filter(Boolean).join(' · '), logUnknown];
-      paintNotes(ctx, server, notes, layout, colours);
     }
-    if (!layout.roomy || unknown.length > FATE_LABELS_MAX) return;
-    for (const message of unknown) if (message.state === FATE_UNKNOWN) paintFate(ctx, scene, message, layout, colours);
+    if (!layout.roomy) return;
+    const canvas = { ctx, scene, layout, colours };
+    paintNotes(canvas, run, servers, names);
+    if (unknown.length > FATE_LABELS_MAX) return;
+    for (const message of unknown) if (message.state === FATE_UNKNOWN) paintFate(canvas, message);
   };
 }
 
-/** The label below a message of unknown fate, unless it would cover a server or a plate. */
-function paintFate(
-  ctx: CanvasRenderingContext2D,
-  scene: Scene,
-  { x, y, gone }: MessageItem,
-  layout: Layout,
-  colours: Colours,
-): void {
-  const [text, middle] = [RECORDING.stage.fateUnknown, y + FATE_LABEL_BELOW_PX];
-  const box = plateBox(ctx, text, x, middle, layout);
-  if (!stageObstacles(ctx, scene, layout).every((obstacle) => clears(box, obstacle))) return;
-  ctx.globalAlpha = 1 - gone;
-  paintPlate(ctx, text, x, middle, layout, colours);
-  ctx.globalAlpha = 1;
+/** Names come first, so that the notes below the servers keep clear of them. */
+function paintNotes(canvas: Canvas, run: RecordedRun, servers: readonly ServerItem[], names: readonly string[]): void {
+  const { ctx, layout, colours } = canvas;
+  for (const [at, server] of servers.entries()) {
+    const name = names[at];
+    const isNamed = name && name !== `S${server.id}` && name !== String(server.id);
+    const state = run.isLog ? '' : stateText(run, server, run.look().unknown(at));
+    paintAbove(canvas, server, isNamed ? `“${name}”` : '', state);
+  }
+  for (const [at, server] of servers.entries()) {
+    const bits = run.look().unknown(at);
+    if (run.isLog) {
+      // All logs are unknown in an ordinary log, so the place below a server is free. Without room there, it turns grey.
+      const state = stateText(run, server, bits);
+      if (state && !paintBelow(canvas, server, state)) paintDoubt(ctx, server, bits, layout, colours);
+    } else if (bits & UNKNOWN.log && server.lastIndex === 0) {
+      paintBelow(canvas, server, RECORDING.stage.logUnknown);
+    }
+  }
 }
 
 /** A dashed arrow from rim to rim, clear of a candidate's votes. */
@@ -176,27 +173,6 @@ function paintDoubt(
     ctx.fillStyle = mixed('#B8BCC2', 0.4);
     ctx.fill();
   }
-}
-
-function paintNotes(
-  ctx: CanvasRenderingContext2D,
-  { x, y, membership }: ServerItem,
-  [above, below]: readonly string[],
-  layout: Layout,
-  colours: Colours,
-): void {
-  const { radius, termSize } = layout;
-  const plate = (text: string, top: number): void => {
-    ctx.font = `600 ${termSize}px ${FONT}`;
-    const half = ctx.measureText(text).width / 2 + 6;
-    // Without room above the server, the note stands beside it.
-    const [left, middle] = top < termSize * 0.7 ? [x + radius * 1.55 + half, y - radius] : [x, top];
-    paintPlate(ctx, text, Math.max(half, Math.min(layout.width - half, left)), middle, layout, colours);
-  };
-  if (above) plate(above, y - radius * 1.55 - termSize * (membership === 'voter' ? 0.85 : 2.3));
-  // Near the hint, which is the lower half of the foot, the lower note moves up to the server's rim.
-  const lowest = Math.max(y + radius, layout.height - layout.foot / 2 - termSize * 1.5) + termSize * 0.75;
-  if (below) plate(below, Math.min(lowest, y + radius * 1.55 + termSize));
 }
 
 function paintUnknownServer(

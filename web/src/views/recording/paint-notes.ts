@@ -1,0 +1,61 @@
+/** The words around the servers and messages of a recording. Only a name may cover something; others are left out. */
+
+import { RECORDING } from '../../i18n/en/recording';
+import { hintTop, type Layout, NARROW_PX, type Point } from '../../stage/geometry';
+import { clears } from '../../stage/label-places';
+import { writtenOnStage } from '../../stage/paint-labels';
+import { paintPlate, plateBox } from '../../stage/paint-signs';
+import type { MessageItem, Scene, ServerItem } from '../../stage/scene';
+import type { Colours } from '../../ui/theme';
+
+export interface Canvas {
+  readonly ctx: CanvasRenderingContext2D;
+  readonly scene: Scene;
+  readonly layout: Layout;
+  readonly colours: Colours;
+}
+
+/** In radii, from a server's centre. */
+const NOTE_DISTANCE = 1.55;
+const FATE_BELOW_PX = 22;
+
+/** Returns whether the text had room. */
+function paintIfFree({ ctx, scene, layout, colours }: Canvas, text: string, { x, y }: Point): boolean {
+  const box = plateBox(ctx, text, x, y, layout);
+  // On a narrow stage, the hint takes the whole width.
+  const meetsHint = layout.width < NARROW_PX && box[1] + box[3] > hintTop(layout);
+  if (meetsHint || !writtenOnStage(ctx, scene, layout).every((obstacle) => clears(box, obstacle))) return false;
+  paintPlate(ctx, text, x, y, layout, colours);
+  return true;
+}
+
+/** Without room above the server, the place is beside it. */
+function placeAbove({ ctx, layout }: Canvas, { x, y, membership }: ServerItem, text: string): Point {
+  const { radius, termSize } = layout;
+  const above = y - radius * NOTE_DISTANCE - termSize * (membership === 'voter' ? 0.85 : 2.3);
+  if (above >= termSize * 0.7) return { x, y: above };
+  const [, , width] = plateBox(ctx, text, x, y, layout);
+  return { x: x + radius * NOTE_DISTANCE + width / 2, y: y - radius };
+}
+
+/** The name is always painted, and the note if it fits beside it. Either may be empty. */
+export function paintAbove(canvas: Canvas, server: ServerItem, name: string, note: string): void {
+  const both = [name, note].filter(Boolean).join(' · ');
+  if (note && paintIfFree(canvas, both, placeAbove(canvas, server, both))) return;
+  if (!name) return;
+  const { x, y } = placeAbove(canvas, server, name);
+  paintPlate(canvas.ctx, name, x, y, canvas.layout, canvas.colours);
+}
+
+/** Returns whether the note had room. Near the hint, it moves up to the server's rim. */
+export function paintBelow(canvas: Canvas, { x, y }: ServerItem, note: string): boolean {
+  const { radius, termSize } = canvas.layout;
+  const lowest = Math.max(y + radius, hintTop(canvas.layout) - termSize * 1.5) + termSize * 0.75;
+  return paintIfFree(canvas, note, { x, y: Math.min(lowest, y + radius * NOTE_DISTANCE + termSize) });
+}
+
+export function paintFate(canvas: Canvas, { x, y, gone }: MessageItem): void {
+  canvas.ctx.globalAlpha = 1 - gone;
+  paintIfFree(canvas, RECORDING.stage.fateUnknown, { x, y: y + FATE_BELOW_PX });
+  canvas.ctx.globalAlpha = 1;
+}

@@ -1,0 +1,41 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { layoutFor } from '../src/stage/geometry';
+import { paintedPlates } from '../src/stage/paint-signs';
+import { Scene } from '../src/stage/scene';
+import { type Canvas, paintAbove, paintBelow } from '../src/views/recording/paint-notes';
+import { frameOf, RING } from './frames';
+
+/** Five servers on a stage of this size, and the texts that are painted there. */
+function stageOf(width: number, height: number) {
+  const texts: string[] = [];
+  const ctx = {
+    measureText: (text: string) => ({ width: text.length * 7 }),
+    fillRect: () => undefined,
+    fillText: (text: string) => texts.push(text),
+  };
+  const [layout, scene] = [layoutFor(width, height, 5), new Scene()];
+  scene.build(frameOf({ servers: RING }), layout, 0);
+  const canvas = { ctx, scene, layout, colours: {} } as unknown as Canvas;
+  paintedPlates.set(canvas.ctx, []);
+  return { canvas, texts, servers: scene.servers.items.slice(0, 5) };
+}
+
+test('a note is left out where it would cover a server or the hint', () => {
+  const fitting = (width: number, height: number) => {
+    const { canvas, servers } = stageOf(width, height);
+    return servers.filter((server) => paintBelow(canvas, server, 'log unknown')).map(({ id }) => id);
+  };
+  assert.deepEqual(fitting(740, 600), [1, 2, 3, 4, 5]);
+  assert.deepEqual(fitting(375, 200), [1]);
+});
+
+test('a name is painted also where its note has no room', () => {
+  const above = (width: number, height: number) => {
+    const { canvas, servers, texts } = stageOf(width, height);
+    for (const server of servers.slice(3, 4)) paintAbove(canvas, server, '“d”', 'no lines');
+    return texts;
+  };
+  assert.deepEqual(above(740, 600), ['“d” · no lines']);
+  assert.deepEqual(above(375, 200), ['“d”']);
+});
