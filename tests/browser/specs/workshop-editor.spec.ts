@@ -154,9 +154,11 @@ test.describe('under a finger', () => {
   });
 
   test('a tap shows all rows of a long note', FRESH, async ({ page }) => {
-    const failing = written(1).replace('this.currentTerm += 1;', 'this.one = this.two = this.three = 1;');
-    const workshop = await Workshop.open(page, `./${linkWith(failing, undefined, 1)}`);
-    const line = workshop.code.locator('.cm-line[data-note*="three"]');
+    const workshop = await Workshop.open(page);
+    await clickLine(workshop.code.locator('.cm-line:has-text("1. Start") + .cm-line'));
+    await page.keyboard.insertText('this.currentTerm += 1; this.votedFor = this.id; this.x = [1, 2, 3];');
+    await page.keyboard.press('ArrowDown');
+    const line = workshop.code.locator('.cm-line[data-note*="votedFor"]');
     await expect(line).toBeAttached(TESTED);
     await line.evaluate((it) => it.scrollIntoView({ block: 'end' }));
     const box = await line.boundingBox();
