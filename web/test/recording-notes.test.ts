@@ -21,13 +21,15 @@ function stageOf(width: number, height: number) {
   return { canvas, texts, servers: scene.servers.items.slice(0, 5) };
 }
 
-test('a note is left out where it would cover a server or the hint', () => {
+test('a note stays above the hint, and is left out where it would cover another server', () => {
   const fitting = (width: number, height: number) => {
     const { canvas, servers } = stageOf(width, height);
-    return servers.filter((server) => paintBelow(canvas, server, 'log unknown')).map(({ id }) => id);
+    const noted = servers.filter((server) => paintBelow(canvas, server, 'log unknown'));
+    for (const [, top, , tall] of paintedPlates.get(canvas.ctx) ?? []) assert.ok(Math.round(top + tall) <= height - 18);
+    return noted.map(({ id }) => id);
   };
   assert.deepEqual(fitting(740, 600), [1, 2, 3, 4, 5]);
-  assert.deepEqual(fitting(375, 200), [1]);
+  assert.deepEqual(fitting(375, 200), [1, 3, 4]);
 });
 
 test('a name is painted also where its note has no room', () => {

@@ -25,7 +25,7 @@ test('a message stands as far on its way as its time says, to the right of it', 
 
 test('a server on the edge of the stage is drawn whole, and others stay in their places', () => {
   const { servers } = sceneOf({ servers: [{ x: 0, y: 0 }, { x: 10_000, y: 10_000 }, { x: 1000, y: 5000 }] });
-  assert.deepEqual([0, 1, 2].map((at) => [servers.at(at).x, servers.at(at).y]), [[78, 102], [922, 742], [100, 400]]);
+  assert.deepEqual([0, 1, 2].map((at) => [servers.at(at).x, servers.at(at).y]), [[81, 102], [919, 742], [100, 400]]);
 });
 
 test('a message that a wall will stop never passes it, although it starts at the rim', () => {

@@ -40,6 +40,9 @@ const FROM_RIM_MAX = 500;
 /** How long an ended message stays to be seen, in virtual microseconds. */
 export const AFTERGLOW_US = 40_000;
 
+/** By how much the ring of a selected server exceeds `EDGE_MARGIN` on a small stage. */
+const SELECTION_PX = 3;
+
 /** `Scene.build` sets every field. Those that are only declared cost the first script nothing. */
 export class ServerItem {
   id = 0;
@@ -289,7 +292,7 @@ export class Scene {
     item.stageY = lane(SERVER.y);
     // Random faults and files can put a server on the very edge. It is drawn whole, with its timer and crown.
     const margin = layout.radius * EDGE_MARGIN.side;
-    item.x = clamp(toPixelX(layout, item.stageX), margin, layout.width - margin);
+    item.x = clamp(toPixelX(layout, item.stageX), margin + SELECTION_PX, layout.width - margin - SELECTION_PX);
     item.y = clamp(toPixelY(layout, item.stageY), layout.radius * EDGE_MARGIN.top, hintTop(layout) - margin);
     const left = lane(SERVER.timerLeft);
     const total = lane(SERVER.timerTotal);

@@ -1,7 +1,7 @@
 /** The words around the servers and messages of a recording. Only a name may cover something; others are left out. */
 
 import { RECORDING } from '../../i18n/en/recording';
-import { hintTop, type Layout, NARROW_PX, type Point } from '../../stage/geometry';
+import { hintTop, type Layout, type Point } from '../../stage/geometry';
 import { clears } from '../../stage/label-places';
 import { writtenOnStage } from '../../stage/paint-labels';
 import { paintPlate, plateBox } from '../../stage/paint-signs';
@@ -17,14 +17,16 @@ export interface Canvas {
 
 /** In radii, from a server's centre. */
 const NOTE_DISTANCE = 1.55;
-const FATE_BELOW_PX = 22;
+/** Of a plate, in sizes of its font. */
+const HALF_HEIGHT = 0.7;
 
-/** Returns whether the text had room. */
-function paintIfFree({ ctx, scene, layout, colours }: Canvas, text: string, { x, y }: Point): boolean {
+/** Returns whether the text had room. It may touch the disc of its `owner`. */
+function paintIfFree({ ctx, scene, layout, colours }: Canvas, text: string, { x, y }: Point, owner?: Point): boolean {
   const box = plateBox(ctx, text, x, y, layout);
-  // On a narrow stage, the hint takes the whole width.
-  const meetsHint = layout.width < NARROW_PX && box[1] + box[3] > hintTop(layout);
-  if (meetsHint || !writtenOnStage(ctx, scene, layout).every((obstacle) => clears(box, obstacle))) return false;
+  const others = writtenOnStage(ctx, scene, layout).filter(
+    ({ box: [left, top] }) => left !== owner?.x || top !== owner.y,
+  );
+  if (!others.every((obstacle) => clears(box, obstacle))) return false;
   paintPlate(ctx, text, x, y, layout, colours);
   return true;
 }
@@ -33,7 +35,7 @@ function paintIfFree({ ctx, scene, layout, colours }: Canvas, text: string, { x,
 function placeAbove({ ctx, layout }: Canvas, { x, y, membership }: ServerItem, text: string): Point {
   const { radius, termSize } = layout;
   const above = y - radius * NOTE_DISTANCE - termSize * (membership === 'voter' ? 0.85 : 2.3);
-  if (above >= termSize * 0.7) return { x, y: above };
+  if (above >= termSize * HALF_HEIGHT) return { x, y: above };
   const [, , width] = plateBox(ctx, text, x, y, layout);
   return { x: x + radius * NOTE_DISTANCE + width / 2, y: y - radius };
 }
@@ -47,15 +49,18 @@ export function paintAbove(canvas: Canvas, server: ServerItem, name: string, not
   paintPlate(canvas.ctx, name, x, y, canvas.layout, canvas.colours);
 }
 
-/** Returns whether the note had room. Near the hint, it moves up to the server's rim. */
-export function paintBelow(canvas: Canvas, { x, y }: ServerItem, note: string): boolean {
+/** Returns whether the note had room. To avoid the hint or another note, it moves up to the server's rim. */
+export function paintBelow(canvas: Canvas, server: ServerItem, note: string): boolean {
   const { radius, termSize } = canvas.layout;
-  const lowest = Math.max(y + radius, hintTop(canvas.layout) - termSize * 1.5) + termSize * 0.75;
-  return paintIfFree(canvas, note, { x, y: Math.min(lowest, y + radius * NOTE_DISTANCE + termSize) });
+  const lowest = hintTop(canvas.layout) - termSize * HALF_HEIGHT;
+  const distances = [radius * NOTE_DISTANCE + termSize, radius + termSize * HALF_HEIGHT];
+  const places = distances.map((distance) => ({ x: server.x, y: Math.min(lowest, server.y + distance) }));
+  return places.some((place) => paintIfFree(canvas, note, place, server));
 }
 
 export function paintFate(canvas: Canvas, { x, y, gone }: MessageItem): void {
+  const { textMin, termSize } = canvas.layout;
   canvas.ctx.globalAlpha = 1 - gone;
-  paintIfFree(canvas, RECORDING.stage.fateUnknown, { x, y: y + FATE_BELOW_PX });
+  paintIfFree(canvas, RECORDING.stage.fateUnknown, { x, y: y + textMin + termSize * HALF_HEIGHT });
   canvas.ctx.globalAlpha = 1;
 }
