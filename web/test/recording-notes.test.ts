@@ -32,12 +32,13 @@ test('a note stays above the hint, and is left out where it would cover another 
   assert.deepEqual(fitting(375, 200), [1, 3, 4]);
 });
 
-test('a name is painted also where its note has no room', () => {
-  const above = (width: number, height: number) => {
+test('a name stands alone where its note has no room, and covers no server', () => {
+  const above = (width: number, height: number, name = '“d”') => {
     const { canvas, servers, texts } = stageOf(width, height);
-    for (const server of servers.slice(3, 4)) paintAbove(canvas, server, '“d”', 'no lines');
+    for (const server of servers.slice(3, 4)) paintAbove(canvas, server, name, 'no lines');
     return texts;
   };
   assert.deepEqual(above(740, 600), ['“d” · no lines']);
   assert.deepEqual(above(375, 200), ['“d”']);
+  assert.deepEqual(above(375, 200, '“10.32.9.116:8300”'), []);
 });

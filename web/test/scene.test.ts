@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { MEMBERS_BIT, NO_OP_BIT, NO_TIMER } from '../src/engine/frame-layout';
 import { serverLabel } from '../src/i18n/format';
-import { layoutFor } from '../src/stage/geometry';
+import { layoutFor, toPixelX, toPixelY } from '../src/stage/geometry';
 import { shifted, targetAt } from '../src/stage/pointer-input';
 import { AFTERGLOW_US, asksForVotes, inSteps, Scene, Way } from '../src/stage/scene';
 import { frameOf, RING, type Sketch } from './frames';
@@ -186,4 +186,14 @@ test('snapshots and reads are remembered once they have been seen, until a new r
   assert.deepEqual(scene.seen, { snapshot: true, read: true });
   scene.build(frameOf({ timeUs: 0, servers: [{}, {}] }), layout, 0);
   assert.deepEqual(scene.seen, { snapshot: false, read: false });
+});
+
+test('keeping servers on the stage leaves the first ring as it is', () => {
+  const sizes = [140, 200, 375, 740, 1100].flatMap((width) => [130, 199, 200, 299, 300, 600, 900].map((height) => [width, height] as const));
+  for (const [width, height] of sizes) {
+    const [fitted, scene] = [layoutFor(width, height, 5), new Scene()];
+    scene.build(frameOf({ servers: RING }), fitted, 0);
+    for (const { x, y, stageX, stageY } of scene.servers.items.slice(0, 5))
+      assert.deepEqual([x, y], [toPixelX(fitted, stageX), toPixelY(fitted, stageY)], `${width} × ${height}`);
+  }
 });

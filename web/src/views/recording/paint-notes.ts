@@ -1,7 +1,7 @@
-/** The words around the servers and messages of a recording. Only a name may cover something; others are left out. */
+/** The words around the servers and messages of a recording. What would cover a server or a plate is left out. */
 
 import { RECORDING } from '../../i18n/en/recording';
-import { hintTop, type Layout, type Point } from '../../stage/geometry';
+import { crownOf, hintTop, type Layout, type Point } from '../../stage/geometry';
 import { clears } from '../../stage/label-places';
 import { writtenOnStage } from '../../stage/paint-labels';
 import { paintPlate, plateBox } from '../../stage/paint-signs';
@@ -17,6 +17,7 @@ export interface Canvas {
 
 /** In radii, from a server's centre. */
 const NOTE_DISTANCE = 1.55;
+const CROWN_GAP_PX = 4;
 /** Of a plate, in sizes of its font. */
 const HALF_HEIGHT = 0.7;
 
@@ -34,19 +35,18 @@ function paintIfFree({ ctx, scene, layout, colours }: Canvas, text: string, { x,
 /** Without room above the server, the place is beside it. */
 function placeAbove({ ctx, layout }: Canvas, { x, y, membership }: ServerItem, text: string): Point {
   const { radius, termSize } = layout;
-  const above = y - radius * NOTE_DISTANCE - termSize * (membership === 'voter' ? 0.85 : 2.3);
+  const crown = crownOf(layout);
+  const distance = Math.max(radius * NOTE_DISTANCE, crown.base + crown.height + CROWN_GAP_PX);
+  const above = y - distance - termSize * (membership === 'voter' ? 0.85 : 2.3);
   if (above >= termSize * HALF_HEIGHT) return { x, y: above };
   const [, , width] = plateBox(ctx, text, x, y, layout);
   return { x: x + radius * NOTE_DISTANCE + width / 2, y: y - radius };
 }
 
-/** The name is always painted, and the note if it fits beside it. Either may be empty. */
+/** Without room for both, the name stands alone. Either may be empty. */
 export function paintAbove(canvas: Canvas, server: ServerItem, name: string, note: string): void {
   const both = [name, note].filter(Boolean).join(' · ');
-  if (note && paintIfFree(canvas, both, placeAbove(canvas, server, both))) return;
-  if (!name) return;
-  const { x, y } = placeAbove(canvas, server, name);
-  paintPlate(canvas.ctx, name, x, y, canvas.layout, canvas.colours);
+  for (const text of [both, name]) if (text && paintIfFree(canvas, text, placeAbove(canvas, server, text))) return;
 }
 
 /** Returns whether the note had room. To avoid the hint or another note, it moves up to the server's rim. */
