@@ -69,7 +69,7 @@ impl Server {
     pub(crate) fn check_quorum(&mut self, now: Time, effects: &mut Effects) {
         let Some(leading) = self.leading() else { return };
         let own = self.id;
-        let heard = |id| id == own || leading.followers.iter().any(|follower| follower.id == id && follower.heard);
+        let heard = |id| id == own || leading.follower(id).is_some_and(|follower| follower.heard);
         let heard = self.tally(heard);
         self.postpone_quorum_check(now);
         if let Some(leading) = self.leading_mut() {

@@ -70,12 +70,12 @@ impl Server {
     /// (P§5.4.2).
     #[must_use]
     pub fn confirmations(&self, index: Index) -> Option<Tally> {
-        let followers = &self.leading()?.followers;
+        let leading = self.leading()?;
         if self.log.term_at(index)? != self.current_term && self.follows(Rule::CommitOnlyOwnTermByCount) {
             return None;
         }
         let has_saved = self.durable_index() >= index;
-        let has_confirmed = |id| followers.iter().any(|follower| follower.id == id && follower.match_index >= index);
+        let has_confirmed = |id| leading.follower(id).is_some_and(|follower| follower.match_index >= index);
         let mut tally = self.tally(|id| if id == self.id { has_saved } else { has_confirmed(id) });
         // If several rules are disabled, give them the same precedence as `reached_by_quorum` does, so that both agree.
         if !self.follows(Rule::QuorumIsMoreThanHalf) {

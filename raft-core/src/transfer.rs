@@ -1,6 +1,6 @@
 //! Leadership transfer (D§3.10).
 
-use crate::{Body, Effects, Event, Progress, Rejected, Server, ServerId, Time, Transfer};
+use crate::{Body, Effects, Event, Index, Progress, Rejected, Server, ServerId, Time, Transfer};
 
 impl Server {
     pub(crate) fn start_transfer(&mut self, now: Time, to: ServerId, effects: &mut Effects) -> Result<(), Rejected> {
@@ -33,8 +33,7 @@ impl Server {
             // In the election that `TimeoutNow` starts, servers vote even if they have just heard from this leader.
             // Lease reads are therefore unsafe from now on.
             leading.reads.end_lease();
-            effects.emit(|| Event::TransferReady { to, match_index });
-            self.send_now(to, Body::TimeoutNow, effects);
+            self.send_timeout_now(to, match_index, effects);
         }
     }
 
@@ -59,9 +58,13 @@ impl Server {
     /// Sends `TimeoutNow` to a removed leader's successor, so that the cluster need not wait for an election timeout.
     pub(crate) fn transfer_to_successor(&mut self, effects: &mut Effects) {
         if let Some(&Progress { id: to, match_index, .. }) = self.successor() {
-            effects.emit(|| Event::TransferReady { to, match_index });
-            self.send_now(to, Body::TimeoutNow, effects);
+            self.send_timeout_now(to, match_index, effects);
         }
+    }
+
+    fn send_timeout_now(&mut self, to: ServerId, match_index: Index, effects: &mut Effects) {
+        effects.emit(|| Event::TransferReady { to, match_index });
+        self.send_now(to, Body::TimeoutNow, effects);
     }
 
     /// Aborts a leadership transfer after its deadline.
