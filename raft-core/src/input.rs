@@ -270,7 +270,7 @@ impl fmt::Display for Rejected {
                 write!(f, "no entry of term {term} is committed yet; change the members after that")
             }
             Self::NothingToChange => f.write_str("the configuration already has these members"),
-            Self::NotJoint => f.write_str("no committed joint configuration to leave"),
+            Self::NotJoint => f.write_str("the configuration is not joint"),
             Self::InvalidMembers(invalid) => invalid.fmt(f),
             Self::BatchSize { found } => {
                 write!(f, "a batch of {found} commands; expected 1 to {}", crate::Entries::LEN_MAX)

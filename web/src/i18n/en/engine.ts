@@ -14,7 +14,7 @@ const rejections: TextTable<Rejections> = {
   change_under_way: ({ index }) => `a membership change is in progress since index ${index}`,
   nothing_committed_in_term: ({ term }) => `no entry of term ${term} is committed yet; change the members after that`,
   nothing_to_change: () => 'the configuration already has these members',
-  not_joint: () => 'no committed joint configuration to leave',
+  not_joint: () => 'the configuration is not joint',
   invalid_members: (why) => (why.because === 'empty' ? 'the configuration has no voter; expected at least one' : why.because === 'twice' ? `S${why.server} occurs twice in the configuration; expected each server once` : `S${why.server} is both a voter and a learner; expected one role`),
   batch_size: ({ found }) => `a batch cannot have ${found} commands`,
   too_much_uncommitted: ({ found, limit }) => `${found} bytes would be uncommitted; expected at most ${limit}`,

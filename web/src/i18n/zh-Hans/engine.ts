@@ -13,7 +13,7 @@ const rejections: Catalogue['engine']['rejections'] = {
   change_under_way: ({ index }) => `从索引 ${index} 起的成员变更尚未完成`,
   nothing_committed_in_term: ({ term }) => `任期 ${term} 还没有已提交的条目`,
   nothing_to_change: () => '配置中已是这些成员',
-  not_joint: () => '没有可退出的已提交联合配置',
+  not_joint: () => '当前配置不是联合配置',
   invalid_members: (why) => (why.because === 'empty' ? '配置中必须有投票成员' : why.because === 'twice' ? `S${why.server} 重复出现` : `S${why.server} 不能既是投票成员又是学习者`),
   batch_size: ({ found }) => `一批不能有 ${found} 条命令`,
   too_much_uncommitted: ({ found, limit }) => `未提交的数据将达到 ${found} 字节；应不超过 ${limit}`,
