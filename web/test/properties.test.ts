@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { PROPERTIES } from '../src/i18n/en/properties';
-import { propertySays } from '../src/engine/properties';
+import { propertyName } from '../src/engine/properties';
 import { SAMPLES } from './engine-samples';
 
 test('every property that is checked has its name and its words', () => {
@@ -9,6 +9,6 @@ test('every property that is checked has its name and its words', () => {
   assert.deepEqual(Object.entries(PROPERTIES.list).map(([property, [name]]) => [property, name]), checked);
   for (const [name, says] of Object.values(PROPERTIES.list)) {
     assert.match(says, /^[A-Z].*\.$/);
-    assert.equal(propertySays(name), says);
+    assert.equal(propertyName(name), name);
   }
 });

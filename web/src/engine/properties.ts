@@ -14,9 +14,3 @@ export function propertyName(name: string): string {
   const property = propertyCalled(name);
   return property ? PROPERTIES.list[property][0] : name;
 }
-
-/** What it says. */
-export function propertySays(name: string): string {
-  const property = propertyCalled(name);
-  return property ? PROPERTIES.list[property][1] : '';
-}

@@ -149,7 +149,6 @@ export const WORDS = spoken('page', {
   noStraightWall: (names: string) => `No straight wall separates ${names} from the others: their links are cut instead.`,
   notCopied: 'The browser did not allow copying.',
   wallEnd: (wall: number, end: 'a' | 'b') => `Wall ${wall}, ${end === 'a' ? 'first' : 'second'} end`,
-  violation: { head: 'A property of Raft is violated' },
   panic: {
     head: 'The simulation failed',
     rebuilt: 'This is a bug in the Playground, not in Raft. The run was restored and is paused.',

@@ -12,7 +12,6 @@ export const percent = (ppm: number): string => `${settingText(ppm / 10_000)} %`
 export const span = (min: number, max: number): string => (min === max ? `${ms(min)} ms` : `${ms(min)} to ${ms(max)} ms`);
 
 export const FAULTS = spoken('faults', {
-  head: 'Faults',
   tell: 'Settings apply from this moment on. A change at an earlier moment starts a new branch.',
   presets: {
     head: 'All links and disks',
@@ -115,12 +114,10 @@ export const FAULTS = spoken('faults', {
 });
 
 export const MENU = spoken('menu', {
-  stage: 'the cluster',
   title: { stage: 'The cluster', link: (a: number, b: number) => `S${a} – S${b}`, way: (from: number, to: number) => `S${from} → S${to}` },
   message: (name: string, from: number, to: number) => `${name} S${from} → S${to}`,
   isHeld: (message: string) => `${message}, held`,
   back: 'Back',
-  still: 'Time is paused while this is open.',
   server: {
     why: 'Why this state?',
     pause: 'Pause',
@@ -210,7 +207,6 @@ export const MENU = spoken('menu', {
     behindWall: 'behind a wall',
     cutAlready: 'It is already cut manually.',
     notCut: 'It is not cut manually.',
-    flapsSo: 'It already flaps at this rate.',
   },
   stageDo: {
     wallHere: 'Put a wall here',

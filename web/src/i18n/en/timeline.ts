@@ -88,7 +88,6 @@ export const PAST = spoken('past', {
   outrun: (server: number, key: string, value: string) => `S${server} already holds ${key} = ${value}. That write had not been answered when the read began, so the read may be ordered before it.`,
   violated: 'a property is violated',
   harmed: 'harm is done',
-  forked: 'this branch begins',
   branches: {
     head: 'Branches',
     about: 'A change at an earlier moment starts a new branch. Each keeps its own history.',

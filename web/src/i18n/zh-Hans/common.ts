@@ -136,7 +136,6 @@ export const page: Catalogue['page'] = {
   noStraightWall: (names) => `没有一道直墙能把 ${names} 与其他服务器隔开：改为切断它们之间的链路。`,
   notCopied: '浏览器不允许复制。',
   wallEnd: (wall, end) => `墙 ${wall} 的${end === 'a' ? '第一' : '第二'}端`,
-  violation: { head: 'Raft 的一条性质被破坏' },
   panic: {
     head: '模拟失败',
     rebuilt: '这是 Playground 的错误，而不是 Raft 的错误。运行已在一个新的实例中恢复到原来的位置，并已暂停。',

@@ -9,7 +9,6 @@ const percent = (ppm: number): string => `${settingText(ppm / 10_000)}%`;
 const span = (min: number, max: number): string => (min === max ? `${ms(min)} ms` : `${ms(min)} 到 ${ms(max)} ms`);
 
 export const faults: Catalogue['faults'] = {
-  head: '故障',
   tell: '这里的设定从此刻起生效。在过去设定，就开始另一个分支。',
   presets: {
     head: '所有链路和磁盘',
@@ -99,12 +98,10 @@ export const faults: Catalogue['faults'] = {
 };
 
 export const menu: Catalogue['menu'] = {
-  stage: '集群',
   title: { stage: '集群', link: (a, b) => `S${a} – S${b}`, way: (from, to) => `S${from} → S${to}` },
   message: (name, from, to) => `${called(name)} S${from} → S${to}`,
   isHeld: (message) => `${message}，已扣住`,
   back: '返回',
-  still: '菜单打开时，时间静止。',
   server: {
     why: '它为什么是这样？',
     pause: '暂停',
@@ -191,7 +188,6 @@ export const menu: Catalogue['menu'] = {
     behindWall: '在墙后',
     cutAlready: '它已手动切断了。',
     notCut: '它没有手动切断。',
-    flapsSo: '它已这样时断时续了。',
   },
   stageDo: {
     wallHere: '在这里放一道墙',

@@ -83,7 +83,6 @@ export const past: Catalogue['past'] = {
   outrun: (server, key, value) => `S${server} 此时已有 ${key} = ${value}。提出这次读取时，那次写入还没有得到响应，所以读取仍可算在它之前。`,
   violated: '有一条性质被破坏',
   harmed: '造成了损害',
-  forked: '这个分支从这里开始',
   branches: {
     head: '分支',
     about: '回到过去再操作，就会产生新分支；每个分支都保留自己的完整过程。',
