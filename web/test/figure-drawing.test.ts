@@ -297,3 +297,16 @@ test('terms have the colours of the page, and from term 7 on its stripes, which 
   });
   assert.deepEqual(entries, ['#56B4E9', '#D55E00', '#56B4E9 /', '#56B4E9 \\', '#56B4E9 /\\']);
 });
+
+test('the height that is reserved before the engine arrives reads a switch as the engine does', () => {
+  const views = { clocks: 'sequence', timeline: 'cluster' };
+  const spellings = ['', 'true', 'Yes', ' on ', '1', 'enabled', 'false', 'NO', 'off', '0', 'disabled', '“none”'];
+  for (const value of spellings) {
+    for (const name of ['clocks', 'timeline'] as const) {
+      const plain = { view: views[name], servers: '3', do: 'elect S1' };
+      const tag = { ...plain, [name]: value };
+      const isShown = new Playback(glue, tag).outline[`shows_${name}`];
+      assert.equal(sizeOf(tag).total > sizeOf(plain).total, isShown, `${name}="${value}"`);
+    }
+  }
+});
