@@ -21,7 +21,8 @@ const FATE_UNKNOWN: u32 = 3;
 const INFERRED: u32 = 4;
 /// The message's kind is not recognised.
 const KIND_UNKNOWN: u32 = 8;
-/// The number of entries in the message is unknown.
+/// The number of entries in the message is unknown, and `entries` is 0. In a simulated run, this bit belongs to the
+/// last index, which is 0 for a message without entries, so the two meanings never meet.
 const ENTRIES_UNKNOWN: u32 = 16;
 
 /// The `FollowerRecord::flow` for "replicating". Every follower gets it, because traces do not show the real mode.

@@ -1,6 +1,7 @@
 /** `<raft-figure>` (docs/figures.md). It starts when it comes near the viewport, and moves only while it is in view. */
 
 import styles from '../styles/figure.css';
+import { prefersStill } from '../ui/motion';
 import { ATTRIBUTES } from './attribute-names';
 import { bindClicker, shareStep } from './clicker';
 import { FigureControls } from './controls';
@@ -253,7 +254,7 @@ export class RaftFigure extends HTMLElement {
     this.#figure = new RunningFigure({
       open: (timeoutMs, changed) => new Playback(glue, { ...this.#attributes, ...changed }, file, timeoutMs),
       playground,
-      prefersStill: matchMedia('(prefers-reduced-motion: reduce)').matches,
+      prefersStill: prefersStill(),
       isOnSlide: this.#slide !== null,
       onChange: () => {
         this.#isTouched = true;

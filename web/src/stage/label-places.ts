@@ -58,7 +58,7 @@ export function clears(label: Box, { box, margin }: Obstacle): boolean {
   return across * across + down * down > margin * margin;
 }
 
-const clearsAll = (box: Box, obstacles: readonly Obstacle[]): boolean =>
+export const clearsAll = (box: Box, obstacles: readonly Obstacle[]): boolean =>
   obstacles.every((obstacle) => clears(box, obstacle));
 
 /** The point of a label to which the line from its sign leads. */

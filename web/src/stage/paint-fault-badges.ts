@@ -3,7 +3,7 @@ import { FAULT_BADGES } from '../i18n/en/fault-badges';
 import { WORDS } from '../i18n/format';
 import type { Colours } from '../ui/theme';
 import type { Box, Layout, Point } from './geometry';
-import { clears, placeLabels } from './label-places';
+import { clearsAll, placeLabels } from './label-places';
 import { writtenOnStage } from './paint-labels';
 import { faultPainters, paintPause, paintPlate, plateBox } from './paint-signs';
 import type { LinkItem, Scene, ServerItem } from './scene';
@@ -81,7 +81,7 @@ export function paintLinks(
 function freePlate(ctx: CanvasRenderingContext2D, text: string, { x, y }: Point, scene: Scene, layout: Layout): Box | undefined {
   const box = plateBox(ctx, text, x, y, layout);
   const obstacles = writtenOnStage(ctx, scene, layout);
-  if (obstacles.every((obstacle) => clears(box, obstacle))) return box;
+  if (clearsAll(box, obstacles)) return box;
   const room = { width: layout.width, height: layout.height - layout.foot, labelHeight: box[3], obstacles, signs: [] };
   return placeLabels([{ x, y, dx: x - room.width / 2, dy: y - room.height / 2, widths: [box[2]], urgent: false }], room)[0]?.box ?? (scene.picture ? box : undefined);
 }

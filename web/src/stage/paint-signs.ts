@@ -61,11 +61,14 @@ export function paintPlate(
 
 /** A plate that touched the edge of the stage would seem cut off. */
 const EDGE_PX = 3;
+/** In sizes of the plate's font. */
+export const PLATE_HALF_HEIGHT = 0.7;
 
 /** Also sets the font of plates. */
 export function plateBox(ctx: CanvasRenderingContext2D, text: string, x: number, y: number, layout: Layout): Box {
   ctx.font = `600 ${layout.termSize}px ${FONT}`;
   const width = ctx.measureText(text).width + 8 * layout.unit;
   const left = clamp(x - width / 2, EDGE_PX, layout.width - width - EDGE_PX);
-  return [left, y - layout.termSize * 0.7, width, layout.termSize * 1.4];
+  const half = layout.termSize * PLATE_HALF_HEIGHT;
+  return [left, y - half, width, 2 * half];
 }

@@ -2,9 +2,9 @@ import { downText, votesText, WORDS } from '../i18n/format';
 import { CROWN, rimOf, STROKES, TINT } from '../ui/look';
 import { FONT, ON_TERM, type Colours, mixed, termColour } from '../ui/theme';
 import { type Box, clamp, type Crown, crownOf, type Layout, type Point } from './geometry';
-import { clears, type Obstacle } from './label-places';
+import { clears, clearsAll, type Obstacle } from './label-places';
 import { paintLinks } from './paint-links';
-import { faultPainters, fillWithTerm, paintedPlates, paintPause, paintPlate, plateBox, strokePath } from './paint-signs';
+import { faultPainters, fillWithTerm, paintedPlates, paintPause, paintPlate, PLATE_HALF_HEIGHT, plateBox, strokePath } from './paint-signs';
 import { paintWall } from './paint-walls';
 import { asksForVotes, type Scene, type ServerItem } from './scene';
 import { textWidth } from './text-width';
@@ -166,7 +166,7 @@ function paintMark(ctx: CanvasRenderingContext2D, mark: string, server: ServerIt
     const plate = votesPlate(other, layout);
     return { box: plateBox(ctx, plate.whole, other.x, plate.y, layout), margin: 0 };
   });
-  const isClear = (x: number, obstacles: Obstacle[]): boolean => obstacles.every((obstacle) => clears(plateBox(ctx, mark, x, y, layout), obstacle));
+  const isClear = (x: number, obstacles: Obstacle[]): boolean => clearsAll(plateBox(ctx, mark, x, y, layout), obstacles);
   const [, , width] = plateBox(ctx, mark, server.x, y, layout);
   const x = MARK_SHIFTS.map((share) => server.x + share * width).find((place) => isClear(place, [...discs, ...votes])) ?? server.x;
   // Votes matter more, and the table of logs names the membership too. Partly covered, "not a member" would say the opposite.
@@ -183,7 +183,7 @@ function markY(server: ServerItem, { servers }: Scene, layout: Layout, marks: Ma
   const others = servers.items.slice(0, servers.count).filter((other) => other !== server);
   const isNearOther = (plateY: number): boolean => others.some((other) => Math.hypot(other.x - x, other.y - plateY) < haloOf(layout) + layout.termSize);
   // Just below a neighbour, the plate would seem to be that one's. Badges and votes have the lower rim.
-  const goesBelow = y + distance + layout.termSize * 0.7 <= layout.height && isNearOther(y - distance) && !isNearOther(y + distance) && !(server.ails || server.paused || server.countsVotes);
+  const goesBelow = y + distance + layout.termSize * PLATE_HALF_HEIGHT <= layout.height && isNearOther(y - distance) && !isNearOther(y + distance) && !(server.ails || server.paused || server.countsVotes);
   return goesBelow ? y + distance : Math.max(layout.termSize, y - distance);
 }
 

@@ -29,6 +29,10 @@ export interface LogBounds {
 const membersText = ({ voters, old_voters }: Members): string =>
   old_voters ? LOGS.configuration.joint : LOGS.configuration.voters(voters.length);
 
+/** A leader's no-op opens its term. A log with other empty entries was given by its terms alone, as in Figure 7. */
+export const isGivenByTerms = (terms: readonly number[] | Uint32Array, isEmpty: (at: number) => boolean): boolean =>
+  terms.some((term, at) => term === terms[at - 1] && isEmpty(at));
+
 /** With `hasOnlyTerms`, an entry without a command is no leader's no-op: the logs were given by their terms. */
 export function shownEntry(state: EntryState, bounds: LogBounds, hasOnlyTerms = false): ShownEntry {
   const withoutCommand = hasOnlyTerms ? '' : LOGS.noOp;

@@ -6,7 +6,7 @@ import type { Run } from '../../engine/run';
 import type { EntryState } from '../../engine/types';
 import { type Scene, type ServerItem, Way } from '../../stage/scene';
 import { isEveryServerAlone, partitionOf } from '../partition/groups';
-import { type LogBounds, type ShownEntry, shownEntry } from './entry';
+import { isGivenByTerms, type LogBounds, type ShownEntry, shownEntry } from './entry';
 
 /** What a leader knows of a follower's log. */
 export interface Progress {
@@ -23,11 +23,8 @@ export interface Part {
 
 export const leads = ({ up, role }: ServerItem): boolean => up && role === 'leader';
 
-/** A leader's no-op opens its term. A log with other empty entries was given by its terms alone, as in Figure 7. */
-const isGivenByTerms = ({ tailCount, entryTerms, entryNoOps, entryMembers }: ServerItem): boolean =>
-  entryTerms.some(
-    (term, slot) => slot < tailCount && entryNoOps[slot] && !entryMembers[slot] && term === entryTerms[slot - 1],
-  );
+const tailHasOnlyTerms = ({ tailCount, entryTerms, entryNoOps, entryMembers }: ServerItem): boolean =>
+  isGivenByTerms(entryTerms, (slot) => slot < tailCount && Boolean(entryNoOps[slot]) && !entryMembers[slot]);
 
 /** The engine's record of commits ends at a violation. From then on, an entry is committed if any copy of it is. */
 function markedLikeCopies(entry: ShownEntry, column: readonly (ShownEntry | undefined)[]): ShownEntry {
@@ -63,7 +60,7 @@ export class Logs {
     this.parts = isSplit ? groups.map(partOf) : [{ servers }];
     this.requests = run.userRequests?.() ?? [];
     this.isViolated = run.look().violated;
-    this.hasOnlyTerms = servers.some(isGivenByTerms);
+    this.hasOnlyTerms = servers.some(tailHasOnlyTerms);
     this.facts = servers.map(({ id }) => {
       const facts = run.logFacts(id) ?? { committed_up_to: 0, lost: [] };
       // A lesson's step shows only its own losses.

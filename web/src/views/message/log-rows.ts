@@ -4,7 +4,7 @@ import { html } from 'lit';
 import type { MessageReading } from '../../engine-data';
 import type { Run } from '../../engine/run';
 import type { EntryState } from '../../raft-playground';
-import { type LogBounds, shownEntry } from '../logs/entry';
+import { isGivenByTerms, type LogBounds, shownEntry } from '../logs/entry';
 import type { LogCell } from '../parts/log-cell';
 import type { LogRow, LogTable } from '../parts/log-table';
 import type { Column, Columns } from './comparison';
@@ -19,9 +19,11 @@ function isCommittedNow(run: Run, { index, term }: EntryState): boolean {
   );
 }
 
-/** A leader's no-op opens its term, so a later entry without a command was given by its term alone. */
 const hasOnlyTerms = (log: readonly EntryState[]): boolean =>
-  log.some(({ term, command, configuration }, at) => command === null && !configuration && term === log[at - 1]?.term);
+  isGivenByTerms(
+    log.map(({ term }) => term),
+    (at) => log[at]?.command === null && !log[at].configuration,
+  );
 
 export function messageLogs(run: Run, reading: MessageReading, columns: Columns): LogTable {
   const words = CARD.table;
@@ -29,10 +31,10 @@ export function messageLogs(run: Run, reading: MessageReading, columns: Columns)
   const receiver = reception?.before;
   // The card of an ended message shows a past log, and the run knows only what is committed now.
   const isPresent = status !== 'delivered' && status !== 'lost';
-  const isGivenByTerms = [receiver?.log ?? [], entriesOf(reading)].some(hasOnlyTerms);
+  const lacksCommands = [receiver?.log ?? [], entriesOf(reading)].some(hasOnlyTerms);
   const entryCell = (state: EntryState, bounds: Omit<LogBounds, 'committedUpTo'>): LogCell => {
     const isCommitted = isPresent && (state.index <= bounds.commitIndex || isCommittedNow(run, state));
-    const isGiven = isGivenByTerms || run.givenTerms.has(state.term);
+    const isGiven = lacksCommands || run.givenTerms.has(state.term);
     const entry = shownEntry(state, { ...bounds, committedUpTo: isCommitted ? state.index : 0 }, isGiven);
     return { kind: 'entry', entry };
   };

@@ -2,9 +2,9 @@
 
 import { RECORDING } from '../../i18n/en/recording';
 import { crownOf, hintTop, type Layout, type Point } from '../../stage/geometry';
-import { clears } from '../../stage/label-places';
+import { clearsAll } from '../../stage/label-places';
 import { writtenOnStage } from '../../stage/paint-labels';
-import { paintPlate, plateBox } from '../../stage/paint-signs';
+import { paintPlate, PLATE_HALF_HEIGHT, plateBox } from '../../stage/paint-signs';
 import type { MessageItem, Scene, ServerItem } from '../../stage/scene';
 import type { Colours } from '../../ui/theme';
 
@@ -18,8 +18,6 @@ export interface Canvas {
 /** In radii, from a server's centre. */
 const NOTE_DISTANCE = 1.55;
 const CROWN_GAP_PX = 4;
-/** Of a plate, in sizes of its font. */
-const HALF_HEIGHT = 0.7;
 
 /** Returns whether the text had room. It may touch the disc of its `owner`. */
 function paintIfFree({ ctx, scene, layout, colours }: Canvas, text: string, { x, y }: Point, owner?: Point): boolean {
@@ -27,7 +25,7 @@ function paintIfFree({ ctx, scene, layout, colours }: Canvas, text: string, { x,
   const others = writtenOnStage(ctx, scene, layout).filter(
     ({ box: [left, top] }) => left !== owner?.x || top !== owner.y,
   );
-  if (!others.every((obstacle) => clears(box, obstacle))) return false;
+  if (!clearsAll(box, others)) return false;
   paintPlate(ctx, text, x, y, layout, colours);
   return true;
 }
@@ -38,7 +36,7 @@ function placeAbove({ ctx, layout }: Canvas, { x, y, membership }: ServerItem, t
   const crown = crownOf(layout);
   const distance = Math.max(radius * NOTE_DISTANCE, crown.base + crown.height + CROWN_GAP_PX);
   const above = y - distance - termSize * (membership === 'voter' ? 0.85 : 2.3);
-  if (above >= termSize * HALF_HEIGHT) return { x, y: above };
+  if (above >= termSize * PLATE_HALF_HEIGHT) return { x, y: above };
   const [, , width] = plateBox(ctx, text, x, y, layout);
   return { x: x + radius * NOTE_DISTANCE + width / 2, y: y - radius };
 }
@@ -52,8 +50,8 @@ export function paintAbove(canvas: Canvas, server: ServerItem, name: string, not
 /** Returns whether the note had room. To avoid the hint or another note, it moves up to the server's rim. */
 export function paintBelow(canvas: Canvas, server: ServerItem, note: string): boolean {
   const { radius, termSize } = canvas.layout;
-  const lowest = hintTop(canvas.layout) - termSize * HALF_HEIGHT;
-  const distances = [radius * NOTE_DISTANCE + termSize, radius + termSize * HALF_HEIGHT];
+  const lowest = hintTop(canvas.layout) - termSize * PLATE_HALF_HEIGHT;
+  const distances = [radius * NOTE_DISTANCE + termSize, radius + termSize * PLATE_HALF_HEIGHT];
   const places = distances.map((distance) => ({ x: server.x, y: Math.min(lowest, server.y + distance) }));
   return places.some((place) => paintIfFree(canvas, note, place, server));
 }
@@ -61,6 +59,6 @@ export function paintBelow(canvas: Canvas, server: ServerItem, note: string): bo
 export function paintFate(canvas: Canvas, { x, y, gone }: MessageItem): void {
   const { textMin, termSize } = canvas.layout;
   canvas.ctx.globalAlpha = 1 - gone;
-  paintIfFree(canvas, RECORDING.stage.fateUnknown, { x, y: y + textMin + termSize * HALF_HEIGHT });
+  paintIfFree(canvas, RECORDING.stage.fateUnknown, { x, y: y + textMin + termSize * PLATE_HALF_HEIGHT });
   canvas.ctx.globalAlpha = 1;
 }

@@ -39,7 +39,7 @@ const PLATE_SHARES = [0.5, 0.58, 0.66, 0.72, 0.42, 0.34];
 const DASHED_SHARES = [0.2, 0.25, 0.3, 0.35, 0.4, 0.45, 0.5, 0.55];
 const CROSS = '×';
 /** A message's sign with the mark of its delay, in the sign's own units. */
-const SIGN_RADIUS = 14;
+const DELAYED_SIGN_RADIUS = 14;
 /** A server with its badges, in radii. */
 const CLEARANCE = 1.5;
 const STOPPED = { ...STROKES.cutLink, width: 2.5, opacity: 1 };
@@ -50,7 +50,7 @@ const drawnMessages = ({ messages }: Scene): Point[] =>
 
 /** The servers, the plates so far and the messages. */
 function obstaclesOn({ ctx, scene, layout }: Ground): Obstacle[] {
-  const signs = drawnMessages(scene).map(({ x, y }) => disc(x, y, SIGN_RADIUS * signSize(layout)));
+  const signs = drawnMessages(scene).map(({ x, y }) => disc(x, y, DELAYED_SIGN_RADIUS * signSize(layout)));
   return [...writtenOnStage(ctx, scene, layout), ...signs];
 }
 
