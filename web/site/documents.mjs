@@ -69,11 +69,11 @@ const OFFLINE_NOTICE = {
   scripts: ['raft-manual.js'],
   body: `<main>
 <h1>This page is not available offline</h1>
-<p>The site cannot be reached, and this browser has no copy of the page. Reload it when you are connected.</p>
+<p>The site cannot be reached, and this browser has no copy of the page. Reload it later.</p>
 <p>The <a href="./">playground</a> and the <a href="./invent-raft.html">essay</a> work without a connection.</p>
 <div lang="zh-Hans">
 <h2>此页面无法离线打开</h2>
-<p>无法连接到本站，浏览器里也没有此页面的副本。请联网后重新加载。</p>
+<p>无法连接到本站，浏览器里也没有此页面的副本。请稍后重新加载。</p>
 <p><a href="./">Playground</a> 和<a href="./invent-raft.zh-Hans.html">《发明 Raft》</a>可以离线使用。</p>
 </div>
 </main>`,

@@ -122,6 +122,26 @@ test('with a silent host, the first link shows that it waits, and Play returns t
     await expect(playground.stage).toBeVisible();
   }));
 
+test('with a silent host, Share shows that it waits, until Escape', ({ page }) =>
+  withFaultyHost(DIST, async (host) => {
+    await open(page, host);
+    host.become('silent');
+    await page.keyboard.press('o');
+    await expect(page.getByText('Loading …')).toBeVisible();
+    await page.keyboard.press('Escape');
+    await expect(page.getByText('Loading …')).toHaveCount(0);
+  }));
+
+test('Escape closes the message about a missing part', ({ page }) =>
+  withFaultyHost(DIST, async (host) => {
+    await open(page, host);
+    host.become('unavailable');
+    await page.keyboard.press('o');
+    await expect(failedDownloads(page)).toBeVisible();
+    await page.keyboard.press('Escape');
+    await expect(failedDownloads(page)).toHaveCount(0);
+  }));
+
 test('the message warns if a reload would lose typed text', ({ page }) =>
   withFaultyHost(DIST, async (host) => {
     const playground = await open(page, host, '#logs=');

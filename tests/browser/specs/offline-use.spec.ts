@@ -307,8 +307,11 @@ test.describe('with failing requests', () => {
       await page.goto(host.site + CHAPTER);
       await expectAllCached(page, host);
       await clearHttpCache(page);
-      host.become('dropped');
+      host.become('unavailable');
       await page.getByRole('link', { name: /^Next/ }).click();
+      await expect(page.getByRole('heading', { level: 1 })).toHaveText('This page is not available offline');
+      host.become('dropped');
+      await page.reload();
       await expect(page.getByRole('heading', { level: 1 })).toHaveText('This page is not available offline');
       await expect(page).toHaveURL(`${host.site}manual/docs/notes.html`);
       await page.getByRole('link', { name: 'essay', exact: true }).click();

@@ -31,7 +31,8 @@ for (const [name, value] of [
     await playground.call((element, [name, value]) => element.setAttribute(name, value), [name, value] as const);
     await expect(playground.host.getByRole('alert')).toContainText(name);
     await expect(playground.host.getByRole('alert')).toContainText('The run is unchanged');
-    await playground.host.getByRole('alert').getByRole('button', { name: 'Close' }).click();
+    const close = playground.host.getByRole('alert').getByRole('button', { name: 'Close' });
+    await (name === 'servers' ? close.press('Escape') : close.click());
     await expect(playground.host.getByRole('alert')).toHaveCount(0);
     expect(await errors(page)).toHaveLength(1);
     expect(await playground.fingerprint()).toBe(before);

@@ -24,8 +24,8 @@ export function handleKey(ui: UiController, event: KeyboardEvent): void {
     ui.run(found);
     return;
   }
-  if (ui.sheet !== null && !ui.renderRoot.querySelector('dialog')) {
-    // It is on its way, and no other is just closing: what is typed meanwhile is for it, and does nothing else.
+  if (ui.sheet !== null && !ui.renderRoot.querySelector('dialog[open]')) {
+    // The sheet has not opened yet. Keys that are typed meanwhile are for it, and do nothing else.
     if (event.key === 'Escape') ui.toggle(ui.sheet);
     else if (event.key.length === 1 && ui.sheet === 'search' && !event.ctrlKey && !event.metaKey)
       ui.typedAhead += event.key;

@@ -384,6 +384,7 @@ export class UiController extends RunController implements StageHost {
     this.sheet = null;
     this.presenting = false;
     if (this.reasons) this.emit('closeExplanation');
+    this.emit('closeAlert');
     this.chooseNothing();
   }
   toggle(sheet: SheetName): void {

@@ -1,5 +1,6 @@
-import { nothing, type TemplateResult } from 'lit';
+import { html, nothing, type TemplateResult } from 'lit';
 import type { SheetName, UiController } from '../controller/ui-controller';
+import { WORDS } from '../i18n/format';
 import type { Diagram } from '../views/diagram/diagram';
 import type { Help } from './help';
 import { copyLater } from '../ui/clipboard';
@@ -7,6 +8,8 @@ import type { Lazy } from '../ui/lazy';
 import type { LazyRegistry } from '../ui/lazy-registry';
 import type { Search } from '../commands/palette/search';
 import type { Share } from './share';
+
+const pending = (): TemplateResult => html`<p class="pending-sheet">${WORDS.arriving}</p>`;
 
 /** The sheets that come late: help, sharing, search. One lies open at a time. */
 export class Dialogs {
@@ -41,9 +44,9 @@ export class Dialogs {
       case null:
         return nothing;
       case 'help':
-        return this.help.get()?.sheet(() => this.close('help')) ?? nothing;
+        return this.help.get()?.sheet(() => this.close('help')) ?? pending();
       default:
-        return this[sheet].get()?.sheet() ?? nothing;
+        return this[sheet].get()?.sheet() ?? pending();
     }
   }
 

@@ -120,6 +120,10 @@ export class Shell {
     void ahead().then(() => (this.fetchesAhead = true));
     ui.subscribe({
       runReplaced: () => this.forget(),
+      closeAlert: () => {
+        if (ui.failed && ui.hasKeptRun) this.closeFailure();
+        else if (!ui.failed && !ui.place?.hasFailed) ui.showFailedDownload();
+      },
       openMenu: (message) => this.menus.want().then((menus) => menus?.openChosen(message)),
       readMessage: (message) => {
         ui.pause();

@@ -31,7 +31,7 @@ function forOnePage(response: Response): Response {
   return answer;
 }
 
-const isOutage = ({ status, headers }: Response): boolean =>
+export const isOutage = ({ status, headers }: Response): boolean =>
   status >= FIRST_SERVER_ERROR && !BUILD_HEADERS.some((name) => headers.has(name));
 
 /** The host's answer with its whole text. Undefined if the host is unreachable, faulty or slow. */

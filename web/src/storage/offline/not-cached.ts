@@ -1,12 +1,13 @@
 /** What the service worker shows in place of a page that neither the network nor the cache has. */
 
+import { isOutage } from './answers';
 import { copyOf, SITE } from './site-files';
 
 const SERVICE_UNAVAILABLE = 503;
 
-async function notice(): Promise<Response> {
+async function noticeOr(failure: Response): Promise<Response> {
   const page = await copyOf('offline.html');
-  if (!page) return Response.error();
+  if (!page) return failure;
   // It appears under the missing page's address, so that a reload tries again. That address can be in any folder.
   const html = (await page.text()).replaceAll('="./', () => `="${SITE}`);
   return new Response(html, { status: SERVICE_UNAVAILABLE, headers: { 'Content-Type': 'text/html; charset=utf-8' } });
@@ -14,5 +15,9 @@ async function notice(): Promise<Response> {
 
 /** Only a page gets the notice. A script's request fails as usual, and the script reports that. */
 export function explainIfUnreachable(request: Request, answer: Promise<Response>): Promise<Response> {
-  return request.mode === 'navigate' ? answer.catch(notice) : answer;
+  if (request.mode !== 'navigate') return answer;
+  return answer.then(
+    (response) => (isOutage(response) ? noticeOr(response) : response),
+    () => noticeOr(Response.error()),
+  );
 }
