@@ -202,7 +202,10 @@ test('joint consensus that stays is entered with two that leave, and left when i
   assert.deepEqual(now.done, [[{ kind: 'set_members', voters: [3, 4, 5], learners: [], stays_joint: true }]]);
   const one = moment([1], { servers: lead });
   assert.match(item(serverMenu(one), 'members', 'leave-joining').refusal ?? '', /select two/);
+  assert.equal(item(serverMenu(one), 'members', 'leave-joint').refusal, 'No joint consensus is in progress.');
+  for (const server of one.state.servers) server.configuration = joint;
   assert.match(item(serverMenu(one), 'members', 'leave-joint').refusal ?? '', /^S1 does not lead/);
+  assert.equal(item(serverMenu(one), 'members').page?.().subject, 'S1');
   const stage = moment([], { servers: lead });
   assert.equal(item(pageOf({ kind: 'stage' }, stage), 'leave-joint').refusal, 'No joint consensus is in progress.');
   for (const server of stage.state.servers) server.configuration = joint;

@@ -40,6 +40,8 @@ export interface Item {
 
 export interface Page {
   readonly title: string;
+  /** Replaces the title in the notice of a chosen item, if the items are clear without the page's name. */
+  readonly subject?: string;
   readonly items: readonly Item[];
 }
 
@@ -76,6 +78,7 @@ export function leavesJoint({ ui, state }: Moment, server: number): Input[] {
 export function notJoint({ ui, state }: Moment, server = 0): string {
   const leader = server > 0 ? server : (leaderOf(ui)?.id ?? 0);
   const asked = state.servers[leader - 1];
+  if (!state.servers.some(({ configuration }) => configuration?.old_voters)) return MENU.joint.not;
   if (!asked?.up || asked.role !== 'leader') return MENU.joint.leadsNot(server);
   return asked.configuration?.old_voters ? MENU.joint.soon : MENU.joint.not;
 }

@@ -241,7 +241,7 @@ export class Menus {
     }
     this.close(false);
     const { run } = item;
-    if (run && ui.attempt(run) && ui.notice === '' && !item.shows) ui.tell(MENU.done(last.page.title, item.label), true);
+    if (run && ui.attempt(run) && ui.notice === '' && !item.shows) ui.tell(MENU.done(last.page.subject ?? last.page.title, item.label), true);
     if (opened.played && !ui.ended) ui.play();
   }
 

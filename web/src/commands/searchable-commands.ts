@@ -43,11 +43,11 @@ const choosing = (ui: UiController, targets: readonly ServerItem[]): UiControlle
   new Proxy(ui, { get: (target, name, proxy): unknown => (name === 'targets' ? targets : Reflect.get(target, name, proxy)) });
 
 /** The items of a page and of those that it opens. A page that is refused is refused as one. */
-function* within({ title, items }: Page, withLinks: boolean): Generator<SearchableCommand> {
+function* within({ title, subject, items }: Page, withLinks: boolean): Generator<SearchableCommand> {
   for (const item of items) {
     if (LEFT_OUT.includes(item.id) || (item.id === 'links' && !withLinks)) continue;
     if (item.page && item.refusal === null) yield* within(item.page(), withLinks);
-    else yield { name: `${title}${WORDS.sign.colon}${item.label}`, title, label: item.label, refusal: item.refusal, run: runOf(item), shows: item.shows ?? false };
+    else yield { name: `${title}${WORDS.sign.colon}${item.label}`, title: subject ?? title, label: item.label, refusal: item.refusal, run: runOf(item), shows: item.shows ?? false };
   }
 }
 

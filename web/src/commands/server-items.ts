@@ -37,7 +37,7 @@ export function serverPage(moment: Moment): Page {
   };
   const messages = messagesAt(one?.id ?? 0, moment);
   const page = (id: string, label: string, items: () => readonly Item[], refusal: string | null = null, more: Partial<Item> = {}): Item =>
-    opening(id, label, ui.ended ? MENU.ended : refusal, () => ({ title: `${names}${WORDS.sign.colon}${label}`, items: items() }), more);
+    opening(id, label, ui.ended ? MENU.ended : refusal, () => ({ title: `${names}${WORDS.sign.colon}${label}`, ...(id === 'members' && { subject: names }), items: items() }), more);
   const others = ui.everyServer.filter(({ id }) => id !== one?.id);
   // A server's own menu addresses that server, so it does not pass requests on to the leader.
   const down = ui.targets.some(({ up }) => up) ? null : words.down(names);
