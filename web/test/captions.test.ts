@@ -210,6 +210,17 @@ test('if both sides have the same value, only its entry is said to be lost', () 
   assert.doesNotMatch(shown, /a=1 is (lost|deleted)/);
 });
 
+test('several lost entries with a repeated value are named by their indexes', () => {
+  for (const [lost, expected] of [
+    [2, /^Entries 2 and 3 are lost/m],
+    [3, /^Entries 2 to 4 are lost/m],
+  ] as const) {
+    const run = withDivergedLogs([4, 5], lost, 0);
+    run.play(100, { kind: 'propose', value: 'a=1', server: run.scene.leader()?.id ?? 0 });
+    assert.match(run.play(200, { kind: 'heal' }), expected);
+  }
+});
+
 test('a value that was committed before the cut is not said to be lost with its second entry', () => {
   const run = withLeader();
   const write: Input = { kind: 'propose', value: 'x=1', server: 4 };

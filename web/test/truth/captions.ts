@@ -26,7 +26,11 @@ export type Conditions<Texts> = Texts extends string
     : { readonly [Key in keyof Texts]: Conditions<Texts[Key]> };
 
 const idsIn = (names: string): number[] => [...names.matchAll(/S(\d+)/g)].map(([, id]) => Number(id));
-const valuesIn = (list: string): string[] => list.split(/, | and /).filter((it) => !/^(more|\d+ entries)$/.test(it));
+function valuesIn(list: string): string[] {
+  const [, first = 0, last = 0] = /^Entries (\d+) (?:and|to) (\d+)$/.exec(list)?.map(Number) ?? [];
+  if (first > 0) return Array.from({ length: last - first + 1 }, (_, at) => `Entry ${first + at}`);
+  return list.split(/, | and /).filter((it) => it !== 'more');
+}
 
 /** A guarantee of Raft needs all rules, and honest disks. */
 const isSound = ({ now }: Context): boolean => !now.hasRuleOff && !now.everyState.some(({ disk }) => disk.lies);

@@ -117,7 +117,7 @@ export const CAPTIONS = spoken('captions', {
     several: (values: string, count: number) => `${values} ${count === 1 ? 'is' : 'are'} lost.`,
     severalKept: (values: string, count: number) => `${values} ${count === 1 ? 'is' : 'are'} kept.`,
     uncommitted: (count: number) => `${count === 1 ? 'It was' : 'They were'} never committed.`,
-    entries: (count: number) => `${count} entries`,
+    entries: (first: number, last: number) => `Entries ${first} ${last === first + 1 ? 'and' : 'to'} ${last}`,
     others: 'more',
     deleted: (value: string, id: number) => `${value} is deleted from the log of S${id}.`,
     detail: 'The new leader’s entries replace it.',

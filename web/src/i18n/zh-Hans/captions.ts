@@ -103,7 +103,7 @@ export const captions: Catalogue['captions'] = {
     several: (values) => `已丢失：${values}。`,
     severalKept: (values) => `已保留：${values}。`,
     uncommitted: () => '丢失的条目从未提交。',
-    entries: (count) => `${count} 个条目`,
+    entries: (first, last) => `条目 ${first} 至 ${last}`,
     others: '其他条目',
     deleted: (value, id) => `${value} 已从 S${id} 的日志中删除。`,
     detail: '新领导者的条目覆盖了它。',

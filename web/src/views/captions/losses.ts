@@ -58,7 +58,11 @@ function loss(event: KeyEvent, now: Situation, entry: EntryId): Caption {
   const [value] = values;
   if (value === undefined)
     return count > 1
-      ? { text: words.several(words.entries(count), count), detail: words.uncommitted(count), why }
+      ? {
+          text: words.several(words.entries(entry.index, entry.index + count - 1), count),
+          detail: words.uncommitted(count),
+          why,
+        }
       : { text: words.text(CAPTIONS.entry(entry.index)), detail: words.detail, why };
   const kept = committedValuesFrom((event.fields['first'] as EntryId).index, now);
   if (count > 1 || kept.length > 1) {
