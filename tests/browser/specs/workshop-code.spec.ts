@@ -180,6 +180,17 @@ test('code that misbehaves ends with a message and a line, and printed text stay
   await workshop.expectVerdict('passed');
 });
 
+test('a misspelt field is the marked line, unless the code throws an error elsewhere', FRESH, async ({ page }) => {
+  const workshop = await Workshop.open(page);
+  const marked = workshop.host.locator('.cm-marked-number');
+  await workshop.write(onTimer("this.currentTerm += 1;\n    this.role = 'candidate';\n    this.votedfor = this.id;"));
+  await expect(workshop.headline).toContainText('votedfor', TESTED);
+  await expect(marked).toHaveText('6');
+  await workshop.write(onTimer("this.votedfor = this.id;\n    throw new Error('broken');"));
+  await expect(workshop.headline).toContainText('broken', TESTED);
+  await expect(marked).toHaveText('5');
+});
+
 test('without security headers, code from a link reaches no server, storage or page', FRESH, async ({ page }) => {
   const arrived: string[] = [];
   const mock = createServer((request, response) => response.end(String(arrived.push(request.url ?? ''))));

@@ -11,7 +11,7 @@ import { button } from '../../views/parts/button';
 import type { Callout } from './callout';
 import { lineNotes } from './editor-notes';
 import { firstGap } from './editor-skeletons';
-import { type Finding, kindOf, markAt } from './finding';
+import { type Finding, hasThrown, kindOf, markAt, typoOf } from './finding';
 import { latestStep, type Origin, originsOfEntry, originsOfMessage, originsOfServer } from './steps';
 import { WORKSHOP } from './texts/en/workshop';
 import type { Shown } from './trial';
@@ -94,6 +94,8 @@ export class CodeMarks {
     const { picked, ui } = this;
     if (picked) return this.drawOrigin(picked);
     const mark = finding && markAt(finding, shown.run.timeUs);
+    const typo = typoOf(shown, finding);
+    if (typo) return this.show(null, typo.line, 0, true);
     const line = mark && lineOf(mark);
     if (finding && mark && line) return this.drawMark(finding, mark, line);
     const servers = ui.chosen.size > 0 ? [...ui.chosen] : ui.everyServer.map(({ id }) => id);
@@ -126,7 +128,7 @@ export class CodeMarks {
   private drawMark(finding: Finding, mark: Mark, line: number): number {
     const kind = kindOf(finding, mark);
     const warns = kind !== 'step';
-    const hasStopped = kind === 'error' && finding.help.line !== null;
+    const hasStopped = kind === 'error' && hasThrown(finding);
     if (warns) this.callout = calloutOf(mark, line, hasStopped ? 'stopped' : 'ran');
     return this.show(mark.step, line, mark.server, warns);
   }

@@ -44,7 +44,7 @@ export class Files {
     const words = WORKSHOP.files;
     const saved = isSaved(saving) && !borrowed;
     return html`<button type="button" class="plain" data-part="workshop-files" popovertarget="workshop-files" title=${words.menu}>
-        <span class="workshop-language">${LANGUAGE_NAMES[code.language]}</span> <span class=${saved ? 'workshop-saved' : 'workshop-bad'}>· ${saved ? words.saved : words.notSaved}</span>
+        ${saved ? html`<span class="workshop-language">${LANGUAGE_NAMES[code.language]}</span> <span class="workshop-saved">· ${words.saved}</span>` : html`<span class="workshop-bad">${words.notSaved}</span>`}
         <span aria-hidden="true">▾</span>
       </button>
       <div id="workshop-files" class="more workshop-files" popover role="group" aria-label=${words.menu} @beforetoggle=${this.toggled}>${this.menu()}</div>`;

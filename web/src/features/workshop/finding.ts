@@ -4,6 +4,7 @@ import type { Risk } from '../../engine-data';
 import type { Symptom } from '../../programs/hosted/types';
 import type { Mark } from '../../programs/interpreters/types';
 import { type Help, helpFor } from './help-steps';
+import { type Misspelling, misspeltField } from './misspelt-field';
 import type { Shown } from './trial';
 
 export interface Finding {
@@ -43,6 +44,13 @@ function liveFinding({ run, result: { test } }: Shown): Finding | undefined {
     : [];
   return { symptom, help, risk: (violation ?? problem).risk, marks: [...causes, failure] };
 }
+
+/** Whether the learner's code has thrown an error, at a known line. */
+export const hasThrown = ({ symptom, help }: Finding): boolean => symptom.kind === 'error' && help.line !== null;
+
+/** A misspelt field is the likely cause of any failure, except of a thrown error, which names its own line. */
+export const typoOf = (shown: Shown, finding: Finding | undefined): Misspelling | undefined =>
+  finding && !hasThrown(finding) ? misspeltField(shown.code) : undefined;
 
 export const markAt = ({ marks }: Finding, us: number): Mark | undefined => marks.find(({ time_us }) => time_us === us);
 

@@ -10,9 +10,8 @@ import { riskText } from '../../views/recording/risk';
 import { button } from '../../views/parts/button';
 import { clueText } from './clue-help';
 import { type CodeMarks, lineOf } from './code-marks';
-import { type Finding, isOwn, kindOf, markAt } from './finding';
+import { type Finding, isOwn, kindOf, markAt, typoOf } from './finding';
 import { type Help, problemHelp } from './help-steps';
-import { misspeltField } from './misspelt-field';
 import { showHarm } from './show-harm';
 import { spanText } from './span-text';
 import { STAGE_COUNT } from '../../storage/code/values';
@@ -71,7 +70,7 @@ function content(telling: Telling): TemplateResult {
   }
   if (!shown) return lines(words.loading, nothing, 'quiet');
   if (telling.origin) return lines(telling.origin.head, telling.origin.more);
-  const typo = finding && misspeltField(shown.code);
+  const typo = typoOf(shown, finding);
   if (finding && typo) {
     const toLine = lineLink(telling, 'typo-line', typo.line);
     return lines(words.misspelt(typo.line, typo.found, typo.meant), html`<p>${finding.help.headline} ${toLine}</p>`);
