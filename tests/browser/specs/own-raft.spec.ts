@@ -299,6 +299,17 @@ test('other code replaces edits only after a question, unless it contains them',
   await start(playground, { ...files, 'raft.go': again.replaceAll('\n', '\r\n') });
 });
 
+test('code with only elections refuses a write, and says why', async ({ playground }) => {
+  await start(
+    playground,
+    editedRaftFiles([['\tif rf.state != Leader {\n\t\treturn -1', '\tif true {\n\t\treturn -1']]),
+  );
+  await runUntil(playground, leaderOf);
+  await playground.typeValue('x=7');
+  await playground.valueField.press('Enter');
+  await expect(playground.notice).toHaveText('Your Start() accepts no command yet.');
+});
+
 test('a scenario that is dropped later ends the compilation', async ({ playground, page }) => {
   // The compiler never arrives.
   await page.route('**/go/*.gz', () => undefined);

@@ -13,7 +13,7 @@ import type { Compiled } from './compiled';
 import { withOwnGoal } from './engine/cases';
 import { newGoRun } from './engine/go-run';
 import { GoWorker } from './engine/go-worker';
-import { clusterOf } from './engine/protocol';
+import { clusterOf, problemOf } from './engine/protocol';
 import type { SavedRun } from './engine/saved-run';
 import { buildOf, settingsWithout } from './engine/trial-result';
 import { JobError } from './engine/worker-messages';
@@ -53,6 +53,11 @@ function momentsOf(run: StreamedRun, compiled: Compiled, verdicts: () => Verdict
   };
 }
 
+function isBlocked(run: StreamedRun, server: number): boolean {
+  const problem = run.problem && problemOf(run.problem);
+  return problem?.kind === 'stuck' && problem.server === server && run.timeUs >= problem.sinceUs;
+}
+
 export async function showRun(
   ui: UiController,
   compiled: Compiled,
@@ -74,6 +79,7 @@ export async function showRun(
       ui.invalidate();
     },
     reachedProblem: () => ui.pause(),
+    writeRefusal: () => (trial.elects && !trial.accepts ? OWN.refusals.write(binary.course.names.start) : undefined),
     failed: surroundings.failed,
     disposed: () => {
       worker.end();
@@ -109,6 +115,7 @@ export async function showRun(
       return html`${summary(shown, verdicts, surroundings, status !== undefined)}${status}`;
     },
     extra: surroundings.searchButton,
+    noteOf: (server) => (isBlocked(run, server) ? OWN.blocked : ''),
   });
   ui.speed = SPEED;
   return shown;

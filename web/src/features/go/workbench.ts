@@ -79,6 +79,8 @@ export class Workbench {
   /** The signal of the activity in which the latest task began. */
   private activity: AbortSignal | undefined;
   private search: BugSearch | undefined;
+  /** The cases of the search that tries the last failure on new code. */
+  private recheck: BugSearch['cases'] = [];
   private harm: HarmCheck | undefined;
   /** Identifies the watch on a folder. Dropped code ends it. */
   private watch: symbol | undefined;
@@ -285,7 +287,8 @@ export class Workbench {
     if (!compiled.trial.abilities.saves && saved.inputs.some(({ input }) => input.kind === 'restart')) return;
     // The failure may only have moved a little.
     const schedule = { ...scheduleOf(saved), time_us: saved.time_us + 2 * compiled.trial.settings.timeout_us };
-    const [{ tried }, failure] = await this.runSearch(compiled, [schedule], signal, saved.leaves_out);
+    this.recheck = [schedule];
+    const [{ tried }, failure] = await this.runSearch(compiled, this.recheck, signal, saved.leaves_out);
     if (tried > 0) compiled.stillFails = this.savedFails = failure !== undefined;
     if (failure) this.saved = { ...saved, code: compiled.code, ...failure.schedule };
   }
@@ -446,6 +449,8 @@ export class Workbench {
 
   private searchButton(compiled: Compiled): TemplateResult {
     const { search } = this;
+    // The user has not asked for this search, and it ends at once.
+    if (search?.cases === this.recheck) return button({ part: 'find-bug', label: OWN.search.start, press: false });
     if (search) return button({ part: 'find-bug', label: OWN.search.stop, press: () => search.stop() });
     return button({
       part: 'find-bug',

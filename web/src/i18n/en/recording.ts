@@ -84,6 +84,7 @@ export const RECORDING = spoken('recording', {
   stage: {
     silentSince: (time: string) => `no line since ${time}`,
     silent: 'no lines',
+    id: (id: string) => `id ${id}`,
     logUnknown: 'log unknown',
     fateUnknown: 'fate unknown',
     hint: 'Dashed arrows are inferred; “?” means unknown.',

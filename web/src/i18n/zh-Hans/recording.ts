@@ -83,6 +83,7 @@ export const recording: Catalogue['recording'] = {
   stage: {
     silentSince: (time) => `自 ${time} 起没有记录`,
     silent: '没有记录',
+    id: (id) => `ID ${id}`,
     logUnknown: '日志未知',
     fateUnknown: '去向未知',
     hint: '虚线箭头是推断的；“?”表示未知。',

@@ -39,6 +39,8 @@ export interface RunDriver {
   reachedProblem(): void;
   failed(error: unknown): void;
   disposed(): void;
+  /** Why the servers accept no write at all, if that is known. */
+  writeRefusal?(): string | undefined;
 }
 
 export interface RunSource extends RunDriver {
@@ -384,6 +386,8 @@ export class StreamedRun extends RecordedRun {
         errors[target.up ? 'server_is_up' : 'server_is_down']({ server: target.id }),
       );
     if (input.kind !== 'propose') return input;
+    const writeRefusal = this.driver.writeRefusal?.();
+    check(!writeRefusal, writeRefusal ?? '');
     const leader = servers.find(({ up, role }) => up && role === 'leader')?.id ?? null;
     if (target)
       check(target.role === 'leader', errors.refused({ server: target.id, why: { kind: 'not_leader', leader } }));

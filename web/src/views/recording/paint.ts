@@ -12,6 +12,8 @@ import type { MessageItem, Scene, ServerItem } from '../../stage/scene';
 import { type Colours, FONT, mixed } from '../../ui/theme';
 import { type Canvas, paintAbove, paintBelow, paintFate } from './paint-notes';
 
+type NoteOf = (server: number) => string;
+
 const TURN = Math.PI * 2;
 const NAME_CHARACTERS_MAX = 20;
 /** With more such messages, their labels would cover each other. */
@@ -26,7 +28,7 @@ export function shortNames(names: readonly string[]): string[] {
   return new Set(starts).size > new Set(ends).size ? starts : ends;
 }
 
-export function recordingPainter(run: RecordedRun): typeof paint {
+export function recordingPainter(run: RecordedRun, noteOf: NoteOf = () => ''): typeof paint {
   const info = run.info();
   const names = shortNames(info.names.map((name, at) => info.member_names[at] ?? name));
   return (ctx, scene, layout, colours, marks) => {
@@ -51,20 +53,31 @@ export function recordingPainter(run: RecordedRun): typeof paint {
     }
     if (!layout.roomy) return;
     const canvas = { ctx, scene, layout, colours };
-    paintNotes(canvas, run, servers, names);
+    paintNotes(canvas, run, servers, names, noteOf);
     if (unknown.length > FATE_LABELS_MAX) return;
     for (const message of unknown) if (message.state === FATE_UNKNOWN) paintFate(canvas, message);
   };
 }
 
+/** Empty if the disc has that name already. A bare number would look like a term or a count. */
+export function nameText(name: string | undefined, id: number): string {
+  if (!name || name === `S${id}` || name === String(id)) return '';
+  return /^\d+$/.test(name) ? RECORDING.stage.id(name) : `“${name}”`;
+}
+
 /** Names come first, so that the notes below the servers keep clear of them. */
-function paintNotes(canvas: Canvas, run: RecordedRun, servers: readonly ServerItem[], names: readonly string[]): void {
+function paintNotes(
+  canvas: Canvas,
+  run: RecordedRun,
+  servers: readonly ServerItem[],
+  names: readonly string[],
+  noteOf: NoteOf,
+): void {
   const { ctx, layout, colours } = canvas;
   for (const [at, server] of servers.entries()) {
     const name = names[at];
-    const isNamed = name && name !== `S${server.id}` && name !== String(server.id);
     const state = run.isLog ? '' : stateText(run, server, run.look().unknown(at));
-    paintAbove(canvas, server, isNamed ? `“${name}”` : '', state);
+    paintAbove(canvas, server, nameText(name, server.id), noteOf(server.id) || state);
   }
   for (const [at, server] of servers.entries()) {
     const bits = run.look().unknown(at);

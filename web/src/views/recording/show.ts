@@ -48,6 +48,8 @@ export interface ShowOptions {
   readonly tab?: { readonly name: string; readonly fillsColumn?: boolean; render(): TemplateResult; dispose?(): void };
   /** Stands below the verdict, and chooses the first moment if there is no violation. */
   readonly overview?: Overview | undefined;
+  /** A word above a server, or the empty text. */
+  readonly noteOf?: (server: number) => string;
   /** More controls for the bar. */
   readonly extra?: () => TemplateResult;
   /** The event of the violation to open at; by default the first one. */
@@ -116,7 +118,7 @@ class RecordingView implements ShownRecording {
       player.speed =
         message_us === null ? SPEED.opening : Math.min(1, Math.max(SPEED_MIN, message_us / MESSAGE_SHOWN_US));
     ui.bookmarks.all = [];
-    if (stage) stage.painter = recordingPainter(run);
+    if (stage) stage.painter = recordingPainter(run, shown.noteOf);
     const timer = every(() => this.skipSilence(), SILENCE.checkMs);
     this.restore = () => {
       cancel(timer);

@@ -183,7 +183,9 @@ export const OWN = translatable({
       `Your log starts at ${shift}, as in the raftstore. Add ${shift} to each index that the page shows.`,
     noSaves: 'Your code saves no state yet, so restarts and durability are not tested.',
   },
+  blocked: 'blocked',
   refusals: {
+    write: (start: string) => `Your ${start}() accepts no command yet.`,
     notInLab: 'The lab’s Raft interface has no call for this.',
     notModelled:
       'For your own servers, only “Find a bug” pauses them and changes their clocks. Disk faults and flapping links exist only in the simulation.',

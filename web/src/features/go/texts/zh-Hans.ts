@@ -169,7 +169,9 @@ export const OWN: typeof en.OWN = {
     shiftedIndexes: (shift) => `你的日志与 raftstore 中一样从 ${shift} 开始。页面显示的每个索引都要加上 ${shift}。`,
     noSaves: '你的代码还没有保存状态，因此不测试重启和持久性。',
   },
+  blocked: '已阻塞',
   refusals: {
+    write: (start) => `你的 ${start}() 还不接受命令。`,
     notInLab: '实验的 Raft 接口没有对应的调用。',
     notModelled:
       '对于你自己的服务器，只有“查找缺陷”会暂停它们或改变它们的时钟。磁盘故障和时断时续的链路只能在模拟中使用。',

@@ -9,7 +9,7 @@ import { durationText, LogClock } from '../../../i18n/log-clock';
 import { recordedSentence } from '../../../i18n/recorded-event-text';
 import { planFor, ticks } from '../../../views/diagram/layout';
 import { Model } from '../../../views/diagram/model';
-import { shortNames } from '../../../views/recording/paint';
+import { nameText, shortNames } from '../../../views/recording/paint';
 import { rowAt, stretchesOf } from '../leadership-rows';
 import { lengthText } from '../length-text';
 
@@ -160,4 +160,9 @@ test('long names keep the part in which they differ', () => {
     '…ction-database-east',
     '…ction-database-west',
   ]);
+});
+
+test('a name that is a bare number is called an id', () => {
+  const names = ['0', '1', 'S1', 'db-1'].map((name) => nameText(name, 1));
+  assert.deepEqual(names, ['id 0', '', '', '“db-1”']);
 });
