@@ -310,3 +310,25 @@ test('the height that is reserved before the engine arrives reads a switch as th
     }
   }
 });
+
+test('the answer to a stale read has the colour of a failure, and a correct answer has not', () => {
+  const script = 'elect S1; write x=1; cut S1; elect S2; write x=2 at S2; read x at';
+  /** The client's answers are the only bold texts with a colour. */
+  const answersOf = (more: Attributes): string[] => {
+    const { svg } = still({ servers: '3', view: 'sequence', ...more });
+    const answers = [...svg.matchAll(/font-weight="bold" color="([^"]*)">(OK|x=.)</g)];
+    const green = answers.find(([, , text]) => text === 'OK')?.[1];
+    return answers.map(([, colour, text]) => `${text} ${colour === green ? 'green' : 'other'}`).sort();
+  };
+  assert.deepEqual(answersOf({ do: `${script} S2` }), ['OK green', 'OK green', 'x=2 green']);
+  const stale = { do: `${script} S1`, without: 'read_needs_fresh_confirmation' };
+  assert.deepEqual(answersOf(stale), ['OK green', 'OK green', 'x=1 other']);
+});
+
+test('on a phone, long names stay outside the ring', () => {
+  const names = 'Amsterdam-01 Barcelona-02 Copenhagen-3 Dusseldorf-4 Edinburgh-05 Frankfurt-06 Gothenburg-7';
+  const labels = labelsOf(still({ view: 'cluster', names, do: 'elect S1' }, 344).svg);
+  const boxOf = (name: string): Label => labels.find(({ text }) => text === name) ?? assert.fail(name);
+  assert.ok(boxOf('Copenhagen-3').left > boxOf('C').left);
+  assert.ok(boxOf('Frankfurt-06').right < boxOf('F').right);
+});

@@ -212,7 +212,13 @@ function drawLongNames(pane: Pane, written: readonly string[], layout: Layout): 
     const beside = spotsAround(pane, layout, id);
     const above = beside.slice(0, -1).map(([x, y, anchor = 0]): Spot => [x, y - 17, anchor]);
     const [x, y] = layout.at(id);
-    const spots: Spot[] = [...above, [x, y - layout.radius - 13], ...beside.reverse()];
+    // If the name is too wide for the side, it reaches over its server, and so still stays outside the ring.
+    const width = pane.sheet.measure(name, SMALL_SIZE);
+    const overhanging = above.map(([side, , anchor = 0]): Spot => {
+      const left = clamp(side - anchor * width, pane.box.x + 1, pane.box.x + pane.box.width - width - 1);
+      return [left, y - layout.radius - 9, 0];
+    });
+    const spots: Spot[] = [...above, ...overhanging, [x, y - layout.radius - 13], ...beside.reverse()];
     if (name !== written[at]) pane.sheet.label({ forms: [name], tone: 'ink' }, spots, pane.box, SMALL_SIZE);
   }
 }

@@ -72,7 +72,7 @@ function drawArrow(pane: Pane, arrow: Arrow, lanes: Lanes): Point[] {
   if (to[0] < start || from[0] > end) return [];
   const [tail, head] = [between(from, to, partAt(start)), between(from, to, partAt(end))];
 
-  const tone = held_us ? 'ink' : (TONES[kind] ?? 'accent');
+  const tone = held_us ? 'ink' : toneOf(pane, arrow);
   const opacity = lost_us !== null || isLate(arrow, picture.notes) ? 0.4 : 1;
   const dashes = kind.endsWith('vote') ? { 'stroke-dasharray': kind.endsWith('pre_vote') ? '1 4' : '5 4' } : {};
   const shaft = { 'stroke-width': 1.75, opacity, ...dashes };
@@ -84,6 +84,12 @@ function drawArrow(pane: Pane, arrow: Arrow, lanes: Lanes): Point[] {
   } else sheet.track(tail, head, shaft, tone);
   if (hasEnded && lost_us !== null) sheet.cross(to, 3);
   return [from, between(from, to, travelled)];
+}
+
+/** An answer is good news, unless it is the stale read. */
+function toneOf({ picture: { harm } }: Pane, { kind, sent_us, arrives_us }: Arrow): Tone {
+  const isStale = kind === 'answer' && harm?.kind === 'stale_read' && [sent_us, arrives_us].includes(harm.time_us);
+  return isStale ? 'bad' : (TONES[kind] ?? 'accent');
 }
 
 /** The entry that an append builds on, and the follower's "no" if it lacks that entry. */
@@ -126,7 +132,7 @@ function drawArrows(pane: Pane, lanes: Lanes): Label[] {
     // An append need not repeat the value that stands at the client's arrow.
     const isEcho = picture.arrows.some((one) => one.kind === 'request' && one.text === arrow.text);
     const forms = all.slice(Number(kind === 'append' && isEcho && all.length > 1));
-    const tone = TONES[kind] ?? 'accent';
+    const tone = toneOf(pane, arrow);
     const full = refusalText(state.outline, arrow, texts);
     const hasArrived = arrow.arrives_us <= state.moment.at_us;
     if (arrow.held_us && hasArrived && !arrow.lost_us) labels.unshift({ forms: texts.late, tone: 'ink', points: [to] });
