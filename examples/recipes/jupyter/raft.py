@@ -5,7 +5,8 @@ import traitlets
 
 
 class Raft(anywidget.AnyWidget):
-    _esm = pathlib.Path("raft-playground.widget.js")  # or its https URL, which keeps notebooks small
+    # Or its https URL, which keeps notebooks small.
+    _esm = pathlib.Path("raft-playground.widget.js")
     scenario = traitlets.Unicode(None, allow_none=True).tag(sync=True)
     servers = traitlets.Int(5).tag(sync=True)
     speed = traitlets.Float(0.1).tag(sync=True)

@@ -7,7 +7,7 @@ export const PROGRESS = spoken('progress', {
   lines: (all: number, right: number, wrong: number) =>
     `Of ${all} rules, you have ${right} right and ${wrong} wrong. Your latest answer about a rule counts.`,
   about:
-    'Your progress and code are stored only in this browser. A file takes them to another device. Loading adds to what is there, and removes nothing.',
+    'Your progress and code are stored only in this browser. A file takes them to another device, except for Go code. Loading adds to what is there, and removes nothing.',
   unsaved: (parts: string) => `This browser has not stored: ${parts}. Save to a file before you leave the page.`,
   forbidden: 'This browser does not let the page store your progress. Save it to a file before you leave the page.',
   parts: {

@@ -3,7 +3,7 @@ import type { Catalogue } from '../catalogue';
 export const progress: Catalogue['progress'] = {
   title: '学习进度',
   lines: (all, right, wrong) => `共 ${all} 条规则，答对 ${right} 条，答错 ${wrong} 条。每条规则以最近一次作答为准。`,
-  about: '进度和代码只保存在这个浏览器中，可以用文件带到其他设备。导入只会添加内容，不会删除已有内容。',
+  about: '进度和代码只保存在这个浏览器中，可以用文件带到其他设备（Go 代码除外）。导入只会添加内容，不会删除已有内容。',
   unsaved: (parts) => `浏览器未能存储：${parts}。请在离开本页之前保存为文件。`,
   forbidden: '浏览器不允许本页存储进度。请在离开本页之前保存为文件。',
   parts: {
