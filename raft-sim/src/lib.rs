@@ -3,9 +3,9 @@
 //! # Runs
 //!
 //! A [`Scenario`] defines a run: servers, options, seed and timed inputs. A [`World`] runs it with one queue of events:
-//! message arrivals, completed saves, timers, and client requests and answers. Each event is passed to its server, whose
-//! effects are then executed. Time jumps from one event to the next. [`World::advance`] runs for a span of virtual time,
-//! and [`World::step_event`] for one event.
+//! message arrivals, completed saves, timers, and client requests and answers. Each event is passed to its server,
+//! whose effects are then executed. Time jumps from one event to the next. [`World::advance`] runs for a span of
+//! virtual time, and [`World::step_event`] for one event.
 //!
 //! An [`Input`] acts between events. It is recorded with its microsecond and the number of earlier events in that
 //! microsecond, so [`World::scenario`] always replays the same run.
@@ -15,10 +15,10 @@
 //!
 //! # Determinism
 //!
-//! The same scenario gives a bit-identical run, natively and in WebAssembly, regardless of step sizes and event recording.
-//! Compare runs with the 64-bit [`World::fingerprint`]. No step of a run depends on floats, the order of a hash map, the
-//! system clock or a shared random stream. Every draw is a hash of its purpose (`raft_core::random`), so removing one
-//! input or message does not change unrelated draws.
+//! The same scenario gives a bit-identical run, natively and in WebAssembly, regardless of step sizes and event
+//! recording. Compare runs with the 64-bit [`World::fingerprint`]. No step of a run depends on floats, the order of a
+//! hash map, the system clock or a shared random stream. Each random number is a hash of its purpose
+//! (`raft_core::random`), so removing one input or message does not change unrelated random numbers.
 //!
 //! ```
 //! use raft_sim::{Input, Scenario, World};
@@ -30,12 +30,8 @@
 //!     assert_eq!(node.store().values()["color"], "blue");
 //! }
 //!
-//! // Replay the run.
-//! let mut again = World::new(world.scenario())?;
-//! again.advance(2_000_000, u64::MAX);
-//! assert_eq!(again.fingerprint(), world.fingerprint());
-//! # Ok::<(), Box<dyn std::error::Error>>(())
-//! ```
+//! Replay the run. let mut again = World::new(world.scenario())?; again.advance(2_000_000, u64::MAX);
+//! assert_eq!(again.fingerprint(), world.fingerprint()); # Ok::<(), Box<dyn std::error::Error>>(()) ```
 #![forbid(unsafe_code)]
 
 mod deprecated;
@@ -53,7 +49,7 @@ pub use raft_sim_teaching::lesson;
 pub use raft_sim_teaching::solve;
 #[cfg(feature = "trace")]
 pub use raft_sim_trace::{recording, trace};
-// By name, because a glob would also export the module `internal`.
+// Listed by name, because a glob import would also export the module `internal`.
 pub use raft_sim_world::{
     ANSWER_WITHIN_US, Advanced, Aspect, BACKLOG_MAX, Bookmark, BranchView, ClientLoop, ClientOperation, Clock,
     Conclusion, Crossing, Difference, Disk, EventKind, Examined, ExcessTraffic, Expectation, ExpectationResult,

@@ -1,4 +1,4 @@
-//! The items that only the other crates of raft-sim use. The facade omits them, and any version may change them.
+//! Items that only the other crates of raft-sim use. `raft-sim` does not export them, and any version may change them.
 
 pub use crate::checkers::client_history::{ClientHistory, Which};
 pub use crate::checkers::durability::OnDisk;

@@ -1,4 +1,4 @@
-//! How serde's formats are read into plain data, within the limits on what comes from outside.
+//! Deserializes a value tree from any serde format, within the size and depth limits for untrusted input.
 
 use std::borrow::Cow;
 use std::fmt;
@@ -62,11 +62,11 @@ impl<'de> Visitor<'de> for Metered<'_> {
     }
 
     fn visit_f64<E: Error>(self, number: f64) -> Result<ValueTree, E> {
-        // A whole number is one however it is written, 5.0 or 1e3: as JavaScript has it, and JSON Schema.
+        // A number such as 5.0 or 1e3 counts as an integer, as in JavaScript and JSON Schema.
         if number.fract() == 0.0 && number.abs() <= EXACT as f64 {
             return self.one(ValueTree::Whole(number as i64));
         }
-        // Written out, a few characters can come to hundreds of digits.
+        // Use an exponent for extreme values: in decimal notation, 1e300 would have hundreds of digits.
         let is_short = (1e-6..1e21).contains(&number.abs());
         self.one(ValueTree::Other(if is_short { number.to_string() } else { format!("{number:e}") }))
     }

@@ -1,49 +1,51 @@
-//! Scenarios as few bytes, for links.
+//! The compact binary encoding of a scenario in a shareable URL (a "link").
 //!
-//! The first byte is the version of the encoding, which is 1 for all versions of a scenario. Any other is refused.
-//! What follows is one value of plain data. A value begins with a number whose
-//! lowest three bits say what it is ([`kind`]) and whose rest says how large, how long or which; numbers are written
-//! seven bits at a time, the lowest first, and the last byte has its highest bit clear. Names and words that the
-//! format knows are numbers of [`words`](crate::format::link_words), and an object begins with a number that says which earlier one
-//! had the same fields, so a run's inputs are little more than their values. What is as by default is left out, and a
-//! time `at_us` is the difference to the one before it.
+//! - The first byte is the version of the encoding. It is 1 for all versions of a scenario; any other is refused.
+//! - One value follows. It starts with a number whose lowest three bits are its type ([`kind`]). The remaining bits are
+//!   its value, length or index.
+//! - Numbers are LEB128 varints: seven bits per byte, lowest first, and the last byte has its highest bit clear.
+//! - Known field names and strings are indexes into [`WORDS`].
+//! - Objects with the same fields share one shape, so a run's inputs take little more space than their values.
+//! - Fields with default values are omitted, and each `at_us` is stored as the difference from the previous one.
 //!
-//! What comes back is counted by a [`SizeLimit`] while it is read and is then looked at as strictly as JSON is. Nothing is
-//! reserved for what is only announced: a list grows with the items that are there.
+//! Decoding is bounded by a [`SizeLimit`], and the result is validated as strictly as JSON. No memory is reserved for a
+//! declared length: a list grows only with the items that are present.
 
 use std::borrow::Cow;
 
 use crate::format::link_words::{WORDS, word};
 use crate::format::value::{FieldError, SizeLimit, Text, Unwritable, ValueTree};
 
-/// What the lowest three bits of a value's first number say.
+/// The types of values: the lowest three bits of a value's first number. "The rest" is that number's remaining bits.
 mod kind {
-    /// The rest is the number.
+    /// A non-negative integer, which is the rest.
     pub(super) const WHOLE: u64 = 0;
-    /// The rest is by how much the number is below -1.
+    /// A negative integer, which is -1 minus the rest.
     pub(super) const NEGATIVE: u64 = 1;
-    /// As many bytes of UTF-8 follow.
+    /// A string. The rest is the number of UTF-8 bytes that follow.
     pub(super) const TEXT: u64 = 2;
-    /// The rest is the place of a known word.
+    /// A known string. The rest is its index in `WORDS`.
     pub(super) const WORD: u64 = 3;
-    /// As many values follow.
+    /// A list. The rest is the number of values that follow.
     pub(super) const LIST: u64 = 4;
-    /// The rest is the place of a shape: the values follow that are not part of it. One place beyond the known shapes, a
-    /// new one follows first: how many fields, and for each its name and whether a word is its value. A name is 0 with
-    /// a text behind it, or one more than the place of a known word; doubled, and with its lowest bit set when a word's
-    /// place follows.
+    /// An object. The rest is the index of its shape, and the values that are not part of the shape follow.
+    ///
+    /// The next unused index introduces a new shape. It is encoded as the number of fields, and then for each field:
+    /// - the number `2 * name + has_word`, where `name` is the name's index in `WORDS` plus 1, or 0 for another name;
+    /// - if `name` is 0, the name's length and bytes;
+    /// - if `has_word` is 1, the index in `WORDS` of the field's value.
     pub(super) const FIELDS: u64 = 5;
-    /// 0 is nothing, 1 false and 2 true.
+    /// A constant. The rest is 0 for null, 1 for false and 2 for true.
     pub(super) const SIMPLE: u64 = 6;
 }
 
 /// The field whose values are written as differences.
 const TIME: &str = "at_us";
 
-/// The largest number there is a way to write.
+/// The largest magnitude of an integer that can be encoded.
 const LARGEST: u64 = (1 << 60) - 1;
 
-/// An object's fields, and those words among its values that belong to its shape.
+/// An object's field names. A value that is a known word, such as an input's kind, is part of the shape too.
 type Shape = Vec<(Text, Option<Text>)>;
 
 /// Encodes a value after a version byte.
@@ -85,7 +87,7 @@ impl Writer {
         match value {
             ValueTree::Nothing => self.head(kind::SIMPLE, 0),
             ValueTree::Truth(truth) => self.head(kind::SIMPLE, 1 + u64::from(*truth)),
-            // Three bits are taken for the kind.
+            // The kind takes three of the 64 bits, so larger numbers do not fit.
             ValueTree::Whole(number) if number.unsigned_abs() > LARGEST => return Err(Unwritable),
             ValueTree::Whole(number) if *number < 0 => self.head(kind::NEGATIVE, !number.cast_unsigned()),
             ValueTree::Whole(number) => self.head(kind::WHOLE, number.cast_unsigned()),
@@ -180,7 +182,7 @@ impl<'a> Reader<'a> {
         Ok(tree)
     }
 
-    /// What is wrong with the byte that was read last.
+    /// Builds an error that points at the last byte read.
     #[inline(never)]
     fn wrong(&self, found: &str, expected: &str) -> Box<FieldError> {
         FieldError::new(&format!("byte {}", self.at), found, expected)
@@ -197,7 +199,7 @@ impl<'a> Reader<'a> {
         loop {
             let byte = self.byte()?;
             let bits = u64::from(byte & 0x7f);
-            // Each number has one way to be written: in 64 bits, and without zeros that add nothing.
+            // Reject numbers over 64 bits and redundant zero bytes, so that each number has only one encoding.
             if bits << shift >> shift != bits || (byte == 0 && shift > 0) {
                 return Err(self.wrong("an invalid number", "at most 64 bits in the shortest encoding"));
             }
@@ -212,7 +214,7 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// A number of things each of which takes a byte at least.
+    /// Reads a count of items. Each item takes at least one byte, so the count cannot exceed the remaining bytes.
     fn count(&mut self) -> Result<usize> {
         let count = self.number()?;
         self.fitting(count)

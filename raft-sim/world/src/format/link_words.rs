@@ -1,7 +1,7 @@
-//! The words that scenarios are made of, by their numbers in links.
+//! The dictionary of strings that a link encodes as numbers.
 
-/// Field names, kinds and rules. A link says them by their place here, so none may ever be moved or taken away: new ones
-/// go at the end, in a group of their own.
+/// Field names, kinds and rules. Existing links refer to them by index, so never move or remove one. Add new words at
+/// the end, in a group of their own.
 pub(crate) const WORDS: &[&str] = &[
     // The scenario.
     "version",
@@ -16,7 +16,7 @@ pub(crate) const WORDS: &[&str] = &[
     "after_events",
     "input",
     "kind",
-    // Its options.
+    // The options.
     "election_timeout_us_min",
     "election_timeout_us_max",
     "heartbeat_us",
@@ -186,7 +186,7 @@ pub(crate) const WORDS: &[&str] = &[
     "client_retries",
     "sessions",
     "wrong_hints_ppm",
-    // Disks written by hand.
+    // Edited disks.
     "edit_disk",
     "keep",
     // Walls that let some messages through.
@@ -195,17 +195,17 @@ pub(crate) const WORDS: &[&str] = &[
     "both",
     "rightward",
     "leftward",
-    // What a page keeps beside a run.
+    // Data that the page stores with a run.
     "page",
     "bookmarks",
     "name",
-    // Stories.
+    // Inputs that stories use.
     "heartbeat",
     "set_delay",
     "us",
 ];
 
-/// The place of a word.
+/// The index of `text` in [`WORDS`].
 #[inline(never)]
 pub(crate) fn word(text: &str) -> Option<u64> {
     WORDS.iter().position(|known| *known == text).map(|place| place as u64)
@@ -225,7 +225,7 @@ mod tests {
         hasher.finish()
     }
 
-    /// How many words there were when their order was last noted here, and the fingerprint of all those.
+    /// The expected number of words, and their fingerprint. Update both after appending words.
     const NOTED: (usize, u64) = (189, 0xc7fc_5031_0ce7_143b);
 
     #[test]

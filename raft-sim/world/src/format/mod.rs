@@ -1,4 +1,4 @@
-//! The value tree that all input and output passes through, and the binary encoding of links.
+//! The value tree that all input and output passes through, and the binary encoding of scenarios in URLs ("links").
 
 pub(crate) mod deserialize;
 #[doc(hidden)]

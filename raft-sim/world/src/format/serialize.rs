@@ -40,12 +40,12 @@ impl ValueTree {
     }
 }
 
-/// What is written so far. It stands in one place and hands itself on, and what serde generates for a record is then no
-/// more than a call for each field: nothing to move, to drop or to branch on.
+/// A serializer that builds a value tree. All state is in this one struct, which serde passes on by reference. The code
+/// that serde generates for a struct is then one call per field, without moves or drops, which keeps the wasm small.
 struct Writer {
-    /// What was written last.
+    /// The most recently serialized value.
     value: ValueTree,
-    /// The lists and objects around it, the innermost last.
+    /// The unfinished lists and objects around `value`, the innermost last.
     open: Vec<ValueTree>,
     refused: bool,
 }
@@ -78,13 +78,13 @@ impl Writer {
         self.open.push(ValueTree::Fields(Vec::with_capacity(len)));
     }
 
-    /// The innermost list or object is whole.
+    /// Finishes the innermost list or object, which becomes `value`.
     #[inline(never)]
     fn close(&mut self) {
         self.value = self.open.pop().unwrap_or(ValueTree::Nothing);
     }
 
-    /// Puts what was written last into the innermost object.
+    /// Moves `value` into the innermost object, as the field `name`.
     #[inline(never)]
     fn field(&mut self, name: Text) {
         let value = mem::replace(&mut self.value, ValueTree::Nothing);
@@ -98,7 +98,7 @@ impl Writer {
         self.field(Cow::Borrowed(name));
     }
 
-    /// Puts what was written last into the innermost list.
+    /// Moves `value` into the innermost list.
     #[inline(never)]
     fn item(&mut self) {
         let value = mem::replace(&mut self.value, ValueTree::Nothing);
@@ -107,11 +107,11 @@ impl Writer {
         }
     }
 
-    /// Takes what was written last for the name of a field whose value is to come.
+    /// Uses `value` as the name of a new field. `value_of_last` sets the field's value later.
     fn key(&mut self) {
         let name = match mem::replace(&mut self.value, ValueTree::Nothing) {
             ValueTree::Text(text) => text,
-            // As JSON has it: every key is a text.
+            // As in JSON, an integer key becomes a string.
             ValueTree::Whole(number) => Cow::Owned(number.to_string()),
             _ => {
                 self.refused = true;
@@ -121,7 +121,7 @@ impl Writer {
         self.field(name);
     }
 
-    /// Puts what was written last into the innermost object, as the value of its last field.
+    /// Moves `value` into the last field of the innermost object.
     fn value_of_last(&mut self) {
         if let Some(ValueTree::Fields(fields)) = self.open.last_mut()
             && let Some((_, place)) = fields.last_mut()
@@ -130,7 +130,7 @@ impl Writer {
         }
     }
 
-    /// Opens the object that an enum's variant is, for the one field that is named as the variant.
+    /// Opens the object `{variant: ...}` that represents an enum variant with data.
     fn open_variant(&mut self, variant: &'static str) {
         self.open_fields(1);
         self.known_field(variant);
@@ -305,7 +305,7 @@ impl Serializer for &mut Writer {
     }
 }
 
-/// Lists, tuples and fields differ for serde in the names of their methods alone.
+/// Implements one of serde's traits for sequences, tuples and structs, which differ mainly in their method names.
 macro_rules! compound {
     ($compound:ident, $method:ident, ($($name:ident)?), $put:ident $(, $close_variant:ident)?) => {
         impl $compound for &mut Writer {

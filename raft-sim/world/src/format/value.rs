@@ -2,7 +2,7 @@
 //!
 //! All input and output passes through a [`ValueTree`]: JSON through serde, JavaScript objects through raft-wasm, and
 //! links through `link.rs`. The serialization and parsing code of each type is therefore compiled once, not once per
-//! format. That code used to be a fifth of the page's wasm.
+//! format. Code per format would take a fifth of the page's wasm.
 
 use std::borrow::Cow;
 use std::fmt;
@@ -77,7 +77,7 @@ impl FieldError {
         Self::new("", found, expected)
     }
 
-    /// The same, seen from what holds the place: a field's name, or `[3]`.
+    /// Prepends `place`, a parent field's name or an index such as `[3]`, to the error's path.
     #[doc(hidden)]
     pub fn within(mut self: Box<Self>, place: &str) -> Box<Self> {
         let dot = if self.field.is_empty() || self.field.starts_with('[') { "" } else { "." };
@@ -87,26 +87,26 @@ impl FieldError {
     }
 }
 
-/// As much of a text or a name as errors repeat.
+/// Shortens a text to [`TEXT_SHOWN_MAX`] characters, for an error message.
 fn short(text: &str) -> Text {
     let end = text.char_indices().nth(TEXT_SHOWN_MAX).map(|(end, _)| end);
     // `get` instead of an index: the panic message of a string slice adds Unicode tables to the wasm.
     Cow::Owned(end.map_or_else(|| text.to_owned(), |end| [text.get(..end).unwrap_or(text), "…"].concat()))
 }
 
-/// A text as errors name it.
+/// Shortens a text and puts it in quotes, for an error message.
 #[doc(hidden)]
 pub fn quoted(text: &str) -> String {
     ["\"", &short(text), "\""].concat()
 }
 
-/// The most characters of what was found that an error repeats.
+/// The maximum number of characters of an invalid text that an error message repeats.
 const TEXT_SHOWN_MAX: usize = 64;
 
-/// What is wrong with a field.
+/// Builds the error "`field` is `found`; expected `expected`".
 #[doc(hidden)]
 pub fn invalid_field(field: &str, found: impl fmt::Display, expected: &str) -> Box<FieldError> {
-    // Compiled once, for whatever is found.
+    // The inner function is not generic, so it is compiled once for all types of `found`.
     #[inline(never)]
     fn invalid_field(field: &str, found: &dyn fmt::Display, expected: &str) -> Box<FieldError> {
         FieldError::new(field, found.to_string(), expected)
@@ -114,7 +114,7 @@ pub fn invalid_field(field: &str, found: impl fmt::Display, expected: &str) -> B
     invalid_field(field, &found, expected)
 }
 
-/// Whether a field holds what it may.
+/// Checks that a field's value lies in `at_least..=at_most`.
 #[inline(never)]
 #[doc(hidden)]
 pub fn check_range(field: &str, found: u64, at_least: u64, at_most: u64) -> Result<(), Box<FieldError>> {
@@ -189,33 +189,33 @@ impl SizeLimit {
     }
 }
 
-/// A type that can be read from plain data. An error is rare, and in a box it makes the way of what is right short.
+/// A type that can be parsed from a value tree. Errors are rare, and are boxed to keep the `Result` small.
 #[doc(hidden)]
 pub trait Read: Sized {
-    /// How many of them a list holds at most. It is looked at before anything is reserved for them.
+    /// The maximum length of a list of this type. It is checked before memory is reserved for the list.
     const LISTED_MAX: usize = 1_000;
 
     fn read(found: ValueTree) -> Result<Self, Box<FieldError>>;
 }
 
-/// What stands in the place of a value that could not be read until the error is handed out.
+/// A type with a placeholder value. [`Object::need`] returns it for a bad field, until `finish` reports the error.
 #[doc(hidden)]
 pub trait Blank: Read {
     const BLANK: Self;
 }
 
-/// Reads a whole value; `name` is what errors call it.
+/// Parses a top-level value. An error that concerns no particular field is reported under `name`.
 #[doc(hidden)]
 pub fn read<T: Read>(name: &str, value: ValueTree) -> Result<T, Box<FieldError>> {
     T::read(value).map_err(|wrong| if wrong.field.is_empty() { wrong.within(name) } else { wrong })
 }
 
-/// An object whose fields are taken one by one, the first error being kept until [`finish`](Self::finish): so that to read
-/// one more field takes one call and no branch.
+/// Parses an object field by field. The first error is stored until [`finish`](Self::finish), so each field costs the
+/// caller one call and no error handling.
 #[doc(hidden)]
 pub struct Object {
     fields: Vec<(Text, ValueTree)>,
-    /// What was asked for.
+    /// The field names requested so far. The error for an unknown field lists them.
     known: Vec<&'static str>,
     wrong: Option<Box<FieldError>>,
 }
@@ -244,7 +244,7 @@ impl Object {
         }
     }
 
-    /// A field's value, if it is given.
+    /// Parses an optional field. Returns `None` if it is missing, or if it is invalid, which stores an error.
     #[inline(never)]
     pub fn take<T: Read>(&mut self, name: &'static str) -> Option<T> {
         match T::read(self.find(name)?) {
@@ -256,7 +256,7 @@ impl Object {
         }
     }
 
-    /// Sets a field that is given; one that is not stays as it is.
+    /// Parses an optional field into `place`, which keeps its value if the field is missing.
     #[inline(never)]
     pub fn fill<T: Read>(&mut self, name: &'static str, place: &mut T) {
         if let Some(value) = self.take(name) {
@@ -264,11 +264,11 @@ impl Object {
         }
     }
 
-    /// A field that must be given.
+    /// Parses a required field. If it is missing or invalid, stores an error and returns a placeholder.
     #[inline(never)]
     pub fn need<T: Blank>(&mut self, name: &'static str) -> T {
         self.take(name).unwrap_or_else(|| {
-            // Where the value itself was wrong, that is kept already.
+            // For an invalid value, `take` has already stored an error, and the first error wins.
             self.keep(FieldError::new(name, "missing", "a value"));
             T::BLANK
         })
@@ -278,13 +278,13 @@ impl Object {
         self.keep(FieldError::new(field, found, expected));
     }
 
-    /// What was asked for.
+    /// The field names requested so far.
     #[cfg(test)]
     pub(crate) fn known(&self) -> &[&'static str] {
         &self.known
     }
 
-    /// Nothing, unless something was wrong or a field is left that nobody asked for.
+    /// Returns the first stored error, or an error for a remaining unknown or repeated field.
     #[inline(never)]
     pub fn finish(self) -> Result<(), Box<FieldError>> {
         if let Some(wrong) = self.wrong {
@@ -297,7 +297,7 @@ impl Object {
     }
 }
 
-/// Fills a record's fields from an object: all its fields must be named, and the compiler looks that they are.
+/// Fills a struct's fields from an object. The compiler checks that the invocation lists every field.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! fill_record {
@@ -320,7 +320,7 @@ pub(crate) fn one_of(names: &mut dyn Iterator<Item = &'static str>) -> String {
     list
 }
 
-/// What a text names among these.
+/// Parses a string that must be one of `names`, and returns the value paired with it.
 #[doc(hidden)]
 pub fn one_named<T: Copy>(found: &ValueTree, names: &[(&'static str, T)]) -> Result<T, Box<FieldError>> {
     if let ValueTree::Text(text) = found
@@ -331,7 +331,7 @@ pub fn one_named<T: Copy>(found: &ValueTree, names: &[(&'static str, T)]) -> Res
     Err(FieldError::unlike(found, one_of(&mut names.iter().map(|&(name, _)| name))))
 }
 
-/// The largest whole number that JSON and JavaScript hold exactly with all below it.
+/// The largest integer that is safe in JSON and JavaScript (`Number.MAX_SAFE_INTEGER`).
 #[doc(hidden)]
 pub const EXACT: u64 = (1 << 53) - 1;
 
@@ -400,7 +400,7 @@ impl<T: Read> Read for Option<T> {
     }
 }
 
-/// Whether a list is as long as it may be.
+/// Checks that a list has at most `at_most` items.
 #[inline(never)]
 pub(crate) fn fits(items: &[ValueTree], at_most: usize) -> Result<(), Box<FieldError>> {
     if items.len() <= at_most {
@@ -410,7 +410,7 @@ pub(crate) fn fits(items: &[ValueTree], at_most: usize) -> Result<(), Box<FieldE
 }
 
 impl<T: Read> Read for Vec<T> {
-    /// Lists of lists hold groups of servers.
+    /// The only nested lists are the groups of a partition, and there is at most one group per server.
     const LISTED_MAX: usize = SERVERS_MAX as usize;
 
     fn read(found: ValueTree) -> Result<Self, Box<FieldError>> {

@@ -9,33 +9,33 @@ use super::marks::Marks;
 use super::{History, Moment};
 use crate::scenario::input::TimedInput;
 
-/// A branch. What it shares with its parent, up to where it forks off, is the parent's.
+/// One timeline of a run. The checkpoints from before its fork are stored in its ancestors.
 #[derive(Debug)]
 pub(super) struct Branch {
     pub(super) name: String,
     pub(super) parent: Option<(usize, Moment)>,
-    /// All that was done in it and is planned in it, from the beginning of the run.
+    /// All past and planned inputs of this branch, from the start of the run.
     pub(super) plan: Arc<Vec<TimedInput>>,
-    /// Which of them were done by hand, as places in the list.
+    /// The indexes of the manual inputs in `plan`.
     pub(super) by_hand: Vec<usize>,
     pub(super) lived: Moment,
     pub(super) marks: Marks,
-    /// By rising moment; of the first branch the beginning is one.
+    /// The checkpoints, oldest first. The first branch always has one at the start of the run.
     pub(super) checkpoints: Vec<Checkpoint>,
 }
 
 /// A read-only summary of a branch.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 pub struct BranchView<'a> {
-    /// Its number; the first is 0.
+    /// The branch's number, counted from 0.
     pub branch: u32,
-    /// Its name.
+    /// The branch's name.
     pub name: &'a str,
-    /// The branch that it forked from, or `None` for the first branch.
+    /// The branch from which this one forked, or `None` for the first branch.
     pub parent: Option<u32>,
     /// The moment of the fork. The input applied there is the first difference from the parent.
     pub forked_at: Option<Moment>,
-    /// The latest moment simulated in it.
+    /// The latest simulated moment of the branch.
     pub lived: Moment,
 }
 

@@ -1,24 +1,24 @@
-//! Worlds kept to go back to: close together where the run is young, further apart as it ages.
+//! Checkpoints: clones of the world from which a replay starts. Recent ones are dense, and older ones are sparser.
 
 use super::{Branch, History, Moment};
 use crate::world::World;
 
-/// After so many events a branch has another checkpoint. As many have to be lived again at most, where none was thinned out.
+/// The number of events between new checkpoints. A seek replays about this many at most, unless some were discarded.
 pub(super) const EVENTS_APART: u64 = 2_048;
 
 /// Number of the current branch's latest checkpoints that are kept with any budget, so that a step back stays cheap.
 const LATEST_KEPT: usize = 3;
 
-/// A world as it was.
+/// A clone of the world at an earlier moment.
 #[derive(Debug)]
 pub(super) struct Checkpoint {
     pub(super) world: World,
-    /// The bytes that it holds and the branch's next checkpoint does not. A branch's last one is compared with the
-    /// current world. So the current logs are charged to no checkpoint: discarding one would not free them.
+    /// The bytes that this checkpoint does not share with the branch's next one, or with the current world if it is the
+    /// last. The current logs thus count for no checkpoint, since discarding one would not free them.
     pub(super) weight: usize,
 }
 
-/// The place of a checkpoint in a history.
+/// The location of a checkpoint: its branch, and its index in that branch.
 #[derive(Clone, Copy)]
 struct Position {
     branch: usize,
@@ -36,7 +36,7 @@ impl Checkpoint {
 }
 
 impl History {
-    /// The latest checkpoint of a branch that is not after a moment. The beginning never goes, so there is one.
+    /// The latest checkpoint of a branch or its ancestors up to `moment`. The initial checkpoint is never discarded.
     pub(super) fn checkpoint_before(&self, mut branch: usize, mut moment: Moment) -> &Checkpoint {
         loop {
             let Some(this) = self.branches.get(branch) else { return &self.branches[0].checkpoints[0] };
@@ -76,7 +76,7 @@ impl History {
         self.weight += checkpoint.weight;
     }
 
-    /// The checkpoint to discard next. The beginning and the current branch's latest ones are never chosen.
+    /// The checkpoint to discard next. The initial one and the current branch's latest ones are never chosen.
     fn least_useful(&self) -> Option<Position> {
         let mut least: Option<(u64, Position)> = None;
         for (branch, Branch { checkpoints, .. }) in self.branches.iter().enumerate() {
@@ -92,7 +92,7 @@ impl History {
     }
 }
 
-/// The gap that discarding a checkpoint would leave, in 65,536ths of its age. A branch's last one is the most useful.
+/// The gap that discarding a checkpoint would leave, in 65,536ths of its age. A branch's last one gets the maximum.
 fn usefulness(checkpoints: &[Checkpoint], at: usize) -> u64 {
     let last = checkpoints.len() - 1;
     if at == last {

@@ -14,29 +14,29 @@ use crate::world::record::{MessageInfo, Record};
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Aspect {
-    /// It exists in only one branch.
+    /// The server exists in only one branch.
     There,
-    /// It is up in only one branch.
+    /// The server is up in only one branch.
     Up,
-    /// Its current term.
+    /// The current term.
     Term,
-    /// Its vote in that term.
+    /// The vote in the current term.
     Vote,
-    /// Its role (follower, candidate or leader), or the leader that it follows.
+    /// The role (follower, candidate or leader), or the leader that the server follows.
     Role,
-    /// Its log. For a crashed server, the log on its disk.
+    /// The log. For a crashed server, the log on its disk.
     Log,
-    /// Its commit index.
+    /// The commit index.
     Commit,
-    /// The configuration that it uses.
+    /// The configuration that the server uses.
     Configuration,
-    /// The contents of its disk.
+    /// The contents of the disk.
     Disk,
-    /// Its state machine.
+    /// The state machine.
     Store,
-    /// The deadline of its next timer.
+    /// The deadline of the next timer.
     Timer,
-    /// Its position on the stage.
+    /// The position on the stage.
     Place,
 }
 
@@ -54,7 +54,7 @@ pub struct ServerDifference {
 /// The differences between two branches.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 pub struct Difference {
-    /// The latest moment that both share.
+    /// The latest moment that both branches share.
     pub parted_at: Moment,
     /// The first pair of records that differ, one from each branch. A side is `None` if its branch has no further
     /// record up to `compared_at`.
@@ -88,7 +88,7 @@ impl History {
                 servers.push(difference);
             }
         }
-        // By what can be seen of them: their numbers may differ where nothing else does.
+        // Compare messages without their numbers, which can differ between branches for otherwise equal messages.
         let seen = |in_flight: &InFlight| {
             let MessageInfo { from, to, name, term, .. } = in_flight.label();
             (from, to, name, term, in_flight.sent_at(), in_flight.ends_at())
@@ -102,7 +102,7 @@ impl History {
         Ok(Difference { parted_at, first, compared_at, servers, messages, network })
     }
 
-    /// Lives both from where they part, and compares what happens.
+    /// Replays both branches from their fork up to `upto`, and returns the first pair of records that differ.
     fn first_difference(
         &self,
         a: usize,
@@ -110,12 +110,12 @@ impl History {
         parted_at: Moment,
         upto: Moment,
     ) -> Option<(Option<Record>, Option<Record>)> {
-        // One step before: what the younger was done to stands at the very moment where they part.
+        // Start before the fork, because the input that created the newer branch lies exactly at the fork's moment.
         let from = self.checkpoint_before(a, parted_at.just_before());
         let [mut a, mut b] = [a, b].map(|branch| self.replay_from(from, branch, from.moment()));
         let mut compared = a.event_count();
         loop {
-            // Whichever is behind goes on.
+            // Step the world that has fewer records, or the other world if that one is finished.
             let behind = if a.event_count() <= b.event_count() { [&mut a, &mut b] } else { [&mut b, &mut a] };
             let stepped = behind.into_iter().any(|world| {
                 world.next_event_at().is_some_and(|next| next <= Time(upto.time_us))
@@ -126,7 +126,7 @@ impl History {
             let upto = if stepped { both } else { a.event_count().max(b.event_count()) };
             let of = |world: &World| world.events_since(compared).take((upto - compared) as usize).cloned().collect();
             let (in_a, in_b): (Vec<Record>, Vec<Record>) = (of(&a), of(&b));
-            // As plain data: that is written for the page anyway, while another way to compare would be paid by every reader.
+            // Compare as value trees: the wasm has the serializers anyway, and `PartialEq` would add to its size.
             let plain = |records: &[Record], at: usize| records.get(at).and_then(|record| ValueTree::of(record).ok());
             for at in 0..in_a.len().max(in_b.len()) {
                 if plain(&in_a, at) != plain(&in_b, at) {
@@ -184,7 +184,7 @@ fn log_of(node: &Node) -> &Log {
     node.server().map_or(&node.durable().log, Server::log)
 }
 
-/// The first index at which two logs are not the same, of what both still hold.
+/// The first index at which two logs differ, ignoring the entries that either has compacted.
 fn first_difference(a: &Log, b: &Log) -> Option<u64> {
     let first = a.first_index().max(b.first_index());
     let (mut in_a, mut in_b) = (a.iter_from(first), b.iter_from(first));

@@ -15,15 +15,15 @@ pub struct Reason {
     pub record: Record,
     /// The position in the explanation of the record that this one helped cause; `None` for the record being explained.
     pub explains: Option<usize>,
-    /// Whether this was the last missing cause, which puts it on the main line. The other causes came earlier and were
-    /// also needed, such as the votes before the deciding one.
+    /// Whether this cause came last and so triggered the effect. The other causes came earlier and were also needed,
+    /// such as the votes before the deciding one.
     pub main: bool,
 }
 
-/// So many records before the one that is asked about are looked through.
+/// The number of earlier records that are searched for causes.
 pub(super) const LOOKED_THROUGH: u64 = 10_000;
 
-/// So many records an explanation has at most.
+/// The maximum number of records in an explanation.
 const REASONS_MAX: usize = 200;
 
 impl History {
@@ -51,7 +51,7 @@ impl History {
                 event: Event::Committed { from, to, reason: CommitReason::QuorumHolds { .. } }, ..
             } if *from < index && index <= *to)
         };
-        // The highest committed index never falls, so this changes exactly once.
+        // The highest committed index never decreases, so this counter changes exactly once: at the sought commit.
         let is_committed = |world: &World| u64::from(world.committed() >= index);
         if index == Index::ZERO || is_committed(&self.world) == 0 {
             return None;
@@ -82,7 +82,7 @@ impl History {
             while let Some(at) = search.open.pop() {
                 let before = search.open.len();
                 search.explain(at);
-                // The main line goes on first, so that what two lines share stands in it.
+                // Explain the main cause first, so that a record that several chains share appears in the main chain.
                 let main = |&at: &usize| search.reasons[at].main;
                 if let Some(main) = search.open[before..].iter().position(main) {
                     let last = search.open.len() - 1;
@@ -96,7 +96,7 @@ impl History {
     }
 }
 
-/// What a server decided, if that is what the record says.
+/// The event in a record, if the record is a decision of the server `by`.
 fn of(record: &Record, by: ServerId) -> Option<&Event> {
     match &record.happening {
         EventKind::Decision { server, event, .. } if *server == by => Some(event),
@@ -105,14 +105,15 @@ fn of(record: &Record, by: ServerId) -> Option<&Event> {
 }
 
 struct Search<'a> {
-    /// Without gaps, up to what was asked about.
+    /// Consecutive records, ending with the record to be explained.
     records: Vec<&'a Record>,
-    /// The entry whose commit is explained, if one is.
+    /// The index of the entry whose commit is explained, or zero.
     index: Index,
     reasons: Vec<Reason>,
-    /// The places of those that are not explained yet.
+    /// The positions in `reasons` whose causes have not been added yet.
     open: Vec<usize>,
-    /// What wrote the entry that a reason commits: to be added in the end, if no acknowledgement leads there.
+    /// The record that appended the committed entry, and the commit's position in `reasons`. The record is added last,
+    /// unless the chain of an acknowledgement already includes it.
     entry: Option<(u64, usize)>,
 }
 
@@ -131,7 +132,7 @@ impl Search<'_> {
         }
     }
 
-    /// The latest decision of a server before a record for which `is` holds, unless `ends` holds of one after it.
+    /// Searches a server's decisions backwards from the record `before` for one that matches `is`. Stops at `ends`.
     fn latest(
         &self,
         server: ServerId,
@@ -152,14 +153,14 @@ impl Search<'_> {
         None
     }
 
-    /// The decision before this one in the same step of its server for which `is` holds.
+    /// The server's latest decision that matches `is`, if it was made in the same step as `of_record` and before it.
     fn in_step(&self, of_record: &Record, server: ServerId, is: &dyn Fn(&Event) -> bool) -> Option<u64> {
         let number = self.latest(server, of_record.number, is, &|_| false)?;
         let found = self.get(number)?;
         ((found.at, found.cause) == (of_record.at, of_record.cause)).then_some(number)
     }
 
-    /// All votes that a server counted in the election that a record belongs to, which began with `begins`.
+    /// Adds the votes (events that match `is`) as causes of `reasons[at]`, back to the election's start (`begins`).
     fn votes(&mut self, at: usize, server: ServerId, is: &dyn Fn(&Event) -> bool, begins: &dyn Fn(&Event) -> bool) {
         let (mut before, mut main) = (self.reasons[at].record.number, true);
         while let Some(vote) = self.latest(server, before, is, begins) {
@@ -168,24 +169,24 @@ impl Search<'_> {
         }
     }
 
-    /// Where an entry came into a server's log last, before a record.
+    /// The last record before `before` in which a server appended the entry at `index`.
     fn written(&self, server: ServerId, index: Index, before: u64) -> Option<u64> {
         self.latest(server, before, &|event| appends(event, index), &|_| false)
     }
 
-    /// Adds what brought a reason about.
+    /// Adds the causes of `reasons[at]`.
     fn explain(&mut self, at: usize) {
         let record = self.reasons[at].record.clone();
         let (cause, asked) = (record.cause, at == 0);
         let cause_is = |this: &mut Self, number: Option<u64>| this.add(number.or(cause), Some(at), true);
         match &record.happening {
-            // Whichever append it was that reached the follower: what counts is the entry.
+            // When explaining a commit, the cause of any AppendEntries is the entry, even if a heartbeat carried it.
             EventKind::Sent { label } if self.index > Index::ZERO && label.name == "AppendEntries" => {
                 let appended = self.written(label.from, self.index, record.number);
                 cause_is(self, appended);
             }
             EventKind::ClientRequested { .. } => {
-                // That it had its last answer does not explain what it asks next.
+                // Follow only a cause that has no cause itself, such as an input. The previous answer explains nothing.
                 let by_hand = cause.and_then(|cause| self.get(cause)).filter(|record| record.cause.is_none());
                 let by_hand = by_hand.map(|record| record.number);
                 self.add(by_hand, Some(at), true);
@@ -255,14 +256,14 @@ impl Search<'_> {
         }
     }
 
-    /// Whether a decision at which explanations end otherwise is one of those that this one counts.
+    /// Whether to follow the causes of a decision of a kind at which explanations normally end.
     fn counts(&self, at: usize, event: &Event) -> bool {
         let explained = self.reasons[at].explains.map(|of| &self.reasons[of].record.happening);
         match event {
             Event::FollowerMatches { .. } => {
                 matches!(explained, Some(EventKind::Decision { event: Event::Committed { .. }, .. }))
             }
-            // What a follower learned of a commit is explained by its leader's.
+            // A follower's commit is explained by the leader's commit, so follow the first such record.
             Event::Committed { reason: CommitReason::QuorumHolds { .. }, .. } => {
                 let asked = &self.reasons[0].record.happening;
                 let learned = matches!(
@@ -287,7 +288,7 @@ impl Search<'_> {
         }
     }
 
-    /// What a leader counted when it committed an entry: each follower's first acknowledgement of it, and the entry itself.
+    /// Adds the causes of a leader's commit: the entry's append, and each follower's first acknowledgement of it.
     fn acknowledgements(&mut self, at: usize, leader: ServerId) {
         let (number, index) = (self.reasons[at].record.number, self.index);
         let Some(appended) = self.written(leader, index, number) else {
@@ -303,7 +304,7 @@ impl Search<'_> {
                 first.push((follower, record.number));
             }
         }
-        // The last of them made the quorum, unless that was the leader's own disk.
+        // If the commit's step has an acknowledgement, it completed the quorum. Otherwise the leader's own save did.
         let own_disk =
             self.in_step(&self.reasons[at].record, leader, &|event| matches!(event, Event::FollowerMatches { .. }));
         let mut main = own_disk.is_some();
@@ -318,7 +319,7 @@ impl Search<'_> {
         }
     }
 
-    /// Why the voter was in the way of a vote.
+    /// The earlier record that made a voter refuse, such as its vote for another candidate.
     fn why_refused(&self, voter: ServerId, before: u64, reason: VoteRefusal) -> Option<u64> {
         let entered = |term: Term| {
             move |event: &Event| match *event {

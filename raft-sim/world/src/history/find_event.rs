@@ -1,7 +1,7 @@
 //! Finds the next or previous event of a kind.
 //!
-//! A history stores checkpoints, and not every event record. So a search replays the stretch between two checkpoints. It
-//! skips each stretch in which a counter of the world, such as the number of commits, has not changed.
+//! A history stores checkpoints, but not all event records. A search therefore replays the interval between two
+//! checkpoints. It skips each interval in which a counter, such as the number of commits, has not changed.
 
 use super::{History, Mark, Moment};
 use crate::world::World;
@@ -18,7 +18,7 @@ pub(super) struct Found {
 #[derive(Clone, Copy)]
 pub(super) struct Sought<'a> {
     pub(super) matches: &'a dyn Fn(&Record) -> bool,
-    /// A number that changes with each such event.
+    /// A counter of the world that changes whenever a matching event happens.
     pub(super) counter: &'a dyn Fn(&World) -> u64,
 }
 
@@ -34,7 +34,7 @@ impl History {
     }
 
     fn next_of_kind(&self, kind: Mark) -> Option<Found> {
-        // A long run has unmarked commits, so commits are found by replay.
+        // In a long run, not every commit has a mark, so commits are found by replay.
         if kind == Mark::Commit {
             return self.first_after_now(COMMITS);
         }
@@ -45,7 +45,7 @@ impl History {
     }
 
     fn previous_of_kind(&self, kind: Mark) -> Option<Found> {
-        // The event at the current moment is left out, so that repeated jumps move on.
+        // Skip the event at the current moment, so that repeated jumps make progress.
         if kind == Mark::Commit {
             return self.last_before(self.moment(), COMMITS);
         }
@@ -66,7 +66,7 @@ impl History {
             let checkpoint = self.checkpoint_after(start);
             let end = checkpoint.map_or(simulated, |(moment, _)| moment);
             let mut world = self.replay(self.current, start);
-            // The last stretch ends without a checkpoint, so it has no counter to compare.
+            // The last interval ends without a checkpoint, so it has no counter to compare.
             let may_have_one =
                 checkpoint.is_none_or(|(_, at_end)| (sought.counter)(at_end) != (sought.counter)(&world));
             if may_have_one && let Some(found) = step_to_next(&mut world, sought, end) {
@@ -92,13 +92,13 @@ impl History {
             let mut world = self.replay_from(checkpoint, self.current, start);
             let count_at_start = (sought.counter)(&world);
             if count_at_start != count_at_end {
-                // A world only runs forward, so the last event is known at the end of the stretch.
+                // A world only runs forward, so replay the whole interval to find its last matching event.
                 let events = std::iter::from_fn(|| step_to_next(&mut world, sought, limit));
                 if let Some(found) = events.take_while(|found| found.moment < limit).last() {
                     return Some(found);
                 }
             }
-            // The event at a checkpoint's own moment belongs to the stretch before it.
+            // The event at a checkpoint's own moment belongs to the interval before the checkpoint.
             (end, limit, count_at_end) = (start, just_after(start), count_at_start);
         }
         None

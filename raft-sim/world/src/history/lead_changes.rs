@@ -1,7 +1,7 @@
 //! The start and the end of each leadership, for the bars of a timeline.
 //!
-//! They come from the servers' states, because some have no event: a scenario can start with a leader, and with a rule
-//! disabled, a leader can move to another term.
+//! The changes are derived from the servers' states, because some have no event record. A scenario can start with a
+//! leader, and with a rule disabled, a leader can move to another term.
 
 use raft_core::{ServerId, Term, Time};
 use serde::Serialize;
@@ -11,17 +11,17 @@ use crate::util::index_of;
 /// A server starts or stops leading.
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct LeadChange {
-    /// The number of the event record at which it was observed.
+    /// The number of the event record at which the change was observed.
     pub number: u64,
     /// The time of that record.
     pub time_us: u64,
     /// The server that changes.
     pub server: ServerId,
-    /// The term that it leads from now on, if any.
+    /// The term that the server leads from now on, or `None` if it stops leading.
     pub term: Option<Term>,
 }
 
-/// The changes of one branch or recording. They are only appended.
+/// The leadership changes of one branch or recording. The list only grows.
 #[derive(Debug, Default)]
 pub struct LeadChanges {
     list: Vec<LeadChange>,
@@ -30,7 +30,7 @@ pub struct LeadChanges {
 }
 
 impl LeadChanges {
-    /// Adds a change if the server led another term before, or none.
+    /// Adds a change if `term`, the term that the server leads now, differs from the last observed one.
     pub fn observe(&mut self, number: u64, at: Time, server: ServerId, term: Option<Term>) {
         let index = index_of(server);
         while self.led_terms.len() <= index {

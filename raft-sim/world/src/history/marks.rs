@@ -9,11 +9,11 @@ use crate::util::index_of;
 use crate::world::World;
 use crate::world::record::{EventKind, Record};
 
-/// Number of commits of a branch that are all marked.
+/// The first this many commits of a branch all get a mark.
 #[doc(hidden)]
 pub const COMMITS_ALL_MARKED: u64 = 1_000;
 
-/// Later commits are marked at least 1/256 of the elapsed time apart: at most 180 marks each time that the run doubles.
+/// Later commit marks are at least 1/256 of the elapsed time apart. Doubling the run's length adds at most 180 marks.
 #[doc(hidden)]
 pub const COMMIT_RESOLUTION: u64 = 256;
 
@@ -54,7 +54,7 @@ pub struct TimelineMark {
     pub kind: Mark,
     /// The moment right after the event, for [`seek`](History::seek).
     pub moment: Moment,
-    /// Whether it is an input that was passed to [`apply`](History::apply). False for inputs of the scenario.
+    /// Whether the event is an input that was passed to [`apply`](History::apply). False for inputs of the scenario.
     pub manual: bool,
     /// The event.
     pub record: Record,
@@ -88,8 +88,8 @@ impl Marks {
 impl History {
     /// The marks of the current branch as far as it was simulated, oldest first. A branch only appends to its marks.
     ///
-    /// After 1,000 commits in a branch, a commit is marked only if at least 1/256 of the elapsed time has passed since the
-    /// last marked one.
+    /// After 1,000 commits in a branch, a commit is marked only if at least 1/256 of the elapsed time has passed since
+    /// the last marked one.
     #[must_use]
     pub fn marks(&self) -> &[TimelineMark] {
         &self.branches[self.current].marks.list
@@ -108,7 +108,7 @@ impl History {
         self.branches[self.current].marks.lead_changes.list()
     }
 
-    /// A scenario can start with leaders, which no record names.
+    /// Registers the leaders of the initial state, for which there is no event record.
     pub(super) fn mark_initial_leaders(&mut self) {
         let changes = &mut self.branches[self.current].marks.lead_changes;
         for server in (1..).take(self.world.servers().len()).map(ServerId) {
@@ -139,7 +139,7 @@ impl History {
     }
 }
 
-/// The term of a server that is up and leads.
+/// The term that a server leads, or `None` if it is crashed or not a leader.
 fn led_term(world: &World, id: ServerId) -> Option<Term> {
     let server = world.servers().get(index_of(id))?.server();
     server.filter(|server| server.is_leader()).map(Server::current_term)

@@ -1,4 +1,4 @@
-//! What a checkpoint takes in memory, as far as can be told without asking the allocator.
+//! Estimates the memory size of a checkpoint, without asking the allocator.
 
 use std::mem::size_of;
 use std::ptr;
@@ -10,12 +10,11 @@ use crate::scenario::input::TimedInput;
 use crate::world::World;
 use crate::world::node::Node;
 
-/// What an allocation takes beside its contents, and an entry beside what it carries: its place in the leader's memory and
-/// in that of some followers, and the counts of a shared text.
+/// The estimated overhead of one heap allocation, in bytes. `ENTRY` is the size of a log entry without its payload.
 const ALLOCATION: usize = 16;
 const ENTRY: usize = 24;
 
-/// Distance between the entries whose addresses are compared.
+/// When searching for the last shared entry of two logs, only every eighth entry is compared.
 const PROBE_STEP: u64 = 8;
 
 impl World {
@@ -53,8 +52,8 @@ impl World {
     }
 }
 
-/// The entries whose memory `other` does not hold: those that it has compacted, and those after the last shared one.
-/// It compares addresses, because a replay makes equal copies. The shared entries are not visited.
+/// The entries of `log` whose memory `other` does not share: those that `other` has compacted, and those after the last
+/// shared entry. Addresses are compared, because a replay creates equal copies. Shared entries are not visited.
 fn entries_not_in<'a>(log: &'a Log, other: &Log) -> impl Iterator<Item = &'a Payload> {
     let address = |log: &Log, index| log.iter_from(index).next().map(|(.., payload)| ptr::from_ref(payload));
     let first_shared = log.first_index().max(other.first_index());

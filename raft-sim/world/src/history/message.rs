@@ -1,6 +1,6 @@
-//! Finds a message of the current branch: in flight, or by a replay of its way.
+//! Finds a message of the current branch, either in flight or by a replay.
 //!
-//! Event records hold no contents, so a past message is caught in a replay from the checkpoint before it.
+//! Event records omit the contents of messages, so a past message is captured in a replay from an earlier checkpoint.
 
 use super::{History, Moment, Subject};
 use crate::net::InFlight;
@@ -12,7 +12,7 @@ use crate::world::reading::watch::Watch;
 use crate::world::reading::{Content, MessageId, Reading, Reception, Status};
 use crate::world::record::{EventKind, Record};
 
-/// What a replay has found.
+/// The result of a replay: the captured message, and the records of its sending and its end.
 struct Way {
     watch: Watch,
     sent: Option<u64>,
@@ -20,7 +20,7 @@ struct Way {
 }
 
 impl History {
-    /// Reads a message that was sent up to the current moment. The run does not change.
+    /// Inspects a message that was sent up to the current moment. The run does not change.
     pub fn message(&mut self, id: MessageId) -> Option<Reading> {
         if let Some(reading) = self.message_in_flight(id) {
             return Some(reading);
@@ -28,7 +28,7 @@ impl History {
         let Way { watch: Watch { sought, message, before, .. }, sent, end } = self.replay_way(id)?;
         let (content, arrival) = message?;
         let (status, world) = match &before {
-            // A record has led to a client's message, which may still be on its way.
+            // `id` named a record, which the replay has resolved to a client's message. Look that message up.
             _ if sought != id => return self.message(sought),
             _ if self.world.is_queued(id) => (Status::Waiting, Some(&self.world)),
             Some(before) if content.receiver().is_none_or(|to| before.nodes[index_of(to)].is_up()) => {
@@ -70,7 +70,7 @@ impl History {
         while checkpoint.world.has_sent(id) && checkpoint.moment() > Moment::default() {
             checkpoint = self.checkpoint_before(self.current, checkpoint.moment().just_before());
         }
-        // Even the first checkpoint is after the inputs of time 0.
+        // The first checkpoint already includes the inputs of time 0, so their messages need a new world.
         let mut world =
             if checkpoint.world.has_sent(id) { self.before_all_inputs()? } else { checkpoint.world.clone() };
         world.watch = Some(Box::new(Watch::new(id)));

@@ -111,26 +111,21 @@ impl std::error::Error for HistoryError {}
 /// history.advance(3_000_000, u64::MAX);
 /// let first = history.world().fingerprint();
 ///
-/// // Two seconds earlier, something else happens.
-/// history.seek(Moment::end_of(1_000_000))?;
-/// history.apply(Input::Crash { server: ServerId(1), written: 0 })?;
-/// history.advance(2_000_000, u64::MAX);
+/// Go back two seconds and crash a server. This starts a new branch. history.seek(Moment::end_of(1_000_000))?;
+/// history.apply(Input::Crash { server: ServerId(1), written: 0 })?; history.advance(2_000_000, u64::MAX);
 /// assert_ne!(history.world().fingerprint(), first);
 ///
-/// // The earlier branch is kept.
-/// history.switch(0)?;
-/// assert_eq!(history.world().fingerprint(), first);
-/// # Ok::<(), Box<dyn std::error::Error>>(())
-/// ```
+/// The earlier branch is kept. history.switch(0)?; assert_eq!(history.world().fingerprint(), first); # Ok::<(), Box<dyn
+/// std::error::Error>>(()) ```
 #[derive(Debug)]
 pub struct History {
     world: World,
     branches: Vec<Branch>,
-    /// The branch that the world stands in.
+    /// The index of the branch that `world` belongs to.
     current: usize,
-    /// How many bytes all checkpoints may take together.
+    /// The memory limit for all checkpoints together, in bytes.
     budget: usize,
-    /// What they take.
+    /// The estimated memory size of all checkpoints, in bytes.
     weight: usize,
 }
 
@@ -205,7 +200,7 @@ impl History {
     pub fn advance(&mut self, duration_us: u64, max_steps: u64) -> Advanced {
         let until = self.world.now().plus(duration_us);
         let mut steps = 0;
-        // Step by step, because a mark needs the exact moment of its event.
+        // Run one step at a time, because a timeline mark needs the exact moment of its event.
         while steps < max_steps
             && self.world.next_event_at().is_some_and(|next| next <= until)
             && self.world.step_event()
@@ -229,7 +224,7 @@ impl History {
         stepped
     }
 
-    /// Steps back to the previous event, or to the previous input with its own moment. Returns `false` at the start.
+    /// Steps back to the previous event, or to an input that was applied between events. Returns `false` at the start.
     pub fn step_back(&mut self) -> bool {
         let Some(before) = self.step_before(self.moment()) else { return false };
         self.world = self.replay(self.current, before);
@@ -336,7 +331,7 @@ impl History {
         if branch < branches { Ok(branch as usize) } else { Err(HistoryError::NoSuchBranch { branch, branches }) }
     }
 
-    /// Takes down how far the branch has come, with a checkpoint now and then.
+    /// Updates the branch's latest simulated moment, and adds a checkpoint every `EVENTS_APART` events.
     fn note_lived(&mut self) {
         let moment = self.world.moment();
         if moment <= self.branches[self.current].lived {
@@ -359,7 +354,7 @@ impl History {
         }
     }
 
-    /// A world at a moment that was lived in a branch.
+    /// Rebuilds the world at a simulated moment of a branch, from the nearest checkpoint.
     fn replay(&self, branch: usize, to: Moment) -> World {
         self.replay_from(self.checkpoint_before(branch, to), branch, to)
     }
@@ -372,12 +367,12 @@ impl History {
         world
     }
 
-    /// A world at a moment that was lived in a branch, with all its records after a number.
+    /// Like `replay`, but starts early enough that the world has all records after the record `number`.
     fn remembering(&self, branch: usize, to: Moment, number: u64) -> World {
         self.replay_from(self.checkpoint_before_record(branch, to, number), branch, to)
     }
 
-    /// A world of the present branch just behind a record, with all records after another number.
+    /// Replays the current branch until the record `number` exists. The world has all records after the record `after`.
     fn replayed_to_record(&self, number: u64, after: u64) -> World {
         let checkpoint = self.checkpoint_before_record(self.current, self.moment(), after);
         let mut world = self.replay_from(checkpoint, self.current, checkpoint.moment());
@@ -385,7 +380,7 @@ impl History {
         world
     }
 
-    /// The latest checkpoint before a moment of a branch from which all records after a number are still to come.
+    /// The latest checkpoint up to `before` from which a replay produces all records after the record `number`.
     fn checkpoint_before_record(&self, branch: usize, mut before: Moment, number: u64) -> &Checkpoint {
         loop {
             let checkpoint = self.checkpoint_before(branch, before);
@@ -396,7 +391,7 @@ impl History {
         }
     }
 
-    /// Where the last step before a moment of the present branch came to; none at the beginning.
+    /// The moment of the last step before `moment` in the current branch. `None` at the start of the run.
     fn step_before(&self, moment: Moment) -> Option<Moment> {
         let mut until = moment;
         loop {
@@ -438,7 +433,7 @@ impl World {
         Moment { time_us, events: self.events_at_now }
     }
 
-    /// The list that the world goes by: what was done up to now, done by hand or not, and what is planned.
+    /// All inputs of the world's branch: the past ones, manual or from the scenario, followed by the planned ones.
     const fn plan(&self) -> &Arc<Vec<TimedInput>> {
         &self.planned
     }
@@ -447,17 +442,17 @@ impl World {
         self.planned_done
     }
 
-    /// Puts another list in the place of this one; both are alike up to what is done.
+    /// Replaces the list of inputs. The new list must equal the old one in its first `planned_done` inputs.
     fn set_plan(&mut self, plan: Arc<Vec<TimedInput>>) {
         self.planned = plan;
     }
 
-    /// Does what the list holds for this very moment.
+    /// Applies the planned inputs that are due at the current moment.
     fn catch_up_with_plan(&mut self) {
         self.apply_planned();
     }
 
-    /// Does something now and takes it into the list, which is returned.
+    /// Applies a manual input now, and inserts it into the plan. Returns the updated plan.
     fn apply_by_hand(&mut self, input: Input) -> Result<Arc<Vec<TimedInput>>, InputError> {
         let (at, at_us, after_events) = (self.planned_done, self.now.0, self.events_at_now);
         let timed = TimedInput { at_us, after_events, input: input.clone() };
@@ -484,12 +479,12 @@ impl World {
         }
         if !self.is_stopped() {
             self.pass_to(until);
-            // Inputs that come before the first event of this microsecond.
+            // Apply the inputs that come before the first event of this microsecond.
             self.apply_planned();
         }
     }
 
-    /// Whether a single step came to this very moment: an event, or an input whose time it is.
+    /// Whether a step ended at the current moment: an event or an input happened in this microsecond.
     fn stands_behind_a_step(&self) -> bool {
         let latest = self.planned_done.checked_sub(1).and_then(|at| self.planned.get(at));
         self.events_at_now > 0 || latest.is_some_and(|timed| timed.at_us == self.now.0)

@@ -1,4 +1,4 @@
-//! Finds the event behind a message or a part of a server's state. An explanation starts there.
+//! Finds the event record that produced a message or a part of a server's state. An explanation starts at that record.
 
 use raft_core::{Event, Index, ServerId};
 
@@ -49,8 +49,8 @@ impl Subject {
 }
 
 impl History {
-    /// The number of the latest record that produced `subject`, for [`why`](Self::why). Searches the last 10,000 records up
-    /// to the current moment.
+    /// The number of the latest record that produced `subject`, for [`why`](Self::why). Searches the last 10,000
+    /// records up to the current moment.
     pub fn origin(&mut self, subject: Subject) -> Option<u64> {
         let mut found = None;
         for record in self.events_since(self.world.event_count().saturating_sub(LOOKED_THROUGH)) {

@@ -3,10 +3,10 @@
 use super::{History, Moment};
 
 impl History {
-    /// From now on no branch stops at a violation, and [`World::harm`](crate::World::harm) is judged in each.
+    /// Lets all branches continue after a violation, and enables the check for [`harm`](crate::World::harm) in each.
     ///
-    /// The judge stores every applied command, so a history has none before this call. The current branch is therefore
-    /// replayed from its start. The moment, the branches and their marks stay.
+    /// The check needs every applied command, which a history does not store before this call. The current branch is
+    /// therefore replayed from its start. The current moment, the branches and their marks are kept.
     pub fn play_on(&mut self) {
         if !self.world.stops_at_violation {
             return;
@@ -20,7 +20,7 @@ impl History {
         beginning.world.continue_after_violation();
         self.weight = beginning.weight;
 
-        // Only time beyond `lived` gets checkpoints.
+        // Reset `lived` during the replay, because `advance` only adds checkpoints beyond that moment.
         self.branches[self.current].lived = Moment::default();
         self.world = self.replay(self.current, Moment::default());
         if let Some(before) = here.time_us.checked_sub(1) {

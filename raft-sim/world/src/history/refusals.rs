@@ -5,8 +5,8 @@ use crate::format::value::ValueTree;
 use crate::world::World;
 
 impl History {
-    /// Adds the field `refusal` ([`InputError::to_value`](crate::InputError::to_value)) to each `input_refused` record of
-    /// `branch` anywhere in `value`. The record itself has only the English message.
+    /// Adds the field `refusal` ([`InputError::to_value`](crate::InputError::to_value)) to each `input_refused` record
+    /// of `branch` anywhere in `value`. The record itself has only the English message.
     ///
     /// The branch is replayed from a checkpoint if the current world does not have the record.
     pub fn add_refusals(&self, branch: u32, value: &mut ValueTree) {

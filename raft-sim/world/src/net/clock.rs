@@ -1,4 +1,4 @@
-//! A server's own clock, which may run faster or slower than the world's time, and ahead of it.
+//! A server's own clock, which may run faster or slower than world time, and may jump ahead.
 
 use raft_core::{Event, Time};
 
@@ -8,7 +8,7 @@ use crate::scenario::MILLION;
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Clock {
     rate_ppm: u32,
-    /// When it was set last, and what it showed then.
+    /// The world time at which the clock was last set. `showed` is the clock's reading at that time.
     set_at: Time,
     showed: Time,
 }
@@ -27,7 +27,7 @@ impl Clock {
         self.rate_ppm
     }
 
-    /// Whether it shows the world's time.
+    /// Whether the clock equals world time.
     pub(crate) const fn is_right(&self) -> bool {
         self.rate_ppm == MILLION && self.set_at.0 == self.showed.0
     }
@@ -57,13 +57,13 @@ impl Clock {
         }
     }
 
-    /// Sets its rate, and puts it ahead of what it shows.
+    /// Sets the clock's rate, and moves its reading forward by `ahead_us`.
     #[doc(hidden)]
     pub const fn set(&mut self, now: Time, rate_ppm: u32, ahead_us: u64) {
         *self = Self { rate_ppm, set_at: now, showed: self.shows(now).plus(ahead_us) };
     }
 
-    /// What a server has decided, with its moments in the world's time. Durations stay its own.
+    /// Converts the deadlines in a server's event from this clock to world time. Durations are not converted.
     pub(crate) const fn in_the_worlds_time(&self, mut event: Event) -> Event {
         match &mut event {
             Event::TimerReset { deadline: moment, .. } | Event::ReadByLease { lease_until: moment, .. } => {
@@ -75,7 +75,7 @@ impl Clock {
     }
 }
 
-/// (us * times + more) / by without a product that is too large: `times` and `by` are 2 million at most.
+/// Computes `(us * times + more) / by` without overflow. `times` and `by` must be at most 2 million.
 const fn scaled(us: u64, times: u64, by: u64, more: u64) -> u64 {
     (us / by) * times + ((us % by) * times + more) / by
 }
@@ -114,7 +114,7 @@ mod tests {
         let mut clock = Clock::default();
         clock.set(Time(7), 1_100_000, 0);
         assert_eq!(clock.shows(Time(10_000_007)), Time(11_000_007));
-        // An hour later it is ahead by a tenth of an hour, to the microsecond.
+        // After an hour, the clock is ahead by exactly a tenth of an hour.
         assert_eq!(clock.shows(Time(3_600_000_007)), Time(3_960_000_007));
         clock.set(Time(3_600_000_007), 500_000, 5);
         assert_eq!(clock.shows(Time(3_600_000_007)), Time(3_960_000_012));

@@ -1,4 +1,4 @@
-//! What is due when: the only order of events there is.
+//! The queue of scheduled events, which alone determines the order of events.
 
 use std::cmp::{Ordering, Reverse};
 use std::collections::BinaryHeap;
@@ -6,39 +6,39 @@ use std::hash::{Hash, Hasher};
 
 use raft_core::Time;
 
-/// What is due. The numbers beside each say for which life or version it was meant; it is dropped unnoticed when that
-/// is over.
+/// A scheduled event. To cancel an event, its owner increments the counter that the event carries (`generation`,
+/// `incarnation` or `turn`). The event loop discards events with an outdated counter.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 #[doc(hidden)]
 pub enum Due {
-    /// A server may want to be woken.
+    /// A server's next timer may have expired.
     WakeUp { server: u32, generation: u32 },
-    /// A message is at the end of its way, wherever that is.
+    /// A message arrives, is lost or is blocked.
     MessageEnds { slot: u32, generation: u32 },
-    /// A server's disk has done the first of its saves.
+    /// A server's disk completes its oldest pending save.
     SaveDone { server: u32, incarnation: u32 },
-    /// A server that is slow, or was paused, handles what waits first.
+    /// A slow or resumed server handles the first item of its backlog.
     Turn { server: u32, turn: u32 },
-    /// A direction of a link that flaps is cut or mended.
+    /// One direction of a flapping link is cut or restored.
     LinkTurns { from: u32, to: u32, generation: u32 },
     /// A client's request arrives at a server, or an answer at a client.
     ClientMessage { number: u64 },
-    /// A client may have waited long enough for an answer.
+    /// A client's deadline for an answer may have passed.
     ClientGivesUp { client: u32 },
-    /// A background client has rested.
+    /// A background client generates its next request, which may be a read or a write.
     ClientWrites { client: u32 },
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 struct Scheduled {
     at: Time,
-    /// In the order of scheduling: of two things due at one moment, what was scheduled first comes first.
+    /// A serial number that breaks ties: events with the same time run in the order in which they were scheduled.
     number: u64,
     due: Due,
 }
 
 impl Scheduled {
-    /// The moment and the number in one: one comparison, without a branch.
+    /// The sort key: the time and the serial number in one integer, so that a comparison needs no branch.
     const fn place(&self) -> u128 {
         (self.at.0 as u128) << 64 | self.number as u128
     }
@@ -56,7 +56,7 @@ impl PartialOrd for Scheduled {
     }
 }
 
-/// The queue of what is due.
+/// The scheduled events, earliest first.
 #[derive(Clone, Debug, Default)]
 #[doc(hidden)]
 pub struct Queue {
@@ -70,12 +70,12 @@ impl Queue {
         self.heap.push(Reverse(Scheduled { at, number: self.scheduled, due }));
     }
 
-    /// What is due next, and when.
+    /// The next event and its time, without removing it.
     pub fn next(&self) -> Option<(Time, Due)> {
         self.heap.peek().map(|Reverse(scheduled)| (scheduled.at, scheduled.due))
     }
 
-    /// How many bytes a clone of it takes.
+    /// The size of a clone's heap memory, in bytes.
     pub(crate) fn own_bytes(&self) -> usize {
         self.heap.len() * size_of::<Scheduled>()
     }
@@ -86,7 +86,7 @@ impl Queue {
 }
 
 impl Hash for Queue {
-    /// In the order in which things are due, the last first: how the heap happens to lie says nothing.
+    /// Hashes the events in sorted order, so that the heap's internal layout does not affect the fingerprint.
     fn hash<H: Hasher>(&self, state: &mut H) {
         self.heap.clone().into_sorted_vec().hash(state);
         self.scheduled.hash(state);

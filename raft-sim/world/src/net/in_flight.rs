@@ -10,25 +10,25 @@ use crate::scenario::geometry::{Crossing, WHOLE_WAY};
 /// The time for which a lost or blocked message stays visible, in microseconds.
 pub const SEEN_AFTER_END_US: u64 = 40_000;
 
-/// Where a link that is cut by hand ends, in 65,536ths of the way.
+/// The point at which a manual cut blocks messages: the middle of the path, in 65,536ths.
 pub(super) const CUT_AT: u32 = WHOLE_WAY / 2;
 
-/// How long the whole way of a message is at most, at the pace at which it goes: products with it fit.
+/// The maximum time between `sent_at` and `arrives_at` after a change of delay. It prevents overflow in products.
 const PACED_US_MAX: u64 = 1 << 40;
 
 /// The outcome of a message, given the current state of the network.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Fate {
-    /// It arrives.
+    /// The message arrives.
     Arrives,
-    /// It is lost in flight.
+    /// The message is lost in flight.
     Lost,
-    /// A wall or a manual cut blocks it.
+    /// A wall or a manual cut blocks the message.
     Blocked {
         /// The number of the wall, or `None` for a manual cut.
         wall: Option<u32>,
     },
-    /// It stays where it is until it is released.
+    /// The message stays at its position until it is released.
     Held,
 }
 
@@ -40,16 +40,16 @@ pub struct InFlight<M = Message> {
     pub(super) is_copy: bool,
     pub(super) sent_at: Time,
     pub(super) arrives_at: Time,
-    /// When it is lost on its way, if it is.
+    /// The time at which the message is lost in flight, if it is lost.
     pub(super) lost_at: Option<Time>,
     pub(super) ends_at: Time,
     pub(super) fate: Fate,
-    /// Since when it is held.
+    /// The time since which the message is held, if it is held.
     pub(super) held_at: Option<Time>,
 }
 
 impl<M> InFlight<M> {
-    /// Its number, counted from 1. A copy has one of its own.
+    /// The message's number, counted from 1. A duplicate has its own number.
     #[must_use]
     pub const fn id(&self) -> u64 {
         self.id
@@ -61,7 +61,7 @@ impl<M> InFlight<M> {
         &self.message
     }
 
-    /// Whether the network created it by duplicating another message.
+    /// Whether this message is a duplicate of another.
     #[must_use]
     pub const fn is_copy(&self) -> bool {
         self.is_copy
@@ -79,19 +79,19 @@ impl<M> InFlight<M> {
         self.arrives_at
     }
 
-    /// The time at which it is currently due to arrive, be lost or be blocked; [`Time::LIMIT`] while it is held.
+    /// The time at which the message is due to arrive, be lost or be blocked; [`Time::LIMIT`] while it is held.
     #[must_use]
     pub const fn ends_at(&self) -> Time {
         self.ends_at
     }
 
-    /// Its currently expected outcome, or its actual outcome once it has ended.
+    /// The message's expected outcome, or its actual outcome once it has ended.
     #[must_use]
     pub const fn fate(&self) -> Fate {
         self.fate
     }
 
-    /// The time at which it was held, or `None` if it is not held.
+    /// The time since which the message is held, or `None` if it is not held.
     #[must_use]
     pub const fn held_at(&self) -> Option<Time> {
         self.held_at
@@ -101,7 +101,7 @@ impl<M> InFlight<M> {
         (self.held_at, self.ends_at, self.fate) = (Some(now), Time::LIMIT, Fate::Held);
     }
 
-    /// It is not held any more, and where it was when it was held. How it ends is to be settled anew.
+    /// Ends a hold by shifting the message's times by the hold's duration. The caller must then recompute its fate.
     pub(super) fn go_on(&mut self, now: Time) {
         let Some(held_at) = self.held_at.take() else { return };
         let rested_us = now.since(held_at);
@@ -110,11 +110,11 @@ impl<M> InFlight<M> {
         self.lost_at = self.lost_at.map(|lost_at| lost_at.plus(rested_us));
     }
 
-    /// It takes so long from where it is. Where on its way it is lost, if it is, stays as it was.
+    /// Makes the message arrive in `us` microseconds. Its position, and the point at which it is lost, stay the same.
     pub(super) fn take(&mut self, now: Time, us: u64) {
         let whole = self.arrives_at.since(self.sent_at).max(1);
         let fraction = |at: Time| at.since(self.sent_at) * u64::from(WHOLE_WAY) / whole;
-        // The whole way at its new pace. At the very beginning of time there is no room for what is behind it.
+        // `paced` is the time for the whole path at the new speed. It is capped so that `sent_at` is not negative.
         let ahead = (u64::from(WHOLE_WAY) - fraction(now).min(u64::from(WHOLE_WAY) - 1)).max(1);
         let paced = (us * u64::from(WHOLE_WAY) / ahead).min(now.0 + us).min(PACED_US_MAX);
         let arrives_at = now.plus(us);
@@ -124,7 +124,7 @@ impl<M> InFlight<M> {
         (self.sent_at, self.arrives_at) = (sent_at, arrives_at);
     }
 
-    /// It ends here and now.
+    /// Ends the message now, with this fate.
     pub(crate) fn end(&mut self, now: Time, fate: Fate) {
         self.go_on(now);
         (self.ends_at, self.fate) = (now, fate);
@@ -142,24 +142,24 @@ impl<M> InFlight<M> {
         self.message.label(self.id)
     }
 
-    /// When it is at this fraction of its way. The way takes at most a minute, so the product fits.
+    /// The time at which the message reaches this fraction of its path, in 65,536ths.
     pub(super) const fn is_at(&self, fraction: u32) -> Time {
         self.sent_at.plus((self.arrives_at.since(self.sent_at) * fraction as u64) >> WHOLE_WAY.trailing_zeros())
     }
 
-    /// Settles how it ends, given the first wall and the first cut that it has not passed.
+    /// Computes the message's fate and end time, given the first wall ahead of it and whether a cut is ahead of it.
     pub(super) fn settle(&mut self, wall: Option<Crossing>, cut: bool) {
         let by_wall = wall.map(|crossing| (crossing.fraction, Some(crossing.wall)));
         let by_hand = cut.then_some((CUT_AT, None));
         let blocked = by_wall.into_iter().chain(by_hand).min_by_key(|&(fraction, _)| fraction);
         let blocked = blocked.map(|(fraction, wall)| (self.is_at(fraction), Fate::Blocked { wall }));
         let natural = self.lost_at.map_or((self.arrives_at, Fate::Arrives), |lost_at| (lost_at, Fate::Lost));
-        // A wall at the receiver's feet stops what arrives at that moment.
+        // On a tie, blocking wins over arrival: a wall that touches the receiver still blocks the message.
         (self.ends_at, self.fate) = blocked.into_iter().chain([natural]).min_by_key(|&(at, _)| at).unwrap_or(natural);
     }
 }
 
-/// Messages that ended before they arrived, as long as they can be seen. Nothing in the world depends on them.
+/// Lost and blocked messages that the page still draws. They do not affect the run.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Ended(VecDeque<InFlight>);
 

@@ -1,4 +1,4 @@
-//! The inputs that act on links, messages and walls. A world gets them by implementing [`NetworkInputs`].
+//! The inputs that act on links, messages and walls. A world supports them by implementing [`NetworkInputs`].
 
 use raft_core::{ServerId, Time};
 
@@ -9,7 +9,7 @@ use crate::scenario::input::Input;
 use crate::scenario::input_error::{InputError, unchanged};
 use crate::util::index_of;
 
-/// The parts of a world that these inputs change.
+/// The parts of a world that network inputs change.
 #[doc(hidden)]
 pub struct Net<'a, M> {
     pub now: Time,
@@ -31,14 +31,14 @@ pub enum Change {
 #[doc(hidden)]
 pub trait NetworkInputs<M: Packet + 'static> {
     fn net(&mut self) -> Net<'_, M>;
-    /// Is called when an input is accepted, before its effects are noted.
+    /// Called when an input is accepted, before its effects are passed to `note`.
     fn accepted(&mut self, input: &Input);
     fn note(&mut self, change: Change);
     fn dropped(&mut self, message: InFlight<M>);
-    /// An input has delivered the message before its time.
+    /// Called when a `deliver` input has taken the message out of the network, to pass it to its receiver.
     fn delivered(&mut self, message: InFlight<M>);
 
-    /// Returns `None` if the input is not about the network.
+    /// Applies a network input. Returns `None` for any other kind of input.
     fn act_on_network(&mut self, input: &Input) -> Option<Result<(), InputError>> {
         Some(match *input {
             Input::Cut { from, to } => self.set_cut(input, from, to, true),
@@ -79,7 +79,7 @@ pub trait NetworkInputs<M: Packet + 'static> {
 
     fn partition(&mut self, input: &Input, groups: &[Vec<ServerId>]) -> Result<(), InputError> {
         let servers = self.net().network.servers();
-        // The servers that stand in no group form one more together.
+        // Servers that no group lists form one additional group.
         let mut group_of = vec![groups.len(); servers];
         for (number, group) in groups.iter().enumerate() {
             for &server in group {
@@ -145,7 +145,7 @@ pub trait NetworkInputs<M: Packet + 'static> {
         Ok(())
     }
 
-    /// A direction of a link that flaps is cut or mended.
+    /// Switches one direction of a flapping link between cut and restored.
     fn link_turns(&mut self, from: usize, to: usize) {
         let Net { now, network, queue, .. } = self.net();
         let cut = network.turn(now, from, to, queue);
@@ -209,7 +209,7 @@ pub trait NetworkInputs<M: Packet + 'static> {
         }
     }
 
-    /// Takes a message off its way.
+    /// Removes a message from the network, and ends it with this fate.
     fn take(&mut self, input: &Input, message: u64, fate: Fate) -> Result<InFlight<M>, InputError> {
         let (slot, _) = self.find(message)?;
         let mut taken = self.net().network.take(slot).ok_or(InputError::NoSuchMessage(message))?;
@@ -301,7 +301,7 @@ pub trait NetworkInputs<M: Packet + 'static> {
         Ok(())
     }
 
-    /// Something on the stage has changed that concerns these links (sender, receiver).
+    /// Recomputes blocking on the links for which `concerns(sender, receiver)` is true, after a wall, cut or move.
     fn look_again(&mut self, concerns: &dyn Fn(usize, usize) -> bool) {
         let Net { now, network, stage, queue } = self.net();
         network.geometry_changed(now, stage, queue, concerns);

@@ -20,27 +20,27 @@ pub struct Link {
     pub delay_tail_us: u64,
     /// Whether messages arrive in the order in which they were sent.
     pub in_order: bool,
-    /// Whether it is cut manually.
+    /// Whether this direction is cut manually.
     pub cut: bool,
-    /// The durations of its up and down phases, if it flaps.
+    /// The durations of the up and down phases, if the link flaps.
     pub flap: Option<Flap>,
-    /// The first wall on its path that blocks all messages.
+    /// The first wall on the link's path that blocks all messages.
     pub wall: Option<Crossing>,
-    /// Whether a wall on its path blocks only some of the messages.
+    /// Whether a wall on the link's path blocks only some of the messages.
     pub sifted: bool,
-    /// How many messages were sent: the address of the next one's draws.
+    /// The number of messages sent so far. It is part of the address of the next message's random draws.
     pub(super) sent: u64,
-    /// The draws at the addresses of delays and of losses without that number: most messages need no others.
+    /// Precomputed hashes for this link's delay and loss draws. Each message only mixes in `sent`, which is faster.
     pub(super) delays: u64,
     pub(super) losses: u64,
-    /// When the last of them arrives that is not lost.
+    /// The latest arrival time of any message that is not lost. With `in_order`, the next message arrives after it.
     pub(super) last_arrives_at: Time,
-    /// Tells the turns of one flapping from those of another.
+    /// Incremented when flapping stops, which cancels the scheduled `Due::LinkTurns` event.
     pub(super) flapping: u32,
 }
 
 impl Link {
-    /// Whether neither a lasting cut nor a wall blocks it. A flapping link opens again.
+    /// Whether the link is free of walls that block everything, and of permanent cuts. A flapping link counts as open.
     pub(crate) const fn is_open(&self) -> bool {
         (!self.cut || self.flap.is_some()) && self.wall.is_none()
     }

@@ -1,4 +1,4 @@
-//! What all worlds share: links and messages in flight, the inputs that change them, the event queue and clocks.
+//! Parts that simulated and hosted runs share: links, messages in flight, network inputs, the event queue and clocks.
 
 pub(crate) mod clock;
 pub(crate) mod event_queue;
@@ -19,11 +19,11 @@ pub(crate) use network::{Network, chance};
 /// The identity of a message. Each duplicate has its own number.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 pub struct MessageInfo {
-    /// Its number, counted from 1.
+    /// The message's number, counted from 1.
     pub message: u64,
-    /// Its sender.
+    /// The sender.
     pub from: ServerId,
-    /// Its receiver.
+    /// The receiver.
     pub to: ServerId,
     /// The name of the remote procedure call or reply.
     pub name: &'static str,
@@ -31,12 +31,12 @@ pub struct MessageInfo {
     pub term: Term,
 }
 
-/// What a network carries.
+/// A message type that a network can carry.
 #[doc(hidden)]
 pub trait Packet: Clone {
     /// The sender and the receiver.
     fn route(&self) -> (ServerId, ServerId);
-    /// Its description under the number `id`.
+    /// Describes the message, with `id` as its number.
     fn label(&self, id: u64) -> MessageInfo;
 }
 
@@ -53,8 +53,8 @@ impl Packet for Message {
 /// Records the messages that enter a network.
 #[doc(hidden)]
 pub trait SendLog {
-    /// `copy_of` is set for a duplicate.
+    /// Records a sent message. For a duplicate, `copy_of` is the number of the original.
     fn sent(&mut self, now: Time, label: MessageInfo, copy_of: Option<u64>);
-    /// The message is lost, because [`IN_FLIGHT_MAX`] others are in flight.
+    /// Records that a message was lost because [`IN_FLIGHT_MAX`] messages were already in flight.
     fn overflowed(&mut self, now: Time, label: MessageInfo);
 }

@@ -1,7 +1,7 @@
 //! The network: sends messages over links and schedules their arrival.
 //!
-//! A wall acts when a message reaches it. A message that has passed is unaffected, and a wall that is removed in time
-//! blocks nothing.
+//! A wall blocks a message at the moment when the message reaches it. A new wall does not affect a message that has
+//! already passed it, and a wall that is removed in time blocks nothing.
 
 use raft_core::random::{draw, draw_between, draw_on, scaled};
 use raft_core::{ServerId, Time};
@@ -18,23 +18,23 @@ use crate::util::index_of;
 /// Maximum number of messages in flight at a time. Further messages are lost.
 pub const IN_FLIGHT_MAX: u32 = 5_000;
 
-/// A place for a message on its way. Places are used again; the generation tells their guests, and the versions of one
-/// guest's end, apart.
+/// Reusable storage for one message in flight. `generation` is incremented when the message is removed, held or
+/// rescheduled, which cancels its `Due::MessageEnds` event.
 #[derive(Clone, Hash, Debug)]
 struct Slot<M> {
     generation: u32,
     guest: Option<InFlight<M>>,
 }
 
-/// All links, and all messages on their way.
+/// All links, and all messages in flight.
 #[derive(Clone, Hash, Debug)]
 #[doc(hidden)]
 pub struct Network<M> {
     seed: u64,
     servers: u32,
-    /// What the links of a server that joins are like.
+    /// The template for the links of a new server.
     new_link: Link,
-    /// By sender, then by receiver; those from a server to itself are never used.
+    /// A matrix with one row per sender and one column per receiver. The diagonal is unused.
     links: Vec<Link>,
     slots: Vec<Slot<M>>,
     free: Vec<u32>,
@@ -77,12 +77,12 @@ impl<M: Packet> Network<M> {
         network
     }
 
-    /// One more server is there.
+    /// Adds the links to and from a new server.
     pub fn add_server(&mut self) {
         let before = self.servers as usize;
         self.servers += 1;
         for sender in 0..before {
-            // Behind this sender's last link, as those before it have one more by now.
+            // Insert at the end of this sender's row. The earlier rows have already grown by one link.
             self.links.insert(sender * (before + 1) + before, self.new_link(sender, before));
         }
         self.links.extend((0..=before).map(|receiver| self.new_link(before, receiver)).collect::<Vec<_>>());
@@ -110,7 +110,7 @@ impl<M: Packet> Network<M> {
         &mut self.links[at]
     }
 
-    /// Whether the links are as in another network, however much was sent on them.
+    /// Whether the links have the same settings as in `other`, ignoring the traffic sent on them.
     pub(crate) fn has_links_of(&self, other: &Self) -> bool {
         let settings = |link: &Link| Link {
             sent: 0,
@@ -123,12 +123,12 @@ impl<M: Packet> Network<M> {
         self.links.iter().map(settings).eq(other.links.iter().map(settings))
     }
 
-    /// How many bytes a clone of it takes; what messages carry is shared.
+    /// The size of a clone's heap memory, in bytes. Message payloads are shared, so they do not count.
     pub(crate) fn own_bytes(&self) -> usize {
         size_of_val(self.links.as_slice()) + size_of_val(self.slots.as_slice()) + size_of_val(self.free.as_slice())
     }
 
-    /// All messages on their way.
+    /// All messages in flight.
     pub fn in_flight(&self) -> impl Iterator<Item = &InFlight<M>> {
         self.slots.iter().filter_map(|slot| slot.guest.as_ref())
     }
@@ -137,7 +137,7 @@ impl<M: Packet> Network<M> {
         self.in_flight
     }
 
-    /// All messages on their way, with where they stand.
+    /// All messages in flight, with their slots.
     pub(crate) fn slots_in_flight(&self) -> impl Iterator<Item = (u32, &InFlight<M>)> {
         (0..).zip(&self.slots).filter_map(|(slot, place)| Some((slot, place.guest.as_ref()?)))
     }
@@ -147,7 +147,7 @@ impl<M: Packet> Network<M> {
         self.latest_id + 1
     }
 
-    /// Sends a message, and perhaps a copy of it.
+    /// Sends a message, and duplicates it with the link's probability.
     pub fn send(&mut self, now: Time, message: M, stage: &Stage, queue: &mut Queue, journal: &mut impl SendLog) {
         let ((from, to), seed) = (ends_of(&message), self.seed);
         let link = self.link_mut(from, to);
@@ -162,7 +162,7 @@ impl<M: Packet> Network<M> {
         }
     }
 
-    /// Sends one message, the one after `sent` others on its link, or one copy; returns its number.
+    /// Sends a message or its duplicate, and returns its number. `sent` is the number of earlier messages on its link.
     fn send_one(
         &mut self,
         (now, stage): (Time, &Stage),
@@ -197,7 +197,7 @@ impl<M: Packet> Network<M> {
             scaled(0, u64::from(MILLION) - 1, drawn) < u64::from(link.loss_ppm)
         };
         let lost_at = is_lost.then(|| {
-            // It gets somewhere before it is lost, so that one can see it.
+            // A lost message first travels 30% to 80% of its path, so that the page can show it.
             let percent = draw_between(30, 80, &address(draw_domains::LOST_WHERE));
             now.plus(delay * percent / 100)
         });
@@ -219,7 +219,7 @@ impl<M: Packet> Network<M> {
         id
     }
 
-    /// Puts a message on its way that was sent before the run began.
+    /// Adds a message that is already in flight in the scenario's initial state.
     pub(crate) fn put(&mut self, message: M, arrives_at: Time, queue: &mut Queue, journal: &mut impl SendLog) {
         self.latest_id += 1;
         let (id, sent_at) = (self.latest_id, Time::ZERO);
@@ -240,12 +240,12 @@ impl<M: Packet> Network<M> {
         queue.schedule(arrives_at, Due::MessageEnds { slot, generation });
     }
 
-    /// Gives a message a place: which one, its generation, and the message there.
+    /// Stores a message in a free slot. Returns the slot, its generation and the stored message.
     #[inline]
     fn admit(&mut self, guest: InFlight<M>) -> (u32, u32, &mut InFlight<M>) {
         let slot = self.free.pop().unwrap_or_else(|| {
             self.slots.push(Slot { generation: 0, guest: None });
-            // At most IN_FLIGHT_MAX of them.
+            // The cast is safe: there are at most `IN_FLIGHT_MAX` slots.
             self.slots.len() as u32 - 1
         });
         self.in_flight += 1;
@@ -253,53 +253,53 @@ impl<M: Packet> Network<M> {
         (slot, place.generation, place.guest.insert(guest))
     }
 
-    /// Where a message stands that is on its way.
+    /// The slot of the message with this number, if it is in flight.
     pub fn find(&self, id: u64) -> Option<u32> {
         let has = |slot: &Slot<M>| slot.guest.as_ref().is_some_and(|guest| guest.id == id);
         self.slots.iter().position(has).map(|slot| slot as u32)
     }
 
-    /// A message on its way, by where it stands.
+    /// The message in a slot.
     pub fn get(&self, slot: u32) -> Option<&InFlight<M>> {
         self.slots[slot as usize].guest.as_ref()
     }
 
-    /// Where all stand that are held.
+    /// The slots of all held messages.
     pub(crate) fn held(&self) -> Vec<u32> {
         (0..self.slots.len() as u32)
             .filter(|&slot| self.get(slot).is_some_and(|guest| guest.held_at.is_some()))
             .collect()
     }
 
-    /// Where the message stands that left last of those on their way in one direction, and is not held.
+    /// The slot of the most recently sent message from `from` to `to` that is in flight and not held.
     pub(crate) fn latest(&self, from: ServerId, to: ServerId) -> Option<u32> {
         let goes = |guest: &&InFlight<M>| guest.held_at.is_none() && guest.message.route() == (from, to);
         let latest = self.in_flight().filter(goes).map(|guest| guest.id).max()?;
         self.find(latest)
     }
 
-    /// Holds a message where it is.
+    /// Stops a message at its current position, and cancels its scheduled end.
     pub(crate) fn hold(&mut self, slot: u32, now: Time) {
         let Slot { generation, guest: Some(guest) } = &mut self.slots[slot as usize] else { return };
         guest.hold(now);
         *generation = generation.wrapping_add(1);
     }
 
-    /// Lets a message that is held go the rest of its way.
+    /// Lets a held message continue from its position.
     pub(crate) fn release(&mut self, slot: u32, now: Time, stage: &Stage, queue: &mut Queue) {
         let Slot { guest: Some(guest), .. } = &mut self.slots[slot as usize] else { return };
         guest.go_on(now);
         self.look_again(slot, now, stage, queue);
     }
 
-    /// Sets how long a message takes for the rest of its way.
+    /// Sets the remaining delay of a message.
     pub(crate) fn set_delay(&mut self, slot: u32, now: Time, us: u64, stage: &Stage, queue: &mut Queue) {
         let Slot { guest: Some(guest), .. } = &mut self.slots[slot as usize] else { return };
         guest.take(now, us);
         self.look_again(slot, now, stage, queue);
     }
 
-    /// Puts a copy of a message beside it, and returns its number; none when too many are on their way.
+    /// Duplicates a message at its position. Returns the copy's number, or `None` if too many messages are in flight.
     pub(crate) fn duplicate(&mut self, slot: u32, now: Time, stage: &Stage, queue: &mut Queue) -> Option<u64> {
         if self.in_flight == IN_FLIGHT_MAX {
             return None;
@@ -312,12 +312,12 @@ impl<M: Packet> Network<M> {
         if copy.held_at.is_none() {
             queue.schedule(copy.ends_at, Due::MessageEnds { slot, generation });
         }
-        // What it is a copy of may be lost further on; the copy is not.
+        // Recompute the copy's fate: it does not inherit the random loss of the original.
         self.look_again(slot, now, stage, queue);
         Some(id)
     }
 
-    /// Cuts or mends one direction of a link for good. False when it is so already.
+    /// Cuts or restores one direction of a link, and stops any flapping. Returns false if nothing changed.
     pub(crate) fn set_cut(&mut self, from: usize, to: usize, cut: bool) -> bool {
         let link = self.link_mut(from, to);
         let flapped = link.flap.take().is_some();
@@ -325,7 +325,7 @@ impl<M: Packet> Network<M> {
         std::mem::replace(&mut link.cut, cut) != cut || flapped
     }
 
-    /// Lets one direction of a link flap: it is cut now. False when it flaps in just this way.
+    /// Sets one direction of a link to flap; `turn` then makes the first cut. Returns false if nothing changed.
     pub(crate) fn flap(&mut self, from: usize, to: usize, flap: Flap) -> bool {
         if self.link(from, to).flap == Some(flap) {
             return false;
@@ -335,13 +335,13 @@ impl<M: Packet> Network<M> {
         true
     }
 
-    /// Whether a direction of a link still flaps as it did.
+    /// Whether a `Due::LinkTurns` event with the generation `flapping` is still valid for this link.
     pub(crate) fn flaps(&self, from: u32, to: u32, flapping: u32) -> bool {
         let link = self.link(from as usize, to as usize);
         link.flap.is_some() && link.flapping == flapping
     }
 
-    /// The next turn of a direction of a link that flaps. Returns whether it is cut now.
+    /// Toggles one direction of a flapping link, and schedules the next toggle. Returns whether the link is now cut.
     pub(crate) fn turn(&mut self, now: Time, from: usize, to: usize, queue: &mut Queue) -> bool {
         let link = self.link_mut(from, to);
         let Some(Flap { up_us, down_us }) = link.flap else { return link.cut };
@@ -352,17 +352,17 @@ impl<M: Packet> Network<M> {
         link.cut
     }
 
-    /// Whether an entry of the queue still means the message that it was made for.
+    /// Whether a `Due::MessageEnds` event with this slot and generation is still valid.
     pub fn is_current(&self, slot: u32, generation: u32) -> bool {
         self.slots[slot as usize].generation == generation
     }
 
-    /// Takes out what a message at its end says, and no more of it.
+    /// Like `take`, but returns only the content of the message.
     pub(crate) fn take_message(&mut self, slot: u32) -> Option<M> {
         self.take(slot).map(InFlight::into_message)
     }
 
-    /// Takes a message at its end out. Inlined, so that whoever wants a part of it moves no more than that.
+    /// Removes the message from a slot. Inlined, so that a caller that needs only some fields copies only those.
     #[inline]
     pub fn take(&mut self, slot: u32) -> Option<InFlight<M>> {
         let place = &mut self.slots[slot as usize];
@@ -373,8 +373,8 @@ impl<M: Packet> Network<M> {
         Some(guest)
     }
 
-    /// Looks again at what stands in the way of the links for which `concerns` says so (sender, receiver), and at how
-    /// the messages on them end. What a message has passed already stops it no more.
+    /// Recomputes the walls on each link for which `concerns(sender, receiver)` is true, and the fates of the messages
+    /// on those links. A wall or cut that a message has already passed does not block it.
     pub(crate) fn geometry_changed(
         &mut self,
         now: Time,
@@ -400,7 +400,7 @@ impl<M: Packet> Network<M> {
         }
     }
 
-    /// Looks again at how a message ends that goes on.
+    /// Recomputes the fate of a message that is not held, and reschedules its end if the time has changed.
     fn look_again(&mut self, slot: u32, now: Time, stage: &Stage, queue: &mut Queue) {
         let Slot { generation, guest: Some(guest) } = &mut self.slots[slot as usize] else { return };
         if guest.held_at.is_some() {
@@ -410,7 +410,7 @@ impl<M: Packet> Network<M> {
         let link = &self.links[from * self.servers as usize + to];
         let is_ahead = |fraction| guest.is_at(fraction) >= now;
         let stops = |wall: &Wall, fraction| is_ahead(fraction) && wall.catches(self.seed, guest.id);
-        // Without a wall on the whole way there is none ahead either.
+        // Skip the search if no wall crosses the link at all.
         let walled = link.wall.is_some() || link.sifted;
         let wall = if walled { stage.first_crossing(from, to, stops) } else { None };
         let cut = link.cut && is_ahead(CUT_AT);
@@ -423,7 +423,7 @@ impl<M: Packet> Network<M> {
     }
 }
 
-/// The positions of a message's sender and receiver.
+/// The indexes of a message's sender and receiver.
 fn ends_of(message: &impl Packet) -> (usize, usize) {
     let (from, to) = message.route();
     (index_of(from), index_of(to))

@@ -7,51 +7,51 @@ use crate::util::index_of;
 use crate::world::World;
 use crate::world::connectivity::{Connections, Running};
 
-/// Servers that links join, directly or through each other, and that are cut off from all other servers.
+/// A set of servers that are connected, directly or through each other, and cut off from all other servers.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
 pub struct Group {
-    /// Its servers in order, including crashed ones and those without a vote.
+    /// The group's servers in order, including crashed servers and non-voters.
     pub servers: Vec<ServerId>,
-    /// Its running leader with the highest term.
+    /// The group's running leader with the highest term.
     pub leader: Option<ServerId>,
-    /// The voters that it can count on; in joint consensus, the new ones. `None` if no member of the cluster runs in it.
+    /// The count of reachable voters; in joint consensus, of the new voters. `None` if no member is running here.
     pub voters: Option<VoterCount>,
-    /// The same for the old voters, in joint consensus only.
+    /// Like `voters`, for the old voters. `None` outside joint consensus.
     pub old_voters: Option<VoterCount>,
-    /// What becomes of a write.
+    /// Whether the group can commit a write or elect a leader.
     pub outlook: Outlook,
 }
 
-/// A share of one set of voters.
+/// The number of reachable voters in one set of voters.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 pub struct VoterCount {
-    /// The voters that run, and exchange messages with the server that leads or is best placed to.
+    /// The running voters that exchange messages with the group's leader, or with its best candidate for leader.
     pub have: usize,
-    /// All voters of the set.
+    /// The total number of voters in the set.
     pub of: usize,
 }
 
-/// What a group can do while links and servers stay as they are.
+/// The progress that a group can make if no link or server changes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum Outlook {
-    /// Its leader reaches a quorum.
+    /// The group's leader reaches a quorum.
     Commits,
-    /// It needs a new leader, and a server can get the votes of a quorum.
+    /// The group needs a new leader, and one of its servers can get the votes of a quorum.
     CanElect,
-    /// It can neither commit nor elect.
+    /// The group can neither commit nor elect a leader.
     Waits,
-    /// It has a quorum. Nothing more is known, because a rule is disabled or the servers run other code.
+    /// The group has a quorum. Nothing more is known, because a rule is disabled or the servers run other code.
     Majority,
-    /// It has no quorum. Nothing more is known, for the same reasons.
+    /// The group has no quorum. Nothing more is known, because a rule is disabled or the servers run other code.
     NoMajority,
 }
 
 impl World {
-    /// The groups into which cuts and walls divide the servers, in the order of their first servers. A connected cluster
-    /// is one group. A link that is open in one direction, flaps or loses messages still joins its servers.
+    /// The groups into which cuts and walls divide the servers, in the order of their first servers. A connected
+    /// cluster is one group. A link that is open in one direction, flaps or loses messages still joins its servers.
     #[must_use]
     pub fn groups(&self) -> Vec<Group> {
         self.with_connections(|connections| connections.groups())
@@ -85,8 +85,8 @@ impl Connections<'_> {
         groups
     }
 
-    /// A follower gets its leader's log, and with it the configuration, before it could time out. Judging it by its
-    /// present log would promise an election that never happens.
+    /// Treats each follower that a leader reaches as having that leader's log and configuration. It would get them
+    /// before it times out, so its current log could predict an election that never happens.
     fn copy_leaders_logs(&mut self) {
         for place in 0..self.servers.len() {
             let Some(leader) = self.servers[place].filter(|server| server.leads) else { continue };
@@ -107,9 +107,9 @@ impl Connections<'_> {
     }
 
     fn commits(&self, server: &Running<'_>) -> bool {
-        // One reply with a later term ends the leadership (P§5.1).
+        // A single reply with a later term deposes the leader (P§5.1).
         let deposes = |&member: &ServerId| self.peer(server.id, member).is_some_and(|peer| peer.term > server.term);
-        // So does the commit of its own removal (D§4.2.2).
+        // A leader also steps down when its own removal commits (D§4.2.2).
         let stays_leader = server.leads && server.configuration.is_voter(server.id);
         stays_leader && self.has_quorum(server, &|_| true) && !server.configuration.members().iter().any(deposes)
     }
@@ -136,7 +136,7 @@ impl Connections<'_> {
         }
     }
 
-    /// The group does as well as its best-placed server.
+    /// Builds the group of these servers. Its outlook is the best outlook of any of them.
     fn judge(&self, servers: Vec<ServerId>) -> Group {
         let outlook = if self.is_correct { Outlook::Waits } else { Outlook::NoMajority };
         let mut group = Group { servers, leader: None, voters: None, old_voters: None, outlook };
@@ -155,7 +155,7 @@ impl Connections<'_> {
                 Outlook::CanElect | Outlook::Majority => 1,
                 Outlook::Waits | Outlook::NoMajority => 0,
             };
-            // Among equals, the newest log has the configuration that counts.
+            // If outlooks are equal, prefer the most up-to-date log, because it has the relevant configuration.
             let rank = Some((success, server.log_end, voters.have));
             if voters.of > 0 && rank > best_rank {
                 best_rank = rank;

@@ -1,7 +1,7 @@
-//! Partitions of the network as people make and see them.
+//! Network partitions, as users draw them and see them on the page.
 //!
-//! [`Stroke::read`] finds the servers that a drawn path means. [`World::groups`](crate::World::groups) lists the groups
-//! that cannot reach each other, and what each can still do. No run depends on either.
+//! [`Stroke::read`] finds the servers that a drawn path cuts off. [`World::groups`](crate::World::groups) lists the
+//! groups that cannot reach each other, and what each can still do. Neither affects a run.
 
 pub(crate) mod groups;
 mod path;

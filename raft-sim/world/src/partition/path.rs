@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-/// A point on the screen. Strokes are read there, because a stage is rarely square.
+/// A point on the screen. Strokes use screen coordinates, because the displayed stage is rarely square.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 pub struct Pixel {
     x: i64,
@@ -20,7 +20,7 @@ impl Pixel {
         ((other.x - self.x).pow(2) + (other.y - self.y).pow(2)).unsigned_abs().isqrt() as i64
     }
 
-    /// Whether `a` and `b` lie less than 90 degrees apart, seen from here.
+    /// Whether the angle between `a` and `b`, seen from this point, is less than 90 degrees.
     pub(super) const fn sees_close_together(self, a: Self, b: Self) -> bool {
         (a.x - self.x) * (b.x - self.x) + (a.y - self.y) * (b.y - self.y) > 0
     }
@@ -36,7 +36,7 @@ impl Pixel {
 pub(super) struct Axis {
     start: Pixel,
     end: Pixel,
-    /// The distance between the two, at least 1.
+    /// The distance between `start` and `end`, at least 1.
     pub(super) length: i64,
 }
 
@@ -59,7 +59,7 @@ impl Axis {
         Pixel { x: start.x + (end.x - start.x) * along / length, y: start.y + (end.y - start.y) * along / length }
     }
 
-    /// Where the segment from `a` to `b` crosses the line, as the argument of [`at`](Self::at).
+    /// The point where the segment from `a` to `b` crosses the line, as a distance for [`at`](Self::at).
     pub(super) const fn crossing(&self, a: Pixel, b: Pixel) -> Option<i64> {
         if self.has_on_right(a) == self.has_on_right(b) {
             return None;
@@ -70,22 +70,22 @@ impl Axis {
     }
 }
 
-/// 1 or -1 if the step from `from` to `to` crosses the segment from `a` to `b`, depending on its direction; otherwise 0.
-/// A point on a line belongs to its left, so two steps that meet on the segment cross it once.
+/// 1 or -1 if the step from `from` to `to` crosses the segment from `a` to `b`, depending on its direction; else 0. A
+/// point exactly on a line counts as left of it, so two steps that meet on the segment cross it only once.
 const fn step_crossing(from: Pixel, to: Pixel, a: Pixel, b: Pixel) -> i32 {
     let direction = (a.cross(b, to) > 0) as i32 - (a.cross(b, from) > 0) as i32;
     if direction != 0 && (from.cross(to, a) > 0) != (from.cross(to, b) > 0) { direction } else { 0 }
 }
 
-/// How much more often the path crosses the segment from `a` to `b` in one direction than in the other.
+/// The path's crossings of the segment from `a` to `b` in one direction, minus those in the other direction.
 pub(super) fn net_crossings(path: &[Pixel], a: Pixel, b: Pixel) -> i32 {
     path.windows(2).map(|step| step_crossing(step[0], step[1], a, b)).sum()
 }
 
 /// Whether the path sweeps more than 180 degrees round a point.
 ///
-/// The straight way back to the start sweeps less than that. The path therefore sweeps more exactly if both together wind
-/// round the point, which needs no angles: they then cross a ray from it.
+/// Close the path with a straight line, which sweeps less than 180 degrees. The path sweeps more exactly if this loop
+/// winds round the point. That can be tested without angles, by counting the crossings of a ray from the point.
 pub(super) fn sweeps_round(path: &[Pixel], point: Pixel) -> bool {
     let &[start, .., end] = path else { return false };
     let outside = Pixel { x: -1, y: point.y };

@@ -1,23 +1,23 @@
-//! Reads a stroke on the stage as the servers that it is meant to cut off.
+//! Interprets a stroke that the user draws on the stage: finds the servers that it is meant to cut off.
 
 use raft_core::ServerId;
 use serde::Serialize;
 
 use super::path::{Axis, Pixel, net_crossings, sweeps_round};
 
-/// A smaller stroke is a slip of the hand.
+/// A shorter stroke is ignored as accidental.
 const LENGTH_PX_MIN: i64 = 24;
-/// A line is at least this many times as long as its largest distance from its axis.
+/// A stroke counts as a straight line if it is at least this many times as long as its largest sideways deviation.
 const LINE_RATIO: i64 = 6;
 
 /// A server as the stage shows it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Disc {
-    /// Its number.
+    /// The server's id.
     pub server: ServerId,
-    /// Its centre.
+    /// The centre of the server's disc on the screen.
     pub centre: Pixel,
-    /// Equal for the servers of one [`Group`](super::Group).
+    /// A number that is equal for all servers of one [`Group`](super::Group).
     pub group: u32,
 }
 
@@ -26,7 +26,7 @@ pub struct Disc {
 #[serde(tag = "kind", rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum Stroke {
-    /// A loop or a bracket.
+    /// A loop or a bracket around some servers.
     Encloses {
         /// The servers that become one group, whichever groups they were in.
         servers: Vec<ServerId>,
@@ -35,7 +35,7 @@ pub enum Stroke {
     Divides {
         /// The smaller side of each of these groups.
         servers: Vec<ServerId>,
-        /// The two ends of a straight wall that does exactly this. Empty if the stroke gives none.
+        /// The two ends of a straight wall that cuts off exactly `servers`. Empty if the stroke yields no such wall.
         wall: Vec<Pixel>,
     },
     /// A short line across one link.
@@ -45,18 +45,18 @@ pub enum Stroke {
         /// The two ends of the line.
         wall: Vec<Pixel>,
     },
-    /// It separates no servers.
+    /// The stroke separates no servers.
     Nothing,
 }
 
 impl Stroke {
-    /// Reads the path of a pointer among discs of this radius. Takes time in proportion to the points times the links.
+    /// Interprets a pointer's path among servers of this radius. The time is proportional to points times links.
     #[must_use]
     pub fn read(path: &[Pixel], discs: &[Disc], radius_px: u16) -> Self {
         let Some(reader) = Reader::new(path, discs, radius_px.into()) else { return Self::Nothing };
         let enclosed = reader.servers_that(&|disc| reader.encloses(disc.centre));
         if !enclosed.is_empty() {
-            // An arc through the cluster bends round some servers, but it means all on that side.
+            // An open arc through the cluster encloses only some servers, but cuts off all on that side.
             let sides = if reader.is_closed() || reader.is_line { Vec::new() } else { reader.sides_of_arc(0) };
             let more = sides.iter().filter(|server| !enclosed.contains(server)).count();
             let is_same_cut = more == 0 || more + enclosed.len() == discs.len();
@@ -82,16 +82,16 @@ struct Reader<'a> {
     path: &'a [Pixel],
     start: Pixel,
     end: Pixel,
-    /// The path between its two most distant points. The way back of a line adds nothing.
+    /// The part of the path between its two most distant points. It omits the return of a line drawn back and forth.
     way_out: &'a [Pixel],
-    /// Through those two points.
+    /// The straight line through the two most distant points.
     axis: Axis,
     is_line: bool,
     discs: &'a [Disc],
     radius: i64,
 }
 
-/// The stretch of the axis from the first to the last link of a group that it crosses.
+/// An interval of the axis, such as that from the first to the last link of a group that the axis crosses.
 #[derive(Clone, Copy)]
 struct Span {
     from: i64,
@@ -142,7 +142,7 @@ impl<'a> Reader<'a> {
     }
 
     fn encloses(&self, centre: Pixel) -> bool {
-        // A line that passes close to a server also sweeps about 180 degrees, so a line must come back or sweep 270.
+        // A straight line close to a server also sweeps about 180 degrees, so it must return or sweep 270 degrees.
         let is_loop = !self.is_line || self.is_closed() || centre.sees_close_together(self.start, self.end);
         is_loop && sweeps_round(self.path, centre)
     }
@@ -151,9 +151,9 @@ impl<'a> Reader<'a> {
         2 * self.start.distance(self.end) < self.axis.length
     }
 
-    /// The smaller sides of the groups that the path cuts right through, if both its ends go on for `farther` and a radius.
+    /// The smaller side of each group that the path splits, after extending both ends by `farther` plus one radius.
     fn sides_of_arc(&self, farther: i64) -> Vec<ServerId> {
-        // A pen often hooks at an end, so the direction is taken over a quarter of the stroke.
+        // A drawn stroke often ends in a small hook, so the direction is measured over a quarter of its length.
         let prolonged = |tip: Pixel, inwards: &mut dyn Iterator<Item = &Pixel>| {
             let mut before = inwards.skip_while(|&&point| 4 * tip.distance(point) < self.axis.length);
             Axis::new(tip, *before.next().unwrap_or(&tip)).at(-farther - self.radius)
@@ -188,7 +188,7 @@ impl<'a> Reader<'a> {
         (span.from <= span.to).then_some(span)
     }
 
-    /// The ends of the links that this stretch of the axis crosses, two servers for each.
+    /// The endpoints of the links that cross this interval of the axis, as consecutive pairs.
     fn links_across(&self, Span { from, to }: Span) -> Vec<Disc> {
         let mut ends = Vec::new();
         self.for_each_group(&mut |first| {
@@ -205,7 +205,7 @@ impl<'a> Reader<'a> {
         vec![self.axis.at(span.from), self.axis.at(span.to)]
     }
 
-    /// A line that crosses one link, and less than half of that link's group, means only the link.
+    /// Interprets a line as cutting one link, if it crosses only that link and less than half of the link's group.
     fn single_link(&self, drawn: Span) -> Option<Stroke> {
         let [one, other] = self.links_across(drawn)[..] else { return None };
         let span = self.span(one.group)?;
@@ -214,19 +214,19 @@ impl<'a> Reader<'a> {
             .then(|| Stroke::CutsLink { servers: vec![one.server, other.server], wall: self.ends_of(drawn) })
     }
 
-    /// Prolongs the stroke along its axis, through each group that it has reached.
+    /// Extends the stroke along its axis, through each group that it has reached.
     fn along_axis(&self) -> Stroke {
         let drawn = Span { from: 0, to: self.axis.length };
         if let Some(link) = self.single_link(drawn) {
             return link;
         }
-        // A server between the path and its axis belongs to the side on which the path has left it.
+        // For a server between the drawn path and its axis, the path decides the side, not the axis.
         let is_bypassed = |disc: &Disc| sweeps_round(self.way_out, disc.centre);
         let is_on_right = |disc: &Disc| self.axis.has_on_right(disc.centre) != is_bypassed(disc);
         let mut servers = Vec::new();
         let mut wall = drawn;
         self.for_each_group(&mut |first| {
-            // An axis that passes a group can belong to a path that bends into it.
+            // The axis may miss a group into which the path bends. Then use the drawn interval.
             let span = self.span(first.group).unwrap_or(drawn);
             if span.from - self.radius <= drawn.to && drawn.from <= span.to + self.radius {
                 let side = self.smaller_side(first.group, &is_on_right);

@@ -1,7 +1,7 @@
-//! Why a cluster makes no progress, as data (P§5.6).
+//! Data types that describe why a cluster makes no progress (P§5.6).
 //!
-//! A [`Stall`] is what servers did not achieve, and a [`Pattern`] is what they did instead. Hosted runs report both.
-//! [`World::obstacles`](crate::World::obstacles) examines a run of raft-core, whose options can also explain a pattern.
+//! A [`Stall`] is a goal that the servers missed, and a [`Pattern`] is their behavior instead. Hosted runs report both.
+//! [`World::obstacles`](crate::World::obstacles) examines a simulated run, whose options may also explain a pattern.
 
 mod obstacles;
 mod stall;
@@ -9,6 +9,6 @@ mod stall;
 pub use obstacles::{Obstacle, Timing};
 pub use stall::{Pattern, Stall};
 
-/// From this many repetitions on, something is a pattern. Fewer can be chance.
+/// The minimum number of repetitions that count as a pattern. Fewer can occur by chance.
 #[doc(hidden)]
 pub const REPEATS_MIN: u64 = 8;

@@ -1,4 +1,4 @@
-//! Finds what keeps a run of raft-core from making progress.
+//! Finds the obstacles that keep a simulated run from making progress.
 
 use std::fmt;
 
@@ -9,13 +9,13 @@ use crate::scenario::WorldOptions;
 use crate::world::World;
 use crate::world::node::Node;
 
-/// Fewer snapshots in a row can be an ordinary recovery.
+/// The number of snapshots in a row that counts as a loop. Fewer can be an ordinary recovery.
 const SNAPSHOT_LOOP_MIN: u32 = 3;
 
-/// Something that prevents progress, or can prevent it.
+/// A condition that prevents progress, or can prevent it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
-#[allow(missing_docs)] // The sentences below document the fields.
+#[allow(missing_docs)] // The `Display` implementation documents the fields.
 pub enum Obstacle {
     /// A majority can communicate, but most terms end without a leader, or no leader commits anything.
     NoProgress { pattern: Pattern, timing: Option<Timing> },
@@ -25,20 +25,20 @@ pub enum Obstacle {
     NoLeader { since: Time, duration_us: u64 },
     /// Leadership transfers timed out. `to` and `at` describe the last one.
     TransferAborted { count: u64, to: ServerId, at: Time },
-    /// A running follower needs entries that the leader has replaced by a snapshot. It waits for one, or is in a loop.
+    /// A running follower needs entries that the leader has compacted. It awaits a snapshot, or installs many in a row.
     LaggingFollower { server: ServerId, entries: u64, snapshots_in_loop: Option<u32> },
 }
 
-/// How the options break Raft's timing requirement.
+/// A way in which the options violate Raft's timing requirement.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
-#[allow(missing_docs)] // The sentences below document the fields.
+#[allow(missing_docs)] // The `Display` implementation documents the fields.
 pub enum Timing {
     /// An average round trip takes longer than the shortest election timeout.
     SlowRoundTrip { reply_us: u64, timeout_us: u64 },
     /// An average round trip and a save take longer than the shortest election timeout.
     SlowSave { reply_us: u64, timeout_us: u64 },
-    /// The election timeouts differ by less than a message takes.
+    /// The range of election timeouts is smaller than the minimum message delay.
     SimilarTimeouts,
 }
 

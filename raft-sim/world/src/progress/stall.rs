@@ -1,15 +1,15 @@
-//! What servers failed to achieve, and what they did instead.
+//! The goals that servers can miss in a run, and the repeating behavior that explains a miss.
 
 use std::fmt;
 
 use raft_core::{Index, ServerId};
 use serde::{Deserialize, Serialize};
 
-/// The first thing that the servers did not achieve.
+/// The first goal that the servers did not achieve.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[serde(tag = "kind", rename_all = "snake_case")]
 #[non_exhaustive]
-#[allow(missing_docs)] // The sentences below document the variants and their fields.
+#[allow(missing_docs)] // The `Display` implementation documents the variants and their fields.
 pub enum Stall {
     NoLeader,
     NoCommit,
@@ -23,11 +23,11 @@ pub enum Stall {
     NoOwnVote { server: ServerId },
 }
 
-/// What repeats during a stall.
+/// A behavior that repeats during a stall.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(tag = "kind", rename_all = "snake_case")]
 #[non_exhaustive]
-#[allow(missing_docs)] // The sentences below document the variants and their fields.
+#[allow(missing_docs)] // The `Display` implementation documents the variants and their fields.
 pub enum Pattern {
     Silence,
     Refusals { server: ServerId, index: Index, count: u64 },
@@ -39,7 +39,7 @@ pub enum Pattern {
 }
 
 impl Stall {
-    /// The server that falls short, if it is a single one.
+    /// The server at fault, if the stall concerns a single server.
     #[doc(hidden)]
     pub const fn server(self) -> Option<ServerId> {
         match self {

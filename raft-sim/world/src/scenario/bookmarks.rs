@@ -24,7 +24,7 @@ pub struct Page {
 pub struct Bookmark {
     /// The moment, in microseconds from the start.
     pub at_us: u64,
-    /// Number of events of the same microsecond that come before it.
+    /// Number of events of the same microsecond that come before the bookmark.
     #[serde(skip_serializing_if = "is_zero")]
     pub after_events: u32,
     /// The name, 1 to 64 characters.

@@ -20,10 +20,9 @@ pub enum ClientLoop {
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub enum ReadsBy {
-    /// Without an entry in the log: the leader makes sure that it still leads, by a round of heartbeats (D§6.4) or by its
-    /// lease (D§6.4.1).
+    /// Without a log entry: the leader confirms its leadership by heartbeats (D§6.4) or by its lease (D§6.4.1).
     ReadIndex,
-    /// By an entry in the log, answered when it is applied, as writes are.
+    /// Through the log, like a write: the read is answered when its entry is applied.
     Log,
     /// Immediately, from the state machine of any server in the leader role. Unsafe: the server may already have been
     /// deposed (P§8).

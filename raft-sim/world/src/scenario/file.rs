@@ -56,7 +56,7 @@ impl Expectation {
 impl Read for Expectation {
     const LISTED_MAX: usize = Self::COUNT_MAX;
 
-    /// Leaves the expression unparsed, which keeps the parser out of the page's first wasm module.
+    /// Does not parse the expression, so that the wasm module that the page loads first needs no expression parser.
     fn read(found: ValueTree) -> Result<Self, Box<FieldError>> {
         let mut object = Object::of(found);
         let expectation = Self { at_us: object.take("at_us"), holds: object.need("holds") };

@@ -25,7 +25,7 @@ pub struct Position {
 /// A wall. By default it blocks every message whose straight path touches it; it can be set to let some through.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize)]
 pub struct Wall {
-    /// Its number.
+    /// The wall's number.
     pub id: u32,
     /// The first end.
     pub a: Position,
@@ -51,7 +51,7 @@ pub enum Stops {
 }
 
 impl Stops {
-    #[allow(clippy::trivially_copy_pass_by_ref)] // As serde asks.
+    #[allow(clippy::trivially_copy_pass_by_ref)] // serde passes the field by reference.
     pub(crate) const fn are_both(&self) -> bool {
         matches!(self, Self::Both)
     }
@@ -68,15 +68,15 @@ impl Read for Stops {
 }
 
 impl Wall {
-    /// A wall that stops everything.
+    /// Creates a wall that blocks all messages in both directions.
     #[doc(hidden)]
     pub const fn new(id: u32, a: Position, b: Position) -> Self {
         Self { id, a, b, stops: Stops::Both, loss_ppm: MILLION }
     }
 
-    /// Whether it stops anything that goes this way, should they meet.
+    /// Whether the wall blocks the direction from `from` to `to`. Does not test whether that path touches the wall.
     fn stands_against(&self, from: Position, to: Position) -> bool {
-        // The stage's y goes down: what goes to the right of a wall turns with the clock.
+        // The y axis points down, so the cross product is positive for a path from the wall's left to its right.
         let turn = Vector::between(self.a, self.b).cross(Vector::between(from, to));
         match self.stops {
             Stops::Both => true,
@@ -85,13 +85,13 @@ impl Wall {
         }
     }
 
-    /// Whether it stops every message that it stands against.
+    /// Whether the wall blocks all messages in its blocked direction, instead of a random share.
     pub(crate) const fn is_tight(&self) -> bool {
         self.loss_ppm == MILLION
     }
 
-    /// Whether a message that it stands against is one of those that it stops: of all that meet this wall each has its own
-    /// lot, however often the wall is moved.
+    /// Whether the wall blocks this message, given that the message hits it in a blocked direction. The result depends
+    /// only on the seed, the wall's number and the message's number, so moving the wall does not change it.
     pub(crate) fn catches(&self, seed: u64, message: u64) -> bool {
         let lot = || draw_between(0, u64::from(MILLION) - 1, &[seed, draw_domains::WALL, self.id.into(), message]);
         self.is_tight() || lot() < u64::from(self.loss_ppm)
@@ -114,7 +114,7 @@ pub const WHOLE_WAY: u32 = 1 << 16;
 #[derive(Clone, Hash, Debug)]
 pub struct Stage {
     positions: Vec<Position>,
-    /// Whether somebody has put a server elsewhere by hand.
+    /// Whether an input has moved a server.
     moved: bool,
     walls: SortedMap<u32, Wall>,
 }
@@ -124,32 +124,32 @@ impl Stage {
     pub const SIZE: u32 = 10_000;
     /// Maximum number of walls.
     pub const WALLS_MAX: u32 = 64;
-    /// How far from the middle servers stand at first.
+    /// The radius of the circle on which servers are placed initially.
     const RADIUS: i64 = 3_400;
-    /// How many places are looked at for a server that joins.
+    /// The number of candidate positions on the circle for a new server.
     const PLACES: u32 = 120;
 
-    /// A stage on which servers stand evenly around the middle, the first at the top, the others clockwise.
+    /// Creates a stage with the servers evenly spaced on a circle, clockwise from the top.
     #[doc(hidden)]
     pub fn with_servers(servers: u32) -> Self {
         let positions = (0..servers).map(|server| Self::place(server, servers)).collect();
         Self { positions, moved: false, walls: SortedMap::default() }
     }
 
-    /// One of so many places around the middle.
+    /// The position with index `number` among `places` evenly spaced positions on the circle.
     #[doc(hidden)]
     pub fn place(number: u32, places: u32) -> Position {
         let (number, places) = (i64::from(number), i64::from(places));
         let middle = i64::from(Self::SIZE / 2);
         Position {
-            // On the stage by construction: the middle, more or less the radius.
+            // The conversions cannot fail: the radius is smaller than the distance from the middle to the edge.
             x: u32::try_from(middle + scaled_sine(Self::RADIUS, 4 * number, 2 * places)).unwrap_or(0),
             y: u32::try_from(middle - scaled_sine(Self::RADIUS, 4 * number + places, 2 * places)).unwrap_or(0),
         }
     }
 
-    /// One more server: all stand evenly again, as long as nobody has moved one or drawn a wall. Otherwise the others stay,
-    /// and it stands where the circle is emptiest.
+    /// Adds a server. If no server was moved and there is no wall, all servers are spaced evenly again. Otherwise the
+    /// new server takes the point on the circle that is farthest from the others.
     #[doc(hidden)]
     pub fn add_server(&mut self) {
         let servers = self.positions.len() as u32 + 1;
@@ -164,7 +164,7 @@ impl Stage {
             };
             self.positions.iter().map(squared).min()
         };
-        // The first of those with as much room: max_by_key takes the last.
+        // Reversed, so that the first position wins a tie: `max_by_key` returns the last maximum.
         let places = (0..Self::PLACES).rev().map(|number| Self::place(number, Self::PLACES));
         let emptiest = places.max_by_key(room).unwrap_or(Position { x: 0, y: 0 });
         self.positions.push(emptiest);
@@ -189,8 +189,8 @@ impl Stage {
         &mut self.walls
     }
 
-    /// The first wall against the way from one server to another for which `counts` says so of its fraction of the way; of
-    /// two at the same place the one with the lower number.
+    /// The first wall that blocks the path from server `from` to server `to`. Only walls for which
+    /// `counts(wall, fraction)` is true are considered. On a tie, the wall with the lower number wins.
     pub(crate) fn first_crossing(
         &self,
         from: usize,
@@ -209,8 +209,8 @@ impl Stage {
     }
 }
 
-/// `radius` times the sine of `part` / `half` half turns, by Bhaskara's formula (about 629), which is off by less than
-/// two in a thousand: nobody sees that, and it needs no floats.
+/// Returns `radius * sin(π * part / half)` by Bhaskara I's approximation, which needs no floats. The error is below
+/// 0.2% of the radius, which is invisible on the stage.
 fn scaled_sine(radius: i64, part: i64, half: i64) -> i64 {
     let part = part.rem_euclid(2 * half);
     if part >= half {
@@ -250,8 +250,8 @@ pub fn crossing(from: Position, to: Position, a: Position, b: Position) -> Optio
     let way = Vector::between(from, to);
     let wall = Vector::between(a, b);
     let to_a = Vector::between(from, a);
-    // The way is from + way * s, the wall is a + wall * t, both with parameters from 0 to 1:
-    // s = (to_a x wall) / (way x wall), t = (to_a x way) / (way x wall).
+    // The path is `from + way * s` and the wall is `a + wall * t`, with s and t from 0 to 1. They meet at
+    // s = (to_a x wall) / (way x wall) and t = (to_a x way) / (way x wall), where x is the cross product.
     let divisor = way.cross(wall);
     if divisor == 0 {
         return along(way, wall, to_a);
@@ -261,11 +261,11 @@ pub fn crossing(from: Position, to: Position, a: Position, b: Position) -> Optio
     ((0..=divisor).contains(&s) && (0..=divisor).contains(&t)).then(|| fraction(s, divisor))
 }
 
-/// The crossing of a way and a wall that are parallel, or one of which is a point.
+/// Computes [`crossing`] for a path and a wall that are parallel, or if either is a single point.
 fn along(way: Vector, wall: Vector, to_a: Vector) -> Option<u32> {
     let length = way.dot(way);
     if length == 0 {
-        // Sender and receiver stand on one spot; the wall may run through it.
+        // The sender and the receiver are at the same point. Test whether that point lies on the wall.
         let reach = wall.dot(wall);
         let t = -to_a.dot(wall);
         return (to_a.cross(wall) == 0 && (0..=reach).contains(&t)).then_some(0);
@@ -278,7 +278,7 @@ fn along(way: Vector, wall: Vector, to_a: Vector) -> Option<u32> {
     (first <= a.max(b).min(length)).then(|| fraction(first, length))
 }
 
-/// A part of a whole in 65,536ths, rounded down. `0 <= part <= whole`, `0 < whole`.
+/// `part / whole` in 65,536ths, rounded down. Requires `0 <= part <= whole` and `0 < whole`.
 fn fraction(part: i64, whole: i64) -> u32 {
     u32::try_from(part * i64::from(WHOLE_WAY) / whole).unwrap_or(WHOLE_WAY)
 }
@@ -294,7 +294,7 @@ mod tests {
     #[test]
     fn ways_and_walls_cross_as_drawn_on_paper() {
         let way = (at(0, 5_000), at(10_000, 5_000));
-        // (the wall's ends, the expected fraction)
+        // Each row has a name, the two ends of the wall, and the expected fraction.
         let table = [
             ("through the middle", at(5_000, 0), at(5_000, 10_000), Some(32_768)),
             ("the same the other way round", at(5_000, 10_000), at(5_000, 0), Some(32_768)),

@@ -14,20 +14,12 @@ use crate::scenario::schema::Server;
 /// ```
 /// # use raft_sim_world as raft_sim;
 /// use raft_sim::{Scenario, World};
-/// // Figure 6: the leader of term 3, and four followers that have not got as far.
-/// let figure: Scenario = serde_json::from_str(
-///     r#"{"initial": {"servers": [
-///         {"server": 1, "role": "leader", "log": [[1, 3], 2, [3, 4]], "commit_index": 7},
-///         {"server": 2, "log": [[1, 3], 2, 3]},
-///         {"server": 3, "log": [[1, 3], 2, [3, 4]], "commit_index": 7},
-///         {"server": 4, "log": [1, 1]},
-///         {"server": 5, "log": [[1, 3], 2, [3, 3]]}
-///     ]}}"#,
-/// )?;
-/// let world = World::new(figure)?;
-/// assert!(world.servers()[0].server().is_some_and(|server| server.is_leader() && server.current_term().0 == 3));
-/// # Ok::<(), Box<dyn std::error::Error>>(())
-/// ```
+/// Figure 6: the leader of term 3, and its four followers. let figure: Scenario = serde_json::from_str( r#"{"initial":
+/// {"servers": [ {"server": 1, "role": "leader", "log": [[1, 3], 2, [3, 4]], "commit_index": 7}, {"server": 2, "log":
+/// [[1, 3], 2, 3]}, {"server": 3, "log": [[1, 3], 2, [3, 4]], "commit_index": 7}, {"server": 4, "log": [1, 1]},
+/// {"server": 5, "log": [[1, 3], 2, [3, 3]]} ]}}"#, )?; let world = World::new(figure)?;
+/// assert!(world.servers()[0].server().is_some_and(|server| server.is_leader() && server.current_term().0 == 3)); #
+/// Ok::<(), Box<dyn std::error::Error>>(()) ```
 #[derive(Clone, PartialEq, Eq, Debug, Default, serde::Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(deny_unknown_fields))]
 pub struct Initial {
@@ -71,8 +63,8 @@ pub struct InitialServer {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub term: Option<u64>,
     /// Its vote in its term, or 0 for none. By default, leaders and candidates have voted for themselves. A follower
-    /// has voted for the candidate that lists it in `votes`, or else for the term's leader if that log was up-to-date
-    /// enough. In a term without a leader, the server with most of the term's entries counts as its former leader.
+    /// has voted for the candidate that lists it in `votes`, or else for the term's leader if the leader's log was
+    /// up-to-date enough. In a term without a leader, the server with most of its entries counts as its former leader.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "schema", schemars(with = "Option<Server>"))]
     pub voted_for: Option<ServerId>,
@@ -97,7 +89,7 @@ pub struct InitialServer {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "schema", schemars(with = "Vec<Server>"))]
     pub votes: Vec<ServerId>,
-    /// Whether it is down, and has to be restarted.
+    /// Whether the server starts crashed. It then needs a `restart` input.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub down: bool,
 }
@@ -107,28 +99,28 @@ pub struct InitialServer {
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub enum InitialRole {
-    /// It waits for a leader, or follows one.
+    /// The server follows a leader, or waits for one.
     #[default]
     Follower,
-    /// It has asked for votes in its term.
+    /// The server has requested votes in its term.
     Candidate,
-    /// It leads its term as if just elected, with no follower progress recorded.
+    /// The server leads its term as if just elected, with no follower progress recorded.
     Leader,
 }
 
-#[allow(clippy::trivially_copy_pass_by_ref)] // serde hands over a reference.
+#[allow(clippy::trivially_copy_pass_by_ref)] // serde passes the field by reference.
 fn is_follower(role: &InitialRole) -> bool {
     *role == InitialRole::Follower
 }
 
-/// Consecutive entries of one term. In plain data, a bare term such as `3` is one no-op entry. A list such as `[3, 2,
-/// "x=1"]` has the term, then the entries. A number is a count of no-op entries, a string is a write, and an object is
-/// a configuration.
+/// Consecutive entries of one term. In JSON, a bare term such as `3` is one no-op entry. A list such as `[3, 2, "x=1"]`
+/// has the term, then the entries. There, a number is a count of no-op entries, a string is a write, and an object is a
+/// configuration.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct InitialRun {
-    /// The term of the leader that created them.
+    /// The term of the entries.
     pub term: u64,
-    /// Their payloads, in order; at least one.
+    /// The payloads of the entries, in order; at least one.
     pub entries: Vec<InitialEntry>,
 }
 
@@ -210,7 +202,7 @@ pub enum InitialKind {
     TimeoutNow,
 }
 
-#[allow(clippy::trivially_copy_pass_by_ref)] // serde hands over a reference.
+#[allow(clippy::trivially_copy_pass_by_ref)] // serde passes the field by reference.
 fn is_zero(number: &u64) -> bool {
     *number == 0
 }

@@ -1,5 +1,5 @@
-//! The servers of an initial state together: what is left out of one is found in the others, and what cannot be side by side
-//! is refused. `initial_state.rs` lists what that is.
+//! Completes and validates the parts of an initial state that depend on several servers, such as votes and roles.
+//! `initial_state.rs` lists the states that are rejected.
 
 use raft_core::{
     AppendOutcome, Body, Configuration, Durable, Entries, EntryId, Index, Log, Message, Payload, Round, ServerId,
@@ -12,18 +12,18 @@ use crate::scenario::initial_state::{Beginning, Outcome, Plain, known};
 use crate::scenario::{MINUTE_US, ScenarioError};
 use crate::util::index_of;
 
-/// All servers together, by their ids.
+/// The initial state of all servers while it is being completed. Both lists are in the order of server ids.
 pub(crate) struct State<'a> {
-    /// Who counts where logs begin.
+    /// The configuration at the start of the logs.
     pub(crate) first: &'a Configuration,
-    /// What is written of each.
+    /// Each server as the scenario describes it.
     pub(crate) plain: &'a [Plain],
-    /// What it comes to.
+    /// Each server with its defaults filled in.
     pub(crate) servers: Vec<Beginning>,
 }
 
 impl State<'_> {
-    /// An error in a field of a server, or in the server as a whole if it is not written down.
+    /// Builds the error for the field `name` of a server.
     fn error(&self, server: usize, name: &str, found: impl std::fmt::Display, expected: &str) -> ScenarioError {
         invalid_field(&format!("{}.{name}", self.servers[server].field()), found, expected)
     }
@@ -40,21 +40,21 @@ impl State<'_> {
         &self.servers[server].durable.log
     }
 
-    /// The server that leads a term now.
+    /// The server that has the leader role in `term`, if any.
     fn leader_of(&self, term: Term) -> Option<usize> {
         (0..self.servers.len()).find(|&server| self.role(server) == InitialRole::Leader && self.term(server) == term)
     }
 
-    /// The server that leads a term now, or must have led it: who has most of its entries.
+    /// The current leader of `term`, or else its presumed former leader: the server with most of the term's entries.
     fn led_by(&self, term: Term) -> Option<usize> {
         let furthest = |server: &usize| self.log(*server).last_index_of_term_up_to(term);
         let has_some = |&server: &usize| self.log(server).term_at(furthest(&server)) == Some(term);
-        // The first of those that have as many.
+        // Reversed, so that the lowest id wins a tie: `max_by_key` returns the last maximum.
         let holders = (0..self.servers.len()).rev().filter(has_some);
         self.leader_of(term).or_else(|| holders.max_by_key(furthest))
     }
 
-    /// The last entry of a log before those of a term.
+    /// The last entry in a server's log whose term is below `term`.
     fn last_before(&self, server: usize, term: Term) -> EntryId {
         let index = self.log(server).last_index_of_term_up_to(term.previous());
         EntryId { index, term: self.log(server).term_at(index).unwrap_or_default() }
@@ -150,13 +150,13 @@ impl State<'_> {
         Ok(self)
     }
 
-    /// Whether a server may have voted for another in a term.
+    /// Whether `server` may have voted for `candidate` in `term`. A server in a later term may have voted for anyone.
     fn has_voted(&self, server: usize, term: Term, candidate: ServerId) -> bool {
         let Durable { current_term, voted_for, .. } = self.servers[server].durable;
         current_term > term || (current_term == term && voted_for == Some(candidate))
     }
 
-    /// Who counts by a server's log before an index.
+    /// The configuration that a server's log defines just before `index`.
     fn configuration_before(&self, server: usize, index: Index) -> Configuration {
         let Beginning { durable, .. } = &self.servers[server];
         let base = durable.snapshot.as_ref().map_or(self.first, |snapshot| &*snapshot.configuration);
@@ -168,17 +168,17 @@ impl State<'_> {
         stands.last().unwrap_or(base).clone()
     }
 
-    /// Who counted by a server's log when it stood for a term.
+    /// The configuration that a server had when it started the election for `term`.
     fn voters_of(&self, server: usize, term: Term) -> Configuration {
         self.configuration_before(server, self.last_before(server, term).index.next())
     }
 
-    /// Whether a majority may have voted for a server in a term.
+    /// Whether a majority of `voters` may have voted for `candidate` in `term`.
     fn has_won(&self, candidate: ServerId, term: Term, voters: &Configuration) -> bool {
         voters.tally(|voter| self.has_voted(index_of(voter), term, candidate)).reached()
     }
 
-    /// A term that someone leads, or that stands in a log, was given by a majority, and to one server.
+    /// Checks that one server can have won a majority in each term that has a leader or appears in a log.
     pub(crate) fn check_terms(&self) -> Outcome {
         for server in 0..self.servers.len() {
             let mut first = self.log(server).first_index();
@@ -197,7 +197,7 @@ impl State<'_> {
         Ok(())
     }
 
-    /// A server's log has entries of a term.
+    /// Checks that a leader of `term` can have created the entries of that term in this server's log.
     fn check_term_in_log(&self, server: usize, term: Term) -> Outcome {
         if term > self.term(server) {
             return Err(self.error(server, "term", self.term(server), &format!("{term} or more, as in its log")));
@@ -209,7 +209,7 @@ impl State<'_> {
                 let expected = format!("only entries that the term's leader {} has", self.servers[leader].id);
                 return Err(self.error(server, "log", found, &expected));
             }
-            // Its votes are looked at where it stands.
+            // `check_terms` checks this leader's votes when its loop reaches the leader.
             return Ok(());
         }
         let voters = self.voters_of(server, term);
@@ -226,7 +226,7 @@ impl State<'_> {
         EntryId { index, term: self.log(server).term_at(index).unwrap_or_default() }
     }
 
-    /// All know the same log to be committed, and whoever can be elected has it (P§5.4.3).
+    /// Checks that the commit indexes agree on one log, and that every electable server has that log (P§5.4.3).
     pub(crate) fn check_committed(&self) -> Outcome {
         let Some(claims) = (0..self.servers.len()).max_by_key(|&server| self.committed(server).index) else {
             return Ok(());
@@ -268,7 +268,7 @@ impl State<'_> {
         Ok(())
     }
 
-    /// A message on its way, and when it arrives. Errors name the field alone.
+    /// Builds an initial message in flight, with its arrival time. The caller adds the message's path to an error.
     pub(crate) fn message(&self, plain: &InitialMessage, servers: u32, delay_us: u64) -> Outcome<(Message, Time)> {
         let &InitialMessage { from, to, kind, refused, prev_log_index, entries, match_index, .. } = plain;
         known("from", from, servers)?;
@@ -325,7 +325,7 @@ impl State<'_> {
                 Body::RequestVoteReply { vote_granted: !refused }
             }
             InitialKind::AppendEntries => {
-                // What it had then: a server that has seen later terms may have more by now.
+                // Ignore entries of later terms: the sender did not have them when it sent this message.
                 let upto = log.last_index_of_term_up_to(term);
                 let prev = prev_log_index.map_or(upto, Index);
                 check_range("prev_log_index", prev.0, log.base().index.0, upto.0)?;
@@ -364,7 +364,7 @@ impl State<'_> {
     }
 }
 
-/// At most `count` entries from an index on, up to the end of their term. A log may store them in several runs.
+/// Up to `count` entries from `first` on, all of one term. The log may store them in several `Entries` values.
 fn entries_of_one_term(log: &Log, first: Index, count: u64) -> Entries {
     let Some(term) = log.term_at(first).filter(|_| count > 0) else { return Entries::NONE };
     let of_term = log.iter_from(first).take_while(|&(index, own, _)| own == term && index.since(first) < count);

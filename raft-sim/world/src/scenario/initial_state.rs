@@ -1,16 +1,16 @@
-//! What the plain data of an initial state comes to: each server's disk and standing, and the messages on their way. What
-//! correct servers could not have come to is refused, as rules that are kept would seem broken later.
+//! Expands a scenario's initial state into each server's disk and role, and the messages in flight. States that correct
+//! servers cannot reach are rejected, because they would later cause violations that no server is responsible for.
 //!
-//! Refused are states in which
-//! - a server is not in order by itself: its terms fall, its commit index is behind its log, it leads without its own vote;
-//! - logs do not match (P Fig. 3), or snapshots stand for another log than the committed one;
-//! - a term has two leaders, or one that a majority has not voted for, or entries that its leader does not have; a term
-//!   stands in a log in which it could still be led by another;
-//! - a server could be elected that lacks what is said to be committed;
-//! - a message says what its sender could not have said.
+//! A state is rejected if:
+//! - a server is inconsistent: its terms decrease, its commit index exceeds its log, or it leads without its own vote;
+//! - the logs violate Log Matching (P Fig. 3), or a snapshot disagrees with the committed log;
+//! - a term has two leaders, a leader without a majority of votes, or entries that its leader lacks;
+//! - a log has entries of a term that no server can have won yet;
+//! - a server that lacks a committed entry could be elected;
+//! - a message cannot have come from its sender.
 //!
-//! A candidate is refused if it has votes that were not granted, or enough votes to lead. A follower may know less than
-//! its leader sent it, and a log may contain a membership change that no leader would make.
+//! A candidate is rejected if it has votes that were not granted, or enough votes to lead. Two cases are accepted: a
+//! follower that knows less than its leader has sent it, and a membership change that no leader would make.
 //!
 //! Timers start at time 0, with no save or client request in progress.
 
@@ -29,30 +29,30 @@ use crate::scenario::{Scenario, ScenarioError};
 use crate::util::index_of;
 use crate::util::kv_store::{Operation, Store};
 
-/// The most entries of a log.
+/// The maximum number of entries in an initial log.
 #[doc(hidden)]
 pub const LOG_MAX: u64 = 1_000;
-/// The furthest that a snapshot reaches.
+/// The maximum last index of an initial snapshot.
 pub(crate) const SNAPSHOT_MAX: u64 = 10_000;
-/// The most messages on their way.
+/// The maximum number of messages initially in flight.
 pub(crate) const MESSAGES_MAX: usize = 1_000;
 
-/// A server as it begins.
+/// The complete initial state of a server.
 #[derive(Clone, Debug)]
 #[doc(hidden)]
 pub struct Beginning {
     pub id: ServerId,
-    /// What its log begins with.
+    /// The configuration at the start of the server's log.
     pub first: Configuration,
     pub durable: Durable,
     pub standing: StartState,
     pub down: bool,
-    /// Where it stands among the servers that are written down: the name of its fields.
+    /// The server's index in the scenario's `initial.servers`, for error messages. `None` if it is not listed.
     pub place: Option<usize>,
 }
 
 impl Beginning {
-    /// What errors call it.
+    /// The path that names this server in error messages.
     pub(crate) fn field(&self) -> String {
         match self.place {
             Some(place) => format!("initial.servers[{place}]"),
@@ -61,21 +61,21 @@ impl Beginning {
     }
 }
 
-/// A world as it begins.
+/// The complete initial state of a world.
 pub(crate) struct Begun {
     pub(crate) first: Configuration,
     pub(crate) servers: Vec<Beginning>,
     pub(crate) messages: Vec<(Message, Time)>,
 }
 
-/// What is written of a server, and where.
+/// A server as the scenario describes it, with its index in `initial.servers` if it is listed there.
 pub(crate) type Plain = (Option<usize>, InitialServer);
 
-/// What may be refused at its field.
+/// A result whose error names an invalid field of the scenario.
 pub(crate) type Outcome<T = ()> = Result<T, ScenarioError>;
 
 impl Scenario {
-    /// What the scenario begins with. Everything else in it has been checked.
+    /// Expands and validates the initial state. The scenario's other fields must already be valid.
     pub(crate) fn begin(&self) -> Outcome<Begun> {
         let all = || (1..=self.servers).map(ServerId);
         let of_all = Configuration::of_voters(all());
@@ -125,7 +125,7 @@ impl Scenario {
     }
 }
 
-/// What is written of each server, and where; nothing of those that are not named.
+/// The descriptions of all servers, in the order of their ids. A server that is not listed gets the defaults.
 fn in_order_of_ids(initial: &Initial, servers: u32) -> Outcome<Vec<Plain>> {
     let unnamed = (1..=servers).map(|id| (None, InitialServer { server: ServerId(id), ..InitialServer::default() }));
     let mut plain: Vec<_> = unnamed.collect();
@@ -162,7 +162,7 @@ fn members_of(field: &str, members: &InitialMembers, servers: u32) -> Outcome<Co
     Ok(Configuration::joint(&Configuration::of_voters(old.iter().copied()).map_err(invalid)?, &new, false))
 }
 
-/// A server's snapshot and log. Its term and its vote depend on the others' logs.
+/// Builds a server's snapshot and log. Its term and vote are set later, because they depend on the other servers.
 fn on_disk(
     id: ServerId,
     place: Option<usize>,
@@ -183,7 +183,7 @@ fn on_disk(
     Ok(Beginning { id, first, durable, standing, down: plain.down, place })
 }
 
-/// Puts entries behind a log's end, at most [`LOG_MAX`].
+/// Validates the entries of `runs`, at most [`LOG_MAX`], and appends them to `log`.
 pub(crate) fn put_behind(field: &str, runs: &[InitialRun], log: &mut Log, servers: u32) -> Outcome {
     let mut count = 0;
     for (at, run) in runs.iter().enumerate() {

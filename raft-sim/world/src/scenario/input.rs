@@ -48,12 +48,12 @@ impl TryFrom<ValueTree> for TimedInput {
     }
 }
 
-#[allow(clippy::trivially_copy_pass_by_ref)] // As serde asks.
+#[allow(clippy::trivially_copy_pass_by_ref)] // serde passes the field by reference.
 const fn is_million(number: &u32) -> bool {
     *number == MILLION
 }
 
-#[allow(clippy::trivially_copy_pass_by_ref)] // serde hands over a reference.
+#[allow(clippy::trivially_copy_pass_by_ref)] // serde passes the field by reference.
 pub(crate) fn is_zero<T: Copy + Into<u64>>(number: &T) -> bool {
     (*number).into() == 0
 }
@@ -372,7 +372,7 @@ pub enum Input {
     },
 }
 
-/// The shortest time between two turns of a link that flaps.
+/// The minimum duration of a flapping link's up or down phase.
 pub(crate) const FLAP_US_MIN: u64 = 1_000;
 
 /// Maximum number of characters in a value.
@@ -395,7 +395,7 @@ impl Input {
         read("input", value)
     }
 
-    /// The name of its kind in plain data, such as `crash`.
+    /// The input's `kind` in JSON, such as `crash`.
     #[must_use]
     pub const fn kind(&self) -> &'static str {
         match self {

@@ -51,7 +51,7 @@ impl Input {
                 check_range("rate_ppm", rate_ppm.into(), (MILLION / 2).into(), (2 * MILLION).into())?;
                 check_range("ahead_us", ahead_us, 0, HOUR_US)
             }
-            // Whether it may go there is for the leader to say.
+            // The leader itself checks whether `to` is a valid target of the transfer.
             &Self::Transfer { server, to } => known("server", server).and_then(|()| known("to", to)),
             Self::Propose { value, server } => {
                 check_text("value", value)?;
@@ -132,7 +132,7 @@ pub(crate) fn check_text(field: &str, value: &str) -> Result<(), InvalidInput> {
     check_text_of(field, value, VALUE_CHARS_MAX)
 }
 
-/// A text of so many characters at most that shows as what it is.
+/// Checks that a text has 1 to `chars_max` characters, and no control or direction characters.
 #[doc(hidden)]
 pub fn check_text_of(field: &str, value: &str, chars_max: usize) -> Result<(), InvalidInput> {
     let characters = value.chars().count();
@@ -148,8 +148,7 @@ pub fn check_text_of(field: &str, value: &str, chars_max: usize) -> Result<(), I
     }
 }
 
-/// Characters that would show as something else than they are: controls, line separators, and those that turn the
-/// direction of writing.
+/// Whether a character could distort displayed text: a control character, a line separator or a direction mark.
 fn is_control(character: char) -> bool {
     character.is_control()
         || matches!(character, '\u{61c}' | '\u{200e}' | '\u{200f}' | '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
@@ -166,7 +165,7 @@ fn check_groups(groups: &[Vec<ServerId>], servers: u32) -> Result<(), InvalidInp
     if groups.is_empty() { Err(invalid_field("groups", "empty", "at least one group")) } else { Ok(()) }
 }
 
-/// Servers that exist and were not seen before.
+/// Checks that each server exists and is not yet marked in `seen`, and marks it there.
 fn check_each_once(list: &str, servers: &[ServerId], seen: &mut [bool]) -> Result<(), InvalidInput> {
     for (at, server) in servers.iter().enumerate() {
         let field = format!("{list}[{at}]");

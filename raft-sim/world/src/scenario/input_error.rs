@@ -1,4 +1,4 @@
-//! Why an input is refused.
+//! The errors for refused inputs.
 
 use std::fmt;
 
@@ -98,7 +98,7 @@ impl InputError {
         self.message_and_value().1
     }
 
-    /// The kind, the message template, and the numbers for its placeholders in order. The placeholders name the values.
+    /// The error's kind, its message template, and the numbers for the template's placeholders in order.
     fn row(&self) -> (&'static str, &'static str, [u64; 2]) {
         let id = |server: ServerId| u64::from(server.0);
         match *self {
@@ -141,7 +141,7 @@ impl InputError {
         }
     }
 
-    /// One function for both forms keeps the wasm small.
+    /// Returns the English message and the error as data. Building both in one function keeps the wasm small.
     pub(crate) fn message_and_value(&self) -> (String, ValueTree) {
         let (kind, mut template, numbers) = self.row();
         let mut message = String::new();
@@ -149,7 +149,7 @@ impl InputError {
         while let Some((before, rest)) = template.split_once('{')
             && let Some((name, after)) = rest.split_once('}')
         {
-            // Without a value of its own, a placeholder is passed as its text.
+            // `shown` goes into the message and `value` into the data. If `value` is `None`, the data gets the text.
             let (shown, value): (&dyn fmt::Display, _) = match (self, fields.len() - 1) {
                 (Self::Invalid(error), position) => ([&error.field, &error.found, &error.expected][position], None),
                 (Self::Refused { why, .. }, 1) => (why, ValueTree::of(why).ok()),
@@ -193,7 +193,7 @@ impl From<InvalidInput> for InputError {
 
 macro_rules! unchanged {
     ($($name:ident = ($reason:literal, $text:literal);)*) => {
-        /// The `NothingToChange` errors. The variant stores only the text, so `ALL` pairs each text with its name in data.
+        /// The `NothingToChange` errors. The variant stores only the text, so `ALL` pairs each text with its name.
         #[doc(hidden)]
         pub mod unchanged {
             use super::InputError;

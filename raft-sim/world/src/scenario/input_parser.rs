@@ -1,4 +1,4 @@
-//! How an input is read: each kind takes its own fields, and none may be left.
+//! Parses an input from a value tree. Each kind of input reads its own fields, and any other field is an error.
 
 use crate::format::value::{Blank, FieldError, Object, Read, ValueTree, quoted};
 use crate::scenario::MILLION;

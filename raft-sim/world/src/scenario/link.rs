@@ -24,7 +24,7 @@ impl Scenario {
     }
 }
 
-/// What of an object's fields differs from the default, in the same way within its objects.
+/// Removes the fields of `tree` that equal those of `default`, also in nested objects.
 fn changed(tree: ValueTree, default: &ValueTree) -> ValueTree {
     let (ValueTree::Fields(fields), ValueTree::Fields(defaults)) = (&tree, default) else { return tree };
     let differing = fields.iter().filter_map(|(name, value)| {
@@ -57,7 +57,7 @@ mod tests {
             assert!(kind == "heal" || read_kind(kind, &mut object) != Input::Heal {}, "{kind} is known");
             names.extend(object.known().iter().map(|name| (*name).to_owned()));
         }
-        // What is read of an object is told when it holds something else.
+        // The error for an unknown field or value lists all accepted names, so provoke that error for each type.
         for json in [
             r#"{"sneaky": 1}"#,
             r#"{"options": {"sneaky": 1}}"#,

@@ -42,9 +42,9 @@ use crate::util::limits;
 #[serde(try_from = "ValueTree")]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(!try_from, default, deny_unknown_fields))]
 pub struct Scenario {
-    /// The version, 1 (the default) to 4. In version 1, heartbeats repeat unacknowledged probes and snapshot chunks. In
-    /// version 2, they are empty. In version 3, a leader also avoids needless snapshots. In version 4, changes of members
-    /// also keep the cluster available, as in raft-node.
+    /// The version, 1 (the default) to 4. In version 1, heartbeats repeat unacknowledged probes and snapshot chunks.
+    /// From version 2, heartbeats are empty. From version 3, a leader avoids needless snapshots. In version 4,
+    /// membership changes keep the cluster available, as in raft-node.
     pub version: u32,
     /// The name, 1 to 64 characters.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -209,7 +209,7 @@ impl Read for ScenarioFile {
     fn read(found: ValueTree) -> Result<Self, Box<FieldError>> {
         let mut scenario = Scenario::default();
         let mut object = Object::of(found);
-        // By it editors find the schema; it says nothing of the run.
+        // `$schema` is only for editors, and does not affect the run.
         drop(object.take::<String>("$schema"));
         let Scenario { version, title, text, seed, servers, initial, options, inputs, page } = &mut scenario;
         object.fill("version", version);
@@ -287,16 +287,16 @@ impl TryFrom<ValueTree> for WorldOptions {
 /// The error for an invalid scenario: the field, the value found and the value expected.
 pub type ScenarioError = Box<FieldError>;
 
-/// An hour: the longest time that can be chosen for a server or a client.
+/// An hour: the limit for timeouts, intervals and pauses of servers and clients.
 pub(crate) const HOUR_US: u64 = Options::TIME_US_MAX;
-/// A minute: the longest time that a message or a disk may take.
+/// A minute: the limit for message delays and the duration of a save.
 #[doc(hidden)]
 pub const MINUTE_US: u64 = 60_000_000;
-/// The most characters of a title, and of what there is to see.
+/// The maximum number of characters in a title or a bookmark's name.
 pub(crate) const TITLE_CHARS_MAX: usize = 64;
 #[doc(hidden)]
 pub const TEXT_CHARS_MAX: usize = 1_000;
-/// A chance of one.
+/// A probability of 1, in parts per million.
 #[doc(hidden)]
 pub const MILLION: u32 = 1_000_000;
 
@@ -319,7 +319,7 @@ impl Scenario {
         ScenarioFile::try_from(value).map(|file| file.scenario)
     }
 
-    /// Validates everything except the initial state, which [`check`](Self::check) in `world/start.rs` adds.
+    /// Validates everything except the initial state. [`check`](Self::check) in `world/start.rs` validates that too.
     pub(crate) fn check_fields(&self) -> Result<(), ScenarioError> {
         check_range("version", self.version.into(), Self::VERSION.into(), Self::VERSION_MAX.into())?;
         for (field, text, chars_max) in [("title", &self.title, TITLE_CHARS_MAX), ("text", &self.text, TEXT_CHARS_MAX)]
@@ -334,7 +334,7 @@ impl Scenario {
             let found = format!("a list of {}", self.inputs.len());
             return Err(invalid_field("inputs", found, &format!("at most {} inputs", Self::INPUTS_MAX)));
         }
-        // Inputs may name servers that appear in the run.
+        // An input may name a server that a `new_server` input adds during the run.
         let servers = self.servers_with_added();
         for (at, timed) in self.inputs.iter().enumerate() {
             check_range(&format!("inputs[{at}].at_us"), timed.at_us, 0, EXACT)?;
@@ -343,7 +343,7 @@ impl Scenario {
         Ok(())
     }
 
-    /// The limits of all servers. Stored runs depend on them, so they do not follow [`Limits::RECOMMENDED`].
+    /// The limits for this scenario's version. Stored runs depend on them, so they ignore [`Limits::RECOMMENDED`].
     pub(crate) const fn limits(&self) -> Limits {
         let mut limits = Limits::PAPER;
         if self.version == Self::VERSION {
@@ -375,7 +375,7 @@ impl WorldOptions {
     /// Maximum number of keys that the clients share.
     pub const CLIENT_KEYS_MAX: u32 = 100;
 
-    /// Each number with its least and its most.
+    /// Each numeric option as (name, value, minimum, maximum).
     pub(crate) fn ranges(&self) -> [(&'static str, u64, u64, u64); 21] {
         let timeout_min = self.election_timeout_us_min;
         [
@@ -422,7 +422,7 @@ impl WorldOptions {
         Ok(())
     }
 
-    /// These conditions as one server is told them.
+    /// The raft-core options for a server with this seed.
     pub(crate) fn for_server(&self, seed: u64) -> Options {
         Options {
             election_timeout_us_min: self.election_timeout_us_min,

@@ -1,28 +1,28 @@
-//! Shows how the two runs of a story first differ, where their sentences would not.
+//! Adds the first difference between a story's faulty and correct run, if their sentences do not show it.
 
 use raft_core::ServerId;
 
 use super::sentence::{Consequence, EntryName, StoryStep, Variable};
 
-/// A variable in the two runs, at the end of the same step.
+/// One variable of a server in the faulty and the correct run, at the end of the same step.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[doc(hidden)]
 pub struct Contrast {
     pub server: ServerId,
-    /// Whether these are the values on its disk.
+    /// Whether `values` are from the server's disk instead of its memory.
     pub saved: bool,
     pub values: [Variable; 2],
 }
 
 impl Contrast {
-    /// Of the variables that differ, the one that a reader sees most easily.
+    /// Chooses the difference that is easiest for a reader to see.
     pub fn plainest(all: impl IntoIterator<Item = Self>) -> Option<Self> {
-        // A disk explains why a server counts less as saved, so it comes before that count.
+        // `DurableIndex` ranks last, because a difference on the disk is its cause and explains more.
         let rank = |it: &Self| (matches!(it.values[0], Variable::DurableIndex { .. }), it.saved, it.values[0].rank());
         all.into_iter().filter(|it| it.values[0] != it.values[1]).min_by_key(rank)
     }
 
-    /// States its value in each of the two steps, unless that step already tells something that the other lacks.
+    /// Adds the variable's value to the step of each run, unless that step already has a consequence the other lacks.
     pub fn add_to(self, steps: [&mut StoryStep; 2]) {
         let has_news = |own: &StoryStep, other: &StoryStep| {
             own.consequences.iter().any(|it| is_notable(it) && !other.consequences.contains(it))
@@ -51,7 +51,7 @@ impl Variable {
     }
 }
 
-/// The page leaves out a sentence that is only about no-ops.
+/// Whether the page shows this consequence. It omits those that are only about no-op entries.
 fn is_notable(consequence: &Consequence) -> bool {
     let is_noop = |entry: &EntryName| matches!(entry, EntryName::Noop { .. });
     match consequence {

@@ -1,4 +1,4 @@
-//! The sentences of a story, as data and in English. The search for harm and "Break Raft" both narrate with them.
+//! Stories: runs told in numbered sentences, as data and in English. The search for harm and "Break Raft" use them.
 
 mod contrast;
 mod sentence;

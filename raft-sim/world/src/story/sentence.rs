@@ -5,20 +5,20 @@ use serde::Serialize;
 
 use crate::checkers::Property;
 
-/// One sentence of a story: what starts a step, and what follows from it.
+/// One sentence of a story: the action that starts a step, and its consequences.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
 pub struct StoryStep {
     /// The time at which the step is complete.
     #[serde(rename = "time_us")]
     pub at: Time,
-    /// What starts it. `None` if the first consequence says that too.
+    /// The action that starts the step. `None` if the first consequence implies it.
     pub opening: Option<Opening>,
-    /// What follows, in order.
+    /// The consequences, in order.
     pub consequences: Vec<Consequence>,
-    /// A property that the run first violates in this step. Of several, it is one of the paper's Figure 3.
+    /// A property that the run first violates in this step. If there are several, one of P Fig. 3 is preferred.
     pub violates: Option<Property>,
-    /// The links on which the network keeps this step's messages from a running server.
+    /// The links on which this step's messages to a running server are lost or delayed.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub undelivered: Vec<Undelivered>,
 }
@@ -35,7 +35,7 @@ impl StoryStep {
         Self { at, opening, consequences, violates: None, undelivered }
     }
 
-    /// Names a violated property, unless the step has one. Only a property of the paper replaces a supporting one.
+    /// Sets the step's violated property. The first one stays, unless a property of P Fig. 3 replaces a supporting one.
     #[doc(hidden)]
     pub fn add_violation(&mut self, property: Property) {
         let is_of_paper = |property: Property| property <= Property::StateMachineSafety;
@@ -45,7 +45,7 @@ impl StoryStep {
     }
 }
 
-/// A link on which messages are sent in a step, and all of them or the later ones do not arrive in that step.
+/// A link on which some or all of a step's messages do not arrive within that step.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize)]
 #[non_exhaustive]
 pub struct Undelivered {
@@ -55,8 +55,8 @@ pub struct Undelivered {
     pub to: ServerId,
     /// Whether one of the messages arrives in a later step. Otherwise all are lost.
     pub delayed: bool,
-    /// Whether this is only about the messages after the last one that arrives in the step. One of them is an append
-    /// with a command that the receiver lacks at the end of the step.
+    /// Whether only the later messages are affected: those after the last one that arrives in the step. One of them is
+    /// an append with a command that the receiver lacks at the end of the step.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub only_later: bool,
 }
@@ -68,7 +68,7 @@ impl Undelivered {
     }
 }
 
-/// The start of a step. `server` is the server at which it happens.
+/// The action that starts a step. `server` is the server at which it happens.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[serde(tag = "kind", rename_all = "snake_case")]
 #[non_exhaustive]
@@ -123,15 +123,15 @@ pub enum Opening {
 pub enum LateMessage {
     /// RequestVote or PreVote.
     VoteRequest,
-    /// The reply to either.
+    /// The reply to RequestVote or PreVote.
     VoteReply,
     /// AppendEntries.
     Append,
-    /// Its reply.
+    /// The reply to AppendEntries.
     AppendReply,
     /// InstallSnapshot.
     Snapshot,
-    /// Its reply.
+    /// The reply to InstallSnapshot.
     SnapshotReply,
     /// Any other message.
     Other,
@@ -157,9 +157,9 @@ pub enum EntryName {
 #[non_exhaustive]
 #[expect(missing_docs, reason = "each variant explains its fields")]
 pub enum Variable {
-    /// Its role.
+    /// The server's role.
     Role { role: RoleName },
-    /// The index of its last entry.
+    /// The index of the server's last entry.
     LastIndex { index: Index },
     /// commitIndex.
     CommitIndex { index: Index },
@@ -167,25 +167,25 @@ pub enum Variable {
     CurrentTerm { term: Term },
     /// votedFor.
     VotedFor { candidate: Option<ServerId> },
-    /// The servers that it counts as voters.
+    /// The voters in the server's configuration.
     Voters { voters: Vec<ServerId> },
     /// A leader's matchIndex for a `follower`.
     MatchIndex { follower: ServerId, index: Index },
     /// A leader's nextIndex for a `follower`.
     NextIndex { follower: ServerId, index: Index },
-    /// The index up to which it counts its log as saved.
+    /// The index up to which the server considers its log saved.
     DurableIndex { index: Index },
 }
 
-/// Something that follows within a step.
+/// A consequence of the action that starts a step.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[serde(tag = "kind", rename_all = "snake_case")]
 #[non_exhaustive]
 #[expect(missing_docs, reason = "each variant explains its fields")]
 pub enum Consequence {
-    /// A server wins `term`. It has counted the replies of `voters` and `refusers`, once for each mention.
+    /// A server wins `term` by counting the replies of `voters` and `refusers`. A server counted twice is listed twice.
     Wins { server: ServerId, term: Term, voters: Vec<ServerId>, refusers: Vec<ServerId> },
-    /// A leader takes over a higher `term`, and still leads.
+    /// A leader adopts a higher `term`, and remains leader.
     KeepsLeading { server: ServerId, term: Term },
     /// Servers add entries to their logs, and lose `lost`.
     Stores { servers: Vec<ServerId>, entries: Vec<EntryName>, lost: Vec<EntryName> },
@@ -205,7 +205,7 @@ pub enum Consequence {
     TimesOut { server: ServerId, count: usize },
     /// A server refuses its vote or its Pre-Vote to a `candidate`.
     RefusesVote { server: ServerId, candidate: ServerId, reason: VoteRefusal },
-    /// A server refuses an append: it is `outdated`, which means of an older term, or else the logs do not match.
+    /// A server refuses an append, because its term is old (`outdated`) or else because the logs do not match.
     RefusesAppend { server: ServerId, outdated: bool },
     /// A candidate receives an append from the `leader` of its term, and remains a candidate.
     StaysCandidate { server: ServerId, leader: ServerId },
@@ -213,13 +213,13 @@ pub enum Consequence {
     StepsDown { server: ServerId },
     /// A leader does not commit entries of an older term that a majority holds.
     Withholds { server: ServerId },
-    /// The step needs a leader, and the server is none.
+    /// The step needs a leader, but the server is not a leader.
     NotLeader { server: ServerId },
-    /// The step is an election, and the server leads already.
+    /// The step is an election, but the server is already a leader.
     AlreadyLeads { server: ServerId },
     /// A leader refuses the request.
     Declines { server: ServerId },
-    /// The step is the arrival of a delayed message, which is not in flight.
+    /// The step should deliver a delayed message, but that message is not in flight.
     NoMessage,
     /// The client receives OK for `command`, `ms` milliseconds after its request.
     Served { command: String, ms: u64 },
@@ -227,9 +227,9 @@ pub enum Consequence {
     Waits { command: String, ms: u64 },
     /// The step fires a timer of this `name`, which is not set.
     NoTimer { server: ServerId, name: String },
-    /// The step is a snapshot, and the server has applied nothing since its last.
+    /// The step is a snapshot, but the server has applied nothing since its last snapshot.
     NothingToCompact { server: ServerId },
-    /// A server refuses its vote to a `candidate`, for no reason that Figure 2 has.
+    /// A server refuses its vote to a `candidate`, for a reason that is not in Figure 2.
     DeniesVote { server: ServerId, candidate: ServerId },
     /// A server's reply stays in flight until a later step.
     AnswerDelayed { server: ServerId },
@@ -243,6 +243,6 @@ pub enum Consequence {
     Confirms { servers: Vec<ServerId>, leader: ServerId },
     /// At the end of a story, the running `servers` hold `command` at an index at which the `leader` has another entry.
     StaysForked { servers: Vec<ServerId>, leader: ServerId, command: String },
-    /// At the end of the step, a server's `variable` differs from the other run's. If it is `saved`, the disks differ.
+    /// After the step, a server's `variable` differs between the two runs. With `saved`, the value is that on disk.
     Has { server: ServerId, saved: bool, variable: Variable },
 }

@@ -7,14 +7,14 @@ use raft_core::{Index, RoleName, ServerId};
 
 use super::sentence::{Consequence, EntryName, LateMessage, Opening, StoryStep, Undelivered, Variable};
 
-/// "a", "a and b", or "a, b and c".
+/// Joins items as "a", "a and b", or "a, b and c".
 fn listed<T: Display>(items: impl IntoIterator<Item = T>) -> String {
     let mut texts: Vec<String> = items.into_iter().map(|item| item.to_string()).collect();
     let last = texts.pop().unwrap_or_default();
     if texts.is_empty() { last } else { format!("{} and {last}", texts.join(", ")) }
 }
 
-/// "S1's vote", or "the votes of S1 and S2".
+/// Builds a phrase such as "S1's vote" or "the votes of S1 and S2".
 fn of_servers(noun: &str, servers: &[ServerId]) -> String {
     match servers {
         [one] => format!("{one}'s {noun}"),
@@ -23,7 +23,7 @@ fn of_servers(noun: &str, servers: &[ServerId]) -> String {
     }
 }
 
-/// Names an entry after a change of voters has been named.
+/// The name of an entry in a sentence that has already mentioned a change of voters.
 fn as_another(entry: &EntryName) -> String {
     if *entry == EntryName::Voters { "another change of voters".to_owned() } else { entry.to_string() }
 }
@@ -179,7 +179,7 @@ fn value_clause(server: ServerId, saved: bool, variable: &Variable) -> String {
     }
 }
 
-/// One clause for each sender and fate, such as "S1's messages to S2 and S3 are lost".
+/// One clause for each sender and outcome, such as "S1's messages to S2 and S3 are lost".
 fn undelivered_clauses(step: &StoryStep) -> Vec<String> {
     let mut receivers: BTreeMap<(ServerId, bool, bool), Vec<ServerId>> = BTreeMap::new();
     for &Undelivered { from, to, delayed, only_later } in &step.undelivered {

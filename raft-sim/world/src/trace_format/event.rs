@@ -67,7 +67,7 @@ impl Observed {
         ("client", Self::Client),
     ];
 
-    /// Its name in the header.
+    /// The name of this kind in the header.
     #[must_use]
     pub fn name(self) -> &'static str {
         Self::ALL.iter().find(|(_, known)| *known == self).map_or("", |(name, _)| name)
@@ -192,19 +192,19 @@ pub enum TraceEvent {
 /// The state of a server at the start of a trace.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Begin {
-    /// Its term.
+    /// The current term.
     pub term: Term,
-    /// Its vote in that term.
+    /// The vote in the current term.
     pub vote: Option<ServerId>,
-    /// The last entry that its snapshot covers, or [`EntryId::START`] without a snapshot.
+    /// The last entry that the snapshot covers, or [`EntryId::START`] without a snapshot.
     pub snapshot: EntryId,
-    /// The configuration at that entry, if it differs from the header's.
+    /// The configuration at the snapshot's last entry, if it differs from the header's.
     pub configuration: Option<Configuration>,
-    /// Its log entries after the snapshot. All of them are durable.
+    /// The log entries after the snapshot. All of them are durable.
     pub entries: Vec<Entry>,
-    /// Its commit index.
+    /// The commit index.
     pub commit: Index,
-    /// Whether it is the leader of its term.
+    /// Whether the server is the leader of its term.
     pub leads: bool,
 }
 
@@ -269,7 +269,7 @@ impl TraceEvent {
         }
     }
 
-    /// What the header must say is observed for this to stand in the trace.
+    /// The kind that the header's `observed` must list for this event to be allowed. `None` if it is always allowed.
     #[doc(hidden)]
     pub const fn observed(&self) -> Option<Observed> {
         Some(match self {

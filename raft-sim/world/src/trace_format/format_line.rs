@@ -9,7 +9,7 @@ use crate::trace_format::event::{Header, Line, OnDisk, TraceEvent};
 use crate::util::kv_store::Operation;
 use crate::util::plain_command::text_of;
 
-/// The version that is written unless a trace needs the additions of version 2.
+/// The format version of a trace that needs none of the additions of version 2.
 pub const VERSION: u64 = 1;
 
 impl Header {
@@ -55,7 +55,7 @@ impl Line {
     }
 }
 
-/// An object that is being written.
+/// A JSON object that is being written.
 #[doc(hidden)]
 pub struct Json(String);
 
@@ -77,7 +77,7 @@ impl Json {
 
     pub fn key(&mut self, name: &str) {
         self.separate();
-        // Writing to a text does not fail.
+        // Writing to a `String` cannot fail.
         let _ = write!(self.0, "\"{name}\":");
     }
 
@@ -86,7 +86,7 @@ impl Json {
     }
 
     pub fn quoted(&mut self, text: &str) {
-        // A text can always be written.
+        // Serializing a string cannot fail.
         self.0 += &serde_json::to_string(text).unwrap_or_default();
     }
 

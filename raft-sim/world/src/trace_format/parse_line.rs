@@ -51,13 +51,13 @@ impl Header {
         Self::with_configuration_from(tree).map(|(header, _)| header)
     }
 
-    /// The header, and when a configuration takes effect.
+    /// Parses the first line. Also returns the point at which a configuration takes effect in the traced servers.
     #[doc(hidden)]
     pub fn with_configuration_from(tree: ValueTree) -> Result<(Self, ConfigurationFrom), Box<FieldError>> {
         let mut object = Object::of(tree);
         let version: u64 = object.need("raft_trace");
         if version != VERSION {
-            // Before anything else: whatever a newer version means by its fields, it is not this.
+            // Report the version instead of other errors, because another version's fields may mean something else.
             return Err(match object.finish() {
                 Err(wrong) if wrong.field.is_empty() || wrong.field == "raft_trace" => wrong,
                 _ => invalid_field("raft_trace", version, &format!("{VERSION}, the version that this program reads")),
@@ -163,7 +163,7 @@ fn of_server(object: &mut Object, event: &str) -> Option<TraceEvent> {
         "crash" => TraceEvent::Crash(server, on_disk(object)),
         "restart" => {
             let snapshot = object.take("snapshot");
-            // What it starts with is known to whoever started it.
+            // Unlike in `save` and `crash`, the term is required: a restarting server always knows it.
             let term = Term(object.need("term"));
             let disk = OnDisk { term: Some((term, object.take("vote"))), last: object.take("last") };
             TraceEvent::Restart(server, snapshot, disk)
@@ -182,7 +182,7 @@ fn from(object: &mut Object) -> Index {
     if from == Some(0) {
         object.keep_wrong("from", "0", "a positive index");
     } else if from.is_none() {
-        // Says that it is missing, unless it was wrong.
+        // Stores the error "missing", unless `take` has already stored an error for an invalid value.
         let _: u64 = object.need("from");
     }
     Index(from.unwrap_or_default())

@@ -1,49 +1,50 @@
-//! What draws are for: the second word of each draw's address, after the scenario's seed.
+//! The purposes of random draws. A draw is the hash of an address: the seed, one of these numbers, and further values.
+//! Different purposes therefore get independent random numbers.
 
-/// A server's own seed, with its id and its incarnation.
+/// A server's seed. Drawn per server and incarnation.
 pub(crate) const SERVER: u64 = 1;
-/// How long a message takes, with the link and how many were sent on it before.
+/// A message's delay. Drawn per link and position of the message on that link.
 pub(crate) const DELAY: u64 = 2;
-/// Whether a message is lost, addressed alike.
+/// Whether a message is lost. Drawn per message, like `DELAY`.
 pub(crate) const LOSS: u64 = 3;
-/// Where on its way a message is lost, addressed alike.
+/// The point on its path at which a message is lost. Drawn per message, like `DELAY`.
 pub(crate) const LOST_WHERE: u64 = 4;
-/// Whether a message is doubled, addressed alike.
+/// Whether a message is duplicated. Drawn per message, like `DELAY`.
 pub(crate) const DUPLICATE: u64 = 5;
-/// How long a save takes, with the server and how many saves it began before.
+/// The duration of a save. Drawn per server and save.
 pub(crate) const SAVE: u64 = 6;
-/// How long a client's message takes, with the client and how many messages went to or from it before.
+/// The delay of a client's request or of the answer. Drawn per client and message.
 pub(crate) const CLIENT_DELAY: u64 = 7;
-/// When a background client begins, with the client.
+/// The time of a background client's first request. Drawn per client.
 pub(crate) const CLIENT_BEGINS: u64 = 8;
-/// Faults drawn ahead, with what kind, how many before and what of it.
+/// Random faults, which are generated before a run. Drawn per kind of fault, occurrence and parameter.
 pub(crate) const FAULTS: u64 = 9;
-/// Whether a background client reads rather than writes, with the client and the number of its operation.
+/// Whether a background client reads or writes. Drawn per client and operation.
 pub(crate) const CLIENT_READS: u64 = 10;
-/// What is added to the time that a message takes, addressed as that time is.
+/// The exponentially distributed extra delay of a message. Drawn per message, like `DELAY`.
 pub(crate) const DELAY_TAIL: u64 = 20;
-/// Whether what a background client writes is appended, addressed alike.
+/// Whether a background client's write is an append. Drawn per client and operation.
 pub(crate) const CLIENT_APPENDS: u64 = 31;
-/// Which of the shared keys a background client names, addressed alike.
+/// The shared key that a background client uses. Drawn per client and operation.
 pub(crate) const CLIENT_KEY: u64 = 32;
-/// How long it takes until a client in an open loop wants something more, with the client and the moment.
+/// The time until an open-loop client generates its next request. Drawn per client and current time.
 pub(crate) const CLIENT_GAP: u64 = 33;
-/// Whether a refusal names a wrong leader, with the client and its attempt.
+/// Whether a refusal names a wrong leader. Drawn per client and attempt.
 pub(crate) const WRONG_HINT: u64 = 34;
-/// Which wrong leader, addressed alike.
+/// The wrong leader that a refusal names. Drawn per client and attempt.
 pub(crate) const WRONG_LEADER: u64 = 35;
-/// Whether a wall that lets some messages through stops one, with the wall and the message.
+/// Whether a wall that blocks only some messages blocks this message. Drawn per wall and message.
 pub(crate) const WALL: u64 = 36;
-/// What a search does next, with its epoch, run and step.
+/// The choices of a search. Drawn per epoch, run and choice.
 pub(crate) const EXPLORE: u64 = 37;
 /// The time at which the leader crashes in the timeout laboratory.
 pub const LABORATORY_CRASH: u64 = 38;
 /// The seeds of hosted servers, and the choices of their schedules.
 pub const HOSTED: u64 = 39;
-/// The time after which a hosted server's lost call fails, with the caller, its start and the call.
+/// The time after which a hosted server's lost call fails. Drawn per caller, incarnation and call.
 pub const LOST_CALL: u64 = 40;
 
-/// Added to the purpose for the copy of a doubled message.
+/// Added to the purpose for a duplicate, so that its delay and loss are independent of the original's.
 pub(crate) const OF_A_COPY: u64 = 1 << 32;
-/// What a soak's run is like, with which of its conditions.
+/// The settings of a soak test's run. Drawn per setting.
 pub(crate) const PLAN: u64 = 11;

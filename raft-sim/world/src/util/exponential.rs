@@ -1,27 +1,27 @@
-//! Draws from the exponential distribution, in whole numbers alone.
+//! Draws from the exponential distribution, using only integer arithmetic.
 
 use raft_core::random::draw;
 
-/// How many bits stand behind the point.
+/// The number of fractional bits in the fixed-point numbers of this module.
 const POINT: u32 = 16;
 
-/// ln 2.
+/// ln 2 in fixed point.
 const LN_2: u64 = 45_426;
 
-/// A draw with this mean, at most 44 times as large. `mean` is at most 2^40.
+/// Draws a number with this mean. The result is less than 45 times the mean. `mean` must be at most 2^40.
 pub(crate) fn draw_exponential(mean: u64, address: &[u64]) -> u64 {
     if mean == 0 {
         return 0;
     }
-    // -ln(u) for an even u between 0 and 1 is exponentially distributed with mean 1.
+    // If u is uniform between 0 and 1, then -ln(u) is exponentially distributed with mean 1.
     let minus_ln = (minus_log2(draw(address) | 1) * LN_2) >> POINT;
     (minus_ln * mean) >> POINT
 }
 
-/// -log2(drawn / 2^64) for a number above 0.
+/// Returns -log2(drawn / 2^64) in fixed point. `drawn` must be positive.
 const fn minus_log2(drawn: u64) -> u64 {
     let zeros = drawn.leading_zeros();
-    // From 1 to 2, with 31 bits behind the point. Each square of it shows one more bit of its logarithm.
+    // The mantissa lies between 1 and 2, with 31 fractional bits. Each squaring yields one more bit of its logarithm.
     let mut mantissa = (drawn << zeros) >> 32;
     let (mut log, mut bit) = (0, 1 << POINT);
     while bit > 1 {
@@ -44,7 +44,7 @@ mod tests {
         for power in 0..64_u32 {
             assert_eq!(minus_log2(1_u64 << power), u64::from(64 - power) << POINT, "2^{power}");
         }
-        // log2(3/4) = -0.41503..., of 65,536 parts 27,199.5.
+        // -log2(3/4) = 0.41503..., which is about 27,200 / 65,536.
         assert_eq!(minus_log2(3 << 62), 27_200);
     }
 

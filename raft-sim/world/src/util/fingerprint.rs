@@ -19,12 +19,12 @@ impl Fingerprint {
         Self(0x243f_6a88_85a3_08d3)
     }
 
-    /// Takes in one word. The product of 64 bits is long in wasm, and every field of every type takes one: there it is not inlined.
+    /// Mixes one word into the state. Not inlined in wasm, where a 128-bit product takes much code.
     #[cfg_attr(target_family = "wasm", inline(never))]
     #[cfg_attr(not(target_family = "wasm"), inline)]
     const fn word(&mut self, word: u64) {
-        // The two halves of a product, folded: every bit hashed reaches every bit of the state within two words. What is
-        // added keeps a product of nothing from sticking.
+        // Folding the halves of the product spreads each input bit over the whole state within two words. The added
+        // constant keeps the state from staying zero after a zero product.
         let product = (self.0 ^ word) as u128 * 0x9e37_79b9_7f4a_7c15;
         self.0 = ((product >> 64) as u64 ^ (product as u64).rotate_left(23)).wrapping_add(0x1319_8a2e_0370_7344);
     }
@@ -122,7 +122,7 @@ mod tests {
 
     #[test]
     fn the_same_value_has_the_same_fingerprint_for_ever() {
-        // Written down once: a change here breaks every fingerprint that anyone has noted.
+        // Do not update this constant: a different hash invalidates every stored fingerprint.
         assert_eq!(of(&(1_u8, 2_u32, 3_u64, "Raft", [4_u8, 5], None::<u64>)), 0xe42b_aa95_0c5c_4fdb);
     }
 

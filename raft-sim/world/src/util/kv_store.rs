@@ -45,14 +45,14 @@ pub const READ_MARK: char = '\u{5}';
 /// Maximum length of a value that results from appending, in bytes.
 pub const VALUE_BYTES_MAX: usize = 256;
 
-/// The value that a key has once this text is appended to the one that it had.
+/// Appends `text` to a key's old value. Returns only `text` if the result would exceed [`VALUE_BYTES_MAX`].
 pub(crate) fn appended(old: Option<&str>, text: &str) -> String {
     let old = old.filter(|old| old.len() + text.len() <= VALUE_BYTES_MAX).unwrap_or_default();
     [old, text].concat()
 }
 
 impl<'a> Operation<'a> {
-    /// Encodes the operation: both numbers in groups of seven bits, the lowest first, then the text.
+    /// Encodes the operation: the client and the sequence number as LEB128 varints, then the text.
     #[must_use]
     pub fn encode(self) -> Command {
         let mut bytes = Vec::with_capacity(4 + self.text.len());
@@ -122,9 +122,9 @@ fn number(bytes: &[u8]) -> Option<(u64, &[u8])> {
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Store {
     values: SortedMap<String, String>,
-    /// The number of each client's latest operation. A client asks for one thing at a time, so one number is enough.
+    /// The sequence number of each client's latest write. That suffices: a client sends one request at a time.
     sessions: SortedMap<u32, u64>,
-    /// The sum of hashes of all that is held: by it two states are compared in one step.
+    /// The sum of the hashes of all values and sessions, for comparing two states in constant time.
     digest: u64,
 }
 
@@ -141,9 +141,8 @@ impl Store {
         &self.values
     }
 
-    /// Applies a committed entry. With `sessions`, an operation that this client's session has seen is passed over: its
-    /// client asked again because the answer was lost, not because it wants it twice. Reads change nothing and may come
-    /// twice.
+    /// Applies a committed entry. With `sessions`, a write that was already applied is skipped: the client has only
+    /// retried it after a lost answer. Reads change nothing, so they may be repeated.
     pub(crate) fn apply(&mut self, payload: &Payload, sessions: bool) {
         let Payload::Command(command) = payload else { return };
         let Some(operation) = Operation::decode(command) else { return };
@@ -190,7 +189,7 @@ impl Store {
         }
     }
 
-    /// A number that two different states do not share.
+    /// A hash of the state. Different states have different digests, barring a collision.
     pub(crate) const fn digest(&self) -> u64 {
         self.digest
     }
@@ -231,7 +230,7 @@ impl Store {
             store.note_session(client.try_into().ok()?, sequence);
             rest = behind;
         }
-        // Each key and each client once, in order, and nothing behind: else it is not what a store writes.
+        // Accept only the exact bytes that `snapshot` writes: sorted, unique keys and clients, and no trailing bytes.
         (rest.is_empty() && store.snapshot() == bytes).then_some(store)
     }
 }
@@ -286,7 +285,7 @@ mod tests {
         let [mut longer, mut huge, mut swapped] = [bytes.clone(), bytes.clone(), bytes.clone()];
         longer.push(0);
         huge[0] = 0x7f;
-        // Keys out of their order.
+        // Swap the two keys, so that they are not sorted.
         (swapped[2], swapped[6]) = (swapped[6], swapped[2]);
         for nonsense in [longer, huge, swapped, vec![0xff; 40], vec![1, 0xff, 0xff, 0xff, 0xff, 0x7f]] {
             assert_eq!(Store::restore(&nonsense), None, "{nonsense:?}");

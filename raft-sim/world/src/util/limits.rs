@@ -1,4 +1,4 @@
-//! Limits that several layers need.
+//! Limits that several modules share.
 
 /// The maximum number of servers.
 #[doc(hidden)]

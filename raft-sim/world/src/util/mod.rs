@@ -1,4 +1,4 @@
-//! Small building blocks without knowledge of the simulation.
+//! Small utilities that do not depend on the simulation.
 
 #[doc(hidden)]
 pub mod draw_domains;

@@ -1,4 +1,4 @@
-//! The draws of one run of a search: each is a hash of the run and of how many there were before.
+//! The random numbers for one run of a search. Each is a hash of the run's identity and a counter.
 
 use raft_core::random::{draw, draw_on, scaled};
 
@@ -21,22 +21,22 @@ impl Rng {
         draw_on(self.run, self.drawn)
     }
 
-    /// One of so many, from 0. There is at least one.
+    /// A random number in `0..count`, or 0 if `count` is 0.
     pub fn below(&mut self, count: usize) -> usize {
         scaled(0, (count.max(1) - 1) as u64, self.next()) as usize
     }
 
-    /// Whether something happens that does so this often of a thousand times.
+    /// Returns true with a probability of `often` / 1,000.
     pub fn permille(&mut self, often: u32) -> bool {
         scaled(0, 999, self.next()) < u64::from(often)
     }
 
-    /// One of a list.
+    /// A random item of the list, or `None` if the list is empty.
     pub fn one_of<'a, T>(&mut self, list: &'a [T]) -> Option<&'a T> {
         if list.is_empty() { None } else { list.get(self.below(list.len())) }
     }
 
-    /// Which of some weighted things: none when all weigh nothing.
+    /// A random index, with a probability proportional to its weight. `None` if all weights are 0.
     pub fn weighted(&mut self, weights: &[u32]) -> Option<usize> {
         let sum: u64 = weights.iter().map(|&weight| u64::from(weight)).sum();
         if sum == 0 {

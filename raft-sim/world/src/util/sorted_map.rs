@@ -41,7 +41,7 @@ impl<K: Ord, V> SortedMap<K, V> {
         self.find(key).ok().map(|at| &mut self.0[at].1)
     }
 
-    /// Where a key is, or would be, that is nearly always the last one or behind it.
+    /// Like `find`, but faster if `key` is the last key or larger, as it nearly always is.
     fn find_late(&self, key: &K) -> Result<usize, usize> {
         match self.0.last().map(|(last, _)| last.cmp(key)) {
             None => Err(0),
@@ -51,12 +51,12 @@ impl<K: Ord, V> SortedMap<K, V> {
         }
     }
 
-    /// The value of a key that is nearly always the last one.
+    /// Like `get_mut`, but faster if `key` is the last key.
     pub(crate) fn late_mut(&mut self, key: &K) -> Option<&mut V> {
         self.find_late(key).ok().map(|at| &mut self.0[at].1)
     }
 
-    /// The value of a key, which is nearly always the last one; one that is missing is put there first.
+    /// Returns the key's value, after inserting `value` if the key is missing. Fastest at the end of the map.
     #[doc(hidden)]
     pub fn get_or_insert(&mut self, key: K, value: V) -> &mut V {
         let at = self.find_late(&key).unwrap_or_else(|at| {
@@ -66,7 +66,7 @@ impl<K: Ord, V> SortedMap<K, V> {
         &mut self.0[at].1
     }
 
-    /// The value of a key; one that is missing is made first.
+    /// Returns the key's value, after inserting the result of `value` if the key is missing.
     pub(crate) fn get_or_insert_with<Q: Ord + ToOwned<Owned = K> + ?Sized>(
         &mut self,
         key: &Q,
@@ -82,7 +82,7 @@ impl<K: Ord, V> SortedMap<K, V> {
         &mut self.0[at].1
     }
 
-    /// Sets the value of a key, and returns the one it had.
+    /// Sets the value of a key, and returns the previous value.
     #[doc(hidden)]
     pub fn insert(&mut self, key: K, value: V) -> Option<V> {
         match self.find_late(&key) {
@@ -98,7 +98,7 @@ impl<K: Ord, V> SortedMap<K, V> {
         self.find(key).ok().map(|at| self.0.remove(at).1)
     }
 
-    /// Drops what is to go of what has keys from one to another, both included. It is asked in their order.
+    /// Removes the entries with keys in `first..=last` for which `goes` returns true. Visits each once, in key order.
     pub(crate) fn remove_between(&mut self, first: &K, last: &K, mut goes: impl FnMut(&K, &V) -> bool) {
         let mut at = match self.0.first() {
             Some((key, _)) if key < first => self.0.partition_point(|(key, _)| key < first),
@@ -109,18 +109,18 @@ impl<K: Ord, V> SortedMap<K, V> {
         {
             let gone = self.0[at..].iter().take_while(|(key, value)| key <= last && goes(key, value)).count();
             self.0.drain(at..at + gone);
-            // The one behind them stays, and was asked already.
+            // Skip the entry after the removed ones: `goes` has already returned false for it, or it is beyond `last`.
             at += 1;
         }
     }
 
-    /// Drops what is not to be kept.
+    /// Removes the entries for which `keep` returns false.
     #[doc(hidden)]
     pub fn retain(&mut self, mut keep: impl FnMut(&K, &mut V) -> bool) {
         self.0.retain_mut(|(key, value)| keep(key, value));
     }
 
-    /// Parts it into what has keys up to this one, itself included, and what has later ones.
+    /// Splits the map into the keys up to and including `last`, and the larger keys.
     pub(crate) fn split_at(mut self, last: &K) -> (Self, Self) {
         let later = self.0.split_off(self.0.partition_point(|(key, _)| key <= last));
         (self, Self(later))

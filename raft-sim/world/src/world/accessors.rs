@@ -44,8 +44,8 @@ impl World {
         self.history.counts()
     }
 
-    /// The verdict on the run so far. It is undecided if the linearizability search has reached its limit, and
-    /// "not checked" until a check has examined a fact.
+    /// The verdict on the run so far. It is undecided if the linearizability search has reached its limit, and "not
+    /// checked" until a checker has had something to examine.
     #[must_use]
     pub const fn conclusion(&self) -> Conclusion {
         if self.violation.is_some() {
@@ -59,7 +59,7 @@ impl World {
         }
     }
 
-    /// The properties whose checks have examined a fact of this run.
+    /// The properties for which a checker has had something to examine in this run.
     #[must_use]
     pub const fn examined(&self) -> Examined {
         self.checkers.examined(&self.history)
@@ -177,7 +177,7 @@ impl World {
         self.journal.since(number)
     }
 
-    /// The number of the latest record that is not kept any more.
+    /// The number of the latest discarded event record, or 0 if none was discarded.
     pub(crate) fn forgotten(&self) -> u64 {
         self.journal.forgotten()
     }

@@ -29,14 +29,14 @@ impl World {
             return Err(InputError::TooManyInputs { at_most: Scenario::INPUTS_MAX as u32 });
         }
         self.act(&input)?;
-        // What was planned for after the last event of this moment may have been waiting for one that is now void.
+        // A scenario input may have been waiting for an event of this microsecond that `input` has just cancelled.
         self.apply_planned();
         Ok(())
     }
 
-    /// Does what an input says, and records it.
+    /// Validates and executes an input, and adds it to `applied`.
     pub(crate) fn act(&mut self, input: &Input) -> Result<(), InputError> {
-        // Also those of a scenario: what they name may not have appeared yet.
+        // Scenario inputs are checked again here, because they may name a server that does not exist yet.
         input.check(self.nodes.len() as u32)?;
         self.watch_input(input);
         self.journal.link(|links| links.begin(0));
@@ -79,12 +79,12 @@ impl World {
         Ok(())
     }
 
-    /// Records that the input is being done; what follows from it comes after.
+    /// Adds the event record of an input. Call it before the records of the input's effects.
     pub(crate) fn record_input(&mut self, input: &Input) {
         self.journal.note(self.now, || EventKind::InputApplied { input: input.clone() });
     }
 
-    /// Hands a running server what the input says; it may refuse.
+    /// Passes `what`, the raft-core form of `input`, to a running server. The server may refuse it.
     fn hand_input(&mut self, input: &Input, server: ServerId, what: CoreInput) -> Result<(), InputError> {
         if !self.nodes[index_of(server)].is_up() {
             return Err(InputError::ServerIsDown(server));
@@ -97,13 +97,13 @@ impl World {
         self.hand(index_of(server), what, Some(record_input)).map(drop).map_err(refused)
     }
 
-    /// Hands what the input says to a server, or to the running leader of the highest term.
+    /// Like `hand_input`. If `server` is `None`, the receiver is the running leader with the highest term.
     fn hand_to_leader(&mut self, input: &Input, server: Option<ServerId>, what: CoreInput) -> Result<(), InputError> {
         let server = server.or_else(|| self.leader().map(Server::id)).ok_or(InputError::NobodyLeads)?;
         self.hand_input(input, server, what)
     }
 
-    /// Hands a leader a command without a session, and waits for it in the person's stead.
+    /// Proposes a write directly at a leader, without a client session, and registers it for an answer.
     fn propose(&mut self, input: &Input, server: ServerId, text: &str) -> Result<(), InputError> {
         if !self.nodes[index_of(server)].is_up() {
             return Err(InputError::ServerIsDown(server));

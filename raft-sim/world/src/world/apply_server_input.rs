@@ -1,4 +1,4 @@
-//! What inputs do to servers: their lives, their pace, their disks and clocks.
+//! Applies the inputs that act on one server: crash, restart, pause, slowdown, and changes to its disk or clock.
 
 use raft_core::{Durable, Entries, Index, LogWrite, Save, SaveNumber, ServerId, Term};
 
@@ -81,7 +81,7 @@ impl World {
         Ok(())
     }
 
-    /// Writes by hand the term and the vote, and what stays of the log with what is put behind it.
+    /// Edits a crashed server's disk: sets the term and vote, truncates the log after `keep`, and appends `log`.
     pub(crate) fn edit_disk(
         &mut self,
         input: &Input,
@@ -135,7 +135,7 @@ impl World {
         }
         clock.set(self.now, rate_ppm, ahead_us);
         self.record_input(input);
-        // What the server waits for may be nearer now.
+        // With the new clock, the server's next timer may expire earlier.
         self.schedule_wake_up(index_of(server));
         Ok(())
     }

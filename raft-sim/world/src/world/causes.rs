@@ -1,8 +1,8 @@
-//! What brought each record about.
+//! Tracks the cause of each event record.
 //!
-//! A cause is the number of an earlier record. What is still to come out of a record is remembered here: a message on its
-//! way, a save that its disk has not done, a message that waits for one, a timer that runs, a client's question. Nothing in
-//! the world depends on it, and it holds no more than the world has on its way.
+//! A cause is the number of an earlier record. This module stores that number for everything still pending: messages in
+//! flight, unfinished saves, messages that wait for a save, running timers and client requests. The run does not depend
+//! on this data, which only grows with the pending work.
 
 use std::collections::VecDeque;
 
@@ -14,33 +14,33 @@ use crate::world::record::{EventKind, Loss};
 /// A record's number; zero for none.
 type Number = u64;
 
-/// What of a server's past is still to show.
+/// The causes of one server's pending timer, saves and messages.
 #[derive(Clone, Debug, Default)]
 struct OfServer {
-    /// What last set its timer: a timer reset, the election that made it leader, or its start.
+    /// The record that last set the server's timer: a timer reset, its election as leader, or its start.
     timer: Number,
-    /// What asked for each save that its disk has before it.
+    /// Each pending save, with the record that caused it.
     saves: VecDeque<(SaveNumber, Number)>,
-    /// What sent each message that waits for a save.
+    /// The cause of each message that waits for a save.
     held: VecDeque<Number>,
 }
 
-/// Which records can still bring something about.
+/// The records that can still cause later records.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct PendingCauses {
-    /// What the event or input that is happening began with: what was handed to a server or a client.
+    /// The record that triggered the current event or input, such as the delivery of a message.
     began_with: Number,
-    /// What was decided in it last.
+    /// The latest decision of a server or client within the current event.
     decided: Number,
-    /// What sent the messages that a save has just let go.
+    /// The cause of the message that is being sent because its save has completed.
     let_go: Number,
-    /// The answer to a read that a client is about to be sent.
+    /// The record of a read's result that is about to be sent to its client.
     read: Number,
-    /// By the numbers of messages and copies on their way, what sent them.
+    /// For each message in flight, by its number, the record of its sending.
     messages: SortedMap<u64, Number>,
     client_messages: SortedMap<u64, Number>,
     servers: Vec<OfServer>,
-    /// By client, what it asked or was answered last.
+    /// For each client, the record of its latest request, retry or outcome.
     clients: SortedMap<u32, Number>,
 }
 
@@ -53,19 +53,19 @@ impl PendingCauses {
         &mut self.servers[at]
     }
 
-    /// How many bytes a clone of it takes, nearly.
+    /// The approximate size of a clone's heap memory, in bytes.
     pub(crate) fn own_bytes(&self) -> usize {
         let of_server = |server: &OfServer| size_of_val(server) + server.saves.len() * 16 + server.held.len() * 8;
         let servers: usize = self.servers.iter().map(of_server).sum();
         servers + (self.messages.len() + self.client_messages.len() + self.clients.len()) * 16
     }
 
-    /// What happens now was brought about by what was decided last in this event, or by what it began with.
+    /// The default cause of a new record: the latest decision in the current event, or else the event's trigger.
     const fn present(&self) -> Number {
         if self.decided > 0 { self.decided } else { self.began_with }
     }
 
-    /// An event or an input begins, which this brought about.
+    /// Starts a new event or input, which the record `with` has triggered.
     pub(crate) const fn begin(&mut self, with: Number) {
         (self.began_with, self.decided, self.let_go, self.read) = (with, 0, 0, 0);
     }
@@ -88,16 +88,16 @@ impl PendingCauses {
         self.begin(asked_by);
     }
 
-    /// A message waits for a save.
+    /// Stores the cause of a message that must wait for a save.
     pub(crate) fn holds(&mut self, server: ServerId) {
         let by = self.present();
         self.of(server).held.push_back(by);
     }
 
-    /// The first message that waits at a server leaves; `waiting` messages did, itself included.
+    /// Takes the cause of the oldest message that waited for a save. `waiting` counts the waiting messages, with it.
     pub(crate) fn lets_go(&mut self, server: ServerId, waiting: usize) {
         let held = &mut self.of(server).held;
-        // Those that began to wait while nobody observed are not among them, and left first.
+        // Messages that started to wait while recording was off have no stored cause. They are the oldest.
         self.let_go = if held.len() >= waiting { held.pop_front().unwrap_or(0) } else { 0 };
     }
 
@@ -116,13 +116,13 @@ impl PendingCauses {
         self.begin(sent_by);
     }
 
-    /// A client acts because time has passed.
+    /// Starts an event in which a client's timeout or pause ends. Its trigger is the client's latest record.
     pub(crate) fn client_waited(&mut self, client: u32) {
         let since = self.clients.get(&client).copied().unwrap_or(0);
         self.begin(since);
     }
 
-    /// Takes down what happens under this number, and says what brought it about.
+    /// Registers the new record `number`, and returns the number of its cause.
     pub(crate) fn link(&mut self, number: Number, happening: &EventKind) -> Option<Number> {
         let mut cause = self.present();
         match happening {
@@ -152,7 +152,7 @@ impl PendingCauses {
                 cause = self.began_with;
                 match event {
                     Event::TimerReset { .. } => self.of(*server).timer = number,
-                    // What a follower learns of commits is not why it answers.
+                    // A follower's new commit index or configuration is not the cause of its reply.
                     Event::Committed { reason: CommitReason::LeaderCommitted { .. }, .. }
                     | Event::ConfigurationInForce { .. } => {}
                     _ => {

@@ -1,4 +1,4 @@
-//! The clients' side of a request: drawing it, sending it, retrying it and receiving its answer.
+//! The clients' side of a request: generating it, sending it, retrying it and receiving its answer.
 //!
 //! [`serve_requests`](super::serve_requests) has the servers' side.
 
@@ -32,7 +32,7 @@ impl World {
         self.send_next_request(client);
     }
 
-    /// Draws a read, an append or a write.
+    /// Generates a random read, append or write.
     fn draw_request(&self, client: u32) -> QueuedRequest {
         let options = &self.options;
         let sequence = self.clients.next_sequence(client);
@@ -63,7 +63,7 @@ impl World {
             let value = queued.shown().to_owned();
             EventKind::ClientRequested { client, sequence, server, value, reads }
         });
-        // An operation begins once, here. A retry repeats only the message.
+        // The history records the start of an operation only here. A retry repeats only the message.
         self.begin_request((client, sequence), Operation { client, sequence, text: &queued.text }.wants());
         self.follow_request((client, sequence), server, queued.reads().unwrap_or(&queued.text), reads, 0);
         self.send_request(client, request);
@@ -74,7 +74,7 @@ impl World {
         if let Some(deadline) = self.clients.call(client) {
             self.queue.schedule(deadline, Due::ClientGivesUp { client });
         }
-        // A read must see everything that was answered before it was sent. The request carries that index for the check.
+        // A read must see everything answered before it was sent. The request carries that index for the check.
         let answered = self.answered;
         self.send_client_message(client, ClientMessage::Request { client, server, asked, queued, answered });
     }
@@ -99,7 +99,7 @@ impl World {
         self.answered = self.answered.max(index);
         let sequence = asked.sequence;
         let check = self.complete_request((client, sequence), value.clone());
-        // The answer's record comes before that of the violation which it shows.
+        // Record the answer before any violation that it reveals.
         self.journal.note(self.now, || EventKind::ClientAnswered { client, sequence, server, value });
         self.stop_unless(check);
         self.schedule_next_request(client);
@@ -123,7 +123,7 @@ impl World {
     }
 
     fn schedule_next_request(&mut self, client: u32) {
-        // The user's client and those of an open loop may have queued requests. Any other client pauses, and draws one.
+        // The user's client and open-loop clients may have queued requests. A closed-loop client first pauses.
         if client == PERSON || self.options.client_loop == ClientLoop::Open {
             self.send_next_request(client);
         } else {

@@ -1,5 +1,5 @@
-//! Those who ask for something: each waits for one answer at a time, follows hints to the leader and asks again when
-//! no answer comes (P§8, D§6.2).
+//! The state of the clients. Each client waits for one answer at a time, follows hints to the leader, and retries after
+//! a timeout (P§8, D§6.2).
 
 use std::collections::VecDeque;
 use std::hash::{Hash, Hasher};
@@ -16,15 +16,15 @@ pub const ANSWER_WITHIN_US: u64 = 500_000;
 /// Maximum number of requests queued at a client.
 pub const WAITING_MAX: u32 = 100;
 
-/// No client: the person who asks a server directly.
+/// The client id of a request that an input passes directly to a server, without a client or session.
 #[doc(hidden)]
 pub const DIRECT: u32 = 0;
 
-/// The person's client; the others write in the background.
+/// The id of the user's client. Higher ids are background clients.
 #[doc(hidden)]
 pub const PERSON: u32 = 1;
 
-/// What a client wants, as an operation's text has it.
+/// A client's request. `text` has the format of `Operation::text`.
 #[derive(Clone, Debug)]
 pub(crate) struct QueuedRequest {
     pub(crate) text: String,
@@ -47,50 +47,49 @@ impl QueuedRequest {
         Self { text: format!("{key}?{READ_MARK}"), made_at }
     }
 
-    /// The key that it is to read, if it is.
+    /// The key, if the request is a read.
     pub(crate) fn reads(&self) -> Option<&str> {
         self.text.strip_suffix(READ_MARK)?.strip_suffix('?')
     }
 
-    /// As people read it.
+    /// The text of the request for display, without the read mark.
     pub(crate) fn shown(&self) -> &str {
         self.text.trim_end_matches(READ_MARK)
     }
 }
 
-/// What is asked for, and how often it was.
+/// The request that a client has sent and not yet finished.
 #[derive(Clone, Hash, Debug)]
 struct UnderWay {
     sequence: u64,
     queued: QueuedRequest,
     attempt: u32,
-    /// How long it waits for the answer to this attempt.
+    /// The deadline for the answer to the current attempt.
     until: Time,
 }
 
-/// A client.
 #[derive(Clone, Hash, Debug)]
 pub(crate) struct Client {
-    /// Whom it believes to lead.
+    /// The server that gets the next request: the presumed leader.
     asks: ServerId,
-    /// Who left its latest question unanswered. A hint to that server is not followed: a deposed leader and its followers
-    /// would otherwise send a client back and forth among themselves for ever.
+    /// The server that last failed to answer. Hints to it are ignored, because a deposed leader and its followers could
+    /// otherwise keep the client among themselves forever.
     silent: Option<ServerId>,
-    /// How many servers said since its latest answer that they do not lead.
+    /// The number of "not leader" answers since the last successful request.
     refusals: u32,
     waiting: VecDeque<QueuedRequest>,
     under_way: Option<UnderWay>,
     sequence: u64,
     attempt: u32,
-    /// Whether an entry of the queue will call it, when its answer should be there. There is one at a time: it may come too
-    /// early, as most answers come long before, and is then put off.
+    /// Whether a `Due::ClientGivesUp` event is queued. Most answers arrive in time, so a client keeps one such event
+    /// and postpones it, instead of scheduling one per attempt.
     is_called: bool,
-    /// How many messages went to or from it: the address of the next one's draw.
+    /// The number of messages to and from this client. It is part of the address of the next delay's random draw.
     messages: u64,
 }
 
 impl Client {
-    /// What waits, in order; what is under way first.
+    /// The texts of the unfinished requests, starting with the one in progress.
     pub(crate) fn waiting(&self) -> impl Iterator<Item = &str> {
         self.requests().map(QueuedRequest::shown)
     }
@@ -100,7 +99,7 @@ impl Client {
     }
 }
 
-/// A request on its way to a server, or an answer on its way back. The network of servers does not carry them.
+/// A client's request or a server's answer in flight. These messages bypass the network between the servers.
 #[derive(Clone, Hash, Debug)]
 pub(crate) enum ClientMessage {
     Request {
@@ -108,7 +107,7 @@ pub(crate) enum ClientMessage {
         server: ServerId,
         asked: Asked,
         queued: QueuedRequest,
-        /// The furthest index that any client had been answered about when this left.
+        /// The highest index for which any client had received an answer when this request was sent.
         answered: Index,
     },
     Answer {
@@ -119,17 +118,17 @@ pub(crate) enum ClientMessage {
     },
 }
 
-/// Which of a client's operations, and which attempt at it.
+/// Identifies one attempt at one of a client's operations.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub(crate) struct Asked {
     pub(crate) sequence: u64,
     pub(crate) attempt: u32,
 }
 
-/// What a server answers a client.
+/// A server's answer to a client.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub(crate) enum Answer {
-    /// It is applied, or read, at this index; and the value that was read.
+    /// The write was applied, or the read was served, at `index`. `value` is the result of a read.
     Done {
         index: Index,
         value: Option<String>,
@@ -142,7 +141,7 @@ pub(crate) enum Answer {
     NotRead,
 }
 
-/// A client whose entry a server took and has not applied yet.
+/// A request that a server has appended to its log in `term`, and answers when it applies that index.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub(crate) struct Awaited {
     pub(crate) term: Term,
@@ -150,41 +149,41 @@ pub(crate) struct Awaited {
     pub(crate) asked: Asked,
 }
 
-/// Those who wait at one server, by the index of their entry.
+/// The requests that wait at one server, by the index of their entry.
 pub(crate) type AwaitedBy = SortedMap<Index, Awaited>;
 
-/// A request that a client makes now.
+/// A request that a client is about to send.
 pub(crate) struct Request {
     pub(crate) server: ServerId,
     pub(crate) asked: Asked,
     pub(crate) queued: QueuedRequest,
 }
 
-/// What an answer, or that there is none, means for its client.
+/// The effect of an answer or a timeout on a client.
 pub(crate) enum Outcome {
-    /// It has what it asked for, as of this index; and the value that was read.
+    /// The request succeeded at this index. A read also has its value.
     Answered(Index, Option<String>),
-    /// It asks again.
+    /// The client retries, for this reason.
     Again(Request, Retry),
-    /// Whether what it asked for was done it will never know; this was its number, and whom it asked.
+    /// The client abandons the request with an unknown outcome. The fields are its sequence number and the server.
     Ended(u64, ServerId),
-    /// The answer is to a question that is no longer asked.
+    /// The answer belongs to an earlier request or attempt, and is ignored.
     Nothing,
 }
 
-/// All clients, and their messages on the way.
+/// All clients, and their messages in flight.
 #[derive(Clone, Hash, Debug)]
 pub(crate) struct Clients {
     list: Vec<Client>,
     servers: u32,
-    /// Whether they ask again for what may have been done.
+    /// Whether clients retry a request whose outcome is unknown.
     retries: bool,
     on_the_way: SortedMap<u64, ClientMessage>,
     sent: u64,
 }
 
 impl Clients {
-    /// The person's client and as many others.
+    /// Creates the user's client and `background` background clients.
     pub(crate) fn new(servers: u32, background: u32, retries: bool) -> Self {
         let client = |number: u32| Client {
             asks: ServerId(number % servers + 1),
@@ -201,12 +200,12 @@ impl Clients {
         Self { list, servers, retries, on_the_way: SortedMap::default(), sent: 0 }
     }
 
-    /// One more server is there to be asked.
+    /// Includes a new server among those that clients try.
     pub(crate) const fn add_server(&mut self) {
         self.servers += 1;
     }
 
-    /// How many bytes a clone of them takes, nearly.
+    /// The approximate size of a clone's heap memory, in bytes.
     pub(crate) fn own_bytes(&self) -> usize {
         let waiting: usize =
             self.list.iter().flat_map(Client::waiting).map(|text| text.len() + size_of::<QueuedRequest>() + 16).sum();
@@ -221,23 +220,22 @@ impl Clients {
         &mut self.list[client as usize - 1]
     }
 
-    /// Puts a request into a client's queue.
     pub(crate) fn enqueue(&mut self, client: u32, queued: QueuedRequest) {
         self.get(client).waiting.push_back(queued);
     }
 
-    /// Whether no more wishes may wait at a client.
+    /// Whether a client's queue has reached [`WAITING_MAX`] requests.
     pub(crate) fn is_full(&self, client: u32) -> bool {
         self.list[client as usize - 1].waiting.len() >= WAITING_MAX as usize
     }
 
-    /// The number that a client's next request will have as an operation.
+    /// The sequence number that the next request added to a client's queue will get.
     pub(crate) fn next_sequence(&self, client: u32) -> u64 {
         let this = &self.list[client as usize - 1];
         this.sequence + this.waiting.len() as u64 + 1
     }
 
-    /// Begins with what waits next, unless something is under way or nothing waits.
+    /// Starts a client's oldest queued request. Returns `None` if a request is in progress or the queue is empty.
     pub(crate) fn begin(&mut self, now: Time, client: u32) -> Option<Request> {
         let this = self.get(client);
         if this.under_way.is_some() {
@@ -249,23 +247,23 @@ impl Clients {
         this.ask(now)
     }
 
-    /// How long a client waits for an answer, if it does.
+    /// The deadline of a client's request in progress, if it has one.
     pub(crate) fn waits_until(&self, client: u32) -> Option<Time> {
         self.list[client as usize - 1].under_way.as_ref().map(|under_way| under_way.until)
     }
 
-    /// When a client is to be called that has asked, unless it will be called before.
+    /// Returns the time for a new `Due::ClientGivesUp` event, or `None` if the client already has one queued.
     pub(crate) fn call(&mut self, client: u32) -> Option<Time> {
         let this = self.get(client);
         if std::mem::replace(&mut this.is_called, true) { None } else { self.waits_until(client) }
     }
 
-    /// A client was called.
+    /// Records that the client's `Due::ClientGivesUp` event has left the queue.
     pub(crate) fn called(&mut self, client: u32) {
         self.get(client).is_called = false;
     }
 
-    /// What each client is waiting for: its number and that of its operation.
+    /// The client id and sequence number of each request in progress.
     pub(crate) fn under_way(&self) -> impl Iterator<Item = (u32, u64)> {
         let under_way = |(client, at): (u32, &Client)| Some((client, at.under_way.as_ref()?.sequence));
         (PERSON..).zip(&self.list).filter_map(under_way)
@@ -282,7 +280,7 @@ impl Clients {
         under_way.is_some_and(|under_way| under_way.sequence == sequence)
     }
 
-    /// No answer came in time: the next server is asked from now on.
+    /// Handles a timeout: the client switches to the next server, and retries or abandons its request.
     pub(crate) fn give_up(&mut self, now: Time, client: u32) -> Outcome {
         let (servers, retries) = (self.servers, self.retries);
         let this = self.get(client);
@@ -292,7 +290,7 @@ impl Clients {
         this.again_or_end(now, retries, asked, Retry::NoAnswer)
     }
 
-    /// An answer has arrived.
+    /// Handles a server's answer to a client.
     pub(crate) fn hear(&mut self, now: Time, client: u32, server: ServerId, asked: Asked, answer: Answer) -> Outcome {
         let (servers, retries) = (self.servers, self.retries);
         let this = self.get(client);
@@ -301,7 +299,7 @@ impl Clients {
             return Outcome::Nothing;
         }
         let why = match answer {
-            // However late and to whichever attempt: it is applied.
+            // A success counts even if it is late, or answers an earlier attempt.
             Answer::Done { index, value } => {
                 this.asks = server;
                 this.silent = None;
@@ -315,7 +313,8 @@ impl Clients {
                 return Outcome::Nothing;
             }
             Answer::NotLeader { leader } => {
-                // Servers that were removed may name each other for ever: by turns each server is asked, hint or not.
+                // Removed servers may hint at each other forever. So every second round of refusals ignores the hints,
+                // and tries all servers in order.
                 let hints_count = (this.refusals / servers).is_multiple_of(2);
                 this.refusals = this.refusals.wrapping_add(1);
                 let hint = leader.filter(|&leader| hints_count && leader != server && this.silent != Some(leader));
@@ -333,7 +332,7 @@ impl Clients {
         this.again_or_end(now, retries || !matches!(why, Retry::Unknown), server, why)
     }
 
-    /// Puts a message on its way; the number is for the queue.
+    /// Stores a message as in flight. Its number is the new value of [`sent`](Self::sent).
     pub(crate) fn send(&mut self, message: ClientMessage) {
         self.sent += 1;
         self.on_the_way.insert(self.sent, message);
@@ -348,12 +347,12 @@ impl Clients {
         self.on_the_way.get(&number)
     }
 
-    /// Takes a message at the end of its way.
+    /// Removes a message that has arrived.
     pub(crate) fn take(&mut self, number: u64) -> Option<ClientMessage> {
         self.on_the_way.remove(&number)
     }
 
-    /// The address of the next draw for a message to or from this client.
+    /// Counts a message to or from this client. Returns the count, which selects the random draw for its delay.
     pub(crate) fn next_message(&mut self, client: u32) -> u64 {
         let this = self.get(client);
         this.messages += 1;
@@ -362,7 +361,7 @@ impl Clients {
 }
 
 impl Client {
-    /// Asks again, or lets what is under way end: `asked` has not told what became of it.
+    /// Retries the request in progress if `again` is true. Otherwise abandons it; `asked` is the server last asked.
     fn again_or_end(&mut self, now: Time, again: bool, asked: ServerId, why: Retry) -> Outcome {
         if !again {
             return self.under_way.take().map_or(Outcome::Nothing, |ended| Outcome::Ended(ended.sequence, asked));
@@ -384,7 +383,7 @@ const fn next_of(server: ServerId, servers: u32) -> ServerId {
     ServerId(server.0 % servers + 1)
 }
 
-/// When a client's request or answer is there.
+/// The arrival time of a client's request or answer that is sent `now`.
 pub(crate) fn arrival(now: Time, seed: u64, client: u32, message: u64, delay_us: (u64, u64)) -> Time {
     let address = [seed, crate::util::draw_domains::CLIENT_DELAY, client.into(), message];
     now.plus(raft_core::random::draw_between(delay_us.0, delay_us.1, &address))

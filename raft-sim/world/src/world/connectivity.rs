@@ -15,19 +15,19 @@ pub struct Running<'a> {
     pub term: Term,
     pub leads: bool,
     pub can_start_election: bool,
-    /// In the order that decides a vote (P§5.4.1).
+    /// The term and index of the last entry. Comparing these tuples shows which log is more up-to-date (P§5.4.1).
     pub log_end: (Term, Index),
     pub configuration: &'a Configuration,
 }
 
-/// The servers and links of one moment.
+/// A view of the servers and links at one moment.
 #[doc(hidden)]
 pub struct Connections<'a> {
-    /// One place for each server.
+    /// One item per server, in the order of ids. `None` for a crashed or paused server.
     pub servers: Vec<Option<Running<'a>>>,
     /// Whether neither a cut nor a wall blocks the link from one server to another.
     pub is_open: &'a dyn Fn(ServerId, ServerId) -> bool,
-    /// Whether it is open and does not lose every message.
+    /// Whether the link from one server to another is open and does not lose every message.
     pub delivers: &'a dyn Fn(ServerId, ServerId) -> bool,
     /// Whether the servers are known to follow all rules of Raft.
     pub is_correct: bool,
@@ -48,14 +48,14 @@ impl<'a> Running<'a> {
 }
 
 impl<'a> Connections<'a> {
-    /// The other server, if both run and messages pass in both directions. A running server is its own peer.
+    /// Returns `other` if both servers are running and can exchange messages. A running server is its own peer.
     pub(crate) fn peer(&self, server: ServerId, other: ServerId) -> Option<Running<'a>> {
         let running = |id| *self.servers.get(index_of(id))?;
         let peer = running(server).and(running(other))?;
         (server == other || (self.delivers)(server, other) && (self.delivers)(other, server)).then_some(peer)
     }
 
-    /// Counts the voters of a configuration that are peers of `server` and `agree`.
+    /// Counts the voters of a configuration that are peers of `server` and for which `agree` is true.
     pub(crate) fn tally(
         &self,
         server: ServerId,
@@ -67,7 +67,7 @@ impl<'a> Connections<'a> {
 
     /// Counts the voters that a server could lead.
     fn voters_connected_to(&self, server: Running<'a>) -> Option<Tally> {
-        // A follower's configuration may be outdated. The most up-to-date log in its reach decides an election (P§5.4.1).
+        // A follower's configuration may be outdated, so use that of the most up-to-date log it reaches (P§5.4.1).
         let mut newest = server;
         for peer in self.servers.iter().flatten() {
             if !server.leads && self.peer(server.id, peer.id).is_some() && peer.log_end > newest.log_end {
@@ -84,8 +84,8 @@ impl<'a> Connections<'a> {
 impl World {
     /// Counts the voters that the best-connected possible leader can exchange messages with, itself included.
     ///
-    /// [`Tally::reached`] says whether they are a quorum. Followers need no links to each other. Crashes, pauses, walls, cuts
-    /// in either direction and total loss prevent communication; flapping, delays and partial loss do not.
+    /// [`Tally::reached`] says whether they are a quorum. Followers need no links to each other. Crashes, pauses,
+    /// walls, cuts in either direction and total loss prevent communication; flapping, delays and partial loss do not.
     /// Returns `None` if no server that knows a configuration is up.
     #[must_use]
     pub fn connected_voters(&self) -> Option<Tally> {
@@ -113,7 +113,7 @@ impl World {
         self.with_connections(|connections| connections.voters_connected_to(Running::of(server)))
     }
 
-    /// Passes the present servers and links to `look`.
+    /// Calls `look` with a view of the current servers and links.
     pub(crate) fn with_connections<T>(&self, look: impl FnOnce(Connections<'_>) -> T) -> T {
         let running = self.nodes.iter().map(|node| node.server().filter(|_| !node.is_paused()).map(Running::of));
         look(Connections {

@@ -11,7 +11,7 @@ use crate::world::reading::watch::Seen;
 use crate::world::record::{EventKind, Loss, MessageInfo};
 
 impl World {
-    /// A message to or from a client is at the end of its way.
+    /// Handles the arrival of a message to or from a client. A paused or slow server queues the request.
     pub(crate) fn client_message_arrives(&mut self, number: u64, message: ClientMessage) {
         match message {
             ClientMessage::Request { server, .. }
@@ -23,7 +23,7 @@ impl World {
         }
     }
 
-    /// A server is handed a client's request, or a client its answer.
+    /// Passes a request to its server, or an answer to its client.
     pub(crate) fn hear_client(&mut self, number: u64, message: ClientMessage) {
         self.watch_client_message(number, &message, Seen::AtReceiver);
         self.journal.link(|links| links.client_message_arrives(number));
@@ -37,7 +37,7 @@ impl World {
         }
     }
 
-    /// A message is at the end of its way. Most of them are handed on at once.
+    /// Handles a `Due::MessageEnds` event. It has a fast path for the usual case: delivery to a server that is ready.
     pub(super) fn message_at_its_end(&mut self, slot: u32) {
         let Some(ended) = self.network.get(slot) else { return };
         let (label, fate) = (ended.label(), ended.fate());
@@ -69,12 +69,12 @@ impl World {
                 self.journal.note(self.now, || EventKind::Blocked { label, wall });
                 self.keep_in_sight(ended);
             }
-            // What is held does not end.
+            // A held message has no scheduled end, so this case does not occur.
             Fate::Held => {}
         }
     }
 
-    /// A server is handed a message that has arrived.
+    /// Passes a message that has arrived to its server.
     pub(crate) fn receive(&mut self, label: MessageInfo, message: Message) {
         self.watch_message(label.message, &message, Seen::AtReceiver);
         let (server, from) = (label.to, label.from);

@@ -1,4 +1,4 @@
-//! A server's disk: what is on it, and what is being written.
+//! A server's simulated disk: its contents and its pending saves.
 
 use std::collections::VecDeque;
 use std::hash::{Hash, Hasher};
@@ -11,21 +11,21 @@ use crate::util::draw_domains;
 /// A server's simulated disk. It performs saves one at a time, in order.
 #[derive(Clone, Debug)]
 pub struct Disk {
-    /// The shortest and the longest time that a save takes.
+    /// The minimum and maximum duration of a save, in microseconds.
     us: (u64, u64),
-    /// What it says it holds.
+    /// The contents that the disk has reported as saved.
     durable: Durable,
-    /// What it holds in truth, if it lies: what it held when it began to.
+    /// For a disk that only caches saves (see `lies`): the contents that survive a crash.
     truly: Option<Durable>,
     under_way: VecDeque<Save>,
-    /// When all that is under way will be done.
+    /// The time at which the last pending save completes.
     free_at: Time,
-    /// How many saves were begun: the address of the next one's draw.
+    /// The number of saves started so far. It is part of the address of the next duration's random draw.
     begun: u64,
 }
 
 impl Disk {
-    /// A disk with nothing under way. `us` is the shortest and the longest time that a save takes.
+    /// Creates a disk with these contents. `us` is the minimum and maximum duration of a save.
     pub(crate) fn holding(durable: Durable, us: (u64, u64)) -> Self {
         Self { us, durable, truly: None, under_way: VecDeque::new(), free_at: Time::ZERO, begun: 0 }
     }
@@ -42,7 +42,7 @@ impl Disk {
         self.truly.is_some()
     }
 
-    /// Sets what it is like. One that ceases to lie writes down what is in its cache. False when it is so already.
+    /// Configures the disk. Turning `lies` off makes the cached saves durable. Returns false if nothing changed.
     pub(crate) fn set(&mut self, us: (u64, u64), lies: bool) -> bool {
         let changed = self.us != us || self.lies() != lies;
         self.us = us;
@@ -52,10 +52,10 @@ impl Disk {
         changed
     }
 
-    /// Writes by hand what it holds, while its server is down. False when it holds just that.
+    /// Replaces the contents of a crashed server's disk. Returns false if nothing changed.
     pub(crate) fn edit(&mut self, durable: Durable) -> bool {
         let changed = self.durable != durable;
-        // What is in the cache of one that lies is what was edited.
+        // If the disk only caches saves, the edit is cached too, and the next crash discards it.
         self.durable = durable;
         changed
     }
@@ -68,7 +68,7 @@ impl Disk {
         self.under_way.len()
     }
 
-    /// Begins a save and says when it will be done.
+    /// Starts a save, and returns the time at which it completes.
     pub(crate) fn begin(&mut self, now: Time, seed: u64, server: u32, save: Save) -> Time {
         let takes = draw_between(self.us.0, self.us.1, &[seed, draw_domains::SAVE, server.into(), self.begun]);
         self.begun += 1;
@@ -77,7 +77,7 @@ impl Disk {
         self.free_at
     }
 
-    /// The first save under way is done.
+    /// Completes the oldest pending save, and returns its number.
     pub(crate) fn finish(&mut self) -> Option<SaveNumber> {
         let save = self.under_way.pop_front()?;
         let number = save.number;
@@ -85,8 +85,8 @@ impl Disk {
         Some(number)
     }
 
-    /// With a disabled snapshot rule, a server's log and its disk can begin and end at different indexes. Its entries then
-    /// go to the nearest position, so that the run shows the damage instead of refusing the restart.
+    /// Writes a save. With a snapshot rule disabled, its entries may not fit the log on disk. They are then written at
+    /// the nearest valid index, so that the run shows the damage instead of refusing the restart.
     fn write(&mut self, mut save: Save) {
         let write = save.log.take();
         self.durable.write(&save);
@@ -96,8 +96,8 @@ impl Disk {
         }
     }
 
-    /// The power fails when so many more pieces are written; the rest of what is under way is gone. Returns how many were
-    /// written, which is less when there were no more.
+    /// Simulates a power failure: the first `written` pieces of the pending saves reach the disk, and the rest is lost.
+    /// Returns the number of pieces written, which is smaller if fewer were pending.
     pub(crate) fn crash(&mut self, mut written: u32) -> u32 {
         let asked = written;
         for save in std::mem::take(&mut self.under_way) {
@@ -108,7 +108,7 @@ impl Disk {
             written -= count;
         }
         if let Some(truly) = &self.truly {
-            // The cache is gone, with all that was said to be done since.
+            // The cache is lost, and with it every save that the disk only pretended to complete.
             self.durable = truly.clone();
         }
         self.free_at = Time::ZERO;
@@ -116,14 +116,14 @@ impl Disk {
     }
 }
 
-/// In how many pieces a save gets onto the disk: the term with the vote, a snapshot, and each entry; what the entries
-/// replace is cut off with the first of them, or by itself if there is none.
+/// The number of atomic writes ("pieces") in a save: one for term and vote, one for a snapshot, and one per entry. The
+/// truncation of replaced entries is part of the first entry's write, or a write of its own if there is no entry.
 fn pieces(save: &Save) -> u32 {
     let entries = save.log.as_ref().map_or(0, |write| write.entries.len().max(1));
     1 + u32::from(save.snapshot.is_some()) + entries as u32
 }
 
-/// A save of which only the first pieces get onto the disk, at least one.
+/// Shortens a save to its first `count` atomic writes. `count` must be at least 1.
 fn first_pieces(mut save: Save, count: u32) -> Save {
     let rest = count - 1;
     if rest == 0 {

@@ -20,7 +20,7 @@ pub struct Advanced {
     pub violation: bool,
 }
 
-/// The latest moment: beyond it numbers would not be exact in JSON.
+/// The latest possible time. Larger numbers would not be exact in JSON.
 const LAST_MOMENT: Time = Time::LIMIT;
 
 impl World {
@@ -64,7 +64,7 @@ impl World {
         self.planned.get(self.planned_done).map(|timed| Time(timed.at_us))
     }
 
-    /// Lets the next event happen, or the inputs of the next moment that has some, unless that is after `until`.
+    /// Runs the next event, or the scenario's inputs that precede it. Returns false if nothing is due by `until`.
     fn happen_next(&mut self, until: Time) -> bool {
         let due_at = self.queue.next().map(|(at, _)| at);
         if let Some(planned) = self.next_planned_at()
@@ -103,7 +103,7 @@ impl World {
         }
     }
 
-    /// Applies the scenario's inputs whose place this is.
+    /// Applies the scenario's inputs that are due at the current moment.
     #[doc(hidden)]
     pub fn apply_planned(&mut self) {
         while !self.is_stopped()
@@ -122,8 +122,8 @@ impl World {
         }
     }
 
-    /// Drops from the head of the queue what nobody waits for any more, and puts off what was scheduled too early: what
-    /// stands there is then the next event.
+    /// Discards cancelled events at the head of the queue, and postpones timers whose deadline has moved. Afterwards,
+    /// the head of the queue is the next real event.
     pub(crate) fn discard_stale_events(&mut self) {
         while let Some((due_at, due)) = self.queue.next() {
             let is_due = match due {
@@ -204,12 +204,12 @@ impl World {
 
     pub(crate) fn schedule_wake_up(&mut self, node: usize) {
         let Node { server: Some(server), wake_up, clock, .. } = &mut self.nodes[node] else { return };
-        // What is scheduled earlier is put off when it comes up; nearly every wake-up is later than the one before.
+        // Keep an earlier wake-up: `discard_stale_events` postpones it. This saves a queue entry per timer reset.
         if wake_up.waits || wake_up.at.is_some_and(|scheduled| scheduled <= clock.shows_at(server.earliest_wake_up())) {
             return;
         }
         debug_assert!(server.earliest_wake_up() <= server.next_wake_up(), "what is sooner than it may be");
-        // A clock that was put ahead may be past it.
+        // After a forward jump of the server's clock, the deadline may be in the past.
         let wanted = clock.shows_at(server.next_wake_up()).max(self.now);
         if wake_up.at.is_none_or(|scheduled| wanted < scheduled) {
             wake_up.generation = wake_up.generation.wrapping_add(1);

@@ -1,4 +1,4 @@
-//! Passes the facts of a run to the judge of harm.
+//! Reports elections, applied entries and acknowledged writes to `HarmJudge`, which detects damage such as lost writes.
 
 use raft_core::{EntryId, Index, Payload, Time};
 
@@ -9,8 +9,8 @@ use crate::world::World;
 use crate::world::clients::DIRECT;
 
 impl World {
-    /// Judges from now on whether the run does [`harm`](Self::harm). Call it at the start: it knows nothing of earlier
-    /// events. The judge stores every applied command. It is not part of the scenario or the fingerprint.
+    /// Starts checking the run for [`harm`](Self::harm). Call it at the start, because earlier events are not examined.
+    /// The check stores every applied command. It is not part of the scenario or the fingerprint.
     ///
     /// Harm usually follows a violation, so also call [`continue_after_violation`](Self::continue_after_violation).
     pub fn judge_harm(&mut self) {
@@ -26,7 +26,7 @@ impl World {
         self.harm.as_ref()?.harm()
     }
 
-    /// The writes that the judge of harm knows to be acknowledged.
+    /// The acknowledged writes that the check for harm has recorded.
     #[doc(hidden)]
     pub fn acknowledged_writes(&self) -> &[Acknowledged] {
         self.harm.as_ref().map_or(&[], |judge| judge.acknowledged_writes())
@@ -39,12 +39,12 @@ impl World {
         }
     }
 
-    /// A server answers the request in an entry. The answer to a repeat that a session skips is about the first entry.
+    /// Reports an acknowledged request to `HarmJudge`. For a skipped duplicate, it reports the request's first entry.
     pub(super) fn judge_acknowledged(&mut self, node: usize, entry: EntryId, payload: &Payload, request: Which) {
         let (Some(judge), Some(server)) = (&mut self.harm, self.nodes[node].server()) else { return };
         match (judge.first_effect(request), payload) {
             (Some(index), Payload::Command(command)) if self.options.sessions && index < entry.index => {
-                // Within a snapshot its term is unknown, and at most that of the repeat.
+                // If a snapshot covers the first entry, its term is unknown. The duplicate's term is an upper bound.
                 let term = server.log().term_at(index).unwrap_or(entry.term);
                 judge.acknowledged_command(self.now, server.id(), EntryId { index, term }, command.clone());
             }
@@ -52,7 +52,7 @@ impl World {
         }
     }
 
-    /// A server has applied an entry. `digest_before` is that of its state before.
+    /// Reports an applied entry to `HarmJudge`. `digest_before` is the state machine's digest before that entry.
     #[inline]
     pub(super) fn judge_applied(&mut self, node: usize, index: Index, payload: &Payload, digest_before: u64) {
         let Some(judge) = &mut self.harm else { return };
@@ -61,7 +61,7 @@ impl World {
         let write = Operation::decode(command).filter(|operation| !matches!(operation.wants(), Wanted::Read(_)));
         let request = write.filter(|write| write.client != DIRECT).map(|write| (write.client, write.sequence));
         let has_changed = node.store.digest() != digest_before;
-        // A session records each new request, so an unchanged state means that it has skipped a repeated one.
+        // Each new request updates its session, so an unchanged state means that a duplicate was skipped.
         let is_skipped = self.options.sessions && request.is_some() && !has_changed;
         judge.applied(self.now, node.id, index, (write.is_some() && !is_skipped).then_some(command));
         if let Some(request) = request.filter(|_| has_changed) {

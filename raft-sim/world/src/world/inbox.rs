@@ -14,46 +14,46 @@ use crate::world::record::{EventKind, Loss};
 /// Maximum number of events queued at a paused or slow server. Further messages are lost.
 pub const BACKLOG_MAX: usize = 5_000;
 
-/// Something that a server has yet to handle.
+/// An event that a server has yet to handle.
 #[derive(Clone, Hash, Debug)]
 pub(crate) enum Work {
-    /// A timer of its own has run out.
+    /// One of the server's timers has expired.
     WakeUp,
     /// A message has arrived.
     Message(InFlight),
-    /// Its disk has done all saves up to this one.
+    /// The disk has completed all saves up to this number.
     Saved(SaveNumber),
-    /// A client's request has arrived; with its number.
+    /// A client's request has arrived. The first field is the number of the message.
     Request(u64, ClientMessage),
 }
 
-/// How a server gets its work done.
+/// A server's processing speed and backlog.
 #[derive(Clone, Hash, Debug, Default)]
 pub(crate) struct Pace {
-    /// Whether it is frozen, as by SIGSTOP.
+    /// Whether the server is frozen, as by SIGSTOP.
     pub(crate) paused: bool,
-    /// How long it takes for each thing that it handles.
+    /// The processing delay per event, in microseconds.
     pub(crate) step_us: u64,
-    /// What it has yet to handle, in the order in which it came.
+    /// The events that the server has yet to handle, oldest first.
     pub(crate) backlog: VecDeque<Work>,
-    /// Which entry of the queue means that the first of it is handled.
+    /// The counter of the only valid `Due::Turn` event. Incrementing it cancels that event.
     pub(crate) turn: u32,
 }
 
 impl Pace {
-    /// Whether what comes now has to wait.
+    /// Whether a new event must be queued in the backlog instead of being handled at once.
     pub(crate) fn is_held_up(&self) -> bool {
         self.paused || self.step_us > 0 || !self.backlog.is_empty()
     }
 }
 
 impl World {
-    /// Whether what comes to a server now has to wait.
+    /// Whether a server must queue new events, because it is paused or slow, or has a backlog.
     pub(crate) fn is_held_up(&self, node: usize) -> bool {
         self.nodes[node].pace.is_held_up()
     }
 
-    /// Whether a message waits at a server.
+    /// Whether the message is in any server's backlog.
     pub(crate) fn is_queued(&self, id: MessageId) -> bool {
         self.nodes.iter().flat_map(|node| &node.pace.backlog).any(|work| match work {
             Work::Message(message) => id == MessageId::Server(message.id()),
@@ -62,7 +62,7 @@ impl World {
         })
     }
 
-    /// Lets a server handle something when its turn has come.
+    /// Adds an event to a server's backlog. If the backlog is full, messages and requests are lost.
     pub(crate) fn put_off(&mut self, node: usize, work: Work) {
         let pace = &mut self.nodes[node].pace;
         let is_full = pace.backlog.len() >= BACKLOG_MAX;
@@ -75,9 +75,9 @@ impl World {
                 pace.backlog.push_back(Work::Message(message));
                 self.journal.note(self.now, || EventKind::Waits { label });
             }
-            // Its client will ask elsewhere.
+            // The request is dropped. Its client will time out and try another server.
             Work::Request(..) if is_full => return,
-            // There is one timer, and no more saves than were asked for.
+            // Wake-ups and saves are never dropped. There is at most one wake-up, and one item per save.
             work => pace.backlog.push_back(work),
         }
         if self.nodes[node].pace.backlog.len() == 1 {
@@ -85,7 +85,7 @@ impl World {
         }
     }
 
-    /// What waits first at a server is handled when it has had the time for it; what was said of that before is void.
+    /// Schedules the handling of a server's oldest queued event, and cancels any earlier such schedule.
     pub(crate) fn schedule_turn(&mut self, node: usize) {
         let pace = &mut self.nodes[node].pace;
         pace.turn = pace.turn.wrapping_add(1);
@@ -95,7 +95,7 @@ impl World {
         }
     }
 
-    /// A server handles what waits first.
+    /// Handles the oldest event in a server's backlog.
     pub(crate) fn take_turn(&mut self, node: usize) {
         match self.nodes[node].pace.backlog.pop_front() {
             Some(Work::WakeUp) => self.wake_up(node),
@@ -107,12 +107,12 @@ impl World {
         self.schedule_turn(node);
     }
 
-    /// Lets a server handle that its timer has run out.
+    /// Lets a server handle its expired timers.
     pub(crate) fn wake_up(&mut self, node: usize) {
         self.nodes[node].wake_up.waits = false;
         let id = self.nodes[node].id;
         self.journal.link(|links| links.woken(id));
-        // Waking a server up is never refused.
+        // raft-core never rejects a wake-up.
         let _ = self.hand(node, CoreInput::WakeUp, None);
     }
 }

@@ -1,26 +1,26 @@
-//! Breaches that are in no table of rules, as a later release of a Raft could bring them: a search has to find those too.
+//! Bugs that match no rule of raft-core, for testing that a search also finds unforeseen bugs.
 //!
-//! Each is a server that does what it should but for one thing that it says or hands out, which is changed on its way from the
-//! server into the world. So they need nothing of raft-core, and only exist while the tests run.
+//! Each bug alters one field of the messages that a correct server sends. The bugs therefore need no support in
+//! raft-core, and exist only in tests.
 
 use raft_core::{Body, Effect, Entries, Server, Term};
 
-/// What a server does that it must not.
+/// A bug in the messages that a server sends.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum InjectedBug {
-    /// A candidate says that its last entry is of the term before the one that it stands in (P§5.4.1); of that very term nobody
-    /// would believe it.
+    /// A candidate overstates its last log term (P§5.4.1). It claims the term just before its election's, which is the
+    /// highest plausible one.
     CandidateBoasts,
-    /// A leader sends its log's end as what is committed (P§5.3).
+    /// A leader sends its last log index as leaderCommit (P§5.3).
     CommitRunsAhead,
-    /// A leader passes on older entries as if they were of its own term (P Fig. 2: "term when entry was received by leader").
+    /// A leader sends older entries with its own term, instead of the term in which they were created (P Fig. 2).
     EntriesStampedAnew,
-    /// A leader tells a follower that its read has to see one entry less than is committed (D§6.4).
+    /// A leader gives a follower a read index that is one too low (D§6.4).
     ReadIndexOneShort,
 }
 
 impl InjectedBug {
-    /// What comes of an effect of a server's.
+    /// Applies the bug to one of a server's effects.
     pub(crate) fn of(self, server: &Server, effect: Effect) -> Effect {
         let Effect::Send { mut message, after } = effect else { return effect };
         match (self, &mut message.body) {

@@ -11,20 +11,21 @@ use crate::world::record::{EventKind, Record};
 /// Number of most recent event records that a world keeps.
 pub const RECORDS_KEPT: usize = 20_000;
 
-/// The latest records. Nothing in the world depends on it.
+/// The latest event records. They do not affect the run.
 #[derive(Debug)]
 pub(crate) struct Journal {
     records: VecDeque<Record>,
     /// The errors behind the `InputRefused` records, by record number: at most one per input of the scenario.
     input_errors: Vec<(u64, InputError)>,
-    /// Only what is observed is counted: two runs of one scenario number alike when both are observed from the beginning.
+    /// The number of records so far. Events while recording is off are not counted, so two runs of a scenario have the
+    /// same record numbers if both record from the start.
     count: u64,
     observed: bool,
     links: PendingCauses,
 }
 
 impl Clone for Journal {
-    /// The records themselves stay: a clone goes on counting where this one is.
+    /// A clone starts without records, and continues the numbering.
     fn clone(&self) -> Self {
         Self {
             records: VecDeque::new(),
@@ -49,13 +50,13 @@ impl Journal {
 
     pub(crate) fn observe(&mut self, observed: bool) {
         if observed != self.observed {
-            // What was sent and set while nobody observed has no number.
+            // The stored causes would be wrong after a gap in the recording.
             self.links = PendingCauses::default();
         }
         self.observed = observed;
     }
 
-    /// Notes what may still bring something about.
+    /// Updates the pending causes, if recording is on.
     pub(crate) fn link(&mut self, note: impl FnOnce(&mut PendingCauses)) {
         if self.observed {
             note(&mut self.links);
@@ -71,7 +72,7 @@ impl Journal {
         self.count
     }
 
-    /// Notes what happened; it is not even made when nobody observes.
+    /// Adds an event record, if recording is on. Otherwise `happening` is not even called.
     pub(crate) fn note(&mut self, at: Time, happening: impl FnOnce() -> EventKind) {
         if self.observed {
             self.push(at, happening());
@@ -90,7 +91,7 @@ impl Journal {
         Some(&self.input_errors[position].1)
     }
 
-    /// Not inlined: `note` is compiled for each of its callers.
+    /// Appends a record. Not inlined, because the generic `note` would copy this code into each of its callers.
     #[inline(never)]
     fn push(&mut self, at: Time, happening: EventKind) {
         self.count += 1;
@@ -101,24 +102,24 @@ impl Journal {
         self.records.push_back(Record { number: self.count, at, cause, happening });
     }
 
-    /// Discards the records so far. Later ones go on counting.
+    /// Discards the records so far. The numbering continues.
     pub(crate) fn discard_records(&mut self) {
         self.records.clear();
     }
 
-    /// The number of the latest record that is not kept any more.
+    /// The number of the latest discarded record, or 0 if none was discarded.
     pub(crate) fn forgotten(&self) -> u64 {
         self.records.front().map_or(self.count, |record| record.number - 1)
     }
 
-    /// How many bytes a clone of it takes, nearly.
+    /// The approximate size of a clone's heap memory, in bytes.
     pub(crate) fn own_bytes(&self) -> usize {
         self.links.own_bytes()
     }
 
     /// The records with numbers above `number`, oldest first.
     pub(crate) fn since(&self, number: u64) -> impl Iterator<Item = &Record> {
-        // The numbers have no gaps, so a record's number says where it stands.
+        // Record numbers are consecutive, so a number determines the position in the queue.
         let skipped = number.saturating_sub(self.forgotten());
         self.records.iter().skip(usize::try_from(skipped).unwrap_or(usize::MAX))
     }

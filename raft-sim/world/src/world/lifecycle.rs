@@ -7,7 +7,7 @@ use crate::world::node::Node;
 use crate::world::start::seed_of_life;
 
 impl World {
-    /// A server as it starts now.
+    /// Builds a raft-core server from the disk contents `durable`, with this run's options.
     pub(crate) fn start(
         &self,
         id: ServerId,
@@ -35,7 +35,7 @@ impl World {
         }
     }
 
-    /// Starts a crashed server from what its disk holds.
+    /// Restarts a crashed server from its disk.
     pub(crate) fn start_again(&mut self, node: usize) -> Result<(), InvalidStart> {
         let Node { id, disk, incarnation, clock, .. } = &self.nodes[node];
         let (id, incarnation, durable) = (*id, incarnation.wrapping_add(1), disk.durable().clone());
@@ -55,7 +55,7 @@ impl World {
         Ok(())
     }
 
-    /// Stops a server. Returns how many pieces of what its disk was writing got onto it, `written` at most.
+    /// Crashes a server. Returns the number of pending writes that reached its disk, at most `written`.
     pub(crate) fn stop(&mut self, node: usize, written: u32) -> u32 {
         let led = self.nodes[node].server().is_some_and(Server::is_leader);
         self.leader_changes += u64::from(led);

@@ -1,4 +1,4 @@
-//! Remembers the entries that a leader has just replaced, for drawing them. No run depends on them.
+//! Stores the entries that a leader has just overwritten, so that the page can draw them. The run ignores them.
 
 use std::sync::Arc;
 
@@ -7,9 +7,9 @@ use raft_core::{Entry, EntryId, Index, ServerId, Time};
 use crate::world::World;
 use crate::world::node::Node;
 
-/// For how long replaced entries are reported.
+/// The time for which replaced entries are reported, in microseconds.
 pub const LOST_SHOWN_US: u64 = 600_000;
-/// How many entries of one replacement are reported, from its first index on.
+/// The maximum number of entries that are reported for one replacement, starting at its first index.
 pub const LOST_SHOWN_MAX: usize = 64;
 
 /// The latest replacement in one server's log.
@@ -21,21 +21,22 @@ pub(super) struct Replacement {
 }
 
 impl World {
-    /// The saved entries that a server has given up for a leader's in the last 600 ms: at most 64, in order.
-    /// They are only followed while events are [recorded](Self::observe).
+    /// The saved entries that a leader has overwritten in this server's log in the last 600 ms: at most 64, in order.
+    /// They are only tracked while events are [recorded](Self::observe).
     #[must_use]
     pub fn lost_entries(&self, node: &Node) -> &[(Index, Entry)] {
         let is_recent = |loss: &&Replacement| loss.server == node.id && self.now.since(loss.at) < LOST_SHOWN_US;
         self.losses.iter().find(is_recent).map_or(&[], |loss| &loss.entries)
     }
 
-    /// Call it in the step that removes the entries from `first` on. The disk still has them, because saving takes time.
+    /// Stores the entries from `first` on that the current step has removed. They are read from the disk, which still
+    /// has them because saving takes time.
     pub(super) fn note_lost_entries(&mut self, node: usize, first: Index) {
         let node = &self.nodes[node];
         let Some(server) = node.server() else { return };
         let mut entries = Vec::new();
         for (index, term, payload) in node.durable().log.iter_from(first).take(LOST_SHOWN_MAX) {
-            // With a rule disabled, a server removes entries and appends the same again.
+            // With a rule disabled, a server may remove an entry and append it again. That entry is not lost.
             if !server.log().has(EntryId { index, term }) {
                 entries.push((index, Entry { term, payload: payload.clone() }));
             }
@@ -46,7 +47,8 @@ impl World {
         }
     }
 
-    /// A leader's snapshot replaces a log that lacks its last entry (P§7). What was not committed in that log is lost.
+    /// Stores the uncommitted entries of a log that a leader's snapshot replaces (P§7). The log is only replaced if it
+    /// lacks the entry `last_included`.
     pub(super) fn note_lost_to_snapshot(&mut self, node: usize, last_included: EntryId) {
         let saved = &self.nodes[node].durable().log;
         if self.journal.observed() && self.checkers.are_on() && !saved.has(last_included) {

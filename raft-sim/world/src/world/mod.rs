@@ -1,7 +1,10 @@
 //! The simulated cluster: event loop, network, disks, clocks, clients and event records.
 //!
-//! A server that is removed from the configuration keeps running. A lack of progress violates no property, and its
-//! report does not affect the fingerprint.
+//! [`World`] holds the whole state. Read `event_loop.rs` first: it takes the next event and dispatches it. `step.rs`
+//! passes an input to a server and executes the effects, and `apply_input.rs` applies external inputs.
+//!
+//! A server that is removed from the configuration keeps running. A lack of progress violates no property, and
+//! reporting it does not affect the fingerprint.
 
 pub(crate) mod accessors;
 pub(crate) mod apply_input;
@@ -74,22 +77,22 @@ pub struct World {
     pub(crate) options: Arc<WorldOptions>,
     /// The scenario without its inputs.
     first: Arc<Scenario>,
-    /// Who counts where logs begin.
+    /// The configuration at the start of the logs.
     pub(crate) configuration: Configuration,
-    /// The scenario's inputs in order, and how many of them have had their time.
+    /// The scenario's inputs, sorted by moment. The first `planned_done` of them were applied or refused.
     pub(crate) planned: Arc<Vec<TimedInput>>,
     pub(crate) planned_done: usize,
-    /// All inputs that were applied, planned or not, each with its exact place.
+    /// All applied inputs, from the scenario or manual, each with its exact moment.
     pub(crate) applied: Arc<Vec<TimedInput>>,
     pub(crate) refusals: Refusals,
     setbacks: setbacks::Setbacks,
-    /// Not in the fingerprint.
+    /// Recently replaced log entries, for drawing. They are not in the fingerprint.
     losses: Vec<lost_entries::Replacement>,
     /// Set by [`World::check_traffic`]. It is not in the fingerprint.
     traffic: Option<Box<traffic::Traffic>>,
 
     pub(crate) now: Time,
-    /// How many events have happened at this very microsecond.
+    /// The number of events processed in the current microsecond.
     pub(crate) events_at_now: u32,
     pub(crate) events: u64,
     pub(crate) queue: Queue,
@@ -97,38 +100,38 @@ pub struct World {
     pub(crate) network: Network<Message>,
     pub(crate) stage: Stage,
     pub(crate) clients: Clients,
-    /// Reads that servers were asked for, and how many there ever were.
+    /// The reads that servers have accepted and not answered yet. `reads_asked` counts all reads so far.
     pub(crate) reads: SortedMap<ReadId, PendingRead>,
     pub(crate) reads_asked: u64,
-    /// The numbers of reads that servers answered and refused. Only expressions use them; they are not in the fingerprint.
+    /// The counts of answered and refused reads, for goal expressions. They are not in the fingerprint.
     pub(crate) reads_answered: u64,
     pub(crate) reads_refused: u64,
     /// The value of the latest answered read. It is not in the fingerprint.
     pub(crate) last_read: Option<String>,
-    /// The furthest index that any client was answered about.
+    /// The highest log index for which any client has received an answer. Later reads must see this index.
     pub(crate) answered: Index,
     pub(crate) checkers: Checkers,
-    /// What its servers do that they must not.
+    /// A bug that a test injects into all servers.
     #[cfg(test)]
     pub(crate) breach: Option<crate::world::injected_bugs::InjectedBug>,
-    /// What clients were answered, and whether it can be explained.
+    /// The clients' requests and answers, for the linearizability check.
     pub(crate) history: ClientHistory,
     pub(crate) violation: Option<Violation>,
     pub(crate) stops_at_violation: bool,
     pub(crate) harm: Option<Box<HarmJudge>>,
-    /// The sizes of the quorums that commit and that elect. No scenario holds them, and they are not in the fingerprint.
+    /// Custom quorum sizes for commits and elections. They are not part of the scenario or the fingerprint.
     pub(crate) quorum_sizes: Option<[std::num::NonZeroU8; 2]>,
     pub(crate) leader_changes: u64,
-    /// Not part of the fingerprint: nothing in the run depends on it.
+    /// A statistic that does not affect the run, and is not in the fingerprint.
     pub(crate) elections_won: u64,
     pub(crate) commits: u64,
 
     pub(crate) journal: Journal,
     pub(crate) ended: Ended,
-    /// Kept from step to step so that it need not grow each time; empty between them.
+    /// The buffer for a server's effects. It is empty between steps, and reused to avoid allocations.
     effects: Effects,
     pub(crate) trace: Tracer,
-    /// Set only in a replay that looks for a message.
+    /// Captures one message during a replay. `None` in a normal run.
     pub(crate) watch: Option<Box<Watch>>,
 }
 
@@ -215,7 +218,7 @@ impl World {
         Scenario { inputs: self.applied.iter().chain(to_come).cloned().collect(), ..Scenario::clone(&self.first) }
     }
 
-    /// How many inputs the scenario holds by now.
+    /// The number of inputs in [`World::scenario`]: those applied, and those not yet reached.
     pub(crate) fn inputs(&self) -> usize {
         self.applied.len() + self.inputs_not_reached()
     }
@@ -236,8 +239,8 @@ impl World {
 
     /// Lets the run continue after a violation, to show its consequences. May be called before or after the violation.
     ///
-    /// [`violation`](Self::violation) keeps the first violation. No later one is reported, because the checkers assume that
-    /// all properties have held so far. This setting is not part of the scenario or the fingerprint.
+    /// [`violation`](Self::violation) keeps the first violation. No later one is reported, because the checkers assume
+    /// that all properties have held so far. This setting is not part of the scenario or the fingerprint.
     pub fn continue_after_violation(&mut self) {
         self.stops_at_violation = false;
         if self.violation.is_some() {
@@ -263,8 +266,8 @@ impl World {
     }
 }
 
-/// Inputs by their places; those of one place stay in their order. Sorted by a heap, which is small in wasm where a sort
-/// is large.
+/// Sorts inputs by moment. Inputs of the same moment keep their order. It uses a heap, because the standard library's
+/// sort would add much code to the wasm.
 #[doc(hidden)]
 pub fn in_order(inputs: &[TimedInput]) -> Vec<TimedInput> {
     let places = inputs.iter().enumerate().map(|(at, timed)| (timed.at_us, timed.after_events, at));

@@ -1,4 +1,4 @@
-//! Connects a world to its network: what the network does becomes event records.
+//! Connects a world to its network, and turns the network's activity into event records.
 
 use raft_core::{Message, Time};
 

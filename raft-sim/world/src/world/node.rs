@@ -15,8 +15,8 @@ use crate::world::clients::AwaitedBy;
 use crate::world::disk::Disk;
 use crate::world::inbox::Pace;
 
-/// An election timer with more time left counts as held. Lessons and scenes set a minute or more, so that only inputs
-/// start elections.
+/// An election timer with more time left than this is treated as stopped. Lessons and scenes set timeouts of a minute
+/// or more, so that only inputs start elections.
 pub const HELD_TIMER_US_MIN: u64 = 20_000_000;
 
 /// A server of the world, running or crashed.
@@ -25,31 +25,31 @@ pub struct Node {
     pub(crate) id: ServerId,
     pub(crate) server: Option<Server>,
     pub(crate) disk: Disk,
-    /// Messages that promise what a save holds, in the order in which they were sent.
+    /// Messages that must not be sent before a save completes, each with that save's number, oldest first.
     pub(crate) held: VecDeque<(SaveNumber, Message)>,
     pub(crate) store: Store,
-    /// The last index applied in it.
+    /// The index of the last entry applied to `store`.
     pub(crate) applied: Index,
     pub(crate) awaited: AwaitedBy,
-    /// How often it was started.
+    /// The number of times that the server has been started.
     pub(crate) incarnation: u32,
     pub(crate) wake_up: WakeUp,
     pub(crate) pace: Pace,
     pub(crate) clock: Clock,
 }
 
-/// The one entry of the queue that will wake a server. It may come too early, as most timers are set anew long before
-/// they run out; it is then put off.
+/// A server's one valid `Due::WakeUp` event. Most timers are reset long before they expire, so the event may come up
+/// too early. It is then postponed.
 #[derive(Clone, Copy, Hash, Debug, Default)]
 pub(crate) struct WakeUp {
     pub(crate) generation: u32,
     pub(crate) at: Option<Time>,
-    /// Whether it has come, and waits with what else the server has yet to handle.
+    /// Whether the wake-up has fired and is waiting in the server's backlog.
     pub(crate) waits: bool,
 }
 
 impl Node {
-    /// A server and what its disk holds.
+    /// Creates the node of a running server whose disk holds `durable`.
     pub(crate) fn new(id: ServerId, server: Server, durable: Durable, options: &WorldOptions) -> Self {
         Self {
             id,
@@ -84,7 +84,7 @@ impl Node {
         self.server.as_ref()
     }
 
-    /// Whether it is paused.
+    /// Whether the server is paused.
     #[must_use]
     pub const fn is_paused(&self) -> bool {
         self.pace.paused
@@ -102,50 +102,50 @@ impl Node {
         self.pace.backlog.len()
     }
 
-    /// Its own clock.
+    /// The server's own clock.
     #[must_use]
     pub const fn clock(&self) -> Clock {
         self.clock
     }
 
-    /// Its election timer, in world time. `None` for a leader or a crashed server.
+    /// The server's election timer, in world time. `None` for a leader or a crashed server.
     #[must_use]
     pub fn election_timer(&self) -> Option<ElectionTimer> {
         let ElectionTimer { started, deadline } = self.server.as_ref()?.election_timer()?;
         Some(ElectionTimer { started: self.clock.shows_at(started), deadline: self.clock.shows_at(deadline) })
     }
 
-    /// Its disk.
+    /// The server's disk.
     #[must_use]
     pub const fn disk(&self) -> &Disk {
         &self.disk
     }
 
-    /// The state that its disk reports as saved.
+    /// The state that the server's disk reports as saved.
     #[must_use]
     pub const fn durable(&self) -> &Durable {
         self.disk.durable()
     }
 
-    /// Its state machine; empty while it is crashed.
+    /// The server's state machine. It is empty while the server is crashed.
     #[must_use]
     pub const fn store(&self) -> &Store {
         &self.store
     }
 
-    /// Number of saves that its disk has not completed yet.
+    /// Number of saves that the server's disk has not completed yet.
     #[must_use]
     pub fn saves_under_way(&self) -> usize {
         self.disk.under_way()
     }
 
-    /// What lets the server take a snapshot now; none while it is crashed.
+    /// The raft-core input that makes the server take a snapshot now. `None` for a crashed server.
     pub(crate) fn compact(&self) -> Option<CoreInput> {
         let upto = self.server.as_ref()?.last_applied();
         Some(CoreInput::Compact { upto, data: self.store.snapshot().into() })
     }
 
-    /// All that is volatile goes. Returns how many pieces of what the disk was writing got onto it, `written` at most.
+    /// Discards all volatile state. Returns the number of pending writes that reached the disk, at most `written`.
     pub(crate) fn crash(&mut self, written: u32) -> u32 {
         self.server = None;
         let written = self.disk.crash(written);

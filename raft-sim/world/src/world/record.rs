@@ -30,7 +30,7 @@ pub struct Record {
 }
 
 impl Record {
-    /// Converts the record to a value tree. (`#[serde(flatten)]` would generate separate code for every variant.)
+    /// Converts the record to a value tree. It flattens manually: `#[serde(flatten)]` generates code for every variant.
     ///
     /// # Errors
     /// Never fails.
@@ -61,15 +61,15 @@ impl Serialize for Record {
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Loss {
-    /// The link lost it at random.
+    /// The link lost the message at random.
     Chance,
-    /// Its receiver was crashed when it arrived.
+    /// The receiver was crashed when the message arrived.
     ReceiverDown,
     /// The limit of [`IN_FLIGHT_MAX`](crate::IN_FLIGHT_MAX) messages in flight was reached.
     TooManyInFlight,
-    /// It was dropped manually.
+    /// An input dropped the message.
     ByHand,
-    /// Its receiver's backlog had reached the limit of [`BACKLOG_MAX`](crate::BACKLOG_MAX) events.
+    /// The receiver's backlog had reached the limit of [`BACKLOG_MAX`](crate::BACKLOG_MAX) events.
     BacklogFull,
 }
 
@@ -189,7 +189,7 @@ pub enum EventKind {
     /// A server rejected a message. Either no correct server could have sent it in this state, or it is a reply from a
     /// server that has since been removed.
     Refused {
-        /// The server that rejected it.
+        /// The server that rejected the message.
         server: ServerId,
         /// The sender.
         from: ServerId,
@@ -276,7 +276,7 @@ pub enum EventKind {
     ClientRequested {
         /// The client. Client 1 is the user's.
         client: u32,
-        /// The number of its request.
+        /// The request's sequence number.
         sequence: u64,
         /// The server that was asked.
         server: ServerId,
@@ -289,7 +289,7 @@ pub enum EventKind {
     ClientAnswered {
         /// The client.
         client: u32,
-        /// The number of its request.
+        /// The request's sequence number.
         sequence: u64,
         /// The server that answered.
         server: ServerId,
@@ -300,7 +300,7 @@ pub enum EventKind {
     ClientGaveUp {
         /// The client.
         client: u32,
-        /// The number of its request.
+        /// The request's sequence number.
         sequence: u64,
         /// The server that was asked.
         server: ServerId,
@@ -309,9 +309,9 @@ pub enum EventKind {
     ClientRetries {
         /// The client.
         client: u32,
-        /// The number of its request.
+        /// The request's sequence number.
         sequence: u64,
-        /// The server that it asks now.
+        /// The server that gets the retry.
         server: ServerId,
         /// The reason.
         why: Retry,

@@ -1,4 +1,4 @@
-//! The beginning and the end of each request. Every method here notifies both the tracer and the clients' history.
+//! Records the start and the end of each request, in both the trace and the client history.
 
 use crate::checkers::Check;
 use crate::checkers::client_history::{Linearizability, Which};
@@ -12,14 +12,14 @@ impl World {
         self.history.asked(self.now, which, wanted);
     }
 
-    /// Begins a request that an input hands to a server, without a client and its messages.
+    /// Records the start of a request that an input passes directly to a server, without a client.
     pub(super) fn begin_direct_request(&mut self, wanted: Wanted<'_>) -> Asked {
         let sequence = self.history.next_direct();
         self.begin_request((DIRECT, sequence), wanted);
         Asked { sequence, attempt: 0 }
     }
 
-    /// Records an answer, and checks it against the history. The answer to a read has the value.
+    /// Records an answer, and checks it against the client history. `value` is the result of a read.
     pub(super) fn complete_request(&mut self, which: Which, value: Option<String>) -> Check {
         self.trace.answered(self.now, which, value.as_deref());
         self.history.answered(self.now, which, value).inspect_err(|violation| {

@@ -1,7 +1,7 @@
 //! The servers' side of a request: the service around raft-core, which proposes writes, serves reads and answers.
 //!
-//! A request comes from a client, or directly from an input. A direct one has the client [`DIRECT`], and is answered
-//! without a message.
+//! A request comes from a client, or directly from an input. A direct request has the client id [`DIRECT`], and is
+//! answered without a message.
 
 use raft_core::random::draw_between;
 use raft_core::{EntryId, Index, Input as CoreInput, Payload, ReadId, Rejected, ServerId, Term};
@@ -21,9 +21,9 @@ use crate::world::record::{EventKind, ReadError};
 pub(crate) struct PendingRead {
     server: ServerId,
     key: String,
-    /// The highest index that any client had got an answer for when the read was sent. The read must see it.
+    /// The highest index for which any client had an answer when the read was sent. The read must see this index.
     answered: Index,
-    /// The client that waits for it, and that client's operation.
+    /// The client that waits for the read. `asked` identifies its attempt.
     pub(crate) client: u32,
     pub(crate) asked: Asked,
 }
@@ -38,14 +38,14 @@ impl World {
         queued: &QueuedRequest,
         answered: Index,
     ) {
-        // A crashed server answers nothing. The client finds out by its timeout.
+        // A crashed server does not answer, so the client times out.
         if !self.nodes[index_of(server)].is_up() {
             return;
         }
         let accepted = match (queued.reads(), self.options.client_reads_by) {
             (Some(key), ReadsBy::ReadIndex) => self.request_read_index(client, server, asked, key, answered),
             (Some(key), ReadsBy::Local) => self.read_locally(client, server, asked, key),
-            // A read through the log is ordered like a write.
+            // A read through the log is proposed like a write.
             (Some(_), ReadsBy::Log) | (None, _) => self.propose_request(client, server, asked, &queued.text),
         };
         if let Err(rejected) = accepted {
@@ -82,8 +82,8 @@ impl World {
         Ok(())
     }
 
-    /// Answers a read at once, if the server has the role of leader. This is unsafe: it may have been deposed without
-    /// knowing. The clients' history finds the stale answers.
+    /// Answers a read at once, if the server has the role of leader. This is unsafe, because the server may already be
+    /// deposed. The linearizability check detects the stale answers.
     fn read_locally(&mut self, client: u32, server: ServerId, asked: Asked, key: &str) -> Result<(), Rejected> {
         let Some(running) = self.nodes[index_of(server)].server() else { return Ok(()) };
         if !running.is_leader() {
@@ -107,7 +107,7 @@ impl World {
         let (server, Awaited { client, asked, .. }) = (self.nodes[node].id, awaited);
         let which = (client, asked.sequence);
 
-        // An index and a term identify an entry (P§5.3). With another term, a later leader has replaced the request.
+        // An index and a term identify an entry (P§5.3). A different term means that another leader replaced the entry.
         if term != awaited.term {
             match client {
                 DIRECT => self.end_request(which),
@@ -125,7 +125,7 @@ impl World {
             None => (index, None),
         };
 
-        // The answer promises that the entry survives, so the judge of harm and the checkers watch it from now on.
+        // The answer promises that the entry is never lost. Register it with the checks that verify this promise.
         let entry = EntryId { index, term };
         self.judge_acknowledged(node, entry, payload, which);
         if client == DIRECT {
@@ -184,7 +184,7 @@ impl World {
         }
     }
 
-    /// Ends the direct writes of a server that crashes. Unlike a client's, they have no timeout.
+    /// Ends the direct writes at a crashing server. They have no client, so no timeout would end them.
     pub(crate) fn end_direct_writes(&mut self, node: usize) {
         let direct = self.nodes[node].awaited.values().filter(|awaited| awaited.client == DIRECT);
         let sequences: Vec<u64> = direct.map(|awaited| awaited.asked.sequence).collect();
@@ -193,7 +193,7 @@ impl World {
         }
     }
 
-    /// Stores a read before its server gets it.
+    /// Registers a read as pending. Call it before passing the read to the server.
     pub(crate) fn register_read(
         &mut self,
         server: ServerId,
@@ -241,7 +241,7 @@ impl World {
         if servers < 2 || !chance(self.options.wrong_hints_ppm, &address(draw_domains::WRONG_HINT)) {
             return leader;
         }
-        // The draw is among the other servers, so ids from the leader's on move up by one.
+        // The draw excludes the real leader, so a result at or above the leader's id is shifted up by one.
         let wrong = draw_between(1, servers - u64::from(leader.is_some()), &address(draw_domains::WRONG_LEADER));
         Some(ServerId(wrong as u32 + u32::from(leader.is_some_and(|leader| wrong >= leader.0.into()))))
     }

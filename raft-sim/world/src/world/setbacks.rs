@@ -1,4 +1,4 @@
-//! Attempts of the servers that came to nothing. They are not part of the fingerprint, because no step depends on them.
+//! Statistics of lost leaders, aborted transfers and repeated snapshots. They affect neither run nor fingerprint.
 
 use raft_core::{Role, Server, ServerId, Time};
 
@@ -33,13 +33,13 @@ impl Setbacks {
     }
 }
 
-/// The target of a leader's transfer.
+/// The target of the server's leadership transfer, if one is in progress.
 pub(crate) fn transfer_target(server: &Server) -> Option<ServerId> {
     if let Role::Leader(leading) = server.role() { leading.transfer.as_ref().map(|transfer| transfer.to) } else { None }
 }
 
 impl World {
-    /// The time since which no server is a leader, if none is.
+    /// The time since which the cluster has had no leader. `None` if it has a leader.
     #[must_use]
     pub fn without_leader_since(&self) -> Option<Time> {
         self.leader().is_none().then_some(self.setbacks.leader_lost_at)

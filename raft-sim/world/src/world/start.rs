@@ -1,4 +1,4 @@
-//! The servers of a world as it begins, and what the checkers remember of them.
+//! Starts the servers of a new world, and initializes the checkers with their state.
 
 use raft_core::random::draw;
 use raft_core::{Configuration, Index, InvalidStart, Message, Server, ServerId, Time};
@@ -13,24 +13,24 @@ use crate::util::draw_domains;
 use crate::util::kv_store::Store;
 use crate::world::node::Node;
 
-/// What a world begins with.
+/// The servers, checkers and messages of a new world.
 pub(crate) struct Started {
-    /// Who counts where logs begin.
+    /// The configuration at the start of the logs.
     pub(crate) configuration: Configuration,
     pub(crate) nodes: Vec<Node>,
     pub(crate) checkers: Checkers,
     pub(crate) history: ClientHistory,
-    /// The messages on their way, and when each arrives.
+    /// The messages in flight, with their arrival times.
     pub(crate) messages: Vec<(Message, Time)>,
 }
 
-/// The seed of a server's life: each has its own, or it would repeat its timeouts.
+/// The seed for one incarnation of a server. With a fixed seed, it would repeat its timeouts after each restart.
 pub(crate) fn seed_of_life(seed: u64, id: ServerId, incarnation: u32) -> u64 {
     draw(&[seed, draw_domains::SERVER, id.0.into(), incarnation.into()])
 }
 
 impl Started {
-    /// Everything else in the scenario has been checked.
+    /// Builds and validates the initial state. The scenario's other fields must already be valid.
     pub(crate) fn at_the_beginning_of(scenario: &Scenario) -> Result<Self, ScenarioError> {
         let Begun { first, servers, messages } = scenario.begin()?;
         let mut nodes = Vec::with_capacity(servers.len());
@@ -52,7 +52,7 @@ impl Started {
             let Beginning { id, durable, standing, down, .. } = beginning;
             let mut look = |index: Index, store: &Store| checkers.has_state(Time::ZERO, *id, index, store.digest());
             if let Some(snapshot) = &durable.snapshot {
-                // It was written by a store just now.
+                // Decoding cannot fail: `Scenario::begin` has just encoded this snapshot.
                 node.store = Store::restore(&snapshot.data).unwrap_or_default();
                 look(snapshot.last_included.index, &node.store).map_err(impossible)?;
             }
@@ -67,7 +67,7 @@ impl Started {
                 node.crash(0);
             }
         }
-        // The values of a scenario's snapshots are always known.
+        // The default is never used: the snapshots of a scenario can always be decoded.
         let history =
             ClientHistory::with_initial_state(&servers, linearizability::Limits::default()).unwrap_or_default();
         Ok(Self { configuration: first, nodes, checkers, history, messages })

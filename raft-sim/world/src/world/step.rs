@@ -17,14 +17,14 @@ use crate::world::reading::watch::Seen;
 use crate::world::record::EventKind;
 use crate::world::setbacks::transfer_target;
 
-/// What a server was before a step.
+/// The parts of a server's state that are compared before and after a step.
 #[derive(Clone, Copy)]
 struct Before {
     term: Term,
     leads: bool,
     commit_index: Index,
     transfer_target: Option<raft_core::ServerId>,
-    /// What it knows of the follower whose message it is handed, if it leads.
+    /// If the server is a leader and receives a message: its progress record for the sender.
     of_follower: Option<Known>,
 }
 
@@ -40,8 +40,8 @@ impl Before {
 }
 
 impl World {
-    /// Hands a server something, and carries out what it asks for in return. `record_input` is recorded before what the server
-    /// decides, unless it refuses.
+    /// Passes an input to a server, executes the effects, and takes a snapshot if one is due. If the server accepts the
+    /// input, `record_input` is recorded before the server's decisions.
     pub(crate) fn hand(
         &mut self,
         node: usize,
@@ -77,7 +77,7 @@ impl World {
         answer
     }
 
-    /// Lets a server take a snapshot that has applied enough entries since its last one.
+    /// Makes a server take a snapshot if it has applied `snapshot_every` entries since its last one.
     fn compact_if_due(&mut self, node: usize) {
         let every = self.options.snapshot_every;
         let is_due = |server: &Server| every > 0 && server.last_applied().since(server.log().base().index) >= every;
@@ -165,7 +165,7 @@ impl World {
         self.stop_unless(check);
     }
 
-    /// Stops the run at a violation.
+    /// Stores the run's first violation if `check` has failed. By default, this stops the run.
     #[inline]
     pub(crate) fn stop_unless(&mut self, check: Check) {
         if let Err(violation) = check
@@ -179,7 +179,7 @@ impl World {
         }
     }
 
-    /// Whether a server that has come to an index has the state of all that have.
+    /// Checks that the server's state machine equals that of every other server at the same applied index.
     #[inline]
     pub(super) fn look_at_state(&mut self, node: usize, index: Index) -> Check {
         let Node { id, store, .. } = &self.nodes[node];
@@ -219,7 +219,7 @@ impl World {
         }
     }
 
-    /// A server hears that its disk has done all saves up to this one.
+    /// Handles the completion of all saves up to `number`: sends the messages that waited, then notifies the server.
     pub(crate) fn saved(&mut self, node: usize, number: SaveNumber) {
         let id = self.nodes[node].id;
         self.journal.link(|links| links.saved(id, number));
@@ -231,7 +231,7 @@ impl World {
         }
         self.journal.link(PendingCauses::all_let_go);
         self.stop_unless(check);
-        // The server asked for this save in this life, so it knows the number.
+        // This cannot fail: the server requested this save in its current incarnation.
         let _ = self.hand(node, CoreInput::Saved(number), None);
     }
 
@@ -250,7 +250,7 @@ impl World {
         Ok(())
     }
 
-    /// Puts a snapshot's state in the place of a server's own.
+    /// Replaces a server's state machine with the contents of a snapshot.
     pub(super) fn restore(&mut self, node: usize, snapshot: &Snapshot) {
         let (restored, server) = (Store::restore(&snapshot.data), self.nodes[node].id);
         let last_included = snapshot.last_included;
@@ -264,7 +264,7 @@ impl World {
         self.fail_pending_requests(node, last_included.index);
     }
 
-    /// Tells those who wait at a server for entries up to an index that it will never know what became of them.
+    /// Answers "outcome unknown" to the requests that wait at a server for entries up to the index `upto`.
     fn fail_pending_requests(&mut self, node: usize, upto: Index) {
         let Node { id: server, awaited, .. } = &mut self.nodes[node];
         let server = *server;

@@ -19,18 +19,18 @@ impl World {
         &self.configuration
     }
 
-    /// The running server of a node, or the one that a restart would give. `None` if it cannot start from its disk.
+    /// The node's running server, or the server that a restart would create. `None` if it cannot start from its disk.
     pub fn running_or_restarted<'a>(&self, node: &'a Node) -> Option<Cow<'a, Server>> {
         let restarted = || self.start(node.id, node.incarnation, node.durable().clone(), self.now).ok();
         node.server().map(Cow::Borrowed).or_else(|| restarted().map(Cow::Owned))
     }
 
-    /// Like [`messages`](Self::messages), without those that have just ended.
+    /// Like [`messages`](Self::messages), but without the recently lost or blocked messages.
     pub fn in_flight(&self) -> impl Iterator<Item = &InFlight> {
         self.network.in_flight()
     }
 
-    /// Whether a server has a read that it has not answered.
+    /// Whether any server has a read that it has not answered.
     pub fn has_pending_reads(&self) -> bool {
         !self.reads.is_empty()
     }
@@ -40,7 +40,7 @@ impl World {
         self.last_read.as_deref()
     }
 
-    /// The sizes of the quorums that commit and that elect, unless they are majorities.
+    /// The custom quorum sizes for commits and elections. `None` if both are majorities.
     pub const fn quorum_sizes(&self) -> Option<[NonZeroU8; 2]> {
         self.quorum_sizes
     }
@@ -56,12 +56,12 @@ impl World {
         Arc::make_mut(&mut self.applied).push(refused);
     }
 
-    /// Lifts the limit on the user's listed requests. The caller then removes the finished ones.
+    /// Removes the limit on the length of `user_requests`. The caller must then remove the finished requests.
     pub const fn keep_all_user_requests(&mut self) {
         self.history.recent.keeps_all = true;
     }
 
-    /// Removes the user's request at a position of the list.
+    /// Removes the request at this position from `user_requests`.
     pub fn remove_user_request(&mut self, position: usize) {
         self.history.recent.list.remove(position);
     }

@@ -1,4 +1,4 @@
-//! How a world that is being lived writes its trace: the facts that its checkers are told, and what is seen besides.
+//! Records the trace of a running world: the events that the checkers see, and further ones such as received messages.
 
 use std::sync::Arc;
 
@@ -17,26 +17,26 @@ use crate::util::kv_store::Wanted;
 use crate::util::sorted_map::SortedMap;
 use crate::world::World;
 
-/// What was written down of a server last.
+/// A server's state as the trace last reported it. It is used to record only changes.
 #[derive(Debug, Default)]
 struct Written {
     term: Term,
     vote: Option<ServerId>,
     last: EntryId,
-    /// By which members it counts.
+    /// The server's configuration.
     members: Option<Arc<Configuration>>,
-    /// Where its log ended.
+    /// The last index of the server's log in memory.
     log_end: Index,
 }
 
-/// Takes down what happens. A clone takes down nothing: the trace stays with the original, as records do.
+/// Records a trace. A clone records nothing: the trace stays with the original, as event records do.
 #[derive(Debug, Default)]
 #[doc(hidden)]
 pub struct Tracer {
     on: bool,
     lines: Vec<Line>,
     written: Vec<Written>,
-    /// For each duplicate that has not arrived, the number in the `send` of its message.
+    /// For each duplicate that has not arrived, the number of its original, which is the number in the `send` line.
     originals: SortedMap<u64, u64>,
 }
 
@@ -46,7 +46,7 @@ impl Clone for Tracer {
     }
 }
 
-/// What is expected instead of a disk written by hand.
+/// The "expected" text of the error for an `edit_disk` input in a traced run.
 pub(crate) const UNTRACED: &str = "an input that traces support";
 
 impl World {
@@ -103,19 +103,19 @@ impl World {
     }
 }
 
-/// What a server was before a step.
+/// The parts of a server's state that the tracer compares before and after a step.
 #[derive(Clone, Copy)]
 #[doc(hidden)]
 pub struct Was {
     pub term: Term,
     pub leads: bool,
     pub commit: Index,
-    /// The follower whose message it is handed, and up to where it knew that one's log to match.
+    /// If a leader receives a message from a follower: that follower, and its matchIndex before the step.
     pub of_follower: Option<(ServerId, Index)>,
 }
 
 impl Tracer {
-    /// A tracer for servers outside a world.
+    /// Creates an enabled tracer, for servers outside a world.
     pub fn switched_on() -> Self {
         Self { on: true, ..Self::default() }
     }
@@ -142,8 +142,8 @@ impl Tracer {
         &mut self.written[slot]
     }
 
-    /// A server has made a step. The order is that in which the checkers are told: what a leader commits by counting comes
-    /// before it steps down, what a follower commits behind what it wrote.
+    /// Records the changes that one step made to a server, in the order in which the checkers examine them. A leader's
+    /// commit comes before its stepping down, and a follower's commit comes after its appends.
     pub fn stepped(&mut self, now: Time, server: &Server, was: Was, effects: &[Effect]) {
         if !self.on {
             return;
@@ -188,7 +188,7 @@ impl Tracer {
         }
     }
 
-    /// What a step wrote into a server's log. Whether that may be something about its members.
+    /// Records a step's changes to a server's log. Returns whether they may have changed its configuration.
     fn wrote(&mut self, now: Time, server: &Server, effects: &[Effect]) -> bool {
         let id = server.id();
         let mut of_members = false;
@@ -200,7 +200,7 @@ impl Tracer {
                 let written = self.written(id);
                 written.log_end = written.log_end.max(snapshot.last_included.index);
                 if restored {
-                    // What stays behind a leader's snapshot, rightly or not.
+                    // Record the entries that the server kept after a leader's snapshot, even if it should not have.
                     for (from, entries) in server.log().between(Index::ZERO, server.log().last_index()) {
                         self.push(now, TraceEvent::Append(id, from, listed(&entries)));
                     }
@@ -218,18 +218,18 @@ impl Tracer {
         of_members
     }
 
-    /// A server's state machine has come to an index, and its state then has this digest.
+    /// Records that a server has applied the entry at `index`. `digest` identifies the resulting state.
     pub(crate) fn applied(&mut self, now: Time, server: ServerId, index: Index, term: Term, digest: u64) {
         let state = || Some(format!("{digest:016x}"));
         self.note(now, || TraceEvent::Apply { server, index, term: Some(term), state: state() });
     }
 
-    /// A snapshot took the place of a server's state.
+    /// Records that a server has restored its state machine from a snapshot.
     pub(crate) fn restored(&mut self, now: Time, server: ServerId, index: Index, digest: u64) {
         self.note(now, || TraceEvent::Restore(server, index, Some(format!("{digest:016x}"))));
     }
 
-    /// A message leaves.
+    /// Records a sent message, with the vote or acknowledgement in it.
     pub fn sent(&mut self, now: Time, message: &Message, number: u64) {
         let Message { from: server, to, term, .. } = *message;
         let vote = match message.body {
@@ -248,20 +248,20 @@ impl Tracer {
         self.note(now, || TraceEvent::Send { server, to, term, vote, matched, kind: kind(), message: Some(number) });
     }
 
-    /// The network has copied a message, or a copy of one.
+    /// Stores which original a duplicate stems from. `of` may itself be a duplicate.
     pub(crate) fn duplicated(&mut self, copy: u64, of: u64) {
         if self.on {
             self.originals.insert(copy, self.originals.get(&of).copied().unwrap_or(of));
         }
     }
 
-    /// A server is handed a message.
+    /// Records a received message. A duplicate is recorded under its original's number.
     pub(crate) fn received(&mut self, now: Time, server: ServerId, number: u64) {
         let number = self.originals.remove(&number).unwrap_or(number);
         self.note(now, || TraceEvent::Receive(server, number));
     }
 
-    /// What of a disk is another than was written down last.
+    /// Returns the parts of a disk that have changed since the trace last reported it, and marks them as reported.
     fn disk(&mut self, server: ServerId, durable: &Durable) -> OnDisk {
         let (term, vote, last) = (durable.current_term, durable.voted_for, durable.log.last());
         let written = self.written(server);
@@ -273,7 +273,7 @@ impl Tracer {
         disk
     }
 
-    /// A save is done.
+    /// Records a completed save, if it changed the term, the vote or the last entry on disk.
     pub fn saved(&mut self, now: Time, server: ServerId, durable: &Durable) {
         if !self.on {
             return;
@@ -284,12 +284,11 @@ impl Tracer {
         }
     }
 
-    /// Whether what happens is written down.
     pub(crate) const fn is_on(&self) -> bool {
         self.on
     }
 
-    /// A server has stopped.
+    /// Records a crash, with any changes that reached the disk.
     pub(crate) fn stopped(&mut self, now: Time, server: ServerId, durable: &Durable) {
         if self.on {
             let disk = self.disk(server, durable);
@@ -297,7 +296,7 @@ impl Tracer {
         }
     }
 
-    /// A server has started from its disk.
+    /// Records a restart, with the contents of the disk.
     pub fn started(&mut self, now: Time, server: ServerId, durable: &Durable) {
         if !self.on {
             return;
@@ -309,22 +308,21 @@ impl Tracer {
         self.push(now, TraceEvent::Restart(server, snapshot, disk));
     }
 
-    /// A server is there that was not.
     pub(crate) fn joined(&mut self, now: Time, server: ServerId) {
         self.note(now, || TraceEvent::Join(server));
     }
 
-    /// A client is told that its write stands.
+    /// Records that a server has acknowledged a client's write.
     pub(crate) fn acknowledged(&mut self, now: Time, server: ServerId, entry: EntryId) {
         self.note(now, || TraceEvent::Acknowledge(server, entry));
     }
 
-    /// A read is answered.
+    /// Records a read served at `index`. `answered` is the index that the read must see.
     pub(crate) fn read(&mut self, now: Time, server: ServerId, index: Index, answered: Index) {
         self.note(now, || TraceEvent::Read(server, index, answered));
     }
 
-    /// A client asks for something.
+    /// Records a client's request.
     pub(crate) fn asked(&mut self, now: Time, which: Which, wanted: Wanted<'_>) {
         let (kind, key, value) = match wanted {
             Wanted::Write(key, text) => (OperationKind::Write, key, Some(text)),
@@ -334,17 +332,17 @@ impl Tracer {
         self.note(now, || TraceEvent::Ask { which, kind, key: key.to_owned(), value: value.map(str::to_owned) });
     }
 
-    /// A client is answered.
+    /// Records the answer to a client's request.
     pub(crate) fn answered(&mut self, now: Time, which: Which, value: Option<&str>) {
         self.note(now, || TraceEvent::Answer(which, value.map(str::to_owned)));
     }
 
-    /// A client goes on without an answer.
+    /// Records that a client has abandoned a request.
     pub(crate) fn ended(&mut self, now: Time, which: Which) {
         self.note(now, || TraceEvent::GiveUp(which));
     }
 
-    /// What was asked for just now was refused at once: it is as though it had never been asked for.
+    /// Removes the line of a request that was refused at once, because a refused input must leave no trace.
     pub(crate) fn take_back(&mut self, which: Which) {
         let asks = |line: &Line| matches!(line.fact, TraceEvent::Ask { which: asked, .. } if asked == which);
         if let Some(at) = self.lines.iter().rposition(asks) {

@@ -1,4 +1,4 @@
-//! The traffic check: on a link that loses nothing, a follower gets at most a fixed multiple of the bytes that it lacked.
+//! The traffic check: on a lossless link, a leader may send only a fixed multiple of the bytes that a follower lacked.
 //!
 //! Simulated links have no bandwidth, so repeated data delays nothing, and no other check notices it.
 
@@ -21,15 +21,15 @@ pub struct ExcessTraffic {
     pub leader: ServerId,
     /// The receiver.
     pub follower: ServerId,
-    /// The bytes of all commands and snapshot chunks in the stretch.
+    /// The bytes of all commands and snapshot chunks received since the last fault, restart or change of term.
     pub sent_bytes: usize,
-    /// The same, with each entry and chunk counted once.
+    /// Like `sent_bytes`, but with each entry and chunk counted once.
     pub lacked_bytes: usize,
 }
 
 impl ExcessTraffic {
-    /// The multiple of the lacked bytes that a leader may send. An entry can travel in an append after an earlier loss,
-    /// in two refused probes (the log is too short, then its term differs), and in the accepted append.
+    /// The maximum ratio of sent to lacked bytes. An entry can be sent four times: in an append that follows an earlier
+    /// loss, in two refused probes (log too short, then wrong term), and in the accepted append.
     pub const FACTOR_MAX: usize = 4;
 }
 
@@ -42,13 +42,13 @@ impl fmt::Display for ExcessTraffic {
     }
 }
 
-/// The data that a follower got in one term and without a restart, while all messages between it and its leader arrived
-/// once and in order.
+/// The data that a follower received in one period without faults: in one term, without a restart, and while all
+/// messages between it and its leader arrived once and in order.
 #[derive(Clone, Debug, Default)]
 struct Stretch {
     /// The term, and the follower's incarnation.
     epoch: (Term, u32),
-    /// Earlier messages may react to an earlier fault, and do not count.
+    /// The first message number that counts. Earlier messages may be reactions to an earlier fault.
     first_number: u64,
     /// Entries by their index, and chunks by their snapshot's last index and their offset.
     pieces: BTreeSet<(Index, Option<u64>)>,
@@ -116,7 +116,7 @@ impl World {
         self.traffic.as_ref()?.excess
     }
 
-    /// Notes a message that the network is about to get.
+    /// Registers a message that is about to be sent.
     pub(super) fn note_sent_traffic(&mut self, message: &Message) {
         if let Some(traffic) = &mut self.traffic {
             let direction = traffic.directions.get_or_insert_with(&(message.from, message.to), Direction::default);
@@ -124,7 +124,7 @@ impl World {
         }
     }
 
-    /// Counts a message when its receiver gets it, because only then is it certain that nothing before it was lost.
+    /// Counts a message on arrival, because only then is it certain that no earlier message was lost.
     pub(super) fn count_traffic(&mut self, number: u64, message: &Message) {
         let Some(Traffic { directions, excess: excess @ None }) = self.traffic.as_deref_mut() else { return };
         let &Message { from, to, term, ref body } = message;

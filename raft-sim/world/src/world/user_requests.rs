@@ -1,4 +1,4 @@
-//! Follows the user's requests and their messages, for drawing the client.
+//! Tracks the user's requests and their messages, so that the page can draw the client.
 
 use raft_core::{ServerId, Time};
 
@@ -8,13 +8,13 @@ use crate::world::World;
 use crate::world::clients::{Answer, ClientMessage, PERSON};
 
 impl World {
-    /// The user's latest requests, oldest first. They are only followed while events are [recorded](Self::observe).
+    /// The user's latest requests, oldest first. They are only tracked while events are [recorded](Self::observe).
     #[must_use]
     pub fn user_requests(&self) -> &[UserRequest] {
         &self.history.recent.list
     }
 
-    /// `number` is the record of a direct request.
+    /// Starts tracking a request if it is the user's. For a direct request, `number` is its event record.
     pub(super) fn follow_request(&mut self, which: Which, server: ServerId, text: &str, reads: bool, number: u64) {
         if which.0 <= PERSON && self.journal.observed() {
             self.history.recent.asked(self.now, which, server, text, reads, number);

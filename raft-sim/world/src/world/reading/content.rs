@@ -1,4 +1,4 @@
-//! What a message says, whether servers or a client and a server exchange it.
+//! The content of a message between two servers, or between a client and a server.
 
 use raft_core::{Message, ServerId};
 
@@ -11,7 +11,7 @@ pub enum Content {
     Server(Message),
     /// A write or read for a server.
     Request {
-        /// The client's number and its number for the request. `None` if an input hands it directly to the server.
+        /// The client's id and the request's sequence number. `None` if an input passes the request to the server.
         session: Option<(u32, u64)>,
         /// The receiver.
         server: ServerId,
@@ -22,7 +22,7 @@ pub enum Content {
     },
     /// A server's answer to a client.
     Answer {
-        /// The client's number and its number for the request.
+        /// The client's id and the request's sequence number.
         session: (u32, u64),
         /// The sender.
         server: ServerId,
@@ -56,7 +56,7 @@ impl Content {
         }
     }
 
-    /// The server that receives it. `None` if that is a client.
+    /// The receiving server, or `None` if the receiver is a client.
     #[must_use]
     pub const fn receiver(&self) -> Option<ServerId> {
         match *self {

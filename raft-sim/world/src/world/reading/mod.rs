@@ -1,6 +1,6 @@
-//! Reads one message of a run: what it says, what became of it, and what its receiver does with it.
+//! Inspects one message of a run: its content, its fate, and how its receiver handles it.
 //!
-//! The receiver's decisions come from raft-core on a copy of the world, so reading never changes a run.
+//! raft-core computes the receiver's decisions on a copy of the world, so an inspection never changes a run.
 //!
 //! ```
 //! # use raft_sim_world as raft_sim;
@@ -8,10 +8,9 @@
 //! use raft_sim::{History, Scenario};
 //! let mut history = History::new(Scenario::default())?;
 //! history.advance(1_000_000, u64::MAX);
-//! // The first message asks for a vote, and its receiver first goes to the candidate's term.
-//! let reception = history.message(MessageId::Server(1)).and_then(|reading| reading.reception).unwrap();
-//! assert_eq!(reception.steps[0], Step::Reason { reason: Reason::TermAdopted { term: 1, own_term: 0 } });
-//! # Ok::<(), Box<dyn std::error::Error>>(())
+//! The first message asks for a vote, and its receiver first adopts the candidate's term. let reception =
+//! history.message(MessageId::Server(1)).and_then(|reading| reading.reception).unwrap(); assert_eq!(reception.steps[0],
+//! Step::Reason { reason: Reason::TermAdopted { term: 1, own_term: 0 } }); # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 
 mod content;
@@ -41,36 +40,36 @@ pub enum MessageId {
     Event(u64),
 }
 
-/// Where a message is at the current moment.
+/// The state of a message at the current moment.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum Status {
-    /// It is on its way.
+    /// The message is in flight.
     InFlight,
-    /// It stays where it is until it is released.
+    /// The message stays at its position until it is released.
     Held,
-    /// It is queued at a paused or slow server.
+    /// The message is queued at a paused or slow server.
     Waiting,
-    /// Its receiver has handled it.
+    /// The receiver has handled the message.
     Delivered,
-    /// It was lost, dropped or blocked.
+    /// The message was lost, dropped or blocked.
     Lost,
 }
 
-/// All that is known of one message.
+/// The result of inspecting one message.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Reading {
-    /// What it says.
+    /// The content of the message.
     pub content: Content,
-    /// Where it is.
+    /// The state of the message at the current moment.
     pub status: Status,
     /// For a message between servers, the number of the record of its sending, for [`why`](crate::History::why). `None`
-    /// if it has been in flight for over 10,000 records.
+    /// if the message has been in flight for over 10,000 records.
     pub sent: Option<u64>,
     /// For a message between servers, the record of its delivery or loss.
     pub end: Option<Record>,
-    /// What its receiver did with it, or does if it gets it now. `None` for a lost message.
+    /// How the receiver handled the message, or would handle it if it arrived now. `None` for a lost message.
     pub reception: Option<Reception>,
 }

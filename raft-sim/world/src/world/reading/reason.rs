@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(tag = "kind", rename_all = "snake_case")]
 #[non_exhaustive]
-#[allow(missing_docs)] // sentences.rs states each in words.
+#[allow(missing_docs)] // `sentences.rs` describes each variant in English.
 pub enum Reason {
     TermAdopted { term: u32, own_term: u32 },
     SteppedDown,
@@ -49,11 +49,11 @@ pub enum Reason {
     Rejected { flaw: Flaw },
 }
 
-/// Why no correct server sends a message to this receiver.
+/// The defect of a message that no correct server would send to this receiver.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(tag = "kind", rename_all = "snake_case")]
 #[non_exhaustive]
-#[allow(missing_docs)] // They are those of `Rejected`.
+#[allow(missing_docs)] // The variants mirror those of `Rejected`.
 pub enum Flaw {
     NoSuchEntry { index: u32, term: u32 },
     TermFalls { index: u32, term: u32, after: u32 },
@@ -64,7 +64,7 @@ pub enum Flaw {
     Other { text: String },
 }
 
-/// The reasons that one event gives, if Figure 2 has words for it. `own` is the server's last entry before the step.
+/// Converts an event to reasons; none if Figure 2 does not cover it. `own` is the server's last entry before the step.
 pub fn of_event(event: &Event, own: EntryId) -> Vec<Reason> {
     let mut reasons =
         Vec::from_iter(of_term(event).or_else(|| of_election(event, own)).or_else(|| of_replication(event)));
@@ -145,7 +145,8 @@ fn of_replication(event: &Event) -> Option<Reason> {
     })
 }
 
-/// Rules 2 to 5 for an accepted AppendEntries, or nothing if it was refused. The parts of a split one count as one.
+/// The reasons for an accepted AppendEntries (P Fig. 2, receiver rules 2 to 5); none for a refused one. If `events`
+/// come from several parts of one split message, the parts are merged.
 pub fn of_accepted_entries(events: &[Event], leader_commit: u32, before: &Server, after: &Server) -> Vec<Reason> {
     let (mut first_prev, mut removed, mut new, mut verified) = (None, None, 0, 0);
     for event in events {
@@ -181,7 +182,7 @@ pub fn of_accepted_entries(events: &[Event], leader_commit: u32, before: &Server
     reasons.into_iter().flatten().collect()
 }
 
-/// Why an acknowledgement moves no matchIndex, or no commit index. raft-core has no event for either.
+/// The reason why an acknowledgement advances no matchIndex or no commit index. raft-core has no event for either.
 pub fn of_idle_success(from: ServerId, acknowledged: Index, events: &[Event], leader: &Server) -> Option<Reason> {
     let Role::Leader(leading) = leader.role() else { return None };
     let reached = |id: ServerId| match leading.followers.iter().find(|follower| follower.id == id) {

@@ -1,6 +1,7 @@
-//! Hands a message to its receiver in a copy of the world, and reports the result.
+//! Delivers a message to its receiver in a copy of the world, and reports the result.
 //!
-//! A disabled rule matters if a copy with that rule enabled takes other steps or reaches another fingerprint.
+//! To find out whether a disabled rule matters, the delivery is repeated with that rule enabled. The rule matters if
+//! the receiver's steps or the resulting fingerprint differ.
 
 use raft_core::{Message, Rule, RuleSet, Time};
 
@@ -14,32 +15,32 @@ use crate::world::World;
 use crate::world::clients::ClientMessage;
 use crate::world::node::Node;
 
-/// The way in which a message gets to its receiver.
+/// How to deliver a message in a copy of the world.
 #[derive(Clone, Debug)]
 pub(crate) enum Arrival {
-    /// A direct request, or the delivery of a message in flight.
+    /// Apply this input: a direct request, or the delivery of a message in flight.
     Input(Input),
-    /// A client's message ends its way. It may have to wait at its server.
+    /// Let this client message arrive. A paused or slow server queues it.
     ClientInFlight(u64, ClientMessage),
-    /// A server handles this message, which has left the network.
+    /// Pass this message, which has left the network, straight to its server.
     Message(u64, Message),
-    /// A server or client handles this message.
+    /// Pass this client message straight to its server or client.
     Client(u64, ClientMessage),
 }
 
-/// What the receiver of a message does with it.
+/// The handling of a message by its receiver.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Reception {
-    /// The time at which it does so.
+    /// The time at which the receiver handles the message.
     pub at: Time,
     /// The receiver before and after. `None` for a client.
     pub receiver: Option<(Node, Node)>,
-    /// Its decisions, in order.
+    /// The receiver's decisions, in order.
     pub steps: Vec<Step>,
-    /// The messages that it sends, without the network's duplicates.
+    /// The messages that the receiver sends, without the network's duplicates.
     pub sends: Vec<Content>,
-    /// Whether some of them leave only after a save.
+    /// Whether some of `sends` must wait for a save.
     pub saves_first: bool,
     /// The disabled rules that change this result. If there are any, the usual wording of a step may not hold.
     pub disabled: Vec<Rule>,
@@ -66,14 +67,15 @@ impl Reception {
                 reception.disabled.push(rule);
             }
         }
-        // One disabled rule can hide another, so that none matters alone.
+        // One disabled rule can mask another, so that enabling only one changes nothing. Then report them all.
         if reception.disabled.is_empty() {
             reception.disabled.clone_from(all_disabled);
         }
         reception
     }
 
-    /// Also returns the copy. `disabled` replaces the receiver's disabled rules for this one step.
+    /// Delivers the message in a copy of `world`, and returns the copy too. `disabled` overrides the receiver's
+    /// disabled rules for this step.
     fn with_rules(world: &World, content: &Content, arrival: &Arrival, disabled: Option<RuleSet>) -> (Self, World) {
         let node = content.receiver().map(index_of);
         let mut copy = world.clone();
@@ -103,7 +105,7 @@ impl Reception {
         (Self { at: world.now, receiver, steps, sends, saves_first, disabled, with_all_rules }, copy)
     }
 
-    /// What two receptions share if they are the same: their steps as the page gets them, and the resulting state.
+    /// The data by which two receptions are compared: the serialized steps, and the resulting world's fingerprint.
     fn outcome(&self, result: &World) -> (Option<ValueTree>, u64) {
         (ValueTree::of(&self.steps).ok(), result.fingerprint())
     }
@@ -118,7 +120,7 @@ impl Node {
 impl World {
     fn hand_over(&mut self, arrival: &Arrival) {
         match arrival.clone() {
-            // The input was accepted in this very state, or delivers a message that is in flight.
+            // This cannot fail: the run accepted the input in this same state, or it delivers a message in flight.
             Arrival::Input(input) => drop(self.act(&input)),
             Arrival::ClientInFlight(number, message) => self.client_message_arrives(number, message),
             Arrival::Message(number, message) => self.receive(message.label(number), message),
@@ -126,7 +128,7 @@ impl World {
         }
     }
 
-    /// The messages in flight that an earlier state of this world had not sent, in the order of sending.
+    /// The messages in flight that were sent after the state `earlier`: those between servers, then those of clients.
     fn sent_since(&self, earlier: &Self) -> Vec<Content> {
         let numbers = earlier.network.next_number()..self.network.next_number();
         let in_flight = numbers.filter_map(|number| self.network.get(self.network.find(number)?));

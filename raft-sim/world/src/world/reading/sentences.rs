@@ -1,4 +1,4 @@
-//! The reasons in English.
+//! English sentences for the reasons of a server's decisions.
 
 use std::fmt;
 
@@ -16,7 +16,7 @@ fn comparison(index: u32, term: u32, own_index: u32, own_term: u32) -> String {
     }
 }
 
-/// One reason of the server that is named `me`.
+/// Describes one reason in English. `me` is the name of the deciding server.
 pub fn sentence(me: &str, reason: &Reason) -> String {
     use Reason as R;
     match *reason {

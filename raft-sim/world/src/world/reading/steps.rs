@@ -1,4 +1,4 @@
-//! Turns the records of one delivery into the receiver's steps: in the terms of Figure 2 where it has any.
+//! Converts the event records of one delivery to the receiver's steps, in the terms of Figure 2 where possible.
 
 use raft_core::{AppendOutcome, Body, CommitReason, Event, Ignored, Message, Server, TimerReset};
 use serde::Serialize;
@@ -18,12 +18,12 @@ pub enum Step {
     },
     /// Anything else, such as a Pre-Vote, a snapshot or an answer to a read.
     Record {
-        /// The record as the run would have it.
+        /// The event record that the run would contain.
         record: Record,
     },
 }
 
-/// `servers` is the receiver before and after, unless it is crashed or a client.
+/// Converts records to steps. `servers` is the receiver before and after; `None` for a crashed server or a client.
 pub(super) fn steps(content: &Content, records: &[&Record], servers: Option<(&Server, &Server)>) -> Vec<Step> {
     let records: Vec<&Record> = records.iter().copied().filter(|record| is_step(&record.happening)).collect();
     let as_record = |record: &Record| Step::Record { record: record.clone() };
@@ -39,7 +39,7 @@ pub(super) fn steps(content: &Content, records: &[&Record], servers: Option<(&Se
             None => steps.push(as_record(record)),
         }
     }
-    // With a record of another kind, the message waits or was rejected.
+    // A record that is not a decision means that the message was queued or rejected.
     if events.len() == records.len()
         && let Body::AppendEntriesReply { outcome: AppendOutcome::Success { match_index }, .. } = message.body
     {
@@ -48,7 +48,7 @@ pub(super) fn steps(content: &Content, records: &[&Record], servers: Option<(&Se
     steps
 }
 
-/// Leaves out the delivery itself, and what the network does with the messages sent.
+/// Whether a record is a step of the receiver. The delivery itself and the network's activity are not.
 const fn is_step(kind: &EventKind) -> bool {
     !matches!(
         kind,
@@ -65,12 +65,12 @@ const fn decision(record: &Record) -> Option<&Event> {
     if let EventKind::Decision { event, .. } = &record.happening { Some(event) } else { None }
 }
 
-/// A [`Reason`] has numbers of 32 bits. An edited disk can have larger terms.
+/// Whether the server's term and indexes fit the 32-bit fields of a [`Reason`]. An edited disk can have larger terms.
 fn fits_reasons(server: &Server) -> bool {
     server.current_term().0.max(server.log().last_index().0) < u64::from(u32::MAX / 2)
 }
 
-/// The reasons that stand for an event: none if another step covers it. `None` if Figure 2 has no words for it.
+/// The reasons for an event. The list is empty if another step covers the event; `None` if Figure 2 does not cover it.
 fn in_figure_2(
     event: &Event,
     all: &[Event],
@@ -86,12 +86,12 @@ fn in_figure_2(
         | (Event::TimerReset { reason: TimerReset::NoLongerLeads | TimerReset::StartedElection, .. }, _) => {
             Some(Vec::new())
         }
-        // A refusal with a higher term has done all that it can by deposing the leader.
+        // This refusal's higher term has deposed the leader. That the rest of it is ignored needs no step.
         (Event::ReplyIgnored { reason: Ignored::AnsweredAlready, .. }, _) if message.term > before.current_term() => {
             Some(Vec::new())
         }
         (Event::ReplyIgnored { .. }, Body::PreVoteReply { .. }) => None,
-        // Joint consensus has two majorities.
+        // A `Reason` has one count, so it cannot express the two majorities of joint consensus.
         (
             Event::VoteCounted { votes: tally, .. }
             | Event::Committed { reason: CommitReason::QuorumHolds { holders: tally }, .. },

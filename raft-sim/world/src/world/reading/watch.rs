@@ -1,4 +1,4 @@
-//! Catches one message while a stretch of a run is replayed. Records hold no contents, so this is the way to a past one.
+//! Captures one message during a replay. Event records omit the contents of messages, so past ones need a replay.
 
 use raft_core::Message;
 
@@ -8,15 +8,15 @@ use crate::scenario::input::Input;
 use crate::world::World;
 use crate::world::clients::ClientMessage;
 
-/// What a world has seen of the sought message. Nothing in the world depends on it.
+/// The message that a replay looks for, and the data captured so far. It does not affect the run.
 #[derive(Clone, Debug)]
 pub(crate) struct Watch {
     pub(crate) sought: MessageId,
-    /// What it says, and how to hand it to its receiver.
+    /// The message's content, and how to deliver it again.
     pub(crate) message: Option<(Content, Arrival)>,
-    /// The world just before its receiver got it.
+    /// The world just before the receiver handled the message.
     pub(crate) before: Option<World>,
-    /// `World::clone`. Through this pointer, a module that never watches is 10 kB smaller.
+    /// Always `World::clone`. Calling it through a pointer saves 10 kB in a wasm module that never creates a `Watch`.
     copy: fn(&World) -> World,
 }
 
@@ -26,7 +26,7 @@ impl Watch {
     }
 }
 
-/// The place at which a world shows a message to its watch.
+/// The point at which the world reports a message to its `Watch`.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Seen {
     OnItsWay,
@@ -55,8 +55,8 @@ impl World {
 
     pub(crate) fn watch_client_message(&mut self, number: u64, message: &ClientMessage, seen: Seen) {
         let (own, records) = (MessageId::Client(number), self.journal.count());
-        // A request leaves just after its record. The record of an answer follows its arrival, unless it is outdated,
-        // so the search goes on.
+        // Match a sought record number to its message. A request is sent just after its record. An answer's record
+        // follows its arrival, but an outdated answer has none, so a later answer may replace this match.
         let id = match (message, seen) {
             _ if self.seeks(own) => own,
             (ClientMessage::Request { .. }, Seen::OnItsWay) if self.seeks(MessageId::Event(records)) => own,
@@ -68,7 +68,7 @@ impl World {
         self.catch(id, Content::of_client(message), Arrival::Client(number, message.clone()), seen);
     }
 
-    /// An input is about to be applied, and may hand a request directly to a server.
+    /// Captures a direct write or read, if the input that is about to be applied is the sought one.
     pub(crate) fn watch_input(&mut self, input: &Input) {
         let id = MessageId::Event(self.journal.count() + 1);
         if self.seeks(id)
