@@ -14,7 +14,7 @@ use crate::checkers::{Check, Property, Violation};
 use crate::util::kv_store::{Operation, Wanted};
 use crate::util::sorted_map::SortedMap;
 
-/// Which operation: the client and its number for it.
+/// Identifies an operation by its client and that client's sequence number.
 #[doc(hidden)]
 pub type Which = (u32, u64);
 
@@ -35,11 +35,11 @@ pub struct Linearizability {
     pub undecided_since_us: Option<Time>,
 }
 
-/// What is remembered of a key.
+/// The recorded operations on one key.
 #[derive(Clone, Debug)]
 struct Key {
     history: KeyHistory,
-    /// The writes and appends that were answered last, for the released text of a violation.
+    /// The most recently answered writes and appends. The `text` of a violation names one of them.
     latest: VecDeque<ClientOperation>,
 }
 
@@ -49,20 +49,20 @@ impl Key {
     }
 }
 
-/// The most operations in [`Key::latest`].
+/// The maximum number of operations in [`Key::latest`].
 const LATEST: usize = 8;
-/// Requests that the checker has discarded are removed after this number of abandoned ones.
+/// Each time this many operations have been abandoned, `open` is cleared of those that their key has discarded.
 const ABANDONED_PER_SWEEP: u64 = 32;
 
-/// The history of all clients, as far as it is not decided.
+/// The client operations that the linearizability check still needs.
 #[derive(Clone, Debug, Default)]
 #[doc(hidden)]
 pub struct ClientHistory {
     keys: SortedMap<String, Key>,
-    /// The key of each operation that is open or ended without an answer, and its number there.
+    /// For each operation that is pending or ended without an answer: its key, and its number in that key's history.
     open: SortedMap<Which, (String, u64)>,
     limits: Limits,
-    /// The first violation in its released form, which fingerprints include.
+    /// The first violation in the form that the first release reported. Fingerprints hash this form.
     released: Option<Box<Violation>>,
     direct: u64,
     /// Whether keys start with unknown values.
@@ -70,11 +70,11 @@ pub struct ClientHistory {
     answered_at_start: Index,
     /// The initial entries that no server has applied yet.
     uncommitted_at_start: SortedMap<(Index, Term), ()>,
-    /// Up to where it was noted what servers applied.
+    /// The highest index that any server has applied.
     applied: Index,
     counts: Linearizability,
     pub(crate) recent: recent::RecentRequests,
-    /// Whether nothing else judges reads.
+    /// Disables the Linearizable Reads check, so that a test exercises only the linearizability check.
     #[cfg(test)]
     pub(crate) judges_alone: bool,
 }
@@ -84,18 +84,19 @@ impl ClientHistory {
         Self { limits, ..Self::default() }
     }
 
-    /// The run's first violation as fingerprints include it. They name the latest completed change, whatever its part.
+    /// The run's first violation in the form that fingerprints hash. For Linearizability, that form names the read and
+    /// the last write or append completed before it, even if that operation is not part of the contradiction.
     pub(crate) fn for_fingerprint<'a>(&'a self, first: &'a Violation) -> &'a Violation {
         self.released.as_deref().filter(|_| first.property == Property::Linearizability).unwrap_or(first)
     }
 
-    /// The number of the next operation that a person asks of a server directly.
+    /// Returns the next sequence number for a request that the user sends directly to a server.
     pub(crate) const fn next_direct(&mut self) -> u64 {
         self.direct += 1;
         self.direct
     }
 
-    /// Whether reads are not judged by the index of the state that they show as well: never, but in this module's tests.
+    /// Whether the Linearizable Reads check, which compares log indexes, is disabled. Only tests disable it.
     #[allow(clippy::unused_self)]
     pub(crate) const fn judges_alone(&self) -> bool {
         #[cfg(test)]
@@ -121,7 +122,7 @@ impl ClientHistory {
         self.keys.get_or_insert_with(name, new)
     }
 
-    /// A server has applied an entry.
+    /// Records that a server has applied an entry.
     pub fn applied(&mut self, now: Time, index: Index, term: Term, payload: &Payload) {
         if index <= self.applied {
             return;
@@ -139,7 +140,7 @@ impl ClientHistory {
         }
     }
 
-    /// An operation is answered; a read with the value that it shows.
+    /// Records and checks the answer to an operation. For a read, `shows` is the returned value.
     pub fn answered(&mut self, now: Time, which: Which, shows: Option<String>) -> Check {
         self.recent.answered(now, which, shows.as_ref());
         let Some((name, number)) = self.open.remove(&which) else { return Ok(()) };
@@ -171,7 +172,7 @@ impl ClientHistory {
         }
     }
 
-    /// Nobody will learn what became of an operation.
+    /// Records that an operation ended without an answer, so its outcome is unknown.
     pub fn ended(&mut self, which: Which) {
         self.recent.ended(which);
         let Some((name, number)) = self.open.get(&which) else { return };
@@ -191,7 +192,7 @@ impl ClientHistory {
         open.retain(|_, (name, number)| keys.get(name.as_str()).is_some_and(|key| key.history.get(*number).is_some()));
     }
 
-    /// A person's operation was refused at once: it is as though it had never been asked for.
+    /// Undoes `asked` for a direct request that the server rejected immediately.
     pub(crate) fn take_back(&mut self, which: Which, before: Linearizability) {
         if let Some((name, number)) = self.open.remove(&which)
             && let Some(key) = self.keys.get_mut(&name)
@@ -211,7 +212,7 @@ impl ClientHistory {
     }
 }
 
-/// An operation that is requested now.
+/// Creates the record of an operation requested at `now`.
 fn operation(now: Time, (client, sequence): Which, wanted: Wanted<'_>) -> ClientOperation {
     let (kind, key, text) = match wanted {
         Wanted::Write(key, text) => (OperationKind::Write, key, Some(text)),
@@ -222,8 +223,8 @@ fn operation(now: Time, (client, sequence): Which, wanted: Wanted<'_>) -> Client
     ClientOperation { client, sequence, kind, key, value, asked_us: now, answered_us: None }
 }
 
-/// What a read was answered that nothing explains. `before` is the latest change that was answered before it was asked
-/// for. The text keeps its released wording, which fingerprints include.
+/// The violation for a read whose result no order explains. `before` is the last write or append answered before the
+/// read began. Fingerprints hash the text, so its wording must not change.
 fn violation(now: Time, read: ClientOperation, before: Option<ClientOperation>) -> Check {
     let mut text = format!("{} read {}", who(&read), shown(&read, "="));
     at(&mut text, " (asked at", Some(read.asked_us));
@@ -261,10 +262,10 @@ fn shown(operation: &ClientOperation, sign: &str) -> String {
     }
 }
 
-/// Milliseconds, to the microsecond.
+/// Appends `before` and the time in milliseconds with three decimals, if there is a time.
 fn at(text: &mut String, before: &str, moment: Option<Time>) {
     if let Some(Time(us)) = moment {
-        // Writing to a text does not fail.
+        // Writing to a string does not fail.
         let _ = write!(text, "{before} {}.{:03} ms", us / 1_000, us % 1_000);
     }
 }

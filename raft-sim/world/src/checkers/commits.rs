@@ -1,4 +1,4 @@
-//! What is committed and applied, and which disks hold it.
+//! Checks of committed and applied entries, and of their durability.
 
 use raft_core::{Configuration, Entries, EntryId, Index, Payload, ServerId, Term, Time};
 
@@ -6,7 +6,7 @@ use super::{Check, Checkers, Disks, Property, Violation, ViolationKind, extend};
 use crate::util::index_of;
 
 impl Checkers {
-    /// A server that leads a term, or did so until this very step, has found all up to an index committed.
+    /// Checks a leader's commit up to `index`. The leader may have stepped down in the same step.
     #[inline]
     pub(super) fn leader_commits<D: Disks + ?Sized>(
         &mut self,
@@ -19,7 +19,7 @@ impl Checkers {
         self.leader_commits_with(now, leader, term, index, None, disks)
     }
 
-    /// The same with a quorum of `configuration`, which defaults to the latest one in the leader's log.
+    /// Like `leader_commits`, but takes the quorum from `configuration`. The default is the latest in the leader's log.
     #[inline(never)]
     pub(super) fn leader_commits_with<D: Disks + ?Sized>(
         &mut self,
@@ -44,7 +44,7 @@ impl Checkers {
         self.committed_in(now, term, index)
     }
 
-    /// All up to an index is committed as of a term: the leaders of all later terms must have it.
+    /// Records that the log up to `index` was committed in `term`. The leaders of all later terms must have it.
     pub(super) fn committed_in(&mut self, now: Time, term: Term, index: Index) -> Check {
         if let Some((latest, furthest)) = self.committed_in.last_mut()
             && *latest == term
@@ -53,7 +53,7 @@ impl Checkers {
         } else {
             self.committed_in_another(term, index);
         }
-        // Its election may be long past, and the leaders of later terms elected already.
+        // An old leader can commit after leaders of later terms have been elected, so check those now.
         for server in (1..=self.ghosts.len() as u32).map(ServerId) {
             if let Some(leads) = self.ghosts[index_of(server)].leads.filter(|&leads| leads > term) {
                 self.leader_has(now, server, leads, term, index)?;
@@ -62,7 +62,7 @@ impl Checkers {
         Ok(())
     }
 
-    /// In a term that is not the last of those in which something was.
+    /// Records a commit in a term other than the last one in `committed_in`, and keeps that list sorted.
     fn committed_in_another(&mut self, term: Term, index: Index) {
         let terms = &self.committed_in;
         let upto = terms.partition_point(|(earlier, _)| *earlier <= term);
@@ -73,7 +73,7 @@ impl Checkers {
         }
     }
 
-    /// Whether what a leader commits is on the disks of a quorum of those by whom it counts.
+    /// Checks that the entry which a leader commits is on the disks of a quorum.
     fn is_on_disks<D: Disks + ?Sized>(
         &self,
         now: Time,
@@ -112,8 +112,8 @@ impl Checkers {
         Violation::new(Property::CommittedIsDurable, now, kind, &servers, &[index], &[term])
     }
 
-    /// A server's disk has changed otherwise than by growing, or may have: of every quorum one disk must still hold what is
-    /// committed.
+    /// Checks that every quorum still has the committed log on at least one disk. Call this whenever a server's disk
+    /// may have lost entries.
     #[inline(never)]
     pub fn disk_changed<D: Disks + ?Sized>(&self, now: Time, server: ServerId, disks: &D) -> Check {
         if !self.on {
@@ -125,12 +125,12 @@ impl Checkers {
             move |server| !disks.hold(server, EntryId { index, term })
         };
         let is_lost = |index: Index| members.tally(lacks(index)).reached();
-        // Whoever wrote down how a world begins need not have put on disks what is committed there.
+        // In a handwritten initial state, the committed entries need not be on enough disks.
         let (mut kept, mut lost) = (if self.durable_at_start { Index::ZERO } else { self.begun }, self.chain.last());
         if lost <= kept || !is_lost(lost) {
             return Ok(());
         }
-        // Whoever holds an entry holds all before it, so the first that is lost can be searched for by halves.
+        // A disk that holds an entry holds all earlier ones, so a binary search finds the first lost entry.
         while kept.next() < lost {
             let middle = Index(kept.0.midpoint(lost.0));
             if is_lost(middle) { lost = middle } else { kept = middle }
@@ -138,7 +138,8 @@ impl Checkers {
         let term = self.chain.term(lost).unwrap_or_default();
         let voters = members.members().into_iter().filter(|&server| members.is_voter(server));
         let without: Vec<ServerId> = voters.filter(|&server| lacks(lost)(server)).collect();
-        // Only a leader's commit is compared with the disks. What a follower commits first may never have been on a quorum.
+        // Blame this server only if the entry was once on a quorum. That is checked for leaders' commits, but an entry
+        // that a follower committed first may never have been.
         let compared = self.committed_in.last().map_or(self.begun, |&(_, index)| index.max(self.begun));
         let has_lost = lost <= compared.max(self.acknowledged) && lacks(lost)(server);
         let is_acknowledged = lost <= self.acknowledged;
@@ -151,24 +152,24 @@ impl Checkers {
         Violation::new(property, now, kind, &without, &[lost], &[term])
     }
 
-    /// A save of a server's is done, and its log on disk now ends with this entry.
+    /// Checks a completed save, after which the log on the server's disk ends with `last`.
     #[inline]
     pub fn saved<D: Disks + ?Sized>(&mut self, now: Time, server: ServerId, last: EntryId, disks: &D) -> Check {
         let before = std::mem::replace(&mut self.ghosts[index_of(server)].on_disk, last);
-        // What only grew has lost nothing; what was cut off and replaced ends with another term.
+        // A log that only grew has lost nothing. A log whose tail was replaced ends with a different term.
         if last.term == before.term && last.index >= before.index {
             return Ok(());
         }
         self.disk_changed(now, server, disks)
     }
 
-    /// A server has stopped, and what its disk holds now is all that is left.
+    /// Checks that the committed log survives a server's crash.
     pub fn stopped<D: Disks + ?Sized>(&mut self, now: Time, server: ServerId, disks: &D) -> Check {
         self.ghosts[index_of(server)].leads = None;
         self.disk_changed(now, server, disks)
     }
 
-    /// A server knows all up to an index to be committed.
+    /// Checks a server's new commit index, and extends the committed log if the server is the first to reach it.
     #[inline(never)]
     pub(super) fn commits(&mut self, now: Time, server: ServerId, to: Index) -> Check {
         if to > Index::ZERO {
@@ -196,7 +197,7 @@ impl Checkers {
             return Violation::new(Property::StateMachineSafety, now, kind, &[first, server], &[other], &[]);
         }
         if to > known {
-            // What was seen of its entries is known of the committed log from now on.
+            // Move the newly committed entries from `seen` to the committed log.
             seen.remove_between(&(known.next(), Term::ZERO), &(to, Term(u64::MAX)), |&(index, term), &(prefix, _)| {
                 let is_its = index == chain.last().next() && ghost.log.term(index, chain) == Some(term);
                 if is_its {
@@ -213,7 +214,7 @@ impl Checkers {
         Ok(())
     }
 
-    /// A client is told that its write stands at this entry.
+    /// Checks that a write acknowledged to a client is committed as `entry`.
     #[inline(never)]
     pub fn acknowledged(&mut self, now: Time, server: ServerId, entry: EntryId) -> Check {
         if !self.on {
@@ -229,7 +230,8 @@ impl Checkers {
         Ok(())
     }
 
-    /// A read from a state machine at `index` must include all that was `answered` before it was sent.
+    /// Checks a read served from the state at `index`. That state must include `answered`, the highest index of an
+    /// operation answered before the read was sent.
     pub fn read(&mut self, now: Time, server: ServerId, index: Index, answered: Index) -> Check {
         self.examined.add(Property::LinearizableReads);
         if index >= answered {
@@ -239,7 +241,7 @@ impl Checkers {
         Violation::new(Property::LinearizableReads, now, kind, &[server], &[index, answered], &[])
     }
 
-    /// A server's state machine goes on from a snapshot.
+    /// Checks that restoring a snapshot does not roll a server's state machine back.
     pub(super) fn restores(&mut self, now: Time, server: ServerId, index: Index) -> Check {
         let ghost = &mut self.ghosts[index_of(server)];
         let applied = std::mem::replace(&mut ghost.applied, index);
@@ -250,7 +252,7 @@ impl Checkers {
         Ok(())
     }
 
-    /// A server's state machine has come to an index, and its state then has this digest.
+    /// Checks that the digest of a server's state machine at `index` equals the first digest seen at that index.
     #[inline]
     pub(crate) fn has_state(&mut self, now: Time, server: ServerId, index: Index, digest: u64) -> Check {
         if !self.on || self.states.get(index) == Some(digest) {
@@ -260,7 +262,7 @@ impl Checkers {
         }
     }
 
-    /// It has another one than is known, or is the first there.
+    /// The slow path of `has_state`: records the first digest at an index, or reports a mismatch.
     #[inline(never)]
     fn state_is(&mut self, now: Time, server: ServerId, index: Index, digest: u64) -> Check {
         match self.states.get(index) {
@@ -274,7 +276,7 @@ impl Checkers {
         Ok(())
     }
 
-    /// A server hands entries to its state machine.
+    /// Checks that a server applies the committed entries, in order.
     #[inline(never)]
     pub(super) fn applies(&mut self, now: Time, server: ServerId, first: Index, entries: &Entries) -> Check {
         let expected = self.ghosts[index_of(server)].applied.next();
@@ -293,7 +295,7 @@ impl Checkers {
         if known < payloads.len() {
             whole = payloads[known..].iter().scan(whole, extend).last().unwrap_or(whole);
         }
-        // The hash stands for all before, so the last one tells; only where it differs, the first that does is looked for.
+        // Each hash covers all earlier entries, so comparing the last is enough. If it differs, find the bad entry.
         if !payloads.is_empty() && self.chain.prefix(applied) != Some(whole) {
             let prefixes = (first.0..).map(Index).zip(payloads.iter().scan(before, extend));
             let mut others = prefixes.filter(|&(index, prefix)| self.chain.prefix(index) != Some(prefix));

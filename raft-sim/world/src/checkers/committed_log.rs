@@ -1,20 +1,20 @@
-//! What is remembered of logs: the committed one, and how far each server's own goes along with it.
+//! Compact records of the committed log, and of each server's log relative to it.
 
 use std::sync::Arc;
 
 use raft_core::{Configuration, EntryId, Index, Log, ServerId, Term};
 
-/// So many numbers are shared by clones in one piece.
+/// The number of values in a chunk. Clones share full chunks.
 const CHUNK: usize = 512;
 
-/// The term of committed entries for which only a snapshot stands since the beginning. No entry has it.
+/// The placeholder term of committed entries that are known only from an initial snapshot. No real entry has this term.
 pub(crate) const UNKNOWN: Term = Term::LIMIT.next();
 
-/// Numbers by index, from 1. A clone copies only the last few of them.
+/// An append-only list with one `u64` per log index, starting at 1. A clone copies only the last, partial chunk.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Chunks {
     full: Arc<Vec<Arc<[u64]>>>,
-    /// How many are in those.
+    /// The number of values in `full`.
     in_full: usize,
     last: Vec<u64>,
     gaps: Vec<Gap>,
@@ -22,10 +22,10 @@ pub(super) struct Chunks {
     in_gaps: u64,
 }
 
-/// Indexes that only an initial snapshot covers. Their numbers are computed, so a gap of any length takes the same memory.
+/// A range of indexes that only an initial snapshot covers. Its values are computed, so it takes constant memory.
 #[derive(Clone, Copy, Debug)]
 struct Gap {
-    /// Number of stored numbers before the gap.
+    /// The number of stored values before the gap.
     after: u64,
     count: u64,
     first: u64,
@@ -61,14 +61,14 @@ impl Chunks {
             at -= gap.count;
         }
         let at = usize::try_from(at).ok()?;
-        // Nearly always it is one of the last.
+        // Most lookups are in the last chunk.
         match at.checked_sub(self.in_full) {
             Some(at) => self.last.get(at).copied(),
             None => Some(self.full[at / CHUNK][at % CHUNK]),
         }
     }
 
-    /// Appends `count` numbers without storing them: `first`, `first + step`, and so on.
+    /// Appends `count` values without storing them: `first`, `first + step`, and so on.
     pub(super) fn push_gap(&mut self, count: u64, first: u64, step: u64) {
         self.gaps.push(Gap { after: self.len() - self.in_gaps, count, first, step });
         self.in_gaps += count;
@@ -89,17 +89,17 @@ impl Chunks {
 pub(super) struct CommittedLog {
     /// The hash of the log up to each index.
     prefixes: Chunks,
-    /// For each run of entries of one term, its first index; and for each run that one server committed first.
+    /// The terms, run-length encoded as (first index, term). `first_by` encodes the first committer in the same way.
     terms: Vec<(Index, Term)>,
     first_by: Vec<(Index, ServerId)>,
-    /// The configurations, the one of the beginning first.
+    /// The committed configurations with their indexes, starting with the initial one.
     configurations: Vec<(Index, Arc<Configuration>)>,
 }
 
-/// What holds at an index, of values that hold from their index on.
+/// Looks up `index` in a run-length encoded list of (first index, value) pairs.
 #[inline]
 fn at<T>(runs: &[(Index, T)], index: Index) -> Option<&T> {
-    // Nearly always it is the last one.
+    // Most lookups are in the last run.
     let upto = match runs.last() {
         Some(&(from, _)) if from <= index => runs.len(),
         _ => runs.partition_point(|&(from, _)| from <= index),
@@ -128,13 +128,13 @@ impl CommittedLog {
         Index(self.prefixes.len())
     }
 
-    /// The hash of the log up to an index; zero is before the first.
+    /// The hash of the log up to an index. The hash of the empty prefix is zero.
     #[inline]
     pub(super) fn prefix(&self, index: Index) -> Option<u64> {
         if index == Index::ZERO { Some(0) } else { self.prefixes.get(index) }
     }
 
-    /// The term of a committed entry; zero before the first.
+    /// The term of a committed entry, or term zero for index zero.
     #[inline]
     pub(super) fn term(&self, index: Index) -> Option<Term> {
         if index == Index::ZERO {
@@ -147,10 +147,10 @@ impl CommittedLog {
         self.term(entry.index).is_some_and(|term| term == entry.term || term == UNKNOWN)
     }
 
-    /// The last index up to which a log equals this one. The entries up to `known` are not compared.
+    /// The last index up to which `log` equals the committed log. The entries up to `known` are not compared.
     pub(super) fn shared_with(&self, log: &Log, known: Index) -> Index {
         let mut shared = known;
-        // One step for each term.
+        // Each iteration skips all shared entries of one term.
         while let Some(term) = log.term_at(shared.next())
             && self.term(shared.next()) == Some(term)
         {
@@ -161,18 +161,18 @@ impl CommittedLog {
         shared
     }
 
-    /// Who committed an index first.
+    /// The server that first committed an index.
     pub(super) fn first_by(&self, index: Index) -> Option<ServerId> {
         at(&self.first_by, index).copied()
     }
 
     /// The latest configuration up to an index.
     pub(super) fn configuration(&self, index: Index) -> &Arc<Configuration> {
-        // The first one stands at zero, so there is always one.
+        // The initial configuration has index zero, so the lookup always succeeds.
         at(&self.configurations, index).unwrap_or(&self.configurations[0].1)
     }
 
-    /// One more entry is committed, first by this server.
+    /// Appends a newly committed entry. `prefix` is the hash of the log up to and including it.
     #[inline]
     pub(super) fn push(&mut self, prefix: u64, term: Term, first_by: ServerId) {
         self.prefixes.push(prefix);
@@ -185,7 +185,7 @@ impl CommittedLog {
         }
     }
 
-    /// Appends `count` unknown entries (at least one) that a snapshot covers. Each gets a hash of its own, from `prefix` on.
+    /// Appends `count` (at least 1) unknown entries that a snapshot covers. Their hashes count up from `prefix`.
     pub(super) fn push_unknown(&mut self, count: u64, prefix: u64, first_by: ServerId) {
         self.push(prefix, UNKNOWN, first_by);
         self.prefixes.push_gap(count - 1, prefix.wrapping_add(1), 1);
@@ -198,21 +198,20 @@ impl CommittedLog {
 
 /// A server's log.
 ///
-/// An entry of a term at an index has one and the same log before it, wherever it is: that is looked at when it is written
-/// (Log Matching). So the terms of its entries say all of a log.
+/// Only the terms are stored. Log Matching is checked on every write, so an index and a term identify a whole prefix.
 #[derive(Clone, Debug, Default)]
 pub(super) struct OwnLog {
-    /// Up to here it is the committed log, as far as is known.
+    /// The log is known to equal the committed log up to this index.
     agrees: Index,
     last: Index,
-    /// For each run of entries of one term behind, its first index. The first run may have begun before.
+    /// The terms after `agrees`, run-length encoded as (first index, term). The first run may start earlier.
     terms: Vec<(Index, Term)>,
     /// The hash of the whole log.
     whole: u64,
 }
 
 impl OwnLog {
-    /// The committed log up to an index, which is committed.
+    /// A copy of the committed log up to `index`, which must be committed.
     pub(super) fn committed_upto(index: Index, chain: &CommittedLog) -> Self {
         Self { agrees: index, last: index, terms: Vec::new(), whole: chain.prefix(index).unwrap_or_default() }
     }
@@ -221,7 +220,7 @@ impl OwnLog {
         size_of_val(self.terms.as_slice())
     }
 
-    /// Up to where it is the committed log, as far as is known.
+    /// The index up to which this log is known to equal the committed log.
     pub(super) const fn agrees(&self) -> Index {
         self.agrees
     }
@@ -235,7 +234,7 @@ impl OwnLog {
         self.whole
     }
 
-    /// The term of the entry at an index, if there is one; [`UNKNOWN`] where only a snapshot stands for it.
+    /// The term of the entry at an index, if any. It is [`UNKNOWN`] if only an initial snapshot covers the entry.
     #[inline]
     pub(super) fn term(&self, index: Index, chain: &CommittedLog) -> Option<Term> {
         if index <= self.agrees {
@@ -247,14 +246,14 @@ impl OwnLog {
         }
     }
 
-    /// Whether it is the committed log up to an index that is committed.
+    /// Whether this log equals the committed log up to `index`.
     #[inline]
     pub(super) fn is_committed_upto(&self, index: Index, chain: &CommittedLog) -> bool {
         let term = self.term(index, chain);
         term.is_some() && term == chain.term(index)
     }
 
-    /// Forgets all after an index; the hash is that of what stays.
+    /// Truncates the log after `index`. `whole` is the hash of the remaining log.
     pub(super) fn keep_upto(&mut self, index: Index, whole: u64) {
         self.agrees = self.agrees.min(index);
         self.last = self.last.min(index);
@@ -262,7 +261,7 @@ impl OwnLog {
         self.whole = whole;
     }
 
-    /// So many more entries of a term; the hash is that of the log with them.
+    /// Appends `count` entries of `term`. `whole` is the hash of the resulting log.
     #[inline]
     pub(super) fn push(&mut self, term: Term, count: usize, whole: u64) {
         if self.terms.last().is_none_or(|&(_, last)| last != term) {
@@ -272,7 +271,8 @@ impl OwnLog {
         self.whole = whole;
     }
 
-    /// Looks whether it is the committed log up to an index that both reach. If not, it is so up to before where it parts.
+    /// Advances `agrees` towards `index`, which both this log and the committed log must reach. Returns false if the
+    /// logs diverge at or before `index`.
     #[inline]
     pub(super) fn settle_upto(&mut self, index: Index, chain: &CommittedLog) -> bool {
         if index > self.agrees {
@@ -284,7 +284,7 @@ impl OwnLog {
         true
     }
 
-    /// It is the committed log up to before where it parts, which it does by this index.
+    /// Advances `agrees` to the last matching entry, given that the logs differ at `index`. Always returns false.
     #[inline(never)]
     fn parts_before(&mut self, index: Index, chain: &CommittedLog) -> bool {
         let behind = (self.agrees.0 + 1..index.0).map(Index);
@@ -293,11 +293,11 @@ impl OwnLog {
         false
     }
 
-    /// It is known to be the committed log up to an index.
+    /// Records that this log equals the committed log up to `index`.
     #[inline]
     pub(super) fn agrees_upto(&mut self, index: Index) {
         self.agrees = index;
-        // What reaches beyond stays.
+        // Drop the runs of terms that end at or before `index`, except the last run.
         if let [_, (second, _), ..] = self.terms[..]
             && second <= index.next()
         {

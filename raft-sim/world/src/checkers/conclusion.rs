@@ -6,8 +6,8 @@ use serde::Serialize;
 
 /// The verdict on a property, a run, a trace or a set of runs. Commands, their JSON and the page derive from it.
 ///
-/// The variants are ordered by weight, so the verdict on several parts is their maximum. A part that was not checked
-/// has the least weight: the whole is "not checked" only if every part is.
+/// The variants are ordered by precedence, so the verdict on several parts is their maximum. `NotChecked` is the
+/// lowest: the whole is "not checked" only if every part is.
 ///
 /// ```
 /// # use raft_sim_world as raft_sim;

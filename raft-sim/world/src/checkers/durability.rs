@@ -1,4 +1,4 @@
-//! What leaves a server, and what must be on its disk by then.
+//! Checks that a server saves its term, vote and entries before it sends a message that depends on them.
 //!
 //! A comparison with the disk does not show why an acknowledged entry is missing. Without
 //! `entries_persisted_before_ack` it is not saved yet. Without `previous_entry_checked` the follower never had it.
@@ -8,17 +8,17 @@ use raft_core::{AppendOutcome, Body, Durable, Index, Message, ServerId, Snapshot
 use super::{Check, Checkers, Property, Violation, ViolationKind};
 use crate::util::index_of;
 
-/// What a message promises beyond its term.
+/// The state, besides the term, that must be durable before a message is sent.
 #[derive(Clone, Copy)]
 pub(crate) enum Promise {
     Nothing,
-    /// The vote is this server's.
+    /// The sender has voted for this candidate.
     Vote(ServerId),
-    /// The log is there up to an index.
+    /// The sender has the log up to this index.
     Log(Index),
 }
 
-/// What a server's disk holds of what it may promise.
+/// The parts of a server's disk that its messages are checked against.
 #[derive(Clone, Copy)]
 #[doc(hidden)]
 pub struct OnDisk {
@@ -44,7 +44,7 @@ impl Promise {
 }
 
 impl Checkers {
-    /// A message leaves its sender, whose disk holds this.
+    /// Checks an outgoing message against its sender's disk.
     #[inline]
     pub(crate) fn sent(&mut self, now: Time, message: &Message, disk: &Durable) -> Check {
         if !self.on {
@@ -60,7 +60,8 @@ impl Checkers {
             }
             Promise::Vote(_) => Index(u64::MAX),
         };
-        // Nearly always it is one more of the term that the server and its disk are in, and promises what is there.
+        // Fast path: the server has sent in this term before, has saved the term, and acknowledges only saved entries.
+        // A vote always takes the slow path, because of its `u64::MAX` above.
         let keeps = ghost.term == term
             && ghost.spoke == term
             && disk.current_term == term
@@ -75,7 +76,7 @@ impl Checkers {
         self.promised(now, message.from, message.term, Promise::of(message), Some(disk))
     }
 
-    /// A message of a server's leaves in a term, with a promise. None: nobody knows what its disk holds.
+    /// Checks a message of `term` that carries `promise`. `disk` is `None` if the sender's disk cannot be observed.
     pub(super) fn promised(
         &mut self,
         now: Time,
@@ -96,7 +97,7 @@ impl Checkers {
         }
         let Some(OnDisk { term: disk_term, vote: disk_vote, last }) = disk else { return Ok(()) };
         self.examined.add(Property::DurableBeforeSent);
-        // A disk that has gone on to a later term had what was promised before.
+        // Saves complete in order, so a disk with a later term has already saved what this message promises.
         if disk_term > term {
             return Ok(());
         }

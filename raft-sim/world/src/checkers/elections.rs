@@ -5,27 +5,27 @@ use raft_core::{Index, Progress, Role, Server, ServerId, Term, Time};
 use super::{Check, Checkers, Property, Violation, ViolationKind};
 use crate::util::index_of;
 
-/// What is remembered of a term that was won.
+/// The record of a term that has had a leader.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Leadership {
     pub(super) leader: ServerId,
-    /// The furthest index at which this leader wrote an entry of this term.
+    /// The highest index at which the leader wrote an entry of this term.
     pub(super) wrote: Index,
 }
 
-/// What a leader knew of a follower before it was told something by it.
+/// A leader's record of a follower, taken before the leader handles that follower's message.
 #[derive(Clone, Copy)]
 #[doc(hidden)]
 pub struct Known {
-    /// Where this one stands among the leader's followers.
+    /// The follower's position in the leader's list of followers.
     pub(crate) place: usize,
     pub follower: ServerId,
-    /// Up to where its log was known to match the leader's.
+    /// The leader's matchIndex for the follower.
     pub matched: Index,
 }
 
 impl Known {
-    /// What a server knows of another, if it leads.
+    /// The current record of `follower`, or `None` if `server` is not its leader.
     #[inline]
     pub fn of(server: &Server, follower: ServerId) -> Option<Self> {
         let Role::Leader(leading) = server.role() else { return None };
@@ -35,7 +35,7 @@ impl Known {
 }
 
 impl Checkers {
-    /// A running server is in this term now.
+    /// Records a running server's term, and checks that it has not decreased.
     #[inline(never)]
     pub(super) fn in_term(&mut self, now: Time, server: ServerId, term: Term) -> Check {
         let before = std::mem::replace(&mut self.ghosts[index_of(server)].term, term);
@@ -49,7 +49,7 @@ impl Checkers {
         Ok(())
     }
 
-    /// A server has given its vote, and others may know.
+    /// Records a vote that a server has sent, and checks that it voted for no other candidate in that term.
     #[inline(never)]
     pub(super) fn voted(&mut self, now: Time, server: ServerId, term: Term, candidate: ServerId) -> Check {
         self.examined.add(Property::OneVotePerTerm);
@@ -68,7 +68,7 @@ impl Checkers {
         Ok(())
     }
 
-    /// A server has become leader.
+    /// Checks Election Safety and Leader Completeness for a new leader.
     #[inline(never)]
     pub(super) fn won(&mut self, now: Time, server: ServerId, term: Term) -> Check {
         self.examined.add(Property::ElectionSafety);
@@ -85,7 +85,7 @@ impl Checkers {
         }
     }
 
-    /// Whether the leader of `term` has all up to `index`, which was committed in an `earlier` term.
+    /// Checks that the leader of `term` has the log up to `index`, which was committed in the term `earlier`.
     pub(super) fn leader_has(&mut self, now: Time, leader: ServerId, term: Term, earlier: Term, index: Index) -> Check {
         self.examined.add(Property::LeaderCompleteness);
         let log = &self.ghosts[index_of(leader)].log;
@@ -99,13 +99,13 @@ impl Checkers {
         Violation::new(Property::LeaderCompleteness, now, kind, &[leader], &[missing], &[earlier, term])
     }
 
-    /// A leader has been told something by a follower.
+    /// Checks a leader's matchIndex and nextIndex for a follower after handling that follower's message.
     #[inline]
     pub(super) fn matches(&self, now: Time, server: &Server, known: Known) -> Check {
         let Role::Leader(leading) = server.role() else { return Ok(()) };
         let Known { place, follower, matched: before } = known;
         let is_it = |progress: &&Progress| progress.id == follower;
-        // Where it stood before, unless the members have changed meanwhile.
+        // The follower keeps its position in the list unless the membership has changed.
         let progress = leading.followers.get(place).filter(is_it);
         let Some(progress) = progress.or_else(|| leading.followers.iter().find(is_it)) else { return Ok(()) };
         let (matched, next) = (progress.match_index, progress.next_index);
@@ -115,8 +115,8 @@ impl Checkers {
         self.knows(now, (server.id(), server.current_term()), follower, before, (matched, next))
     }
 
-    /// The leader of a term knows a follower's log to match its own up to an index, and which it sends next; before, it knew it
-    /// to match up to `before`.
+    /// Checks that a leader's nextIndex for a follower exceeds its matchIndex, and that matchIndex has not fallen below
+    /// `before`. It may fall only if the follower lost acknowledged entries.
     pub(super) fn knows(
         &self,
         now: Time,

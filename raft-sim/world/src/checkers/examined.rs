@@ -1,7 +1,6 @@
-//! The rule for "holds": a property holds only after its check has examined a fact.
+//! Tracks which properties were exercised. A property is reported as "holds" only if its check had something to check.
 //!
-//! Each check adds its property to [`Examined`] where it compares the fact. Runs, traces and logs share these checks,
-//! so they share the rule.
+//! Each check adds its property to [`Examined`] when it runs. Simulated runs, traces and logs share these checks.
 
 use std::fmt;
 use std::ops::BitOrAssign;
@@ -10,7 +9,7 @@ use serde::Serialize;
 
 use super::Property;
 
-/// The properties whose checks have examined at least one fact.
+/// The set of properties whose checks have run at least once.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Examined(u32);
 
@@ -20,7 +19,7 @@ impl Examined {
         self.0 |= 1 << property as u32;
     }
 
-    /// Whether the check of `property` has examined a fact.
+    /// Whether the check of `property` has run.
     #[must_use]
     pub const fn contains(self, property: Property) -> bool {
         self.0 & (1 << property as u32) != 0
@@ -32,7 +31,7 @@ impl Examined {
         self.0 == 0
     }
 
-    /// What the check of `property` still needs, or `None` if it has examined a fact.
+    /// The event that the check of `property` is waiting for, or `None` if the check has run.
     #[must_use]
     pub const fn lacks(self, property: Property) -> Option<Need> {
         if self.contains(property) { None } else { Some(Need::of(property)) }
@@ -53,7 +52,7 @@ impl BitOrAssign for Examined {
     }
 }
 
-/// A fact that gives a property's check something to examine.
+/// The event that must occur before a property can be checked.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
@@ -74,9 +73,9 @@ pub enum Need {
     Commit,
     /// A leader commits an entry.
     LeaderCommit,
-    /// A leader has a later term than a commit.
+    /// An entry is committed, and a server leads a later term.
     LaterLeader,
-    /// A leader tells a client that its write is committed.
+    /// A leader acknowledges a write to a client.
     AcknowledgedWrite,
     /// A server writes a new configuration into its log.
     MembershipChange,

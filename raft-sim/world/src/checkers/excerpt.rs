@@ -1,6 +1,6 @@
-//! Shortens long values for a sentence. The page's excerpt.ts is compared with it by a test.
+//! Shortens long values for use in a sentence. A test checks that the page's excerpt.ts gives the same results.
 
-/// The most characters of a value in a sentence.
+/// The maximum number of characters shown of a value.
 const CHARACTERS_MAX: usize = 60;
 /// The number of characters that are shown before a difference.
 const CHARACTERS_BEFORE: usize = 20;
@@ -10,12 +10,12 @@ const CHARACTERS_BEFORE: usize = 20;
 pub(super) enum Excerpt {
     /// The end, where appends differ.
     End,
-    /// The characters from this one on.
+    /// The characters from this offset on.
     From(usize),
 }
 
 impl Excerpt {
-    /// The end, unless two of the values would then look equal although they differ.
+    /// Chooses the excerpt: the end, or the first difference if two different values have the same end.
     pub(super) fn for_values(values: &[&str]) -> Self {
         for (at, one) in values.iter().enumerate() {
             if let Some(other) =

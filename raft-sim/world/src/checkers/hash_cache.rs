@@ -1,10 +1,10 @@
-//! Hashes of logs that were taken before: one entry is written by each server, and then applied by each.
+//! Caches the hashes of log prefixes. Every server writes and applies the same entries, so each hash is needed often.
 
 use raft_core::{Index, Payload, Term};
 
 use super::committed_log::UNKNOWN;
 
-/// So many are kept, by the last digits of the index: servers write and apply at nearly the same place.
+/// The number of slots. An entry uses its index modulo this number, since servers work on nearly the same indexes.
 const KEPT: usize = 1024;
 
 /// The hash of the log up to an entry.
@@ -14,12 +14,12 @@ struct Known {
     term: Term,
     place: usize,
     prefix: u64,
-    /// What the place is of: nothing else can come to be there as long as it is kept.
+    /// Keeps the payload allocated, so that no other payload can get the address in `place`.
     _payload: Payload,
 }
 
-/// The latest hashes of logs that were compared with what was seen elsewhere, and found to be the same. They follow from what
-/// is asked, so nothing depends on which are here; a clone begins without.
+/// Recent hashes of log prefixes that have passed the Log Matching check. The cache never affects a result, so a clone
+/// starts empty.
 #[derive(Debug, Default)]
 pub(super) struct HashCache(Vec<Known>);
 
@@ -30,8 +30,8 @@ impl Clone for HashCache {
 }
 
 impl HashCache {
-    /// Goes along a log with these entries behind what has the hash `prefix`, as far as they were noted: the hash of the log up to
-    /// the last of those, and how many they are.
+    /// Extends the hash `prefix` over the leading `payloads` that are cached. Returns the resulting hash and the number
+    /// of payloads covered.
     #[inline]
     pub(super) fn follow(&self, mut prefix: u64, first: Index, term: Term, payloads: &[Payload]) -> (u64, usize) {
         let Some(kept) = self.0.first_chunk::<KEPT>() else { return (prefix, 0) };
@@ -45,18 +45,18 @@ impl HashCache {
         (prefix, payloads.len())
     }
 
-    /// Takes down what [`extend`](super::extend) gave. Configurations are never known: whoever writes one is looked at.
+    /// Caches a result of [`extend`](super::extend). Configurations are not cached, so that each write is checked.
     pub(super) fn note(&mut self, before: u64, index: Index, term: Term, payload: &Payload, prefix: u64) {
         let Some(place) = place(payload) else { return };
         if self.0.is_empty() {
-            // No entry has that term.
+            // No entry has the term `UNKNOWN`, so an empty slot never matches.
             self.0.resize(KEPT, Known { before: 0, term: UNKNOWN, place: 0, prefix: 0, _payload: Payload::Noop });
         }
         self.0[index.0 as usize % KEPT] = Known { before, term, place, prefix, _payload: payload.clone() };
     }
 }
 
-/// Where in memory it is what it is: entries are shared by all who have them. Those that carry nothing are all alike.
+/// Identifies a payload by its address, which all servers' copies of an entry share. All no-ops have the same identity.
 #[inline]
 fn place(payload: &Payload) -> Option<usize> {
     match payload {
@@ -100,7 +100,7 @@ mod tests {
         assert_eq!(get(&memo.clone(), 0, Index(1), Term(1), &one), None, "a clone begins without");
         memo.note(0, Index(1 + KEPT as u64), Term(1), &one, prefix);
         assert_eq!(get(&memo, 0, Index(1 + KEPT as u64), Term(1), &one), Some(prefix));
-        // The same place; what tells the two apart is the log before.
+        // This overwrites the same slot. Only the hash of the preceding log distinguishes the two entries.
         memo.note(9, Index(1), Term(1), &one, 5);
         assert_eq!(get(&memo, 0, Index(1), Term(1), &one), None);
         let members = Payload::Configuration(std::sync::Arc::default());

@@ -1,4 +1,4 @@
-//! What is remembered when a world begins in the middle of its life.
+//! Sets up the checkers for a world that starts with existing terms, logs and leaders.
 //!
 //! An initial state names no earlier leaders, so Election Safety covers only the initial leaders and later ones.
 
@@ -13,12 +13,12 @@ use crate::util::index_of;
 use crate::util::kv_store::Store;
 
 impl Checkers {
-    /// What is remembered when these servers begin: their logs, what is committed as far as any of them knows, and who leads.
+    /// Creates checkers from the servers' initial logs, commit indexes and roles.
     pub(crate) fn begin(first: &Configuration, servers: &[Beginning]) -> Result<Self, Box<Violation>> {
         Self::begin_with(first, servers, &[])
     }
 
-    /// The same, with further entries that are known to be committed.
+    /// Like `begin`, with additional entries that are known to be committed.
     pub fn begin_with(
         first: &Configuration,
         servers: &[Beginning],
@@ -52,8 +52,8 @@ impl Checkers {
         Ok(begun)
     }
 
-    /// Declares that `servers` hold every entry that exists at the start: no other one is in flight or on an unknown disk.
-    /// New entries of the initial terms and the durability of the committed log are then checked too.
+    /// Declares that `servers` hold every entry that exists at the start: no other one is in flight or on an unknown
+    /// disk. New entries of the initial terms and the durability of the committed log are then checked too.
     pub fn initial_state_is_complete(&mut self, servers: &[Beginning]) {
         self.unseen = Term::ZERO;
         let mut committed = EntryId::START;
@@ -91,14 +91,14 @@ impl Checkers {
         term <= self.unseen || self.initial_ends.iter().any(|&(known, end)| known == term && index <= end)
     }
 
-    /// Puts together what is committed, from the logs and snapshots of all.
+    /// Reconstructs the committed log from the logs and snapshots of all servers.
     fn note_committed(&mut self, servers: &[Beginning], committed: &[EntryId]) {
         let claim = |server: &Beginning| {
             let index = server.standing.commit_index;
             EntryId { index, term: server.durable.log.term_at(index).unwrap_or_default() }
         };
         let Some(furthest) = servers.iter().map(claim).max_by_key(|claim| claim.index) else { return };
-        // A log with an entry that is committed by another's word is the committed log up to there.
+        // A log that has an entry which any server has committed equals the committed log up to that entry.
         let reaches = |log: &Log| {
             servers
                 .iter()
@@ -126,7 +126,7 @@ impl Checkers {
                 }
                 continue;
             }
-            // Snapshots alone stand for what comes next; which entries it was is not known.
+            // Only snapshots cover the next indexes, so their entries are unknown.
             let snapshots = servers.iter().filter_map(|server| Some((server.id, server.durable.snapshot.as_ref()?)));
             let later = snapshots.filter(|(_, snapshot)| snapshot.last_included.index >= next);
             let Some((id, snapshot)) = later.min_by_key(|(_, snapshot)| snapshot.last_included.index) else { break };

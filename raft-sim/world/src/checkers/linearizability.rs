@@ -1,13 +1,14 @@
 //! The linearizability check of one key (P§8, D§6.3).
 //!
-//! The operations need one order in which each takes effect between its request and its answer, and each read returns the
-//! value before it. An operation without an answer may take effect at any time after its request, or never.
+//! The operations need one order in which each takes effect between its request and its answer, and each read returns
+//! the value before it. An operation without an answer may take effect at any time after its request, or never.
 //!
-//! [`KeyHistory`] keeps one such order. A write or append goes to its end, and a read to the first position with its
-//! value. If there is none, a [`search`] rearranges ever longer ends of the order. Each verdict has a proof:
+//! [`KeyHistory`] keeps one valid order. A write or append is added at the end, and a read at the first position that
+//! has its value. If there is no such position, a [`search`] reorders longer and longer suffixes. Each verdict has a
+//! proof:
 //!
 //! - An order proves that the history is linearizable.
-//! - An end of the history that has no order, from any earlier value, proves a violation.
+//! - A suffix of the history that has no order, from any starting value, proves a violation.
 //!
 //! The [`Limits`] can therefore only make a read undecided.
 //!
@@ -28,7 +29,7 @@ use serde::Serialize;
 pub(crate) use key_history::{KeyHistory, Value};
 pub(crate) use need::{Appends, occurrences};
 
-/// The tick of an answer that has not come.
+/// The answer time of an operation that has not been answered.
 const NEVER: u64 = u64::MAX;
 
 /// The kind of a client's operation on a key.
@@ -73,7 +74,7 @@ impl ClientOperation {
         self.value.as_deref().unwrap_or_default()
     }
 
-    /// Whether it was answered when `other` was requested.
+    /// Whether this operation was answered by the time `other` was requested.
     #[doc(hidden)]
     pub fn precedes(&self, other: &Self) -> bool {
         self.answered_us.is_some_and(|answered| answered <= other.asked_us)
@@ -84,10 +85,10 @@ impl ClientOperation {
     }
 }
 
-/// The result of checking an answer. After any other than `Ok`, the check restarts with an unknown value.
+/// The result of checking an answer. After a read that is not `Ok`, the check restarts with an unknown value.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) enum Verdict {
-    /// The answers so far have an order.
+    /// The answers so far are linearizable.
     Ok,
     /// These operations contradict each other. The last is the read that was just answered.
     Violated(Vec<ClientOperation>),
@@ -102,20 +103,21 @@ pub struct Limits {
     appends: Appends,
     /// The number of operations that are kept before the oldest open one.
     window: usize,
-    /// The most abandoned writes and appends. Beyond it, a read without an order is undecided.
+    /// The maximum number of abandoned writes and appends to keep. After one is discarded, a read that no order
+    /// explains is undecided instead of a violation.
     abandoned: usize,
-    /// The most work for one answer.
+    /// The maximum units of search work for one answer.
     work: usize,
 }
 
 impl Limits {
-    /// For a trace, which is checked once and need not tell in which order its operations were applied.
+    /// Generous limits for a trace, which is checked once and may not show the order in which operations were applied.
     pub const fn of_trace(appends: Appends) -> Self {
         Self { appends, window: 1_024, abandoned: 10_000, work: 200_000_000 }
     }
 }
 
-/// For a simulated world, which is cloned often and runs within the page's frames.
+/// Tight limits for a simulated world, which is cloned often and must not delay the page's animation.
 impl Default for Limits {
     fn default() -> Self {
         Self { appends: Appends::Wrap, window: 64, abandoned: 400, work: 8_000_000 }

@@ -1,4 +1,4 @@
-//! What servers write into their logs.
+//! Checks of the writes to servers' logs.
 
 use std::sync::Arc;
 
@@ -9,7 +9,7 @@ use super::{Check, Checkers, Property, Violation, ViolationKind, extend};
 use crate::util::index_of;
 
 impl Checkers {
-    /// A server started in this term, from this log.
+    /// Resets the record of a server that has started with this term and log, and checks both.
     #[inline(never)]
     pub fn started(&mut self, now: Time, server: ServerId, term: Term, log: &Log) -> Check {
         if !self.on {
@@ -36,8 +36,7 @@ impl Checkers {
         self.rests_on(now, server, log.base(), log)
     }
 
-    /// A snapshot stands for a server's log up to an entry: all up to it must be the committed log, and `log` is what stands
-    /// behind it.
+    /// Checks that a server's snapshot ends at a committed entry, `base`. `log` holds the entries after the snapshot.
     #[inline(never)]
     pub(super) fn rests_on(&mut self, now: Time, server: ServerId, base: EntryId, log: &Log) -> Check {
         let index = base.index;
@@ -49,12 +48,12 @@ impl Checkers {
             return Violation::new(Property::StateMachineSafety, now, kind, &[server], &[index], &[base.term]);
         }
         let ghost = &mut self.ghosts[index_of(server)];
-        // Whoever joined may have had entries without knowing who counts before them; a snapshot says it.
+        // A server that joined later may have had entries without the initial configuration. A snapshot supplies it.
         ghost.base = if index == Index::ZERO { ghost.first.clone() } else { self.chain.configuration(index).clone() };
         if index > Index::ZERO && ghost.log.is_committed_upto(index, &self.chain) {
             return Ok(());
         }
-        // Another log begins here.
+        // The recorded log does not contain `base`, so rebuild the record from `log`.
         ghost.configurations.clear();
         ghost.log = OwnLog::committed_upto(index, &self.chain);
         for (first, entries) in log.between(Index::ZERO, log.last_index()) {
@@ -63,15 +62,15 @@ impl Checkers {
         Ok(())
     }
 
-    /// A server's log is now these entries from an index on.
+    /// Checks a write that replaces a server's log from index `from` on with `entries`.
     #[inline]
     pub(super) fn wrote(&mut self, now: Time, server: ServerId, from: Index, entries: &Entries) -> Check {
         if self.copied(server, from, entries) { Ok(()) } else { self.wrote_otherwise(now, server, from, entries) }
     }
 
-    /// Nearly always a follower has put behind its log what stands behind the very same log elsewhere. All that could be wrong with
-    /// that was looked at when it was written there; but a server may be in an earlier term. The hash of a log says how long it is, so
-    /// what it puts in the place of other entries is not known.
+    /// The fast path of `wrote`: the entries are cached as following exactly this log, so they were checked when
+    /// another server wrote them. Only this server's term remains to check. A write that overwrites entries misses the
+    /// cache, because the lookup starts from the hash of the whole log. Returns whether the write was handled.
     #[inline]
     fn copied(&mut self, server: ServerId, from: Index, entries: &Entries) -> bool {
         let ghost = &mut self.ghosts[index_of(server)];
@@ -91,7 +90,7 @@ impl Checkers {
     fn wrote_otherwise(&mut self, now: Time, server: ServerId, from: Index, entries: &Entries) -> Check {
         let ghost = &self.ghosts[index_of(server)];
         let (last, leads, own_term, term) = (ghost.log.last(), ghost.leads, ghost.term, entries.term());
-        // Nearly always they stand behind what is there.
+        // Most writes only append.
         let appends = from == last.next();
         let before = from.previous();
         let prefix = if appends { Some(ghost.log.whole()) } else { self.prefix(server, before) };
@@ -121,7 +120,7 @@ impl Checkers {
             let (index, rest) = (from.plus(done as u64), &payloads[done..]);
             let (whole, known) = memo.follow(prefix, index, term, rest);
             (prefix, done) = (whole, done + known);
-            // The one that is not known: mostly it is new, and this server leads.
+            // The next entry is not cached. Usually this server is the leader and has just created it.
             let Some(payload) = rest.get(known) else { break };
             let index = from.plus(done as u64);
             prefix = extend(whole, term, payload);
@@ -157,13 +156,13 @@ impl Checkers {
         }
     }
 
-    /// Whether logs are compared where the committed entries are unknown. A log that rests on a snapshot there has an
-    /// invented hash, which differs from that of an equal log.
+    /// Whether logs are compared at indexes whose committed entries are unknown. A snapshot that ends at such an index
+    /// gets a placeholder hash, which would make equal logs look different.
     const fn compares_gaps(&self) -> bool {
         !self.has_snapshot_in_gap
     }
 
-    /// The hash of a server's log up to an index, if it reaches there.
+    /// The hash of a server's log up to an index, or `None` if the log is shorter.
     pub(super) fn prefix(&self, server: ServerId, index: Index) -> Option<u64> {
         let term = self.ghosts[index_of(server)].log.term(index, &self.chain)?;
         if self.chain.term(index) == Some(term) {
@@ -173,7 +172,8 @@ impl Checkers {
         }
     }
 
-    /// Whether entries of their term can stand behind one of term `before`, in the log of a server that is in term `own`.
+    /// Checks that the term of `entries` lies between `before` (the previous entry's term) and `own` (the server's
+    /// term), and that the leader of that term wrote them.
     fn may_be_there(
         &mut self,
         now: Time,
@@ -185,7 +185,7 @@ impl Checkers {
     ) -> Check {
         self.examined.add(Property::TermsNeverFall);
         let term = entries.term();
-        // Nobody knows what a snapshot ended with that was there at the beginning.
+        // The last term of an initial snapshot is recorded as `UNKNOWN`, which must not be compared.
         let falls = term < before && before != UNKNOWN;
         if falls || term > own {
             let kind = if falls {
@@ -224,7 +224,7 @@ impl Checkers {
         Violation::new(Property::OneAuthorPerTerm, now, kind, &[server], &[from, last], &[term])
     }
 
-    /// Takes note of the configurations among the entries that a server wrote.
+    /// Records and checks the configurations among the entries that a server wrote.
     fn wrote_configurations(&mut self, now: Time, server: ServerId, from: Index, entries: Entries) -> Check {
         for (index, payload) in (from.0..).map(Index).zip(entries.payloads()) {
             if let Payload::Configuration(members) = payload {
@@ -240,7 +240,8 @@ impl Checkers {
     }
 }
 
-/// Two servers, or one and the same, have an entry with its index and term behind different logs.
+/// The Log Matching violation for an entry that follows different logs on `server` and `first`. The two may be the same
+/// server.
 fn differ(now: Time, server: ServerId, first: ServerId, entry: EntryId) -> Check {
     let EntryId { index, term } = entry;
     let kind = if first == server {

@@ -1,4 +1,4 @@
-//! Who counts.
+//! Checks of Membership Safety.
 
 use raft_core::{Configuration, Index, ServerId, Time};
 
@@ -6,7 +6,7 @@ use super::{Check, Checkers, Property, Violation, ViolationKind};
 use crate::util::index_of;
 
 impl Checkers {
-    /// By which configuration a server counts.
+    /// Checks that the configuration which a server uses is the latest one in its log.
     #[inline(never)]
     pub(super) fn counts_by(&self, now: Time, server: ServerId, configuration: &Configuration) -> Check {
         let (index, latest) = self.ghosts[index_of(server)].configuration();
@@ -17,7 +17,7 @@ impl Checkers {
         Ok(())
     }
 
-    /// A configuration stands in a server's log, and the one before it there is this.
+    /// Checks a server's new configuration. Its quorums must overlap those of `before`, which must be committed.
     pub(super) fn follows_on(
         &mut self,
         now: Time,
@@ -27,7 +27,7 @@ impl Checkers {
         configuration: &Configuration,
     ) -> Check {
         self.examined.add(Property::MembershipSafety);
-        // A server that joined does not know who was there before the entry that added it.
+        // A server that joined later does not know the configuration before the entry that added it.
         if !before.voters().is_empty() && !overlap(before, configuration) {
             let kind = ViolationKind::QuorumsDisjoint { server, index };
             return Violation::new(Property::MembershipSafety, now, kind, &[server], &[index], &[]);
@@ -41,8 +41,8 @@ impl Checkers {
     }
 }
 
-/// Whether any quorum of one configuration shares a server with any of another, because one of the majorities that each
-/// takes does so with one of the other's.
+/// Whether every quorum of `one` intersects every quorum of `other`. A joint configuration has two sets of voters, and
+/// it is enough that the majorities of one set from each side always intersect.
 fn overlap(one: &Configuration, other: &Configuration) -> bool {
     let majorities = |of: &Configuration| -> Vec<Vec<ServerId>> {
         [Some(of.voters()), of.old_voters()].into_iter().flatten().map(<[ServerId]>::to_vec).collect()
@@ -51,8 +51,8 @@ fn overlap(one: &Configuration, other: &Configuration) -> bool {
     one.iter().any(|one| other.iter().any(|other| majorities_overlap(one, other)))
 }
 
-/// Two majorities are apart if each can be made of servers that the other has not, and of different ones of those that both
-/// have.
+/// Whether every majority of `one` intersects every majority of `other`. They must intersect if together they need more
+/// of the shared servers than there are.
 fn majorities_overlap(one: &[ServerId], other: &[ServerId]) -> bool {
     let shared = one.iter().filter(|server| other.contains(server)).count();
     let of_shared = |all: usize| (all / 2 + 1).saturating_sub(all - shared);

@@ -1,9 +1,9 @@
-//! What a clone of the checkers takes in memory.
+//! Estimates the memory that a clone of the checkers uses.
 
 use super::Checkers;
 
 impl Checkers {
-    /// How many bytes a clone of it takes, nearly, beside what clones share.
+    /// The approximate size of a clone in bytes, excluding data that clones share.
     pub(crate) fn own_bytes(&self) -> usize {
         let ghosts: usize = self.ghosts.iter().map(|ghost| size_of_val(ghost) + ghost.log.own_bytes()).sum();
         ghosts
@@ -14,7 +14,7 @@ impl Checkers {
             + size_of_val(self.committed_in.as_slice())
     }
 
-    /// The bytes that it shares with its clones, but not with `other`. The chain has as many hashes as there are states.
+    /// The bytes of shareable chunks that `other` does not hold. The committed log has one hash per state, hence the 2.
     pub(crate) fn shared_bytes_not_in(&self, other: &Self) -> usize {
         2 * self.states.shared_bytes_not_in(&other.states)
     }

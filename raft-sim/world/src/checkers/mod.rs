@@ -1,14 +1,13 @@
 //! Checkers for Raft's safety properties (P Fig. 3), their supporting invariants and linearizability.
 //! They run after every step that could cause a violation; reads are checked when they are answered.
 //!
-//! The checkers know nothing of how a server decides. They are told facts, each where it becomes one: a server is in a
-//! term, has won it, wrote this into its log, committed up to there, applied that, sent a message, stopped, started; and they
-//! can ask what a disk holds. They remember what no server does: who led which term, which entry was ever seen where, what
-//! was ever committed. A log up to an index is remembered as a hash, so each comparison takes one step; a snapshot
-//! changes nothing in what is remembered.
+//! The checkers are independent of a server's logic. They observe its terms, elections, log writes, commits, applied
+//! entries, messages, crashes and restarts, and they can query its disk. They record the leader of each term, every
+//! entry that any log has held, and the committed log. A log prefix is stored as a hash, so a comparison takes constant
+//! time. Snapshots do not remove anything from these records.
 //!
-//! Most of a server's log is the committed log, which is remembered once. What is behind that is little, so a clone of a world
-//! costs little however long it has run.
+//! The committed log is stored once for all servers, and only the short uncommitted tail is stored per server. Cloning
+//! a world therefore stays cheap in a long run.
 //!
 //! A hash of the state machine is stored for each committed index, and every server is compared with it. `cargo bench
 //! -p raft-sim --bench checkpoints` measures the cost of clones.
@@ -57,38 +56,39 @@ pub(crate) use trace_events::ConfigurationFrom;
 pub use violation::Violation;
 pub use violation_kind::ViolationKind;
 
-/// The outcome of a check. A violation is large and rare.
+/// The outcome of a check. The violation is boxed because it is large and rare.
 #[doc(hidden)]
 pub type Check = Result<(), Box<Violation>>;
 
-/// What the disks of all servers hold.
+/// Read access to the disks of all servers.
 #[doc(hidden)]
 pub trait Disks {
-    /// Whether a server's disk holds a committed entry, in its log or in what its snapshot stands for.
+    /// Whether a server's disk holds a committed entry, in its log or covered by its snapshot.
     fn hold(&self, server: ServerId, entry: EntryId) -> bool;
 }
 
-/// What is remembered of one server.
+/// The checkers' copy of one server's state.
 #[derive(Clone, Debug)]
 struct ServerShadow {
     log: OwnLog,
-    /// Of this life: its latest term, the term that it leads, and how far it knows the log to be committed and has applied it.
+    /// The server's current term. This field and the next three are reset on a restart.
     term: Term,
     leads: Option<Term>,
     committed: Index,
     applied: Index,
-    /// Of all its lives: the latest term in which it sent a message, and the vote that it gave last.
+    /// The latest term in which the server sent a message. This field and `vote` survive restarts.
     spoke: Term,
     vote: (Term, Option<ServerId>),
-    /// The latest term in which it acknowledged entries, and the highest index acknowledged in that term.
+    /// The latest term in which the server acknowledged entries, and the highest index acknowledged in that term.
     acknowledged: (Term, Index),
-    /// The latest term of which a restart lost acknowledged entries. Leaders up to that term may lower its matchIndex.
+    /// The latest term whose acknowledged entries the server lost in a restart. Leaders up to that term may lower their
+    /// matchIndex for this server.
     lost_entries_in: Term,
-    /// The last entry of the log on its disk.
+    /// The last entry of the log on the server's disk.
     on_disk: EntryId,
-    /// What it was started with for the beginning of its log.
+    /// The configuration that the server was started with. It applies before the first log entry.
     first: Arc<Configuration>,
-    /// The configuration that its log rests on, and those that stand in it.
+    /// The configuration of the server's snapshot, or `first` if it has none.
     base: Arc<Configuration>,
     configurations: Vec<(Index, Arc<Configuration>)>,
 }
@@ -118,7 +118,7 @@ impl ServerShadow {
         self.acknowledged = self.acknowledged.max((term, index));
     }
 
-    /// Its server has the latest configuration of its log in this piece of memory: so it is known again.
+    /// Stores the server's own `Arc` of the latest configuration, so that later checks need only compare pointers.
     fn share_configuration(&mut self, shared: &Arc<Configuration>) {
         match self.configurations.last_mut() {
             Some((_, latest)) => *latest = shared.clone(),
@@ -126,7 +126,7 @@ impl ServerShadow {
         }
     }
 
-    /// The latest configuration of its log, and where it stands.
+    /// The latest configuration in the server's log, and its index. The index is zero for `base`.
     fn configuration(&self) -> (Index, &Arc<Configuration>) {
         match self.configurations.last() {
             Some((index, latest)) => (*index, latest),
@@ -135,7 +135,7 @@ impl ServerShadow {
     }
 }
 
-/// Whether a server's log, or what of it is applied, is another with this effect.
+/// Whether an effect changes the server's log or state machine.
 #[inline]
 const fn touches_log(effect: &Effect) -> bool {
     match effect {
@@ -151,37 +151,37 @@ fn extend(prefix: u64, term: Term, payload: &Payload) -> u64 {
     hasher.finish()
 }
 
-/// All that is remembered.
+/// The state of the safety checks for a whole cluster.
 #[derive(Clone, Debug)]
 #[doc(hidden)]
 pub struct Checkers {
     ghosts: Vec<ServerShadow>,
     leaderships: SortedMap<Term, Leadership>,
-    /// For each entry ever seen, the hash of the log up to it, and who had it first. The committed ones are not among them: they
-    /// are in the chain.
+    /// For each uncommitted entry that any log has held: the hash of the log up to that entry, and the server that had
+    /// it first. An entry moves to `chain` when it commits.
     seen: SortedMap<(Index, Term), (u64, ServerId)>,
     chain: CommittedLog,
     memo: HashCache,
     /// The digest of the state machine after each committed index.
     states: Chunks,
-    /// How far leaders of each term committed, by rising term. A term that got no further than an earlier one is left out, so the last
-    /// of some terms is the furthest of them.
+    /// The highest index committed by the leader of each term, sorted by term. A term that committed no further than an
+    /// earlier term is omitted, so the indexes are sorted too.
     committed_in: Vec<(Term, Index)>,
-    /// The furthest index at which a client was told that its write stands.
+    /// The highest index of a write that was acknowledged to a client.
     acknowledged: Index,
-    /// The furthest index that any server took for committed.
+    /// The highest commit index of any server.
     furthest: Index,
-    /// The latest term of the beginning: what was in it and before, nobody saw.
+    /// The highest term in the initial state. Entries up to this term may have been written before the checks began.
     unseen: Term,
     /// The last index of each term in the initial logs. Replaces `unseen` if the initial state is complete.
     initial_ends: Vec<(Term, Index)>,
     /// Whether every quorum is known to have had the initially committed log on one of its disks.
     durable_at_start: bool,
-    /// What was committed at the beginning.
+    /// The highest committed index in the initial state.
     begun: Index,
-    /// Whether anything is checked.
+    /// Whether the checks are enabled.
     on: bool,
-    /// Whether leaders are meant to commit only by entries of their own term.
+    /// Whether to check that leaders count replicas only for entries of their own term.
     own_term_commit: bool,
     /// Whether a later snapshot ends among the entries that only an initial snapshot covers.
     has_snapshot_in_gap: bool,
@@ -213,23 +213,23 @@ impl Checkers {
         }
     }
 
-    /// One more server is there, which knows nobody.
+    /// Adds a server that has no configuration yet.
     pub fn add_server(&mut self) {
         self.ghosts.push(ServerShadow::starting_with(Arc::new(Configuration::unknown())));
     }
 
-    /// Nothing is checked any more, nor remembered.
+    /// Stops checking and recording.
     pub(crate) const fn switch_off(&mut self) {
         self.on = false;
     }
 
-    /// These rules are switched off. Own-Term Commit is a rule itself: where it is, the run goes on to what follows from that
-    /// (P Fig. 8).
+    /// Adapts the checks to the disabled `rules`. If leaders may commit entries of older terms by counting replicas,
+    /// Own-Term Commit is not checked, so that the run can reach the consequences (P Fig. 8).
     pub(crate) fn without_rules(&mut self, rules: &[Rule]) {
         self.own_term_commit = !rules.contains(&Rule::CommitOnlyOwnTermByCount);
     }
 
-    /// Whether anything is checked.
+    /// Whether the checks are enabled.
     pub(crate) const fn are_on(&self) -> bool {
         self.on
     }
@@ -243,23 +243,23 @@ impl Checkers {
         examined
     }
 
-    /// Discards the record of all that was examined since `earlier`.
+    /// Resets the set of examined properties to `earlier`.
     pub const fn reset_examined(&mut self, earlier: Examined) {
         self.examined = earlier;
     }
 
-    /// The furthest index that was ever committed.
+    /// The highest index that any server has committed.
     pub(crate) const fn committed(&self) -> Index {
         self.furthest
     }
 
-    /// The last index up to which a log holds committed entries. Those up to `known` are taken for committed.
+    /// The last index up to which `log` holds committed entries. Entries up to `known` are assumed to be committed.
     pub(crate) fn committed_in_log(&self, log: &Log, known: Index) -> Index {
         self.chain.shared_with(log, known)
     }
 
-    /// Tells what one step of a server did, as facts. `of_follower`: what it knew before of the follower whose message it was
-    /// handed.
+    /// Checks one step of a server. If a leader handled a follower's message, `of_follower` is that follower's progress
+    /// before the step.
     pub(crate) fn after_step<D: Disks + ?Sized>(
         &mut self,
         now: Time,
@@ -282,7 +282,7 @@ impl Checkers {
         self.step_changed(now, disks, server, of_follower, effects)
     }
 
-    /// The same of a step in which the server's term or role changed, or its log or what is committed or applied of it.
+    /// The slow path of `after_step`, for a step that changed the term, role, log, commit index or state machine.
     #[inline(never)]
     fn step_changed<D: Disks + ?Sized>(
         &mut self,
@@ -304,8 +304,9 @@ impl Checkers {
                 None => self.ghosts[index_of(id)].leads = None,
             }
         }
-        // A leader commits by what was configured before, and may go on to change the members in the same step; or to step
-        // down. Deposed by a later term, it commits as a follower does, when it has the new leader's entries.
+        // Check a leader's commit before its log writes: it commits under the previous configuration, and may append a
+        // new one or step down in the same step. A leader deposed by a later term commits as a follower, after the
+        // writes.
         let commits = commit_index != committed;
         let by_counting = led == Some(term) && (leads == led || server.leader().is_none());
         if commits && by_counting {
@@ -338,7 +339,7 @@ impl Checkers {
         if let (Some(known), true) = (of_follower, led == leads) {
             self.matches(now, server, known)?;
         }
-        // What is committed by now may be applied.
+        // Applied entries are checked last, because they may have been committed in this step.
         for effect in applies.map_or(&[][..], |first| &effects[first..]) {
             match effect {
                 Effect::Apply { first, entries } => self.applies(now, id, *first, entries)?,

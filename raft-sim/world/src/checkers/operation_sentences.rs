@@ -1,9 +1,9 @@
-//! Describes the client operations of a violation of Linearizability. The page's wording is compared with it by a test.
+//! Describes the client operations of a Linearizability violation. A test compares the page's wording with this one.
 
 use super::excerpt::Excerpt;
 use super::linearizability::{ClientOperation, OperationKind};
 
-/// A sentence for each operation, and perhaps one on the last read's value. Each has a space after it.
+/// One sentence per operation, plus an optional remark on the last read's value. Each sentence ends with a space.
 pub(super) fn describe(operations: &[ClientOperation]) -> String {
     describe_with_names(operations, &|client| format!("Client {client}"))
 }
@@ -13,7 +13,7 @@ pub(super) fn describe(operations: &[ClientOperation]) -> String {
 pub fn describe_with_names(operations: &[ClientOperation], name: &dyn Fn(u32) -> String) -> String {
     let excerpt = Excerpt::for_values(&operations.iter().map(ClientOperation::text).collect::<Vec<_>>());
     let Some((read, earlier)) = operations.split_last() else { return String::new() };
-    // A replaced value explains the contradiction, whenever the long operations ended.
+    // If the read returned an overwritten value, it does not matter when the long-running operations ended.
     let needs_ends = replacement(read, earlier).is_none();
     let mut text = String::new();
     for (at, operation) in operations.iter().enumerate() {
@@ -34,7 +34,7 @@ pub fn describe_with_names(operations: &[ClientOperation], name: &dyn Fn(u32) ->
     text + &remark_on_value(read, earlier, excerpt).unwrap_or_default()
 }
 
-/// Whether the first operation is still open at a later "then". Its sentence must not tell its end.
+/// Whether the first operation is still pending when a later sentence says "then". If so, it is described as "started".
 fn is_overtaken(operations: &[ClientOperation]) -> bool {
     operations.windows(2).any(|pair| pair[0].precedes(&pair[1]) && !operations[0].precedes(&pair[1]))
 }

@@ -9,7 +9,7 @@ use crate::format::value::{FieldError, Read, ValueTree};
 
 macro_rules! properties {
     ($($(#[$doc:meta])* $property:ident = $name:literal, $section:literal;)*) => {
-        /// A guarantee of Raft (P Fig. 3), or an invariant that supports Raft or its extensions. Each holds always.
+        /// A guarantee of Raft (P Fig. 3), or an invariant behind Raft or its extensions. Each must hold at all times.
         #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, serde::Deserialize)]
         #[serde(rename_all = "snake_case")]
         pub enum Property {
@@ -55,8 +55,7 @@ properties! {
     /// commitIndex and matchIndex never decrease, and nextIndex is above matchIndex. A leader may lower matchIndex only
     /// after the follower has lost acknowledged entries.
     IndexesNeverFall = "Indexes Never Fall", "P Fig. 2";
-    /// Only the leader of a term creates entries of that term. None exists before its election or beyond its last
-    /// entry.
+    /// Only the leader of a term creates entries of that term. None precedes its election or follows its last entry.
     OneAuthorPerTerm = "One Author per Term", "P§5.3";
     /// A leader commits by counting replicas only at an entry of its own term. Not checked if that rule is disabled.
     OwnTermCommit = "Own-Term Commit", "P§5.4.2";

@@ -1,4 +1,4 @@
-//! What of all that is remembered decides what will be found, for a search that takes two states for one when they are alike.
+//! Hashes the checker state that can affect future violations, so that a search can merge equivalent states.
 
 use std::hash::Hash;
 
@@ -9,8 +9,8 @@ use crate::util::fingerprint::Fingerprint;
 use crate::util::index_of;
 
 impl Checkers {
-    /// Takes in what is remembered of the run, with servers called as is said. Left out is what only serves to word a violation (who
-    /// had an entry first), and what follows from the rest (the digest of a state from the log that led to it).
+    /// Hashes the cluster-wide records, with server ids mapped by `called`. Omits data that only words a violation
+    /// (which server had an entry first) and derived data (the digests of the state machines).
     pub(crate) fn recall(&self, called: impl Fn(ServerId) -> u64, hasher: &mut Fingerprint) {
         for (term, leadership) in self.leaderships.iter() {
             (term, called(leadership.leader), leadership.wrote).hash(hasher);
@@ -23,13 +23,13 @@ impl Checkers {
         (&self.committed_in, self.acknowledged, self.furthest).hash(hasher);
     }
 
-    /// Takes in what is remembered of one server whoever else there is: what its log holds, and what it promised in all its lives.
+    /// Hashes a server's log, and the latest terms in which it sent and voted. None of these depends on server ids.
     pub(crate) fn recall_alone(&self, server: ServerId, hasher: &mut Fingerprint) {
         let ghost = &self.ghosts[index_of(server)];
         (ghost.log.last(), ghost.log.whole(), ghost.spoke, ghost.vote.0).hash(hasher);
     }
 
-    /// For whom it voted last, in all its lives.
+    /// The candidate that a server last voted for, including before restarts.
     pub(crate) fn recalls_vote(&self, server: ServerId) -> Option<ServerId> {
         self.ghosts[index_of(server)].vote.1
     }

@@ -1,4 +1,4 @@
-//! What the properties of Figure 3 rest on, broken by hand in the smallest way there is.
+//! Minimal handwritten violations of the invariants that support the properties of Figure 3.
 
 use raft_core::{AppendOutcome, Body, Durable, Message, Round, SnapshotOutcome};
 
@@ -81,13 +81,13 @@ fn what_others_wrote_before_is_looked_at_where_it_stands_elsewhere_or_is_ahead_o
     assert_violated(checkers.wrote_noops(S2, None, Index(2), &[12]), Property::TermsNeverFall, text);
     checkers.in_term(NOW, S2, Term(12)).unwrap();
     checkers.wrote_noops(S2, None, Index(2), &[12]).unwrap();
-    // A leader that has in its log what another wrote is no author of it.
+    // A leader that stores another leader's entry does not count as its author.
     checkers.in_term(NOW, S3, Term(13)).unwrap();
     checkers.won(NOW, S3, Term(13)).unwrap();
     let leadership = |checkers: &Checkers| checkers.leaderships[&Term(13)].wrote;
     checkers.wrote_noops(S3, Some(Term(13)), Index(2), &[12]).unwrap();
     assert_eq!(leadership(&checkers), Index::ZERO);
-    // The same entries again, in the place of those that are there: nothing stands behind them any more.
+    // Rewriting an existing entry truncates the log after it.
     checkers.wrote_noops(S2, None, Index(3), &[12]).unwrap_err();
     checkers.wrote_noops(S1, Some(Term(12)), Index(3), &[12]).unwrap();
     checkers.wrote_noops(S2, None, Index(3), &[12]).unwrap();
@@ -112,7 +112,7 @@ fn one_author_per_term_entries_before_the_election_or_beyond_the_leaders_are_fou
     let beyond = checkers.clone().wrote_noops(S2, None, Index(4), &[11]);
     let text = "S2 has an entry of term 11 at index 4; S1, who led that term, wrote none behind index 3.";
     assert_violated(beyond, Property::OneAuthorPerTerm, text);
-    // Once it leads no more, what it has of its term comes from no one.
+    // A former leader may not create more entries of its old term.
     let later = checkers.wrote_noops(S1, None, Index(4), &[11]);
     assert_eq!(later.unwrap_err().property, Property::OneAuthorPerTerm);
 }
@@ -161,7 +161,7 @@ fn durable_before_sent_a_promise_of_unsaved_state_is_found() {
 
     first(&acknowledges(1, 9), &disk(9, None, &[1])).unwrap();
     first(&installed(1), &disk(9, None, &[1])).unwrap();
-    // The disk has gone on since the message was written.
+    // The disk has moved to a later term since the message was created.
     first(&grants(S2, 8), &disk(9, None, &[])).unwrap();
     first(&acknowledges(2, 8), &disk(9, None, &[1])).unwrap();
 }
@@ -190,7 +190,7 @@ fn a_loss_on_a_quorum_of_disks_names_the_first_entry_and_whether_it_was_acknowle
                 client was told that it is written.";
     let lost = checkers.clone().stopped(NOW, S3, &Upto([3, 1, 0]));
     assert_violated(lost, Property::AcknowledgedWritesSurvive, text);
-    // A save that takes the place of what was there is looked at, and one that only adds is not.
+    // A save that replaces entries is checked. A save that only appends is not.
     checkers.saved(NOW, S3, EntryId::new(3, 2), &Upto([3, 3, 3])).unwrap();
     checkers.saved(NOW, S3, EntryId::new(4, 2), &Upto([3, 0, 0])).unwrap();
     assert!(checkers.clone().saved(NOW, S3, EntryId::new(3, 2), &Upto([3, 0, 0])).is_err());

@@ -1,4 +1,4 @@
-//! Each property is broken by hand here, in the smallest way there is.
+//! A minimal handwritten violation of each property.
 
 use raft_core::{Durable, Entries, Entry, Log, Options};
 
@@ -9,7 +9,7 @@ pub(super) const S1: ServerId = ServerId(1);
 pub(super) const S2: ServerId = ServerId(2);
 pub(super) const S3: ServerId = ServerId(3);
 
-/// Disks by server: up to which index each holds the committed log.
+/// Fake disks, given as the last committed index that each server holds.
 pub(super) struct Upto(pub(super) [u64; 3]);
 
 impl Disks for Upto {
@@ -21,7 +21,7 @@ impl Disks for Upto {
 pub(super) const ALL: Upto = Upto([u64::MAX; 3]);
 
 impl Checkers {
-    /// A server wins a term that nobody led.
+    /// Makes a server win a term, discarding any leader recorded for that term.
     fn wins(&mut self, server: ServerId, term: u64) -> Check {
         self.leaderships.remove(&Term(term));
         self.won(NOW, server, Term(term))
@@ -32,7 +32,7 @@ impl Checkers {
         (1..).map_while(|index| self.prefix(server, Index(index))).collect()
     }
 
-    /// Writes no-ops of these terms, run by run. `leads`: the server leads this term.
+    /// Writes one no-op for each of `terms`. `leads` is the term that the server leads, if any.
     pub(super) fn wrote_noops(&mut self, server: ServerId, leads: Option<Term>, from: Index, terms: &[u64]) -> Check {
         self.ghosts[index_of(server)].leads = leads;
         let mut next = from;
@@ -53,8 +53,8 @@ fn command(term: u64, text: &str) -> Entries {
     Entries::new(Term(term), [Payload::Command(text.into())])
 }
 
-/// Three servers with the log of one entry of term 1. They have come to term 9, and S1 led all terms up to there and wrote
-/// whatever there is.
+/// Three servers in term 9, each with one entry of term 1. S1 is recorded as the leader of terms 1 to 9, and as the
+/// author of any entry of those terms.
 pub(super) fn checkers() -> Checkers {
     let mut checkers = Checkers::new(&Configuration::of_voters([S1, S2, S3]).unwrap());
     for term in (1..=9).map(Term) {
@@ -158,7 +158,7 @@ fn of_several_terms_the_furthest_commit_counts() {
     let mut checkers = checkers();
     checkers.wrote_noops(S1, None, Index(2), &[1, 1]).unwrap();
     checkers.commits(NOW, S1, Index(3)).unwrap();
-    // An older leader learns late, and of less, what a newer one has committed already; then of more.
+    // Old leaders commit late: the leader of term 3 commits less than that of term 5, then the leader of term 4 more.
     for (term, index) in [(5, 2), (3, 1), (4, 3), (6, 3)] {
         checkers.committed_in(NOW, Term(term), Index(index)).unwrap();
     }
@@ -246,7 +246,7 @@ fn membership_safety_a_server_that_counts_by_another_configuration_than_its_late
     assert_violated(early, Property::MembershipSafety, text);
     checkers.wrote_noops(S1, None, Index(3), &[2]).unwrap();
     counts(&checkers, &[4]).unwrap();
-    // What a snapshot stands for counts on: of a server that never had the entries, too.
+    // A snapshot's configuration applies even to a server that never had the entries which the snapshot covers.
     checkers.commits(NOW, S1, Index(3)).unwrap();
     checkers.started(NOW, S2, Term(9), &Log::after(EntryId::new(3, 2))).unwrap();
     assert_eq!(*checkers.ghosts[1].base, members(4));
@@ -270,7 +270,7 @@ fn a_snapshot_stands_for_the_committed_log_and_what_is_behind_it_stays() {
     let whole = checkers.prefixes(S1);
     checkers.rests_on(NOW, S1, EntryId::new(2, 1), &log).unwrap();
     assert_eq!(checkers.prefixes(S1), whole, "its own log goes on");
-    // S2 has lost its log, and has a snapshot instead; then one with something behind it.
+    // S2 restarts with only a snapshot, and then with a snapshot and one entry after it.
     checkers.started(NOW, S2, Term(9), &Log::after(EntryId::new(2, 1))).unwrap();
     assert_eq!(checkers.prefixes(S2), whole[..2]);
     log = Log::after(EntryId::new(3, 2));
@@ -283,7 +283,7 @@ fn a_snapshot_stands_for_the_committed_log_and_what_is_behind_it_stays() {
     assert_violated(checkers.started(NOW, S2, Term(9), &log), Property::LogMatching, text);
 }
 
-/// It joined, and had the entries before it heard of who counts.
+/// S4 joins later, and receives entries before it learns the configuration.
 #[test]
 fn a_snapshot_says_who_counts_to_a_server_that_has_the_entries_but_not_the_members() {
     let mut checkers = three_committed();

@@ -1,7 +1,7 @@
-//! The checkers as a trace drives them: facts of servers whose code nobody sees.
+//! Entry points of the checkers for the events of a trace, which may come from any Raft implementation.
 //!
-//! What [`after_step`](Checkers::after_step) reads from a [`Server`](raft_core::Server) comes here as the trace has it, in the
-//! order in which it happened. So whether a leader commits by counting is for that order to say: it does while it leads.
+//! In a simulation, [`after_step`](Checkers::after_step) reads changes from a [`Server`](raft_core::Server). A trace
+//! reports them in the order in which they happened. A commit counts as a leader's if the server leads at that point.
 
 use std::sync::Arc;
 
@@ -33,7 +33,7 @@ impl ServerShadow {
         self.configurations[..count].last().map_or((Index::ZERO, &self.base), |(at, members)| (*at, members))
     }
 
-    /// The configuration in effect. Where the trace leaves two possible, one that `fits` is preferred.
+    /// The configuration in effect. If the trace allows two, the earlier one is chosen when it `fits`.
     fn effective_configuration(
         &self,
         from: ConfigurationFrom,
@@ -53,12 +53,12 @@ impl ServerShadow {
 }
 
 impl Checkers {
-    /// A leader may find anything committed by counting: that rule is not followed, and the trace says so.
+    /// Disables the Own-Term Commit check, for a trace which declares that its servers do not follow that rule.
     pub const fn without_own_term_commit(&mut self) {
         self.own_term_commit = false;
     }
 
-    /// Repeats a rejected change of a server's log without checking who may make it, so that the checks can continue.
+    /// Repeats a log change that caused a violation, without the term and leader checks, so that checking can continue.
     pub fn forced(&mut self, server: ServerId, change: impl FnOnce(&mut Self) -> Check) -> Check {
         let unseen = std::mem::replace(&mut self.unseen, UNKNOWN);
         let ghost = &mut self.ghosts[index_of(server)];
@@ -75,18 +75,18 @@ impl Checkers {
         self.rests_on(now, server, log.base(), log)
     }
 
-    /// Completes a leader's commit that lacks a quorum.
+    /// Records a leader's commit although it lacks a quorum, so that checking can continue after that violation.
     pub fn traced_commit_without_quorum(&mut self, now: Time, server: ServerId, index: Index) -> Check {
         self.committed_in(now, self.ghosts[index_of(server)].term, index)
     }
 
-    /// Whether the servers that `count` are a quorum of the configuration that `server` uses.
+    /// Whether the servers for which `count` is true are a quorum of the configuration that `server` uses.
     pub fn is_quorum(&self, server: ServerId, from: ConfigurationFrom, count: &dyn Fn(ServerId) -> bool) -> bool {
         let reached = |members: &Configuration| members.tally(count).reached();
         self.ghosts.get(index_of(server)).is_some_and(|ghost| reached(ghost.effective_configuration(from, reached).1))
     }
 
-    /// A server is in this term now, and leads no more.
+    /// Records a server's term. A leader whose term changes stops being leader.
     pub fn traced_term(&mut self, now: Time, server: ServerId, term: Term) -> Check {
         let ghost = &mut self.ghosts[index_of(server)];
         if ghost.leads.is_some_and(|leads| leads != term) {
@@ -95,7 +95,7 @@ impl Checkers {
         self.in_term(now, server, term)
     }
 
-    /// A server has saved this term, and others rely on it.
+    /// Records that a server has saved `term`, so it must not restart in an earlier term.
     pub fn traced_saved_term(&mut self, server: ServerId, term: Term) {
         let spoke = &mut self.ghosts[index_of(server)].spoke;
         *spoke = term.max(*spoke);
@@ -113,7 +113,7 @@ impl Checkers {
         self.wrote(now, server, from, entries)
     }
 
-    /// A snapshot stands for a server's log up to an entry. Its log stays if it holds that entry, and is gone otherwise.
+    /// Checks a snapshot that ends at `base`. The server's log is discarded unless it holds that entry.
     pub fn traced_snapshot(&mut self, now: Time, server: ServerId, base: EntryId) -> Check {
         // Entries that only another server's initial snapshot covers cannot be compared, now or after a restart.
         if self.chain.term(base.index) == Some(UNKNOWN) {
@@ -175,8 +175,7 @@ impl Checkers {
         Violation::new(Property::MembershipSafety, now, kind, &[server], &[index], &[])
     }
 
-    /// A leader knows a follower's log to match its own up to an index, and sends another next; `before`: up to where it
-    /// matched until now.
+    /// Checks a leader's new (matchIndex, nextIndex) for a follower. `before` is the previous matchIndex.
     pub fn traced_progress(
         &mut self,
         now: Time,
@@ -192,7 +191,7 @@ impl Checkers {
         self.knows(now, (leader, term), follower, before, knows)
     }
 
-    /// A server applies the entry of its log at an index; the trace may say of which term.
+    /// Checks that a server applies the next committed entry. `term` is the entry's term, if the trace gives it.
     pub fn traced_apply(&mut self, now: Time, server: ServerId, index: Index, term: Option<Term>) -> Check {
         let ghost = &mut self.ghosts[index_of(server)];
         let expected = ghost.applied.next();
@@ -217,7 +216,7 @@ impl Checkers {
         self.restores(now, server, index)
     }
 
-    /// A server's state machine has come to an index. What it was at the beginning of the trace nobody knows.
+    /// Checks the digest of a server's state machine at `index`. States up to the initial commit index are unknown.
     pub fn traced_state(&mut self, now: Time, server: ServerId, index: Index, digest: u64) -> Check {
         if index <= self.begun {
             return Ok(());
@@ -225,7 +224,7 @@ impl Checkers {
         self.has_state(now, server, index, digest)
     }
 
-    /// A vote leaves its server: to a candidate, or with the server's own request for votes.
+    /// Checks a vote that a server sends. A request for votes counts as a vote for the sender.
     pub fn traced_vote(
         &mut self,
         now: Time,
@@ -236,7 +235,7 @@ impl Checkers {
         self.promised(now, server, term, Promise::Vote(candidate), disk)
     }
 
-    /// A message leaves its server, with a vote or an acknowledgement in it.
+    /// Checks an outgoing message, which may carry a vote or acknowledge the log up to `matched`.
     pub fn traced_sent(
         &mut self,
         now: Time,

@@ -1,7 +1,7 @@
 //! The report of a violation.
 //!
-//! A violation enters the fingerprint with its released `text` and the operations of that text. A better explanation
-//! therefore changes no run.
+//! Fingerprints hash a violation's `text` and the operations that the text names, so that wording must not change.
+//! `Violation::sentence` can be improved without changing any fingerprint.
 
 use std::fmt;
 
@@ -32,7 +32,7 @@ pub struct Violation {
     pub indexes: Vec<Index>,
     /// The terms involved, the earlier first.
     pub terms: Vec<Term>,
-    /// The client operations that contradict each other. The last is the read whose answer showed it.
+    /// The client operations that contradict each other. The last is the read that revealed the contradiction.
     pub operations: Vec<ClientOperation>,
 }
 

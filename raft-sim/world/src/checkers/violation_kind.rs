@@ -1,15 +1,15 @@
 //! The kinds of violations, with their sentences.
 //!
 //! `Violation` has only public fields, so it cannot gain one, and fingerprints hash its `text`. A checker therefore
-//! writes a kind into `text` in the released wording, from which `Violation::kind` reads it back.
+//! writes the kind into `text` in the wording of the first release, and `Violation::kind` parses it from there.
 
 use raft_core::{Index, ServerId, Term};
 use serde::{Deserialize, Serialize};
 
 use super::wording::{Number, fill, numbers_in};
 
-/// Each variant has its released wording and its plain sentence. The released wording must never
-/// change; it has one `{}` per field, in their order. `$servers` stands for the violation's servers.
+/// Defines each variant with two templates: the wording of the first release, and the sentence shown to users. The
+/// first must never change, and has one `{}` per field, in order. `$servers` is replaced by the violation's servers.
 macro_rules! kinds {
     ($(#[$meta:meta])* pub enum ViolationKind {
         $($kind:ident { $($field:ident: $type:ty),* } = ($released:literal, $plain:literal),)*
@@ -20,7 +20,7 @@ macro_rules! kinds {
         }
 
         impl ViolationKind {
-            /// The text in the released wording. Inlining leaves only one wording and its numbers at each checker.
+            /// The text in the first release's wording. Inlined, so each call site keeps only its own template.
             #[inline(always)]
             pub(super) fn released(self, servers: &[ServerId]) -> String {
                 match self {
@@ -36,7 +36,7 @@ macro_rules! kinds {
                 None
             }
 
-            /// One of each kind. No two fields are equal.
+            /// One sample of each kind, with a different number in every field.
             #[cfg(test)]
             fn samples() -> Vec<Self> {
                 let mut numbers = 0..;
@@ -246,7 +246,7 @@ kinds! {
             "{server} answered a read with stale data from index {index}. The operation at index {answered} had \
              completed before the read began."
         ),
-        // Its text, which has the clients' keys and values, is written by client_history.rs.
+        // client_history.rs writes the text of this kind, because it contains the clients' keys and values.
         NotLinearizable {} = ("", "No order of the operations explains this read."),
     }
 }

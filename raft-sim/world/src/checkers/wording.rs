@@ -1,4 +1,4 @@
-//! Writes numbers into the released wording of a violation, and reads them back.
+//! Fills the template of a violation's `text` with numbers, and parses the numbers back out.
 
 use std::fmt::Write;
 
@@ -7,7 +7,7 @@ use raft_core::{Index, ServerId, Term};
 /// The placeholder for a violation's servers. The one for a number is `{}`.
 pub(super) const SERVERS: &str = "$servers";
 
-/// The type of a kind's field.
+/// A numeric field of a `ViolationKind`.
 pub(super) trait Number: Sized {
     fn to_u64(self) -> u64;
     fn from_u64(number: u64) -> Option<Self>;
@@ -53,7 +53,7 @@ impl Number for usize {
     }
 }
 
-/// Fills the placeholders of a wording.
+/// Fills the placeholders of a template.
 #[cold]
 #[inline(never)]
 pub(super) fn fill(mut wording: &str, numbers: &[u64], servers: &[ServerId]) -> String {
@@ -72,7 +72,7 @@ pub(super) fn fill(mut wording: &str, numbers: &[u64], servers: &[ServerId]) -> 
     text
 }
 
-/// The numbers with which `fill` gives `text`, if there are any.
+/// The inverse of `fill`: the numbers in `text`, or `None` if `text` does not match the template.
 pub(super) fn numbers_in<const N: usize>(text: &str, wording: &str, servers: &[ServerId]) -> Option<[u64; N]> {
     let all = text.split(|letter: char| !letter.is_ascii_digit()).filter_map(|digits| digits.parse().ok());
     let skipped = if wording.starts_with(SERVERS) { servers.len() } else { 0 };

@@ -14,8 +14,8 @@ impl ClientHistory {
     pub fn with_initial_state(servers: &[Beginning], limits: Limits) -> Option<Self> {
         let furthest = servers.iter().max_by_key(|server| server.standing.commit_index)?;
         let committed = furthest.standing.commit_index;
-        // An initial state may give a follower a higher commit index than the leader that wrote the entry. Reads then only
-        // have to reach that leader's commit index.
+        // An initial state may give a follower a higher commit index than the leader that wrote the entry. Reads then
+        // only have to reflect that leader's commit index.
         let is_author = |server: &&Beginning| {
             server.standing.role == StartRole::Leader
                 && furthest.durable.log.term_at(committed) == Some(server.durable.current_term)
@@ -63,7 +63,7 @@ impl ClientHistory {
         history
     }
 
-    /// The index of the last write that was committed at the start. Every read must reach it.
+    /// The index of the last write that was committed at the start. Every read must reflect that write.
     pub(crate) const fn answered_at_start(&self) -> Index {
         self.answered_at_start
     }

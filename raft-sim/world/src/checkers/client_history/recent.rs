@@ -1,4 +1,4 @@
-//! The user's latest requests and their messages, for drawing the client. No run depends on them.
+//! The user's latest requests and their messages, for drawing the client. They do not affect a run.
 
 use raft_core::{EntryId, ServerId, Time};
 use serde::Serialize;
@@ -14,29 +14,29 @@ const KEPT: usize = 16;
 pub struct UserRequest {
     /// 0 for a request sent directly to a server, 1 for the user's client.
     pub client: u32,
-    /// The client's number for it.
+    /// The client's sequence number for the request.
     pub sequence: u64,
-    /// As the user wrote it, such as `x=1`. For a read, the key.
+    /// The request as the user typed it, such as `x=1`. For a read, the key.
     pub text: String,
-    /// Whether it is a read.
+    /// Whether the request is a read.
     pub reads: bool,
-    /// What the client knows of its result.
+    /// The result, as far as the client knows it.
     pub status: RequestStatus,
     /// The value that a read returned.
     pub value: Option<String>,
-    /// Its latest message.
+    /// The latest message sent for this request, in either direction.
     pub message: RequestMessage,
-    /// The number of that message. A direct request has the number of its input's record.
+    /// The number of the latest message. A direct request has the number of its input's event record.
     pub number: u64,
-    /// The server at the other end of that message.
+    /// The server that sent or receives the latest message.
     pub server: ServerId,
     /// The leader that a refusal names.
     pub leader: Option<ServerId>,
-    /// When that message left.
+    /// The time at which the latest message was sent.
     pub sent_us: Time,
-    /// When it arrives. A direct request and its answer take no time.
+    /// The time at which the latest message arrives. A direct request and its answer take no time.
     pub arrives_us: Time,
-    /// The latest entry that a leader has appended for it.
+    /// The latest entry that a leader has appended for this request.
     pub entry: Option<EntryId>,
 }
 
@@ -46,14 +46,14 @@ impl UserRequest {
     }
 }
 
-/// What a client knows of the result of its request.
+/// The result of a request, as far as its client knows it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum RequestStatus {
-    /// It waits for an answer.
+    /// The client is waiting for an answer.
     Waiting,
-    /// It was told that the write is stored, or got the value.
+    /// The write was acknowledged, or the read returned a value.
     Answered,
     /// No answer will come. A write may or may not take effect.
     Unknown,
@@ -66,7 +66,7 @@ pub enum RequestStatus {
 pub enum RequestMessage {
     /// The request.
     Request,
-    /// The answer that it has succeeded.
+    /// An answer that reports success.
     Answer,
     /// Any other answer.
     Refusal,

@@ -7,11 +7,11 @@ use serde::{Deserialize, Serialize};
 
 use crate::checkers::excerpt::Excerpt;
 
-/// Damage that a run does to its clients or their data. A [`Violation`](crate::Violation) is a step that leads there.
+/// Damage that a run does to its clients or their data. A [`Violation`](crate::Violation) can lead to harm.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Harm {
-    /// The time at which it happened.
+    /// The time at which the harm occurred.
     #[serde(rename = "time_us")]
     pub at: Time,
     /// What happened.
@@ -28,13 +28,13 @@ pub enum HarmKind {
     LostWrite {
         /// The write.
         command: String,
-        /// Its index.
+        /// The index of the write.
         index: Index,
         /// The server that acknowledged it.
         acknowledged_by: ServerId,
-        /// The leader without it.
+        /// The later leader, which lacks the write.
         leader: ServerId,
-        /// What that leader applied.
+        /// The command that the later leader applied instead.
         instead: Option<String>,
     },
     /// A read returned a value that no order of the clients' operations explains.
@@ -58,9 +58,9 @@ pub enum HarmKind {
     DifferentCommands {
         /// The index.
         index: Index,
-        /// The servers, in the order in which they applied it. They are the same if it restarted in between.
+        /// The servers, in the order in which they applied the index. A server can appear twice after a restart.
         servers: [ServerId; 2],
-        /// Their commands.
+        /// The command that each of the servers applied.
         commands: [Option<String>; 2],
     },
     /// A running server's state machine returned to an earlier state.
@@ -79,7 +79,7 @@ pub enum HarmKind {
     },
 }
 
-/// How far harm has spread.
+/// The severity of harm, from least to most severe.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Severity {
     /// Two servers lead one term. The data is still intact.
@@ -91,7 +91,7 @@ pub enum Severity {
 }
 
 impl Harm {
-    /// How far it has spread.
+    /// The severity of this harm.
     #[must_use]
     pub const fn severity(&self) -> Severity {
         match self.kind {

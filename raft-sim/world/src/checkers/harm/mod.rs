@@ -20,7 +20,7 @@ pub use kind::{Harm, HarmKind, Severity};
 /// The effect of an entry on a state machine: a command, or none.
 type Applied = Option<Command>;
 
-/// For some indexes, a server and what it applied there.
+/// A map from an index to a server and the command that it applied there.
 type AppliedByIndex = SortedMap<Index, (ServerId, Applied)>;
 
 /// One server's state machine since its latest start.
@@ -29,7 +29,7 @@ struct Machine {
     applied: Index,
     /// The entries up to this index came in a snapshot, or were not observed.
     unseen_up_to: Index,
-    /// The indexes at which it differs from the server that applied them first.
+    /// The indexes at which this server applied a different command from the first server to apply that index.
     differences: AppliedByIndex,
 }
 
@@ -42,7 +42,7 @@ pub struct Acknowledged {
     pub command: Command,
 }
 
-/// Takes the facts of a run in their order, and keeps the first harm of the highest severity.
+/// Consumes the events of a run in order, and keeps the first harm of the highest severity.
 #[derive(Clone, Debug, Default)]
 #[doc(hidden)]
 pub struct HarmJudge {
@@ -106,7 +106,7 @@ impl HarmJudge {
         &mut self.machines[index_of(server)]
     }
 
-    /// What a server has applied at an index; `None` if it has not, or that is unknown.
+    /// The command that a server applied at an index. `None` if it is not applied yet, or unknown.
     fn applied_at(&self, server: ServerId, index: Index) -> Option<&Applied> {
         let machine = self.machines.get(index_of(server))?;
         let is_known = machine.unseen_up_to < index && index <= machine.applied;
@@ -114,12 +114,12 @@ impl HarmJudge {
         is_known.then_some(applied)
     }
 
-    /// A server has crashed, and lost its state machine.
+    /// Records a crash, which discards the server's state machine.
     pub fn stopped(&mut self, server: ServerId) {
         *self.machine(server) = Machine::default();
     }
 
-    /// A server wins a term.
+    /// Records that a server has won a term.
     pub fn elected(&mut self, now: Time, server: ServerId, term: Term) {
         if self.is_final() {
             return;
@@ -134,7 +134,7 @@ impl HarmJudge {
         self.find_lost_write(now, None);
     }
 
-    /// A server applies the entry at an index.
+    /// Records that a server has applied the entry at `index`.
     pub fn applied(&mut self, now: Time, server: ServerId, index: Index, command: Option<&Command>) {
         if self.is_final() {
             return;
@@ -160,7 +160,7 @@ impl HarmJudge {
         self.find_lost_write(now, Some(index));
     }
 
-    /// The command that a server has just applied belongs to this request of a client, and has changed the state.
+    /// Records that the command just applied at `index` belongs to `request` and has changed the state.
     pub(crate) fn took_effect(&mut self, now: Time, server: ServerId, index: Index, request: Which) {
         if self.is_final() {
             return;
@@ -174,12 +174,12 @@ impl HarmJudge {
         }
     }
 
-    /// The index at which a request first took effect, unless servers differ there.
+    /// The index at which a request first took effect, unless servers applied different commands there.
     pub(crate) fn first_effect(&self, request: Which) -> Option<Index> {
         self.requests.get(&request).copied().filter(|index| self.disputed.get(index).is_none())
     }
 
-    /// A server replaces its state by a snapshot that ends at an index.
+    /// Records that a server has restored its state machine from a snapshot that ends at `index`.
     pub fn restored(&mut self, now: Time, server: ServerId, index: Index) {
         let Machine { applied, unseen_up_to, .. } = *self.machine(server);
         let mut undone = (index.max(unseen_up_to).next().0..=applied.0).rev().map(Index);
@@ -191,14 +191,14 @@ impl HarmJudge {
         *self.machine(server) = Machine { applied: index, unseen_up_to: index, ..Machine::default() };
     }
 
-    /// A server tells a client that the entry which it has applied is stored.
+    /// Records that a server has acknowledged an applied entry to a client.
     pub fn acknowledged(&mut self, now: Time, server: ServerId, entry: EntryId) {
         if let Some(Some(command)) = self.applied_at(server, entry.index) {
             self.acknowledged_command(now, server, entry, command.clone());
         }
     }
 
-    /// A server tells a client that its command is stored in an entry, which may have reached it in a snapshot.
+    /// Like `acknowledged`, but takes the command, because the server may have received the entry in a snapshot.
     pub(crate) fn acknowledged_command(&mut self, now: Time, server: ServerId, entry: EntryId, command: Command) {
         if !self.is_final() {
             self.acknowledged.push(Acknowledged { server, entry, command });
@@ -206,7 +206,7 @@ impl HarmJudge {
         }
     }
 
-    /// Takes a violation, of which only one of Linearizability is harm by itself.
+    /// Records a Linearizability violation as a stale read. Other violations are not harm in themselves.
     pub fn violated(&mut self, violation: &Violation) {
         let (Property::Linearizability, [earlier @ .., read]) = (violation.property, &violation.operations[..]) else {
             return;
@@ -226,7 +226,7 @@ impl HarmJudge {
         self.found(violation.at, HarmKind::StaleRead { key, value, acknowledged });
     }
 
-    /// Compares the latest leader's state with the writes of earlier terms, at one index or at all.
+    /// Looks for an acknowledged write of an earlier term that the latest leader lacks. `only` selects one index.
     fn find_lost_write(&mut self, now: Time, only: Option<Index>) {
         let Some((leader, term)) = self.leader else { return };
         if self.disputed.is_empty() || only.is_some_and(|index| self.disputed.get(&index).is_none()) {

@@ -1,20 +1,21 @@
 //! Reduces a history without an order to the operations that contradict each other.
 //!
-//! An operation is innocent if there is still no order when it constrains nothing. For a read, that means leaving it out.
-//! A write or append becomes optional. If a named read shows its text, it may also take effect at any time, and repeatedly.
+//! An operation is irrelevant if the history still has no order once the operation is relaxed. A relaxed read is
+//! omitted. A relaxed write or append is optional. If a remaining read shows its text, it may also take effect at any
+//! time, repeatedly.
 
 use super::need::Need;
 use super::problem::{Failure, Item, Problem, Work};
 use super::search::find_order;
 use super::{ClientOperation, NEVER, OperationKind, occurrences};
 
-/// The most operations in an explanation. Of a larger contradiction, the latest ones are named.
+/// The maximum number of operations in an explanation. A larger contradiction is cut to its latest operations.
 const NAMED_MAX: usize = 16;
 
-/// The operations that contradict the read with the request `read`, in the order of their requests, and then that read.
+/// The operations that contradict the read requested at tick `read`, in request order, followed by that read.
 pub(super) fn contradiction(problem: &Problem<'_>, read: u64, work: &mut Work) -> Vec<ClientOperation> {
     let mut is_named = vec![true; problem.items.len()];
-    // Reads go first: a missed write is a plainer explanation than another read that shows it.
+    // Try to drop reads first: a missed write is a clearer explanation than another read that shows the write.
     for reads in [true, false] {
         let suspects = problem.positions(&|_, item| item.operation.is_read() == reads && item.asked != read);
         acquit(problem, &suspects, &mut is_named, work);
@@ -25,7 +26,8 @@ pub(super) fn contradiction(problem: &Problem<'_>, read: u64, work: &mut Work) -
         let sort_key = if item.asked == read { NEVER } else { item.asked };
         named.add(Item { answered: sort_key, ..item });
     }
-    // The other operations only exclude that an unknown earlier value had the same text.
+    // If an append was applied twice, name only it and the read. The other operations merely rule out that the unknown
+    // starting value already had the same text.
     if let [earlier @ .., read] = &named.items[..]
         && let Some(append) = earlier.iter().find(|append| is_applied_twice(problem, append, read, work))
     {
@@ -55,7 +57,7 @@ fn is_impossible(problem: &Problem<'_>, is_named: &[bool], work: &mut Work) -> b
     matches!(order, Err(Failure::Impossible))
 }
 
-/// Removes the innocent ones among `suspects` from `is_named`: all at once if possible, or else by halves.
+/// Clears `is_named` for the irrelevant `suspects`: all at once if possible, else by bisection.
 fn acquit(problem: &Problem<'_>, suspects: &[usize], is_named: &mut [bool], work: &mut Work) {
     for &at in suspects {
         is_named[at] = false;

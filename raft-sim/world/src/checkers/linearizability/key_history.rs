@@ -10,9 +10,9 @@ use super::problem::{Failure, Item, Problem, Work};
 use super::search::find_order;
 use super::{ClientOperation, Limits, NEVER, OperationKind, Verdict};
 
-/// The most operations in the order, in windows. It bounds the memory while one operation stays open.
+/// The maximum length of the order, as a multiple of `Limits::window`. It bounds memory while an operation stays open.
 const WINDOWS_MAX: usize = 32;
-/// Spent work returns over this number of requests. That bounds the time for a history of many hard reads.
+/// The work budget refills completely over this number of requests. That bounds the time spent on many hard reads.
 const REQUESTS_PER_REFILL: usize = 256;
 
 /// A key's value.
@@ -25,10 +25,10 @@ pub(crate) enum Value {
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Place {
-    /// It has not taken effect in the order.
+    /// The operation is not in the order yet.
     Pending,
     Ordered,
-    /// It precedes the part of the order that can still change.
+    /// The operation precedes the part of the order that can still change.
     Fixed,
 }
 
@@ -41,12 +41,12 @@ struct Stored {
     answered: u64,
     place: Place,
     is_abandoned: bool,
-    /// Whether it overlaps no other operation.
+    /// Whether this operation overlaps no other operation.
     is_alone: bool,
 }
 
 impl Stored {
-    /// The item for a history that starts after the tick `start`.
+    /// This operation as a search item. It is required if it was requested after the tick `start` and answered.
     fn item(&self, start: u64) -> Item<'_> {
         let Self { asked, answered, .. } = *self;
         Item { operation: &self.operation, asked, answered, is_required: asked > start && answered != NEVER }
@@ -57,9 +57,9 @@ impl Stored {
 #[derive(Clone, Debug)]
 pub(crate) struct KeyHistory {
     limits: Limits,
-    /// Counts requests and answers.
+    /// A logical clock that ticks at each request and each answer.
     clock: u64,
-    /// In the order of their requests.
+    /// The stored operations, sorted by request.
     operations: Vec<Stored>,
     order: Vec<u64>,
     /// The value before the first operation of `order`.
@@ -71,7 +71,7 @@ pub(crate) struct KeyHistory {
     restarted_at: u64,
     /// The number of operations that may still take effect.
     unanswered: usize,
-    /// Old operations are discarded when this number is stored.
+    /// Old operations are discarded when `operations` reaches this length.
     discard_at: usize,
     work_left: usize,
 }
@@ -160,7 +160,7 @@ impl KeyHistory {
         verdict
     }
 
-    /// Records that a client no longer waits for an answer.
+    /// Records that a client has stopped waiting for an answer.
     pub(crate) fn abandon(&mut self, number: u64) {
         let Some(at) = self.find(number) else { return };
         if self.operations[at].operation.is_read() {
@@ -226,7 +226,8 @@ impl KeyHistory {
         }
     }
 
-    /// Searches for an order that keeps the first `kept` operations, or else for a violation in about the others.
+    /// Searches for an order that keeps the first `kept` operations. If there is none, tries to prove a violation,
+    /// mostly from the operations after them.
     fn reorder(&mut self, kept: usize, read: u64, work: &mut Work) -> Verdict {
         let start_meets = |need: &Need<'_>| self.meets(kept, need) != Some(false);
         let mut problem = Problem { items: Vec::new(), appends: self.limits.appends, start_meets: &start_meets };
@@ -257,7 +258,8 @@ impl KeyHistory {
         Verdict::Violated(contradiction(&problem, read, &mut Work(self.limits.work)))
     }
 
-    /// The history after the tick `start`, from any value. Earlier changes are optional, if answered after `oldest`.
+    /// The history after the tick `start`, with an unknown starting value. Earlier writes and appends are included as
+    /// optional if they were answered after the tick `oldest`.
     fn history_after(&self, start: u64, oldest: u64) -> Problem<'_> {
         let mut problem = Problem { items: Vec::new(), appends: self.limits.appends, start_meets: &|_| true };
         for stored in &self.operations {
@@ -269,7 +271,7 @@ impl KeyHistory {
         problem
     }
 
-    /// Replaces all after the first `kept` operations of the order. `end` starts with the last one.
+    /// Replaces the order after its first `kept` operations with `end`, which is given in reverse.
     fn replace_end(&mut self, kept: usize, end: &[u64]) {
         for &number in &self.order[kept..] {
             let at = self.position(number);

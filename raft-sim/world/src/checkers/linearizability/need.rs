@@ -1,9 +1,9 @@
-//! What later reads require of a key's value at one point of an order.
+//! The constraint that later reads put on a key's value at one point of an order.
 
 use super::{ClientOperation, OperationKind};
 use crate::util::kv_store::VALUE_BYTES_MAX;
 
-/// All lengths above the limit behave alike, and count as this one.
+/// All lengths above the limit behave alike, so this one length represents them.
 const TOO_LONG: usize = VALUE_BYTES_MAX + 1;
 
 /// What an append does to a long value.
@@ -17,20 +17,20 @@ pub enum Appends {
 }
 
 impl Appends {
-    /// Whether an append replaces the value, given their lengths together.
+    /// Whether an append replaces the value. `length` is the combined length of the value and the appended text.
     pub(super) fn replaces(self, length: usize) -> bool {
         self == Self::Wrap && length > VALUE_BYTES_MAX
     }
 }
 
-/// A set of values.
+/// The set of values that a key may have at one point of an order.
 #[derive(Clone, Hash, Debug)]
 pub(super) enum Need<'a> {
     /// Every value: a write or the end of the history follows.
     Any,
     /// This value; `None` if the key has none.
     Value(Option<&'a str>),
-    /// Every value whose length is marked. A later append must find the value empty, or replace it.
+    /// Every value whose length is marked `true`. A later append must find the value empty, or must replace it.
     Length(Vec<bool>),
 }
 
@@ -39,7 +39,7 @@ impl<'a> Need<'a> {
         Self::Value(read.value.as_deref())
     }
 
-    /// The units of work for deriving and hashing it.
+    /// The units of work for deriving and hashing this need.
     pub(super) fn work(&self) -> usize {
         match self {
             Self::Any => 0,

@@ -1,4 +1,4 @@
-//! A part of a history whose order is sought, and the writes and appends that each of its reads depends on.
+//! The input of a search for an order, and the analysis of which writes and appends each read depends on.
 
 use super::need::{Appends, Need, occurrences};
 use super::{ClientOperation, OperationKind};
@@ -9,11 +9,11 @@ pub(super) struct Item<'a> {
     pub(super) operation: &'a ClientOperation,
     pub(super) asked: u64,
     pub(super) answered: u64,
-    /// Whether an order must contain it. Every read is required.
+    /// Whether an order must contain this operation. Every read is required.
     pub(super) is_required: bool,
 }
 
-/// Why a search has no order.
+/// The reason why a search found no order.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Failure {
     Impossible,
@@ -35,12 +35,12 @@ impl Work {
 #[derive(Default)]
 pub(super) struct Sources {
     pub(super) possible: Vec<usize>,
-    /// This number of the first ones contribute in every order.
+    /// The first `certain` elements of `possible` contribute in every valid order.
     pub(super) certain: usize,
 }
 
 pub(super) struct Problem<'a> {
-    /// In the order of their answers.
+    /// The operations, sorted by the time of their answers.
     pub(super) items: Vec<Item<'a>>,
     pub(super) appends: Appends,
     /// Whether the value before the first item meets a need.
@@ -53,13 +53,13 @@ impl<'a> Problem<'a> {
         self.items.insert(at, item);
     }
 
-    /// Takes a read's value apart from its end, for as long as only one operation can have produced that end.
+    /// Finds a read's sources by stripping suffixes off its value, as long as each has only one possible producer.
     pub(super) fn sources(&self, read: &Item<'a>, work: &mut Work) -> Result<Sources, Failure> {
         let mut changes = self.positions(&|_, item| !item.operation.is_read() && item.asked < read.answered);
         work.spend(self.items.len() / 4)?;
         let (mut sources, mut need, mut deadline) = (Sources::default(), Need::of_read(read.operation), read.answered);
         while !matches!(need, Need::Any) {
-            // A change that precedes the read hides all that were answered before its request.
+            // A change completed before the read rules out, as the last change, any that was answered before it began.
             let mut hidden_before = None;
             let (mut producer, mut has_append) = (None, false);
             for (slot, &at) in changes.iter().enumerate().rev() {
@@ -99,7 +99,7 @@ impl<'a> Problem<'a> {
         Ok(sources)
     }
 
-    /// Adds each of `changes` that may help to meet `need`, at any distance.
+    /// Adds each of `changes` that may contribute to `need`, whether directly or through later appends.
     fn add_parts(&self, need: &Need<'_>, changes: &[usize], sources: &mut Sources) {
         let value = if let Need::Value(Some(value)) = need { *value } else { "" };
         let may_start_value = |&at: &usize| {

@@ -159,7 +159,7 @@ impl History {
         Some(changed)
     }
 
-    /// The latest value that every order replaces before the read. Requires unique texts.
+    /// The latest value that is overwritten before the read in every valid order. Requires unique texts.
     fn stale_value(&self, read: &RecordedOperation) -> Option<String> {
         let precedes = |first: &RecordedOperation, second: &RecordedOperation| {
             first.answered.is_some_and(|answered| answered < second.asked)

@@ -1,7 +1,7 @@
 //! A depth-first search for an order, from its last operation to its first.
 //!
-//! It is the search of Wing and Gong with Lowe's cache of failed states, run backwards. A read then comes before the
-//! appends that it shows, and its value gives their order. Forwards, all their orders would have to be tried.
+//! This is the search of Wing and Gong with Lowe's cache of failed states, run backwards. Backwards, a read is placed
+//! before the appends that it shows, so its value dictates their order. A forward search would have to try every order.
 
 use std::hash::{Hash, Hasher};
 
@@ -12,31 +12,31 @@ use super::need::Need;
 use super::problem::{Failure, Item, Problem, Sources, Work};
 use crate::util::fingerprint::Fingerprint;
 
-/// The most failed states in the cache: 16 MiB.
+/// The maximum number of failed states in the cache (16 MiB).
 const FAILED_MAX: usize = 1 << 20;
-/// The units of work for a step, besides those for its candidates.
+/// The fixed units of work for a step. Each candidate costs extra.
 const STEP_WORK: usize = 32;
 
 /// An item during the search.
 struct Node<'a> {
     item: Item<'a>,
     sources: Sources,
-    /// The number of remaining reads that have it as a possible source.
+    /// The number of unplaced reads that have this item as a possible source.
     possible_for: i32,
-    /// The number of remaining reads that have it as a certain source. It must precede them.
+    /// The number of unplaced reads that have this item as a certain source. The item must precede those reads.
     certain_for: i32,
 }
 
-/// A point of the order. The operations after it are placed.
+/// A position in the order under construction. All operations after it have been placed.
 struct Point<'a> {
     need: Need<'a>,
-    /// The earliest answer among the placed operations. One that was requested later cannot precede them.
+    /// The earliest answer among the placed operations. An operation requested after this tick cannot precede them.
     deadline: u64,
     /// The latest request of an optional operation that can still be placed.
     last_optional: u64,
     /// The operations that may come just before this point and were not tried yet, the most promising last.
     untried: Vec<usize>,
-    /// The one that is being tried.
+    /// The operation that is being tried.
     chosen: usize,
 }
 
@@ -64,7 +64,7 @@ struct Search<'a> {
     path: Vec<Point<'a>>,
     /// A hash of the set of placed operations.
     placed: u64,
-    /// Hashes of the placed operations and of the need. A new state replaces an old one in its slot.
+    /// The cache of failed states, as hashes of (placed operations, need). A collision overwrites the slot.
     failed: Vec<(u64, u64)>,
     failures: usize,
 }
@@ -123,7 +123,7 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// Places the next untried operation, at this point or at a later one. Returns the need and the deadline before it.
+    /// Places the next untried operation, backtracking if necessary. Returns the need and deadline before it.
     fn advance(&mut self, mut point: Point<'a>, work: &mut Work) -> Result<(Need<'a>, u64), Failure> {
         loop {
             let Some(at) = point.untried.pop() else {
@@ -135,7 +135,7 @@ impl<'a> Search<'a> {
             let Node { item, ref sources, .. } = self.nodes[at];
             let Some(need) = point.need.before(item.operation, self.problem.appends) else { continue };
             work.spend(need.work() + 2 * point.untried.len() + sources.possible.len())?;
-            // Of operations with the same effect, only those are tried that no other is preferred to.
+            // Among operations with the same effect, skip any to which another is preferred.
             if point.untried.iter().any(|&other| point.prefers(&self.nodes[other].item, &item)) {
                 continue;
             }
@@ -180,16 +180,17 @@ impl<'a> Search<'a> {
         Ok(last_required.is_none())
     }
 
-    /// Reads come first, then changes that no read can show, and optional ones last.
+    /// The priority of a candidate: reads first, then required changes that no read can show, and optional ones last.
     fn promise(&self, at: usize) -> u8 {
         let Node { item, possible_for, .. } = &self.nodes[at];
         2 * u8::from(item.is_required) + u8::from(*possible_for == 0) + u8::from(item.operation.is_read())
     }
 
-    /// Discards the alternatives to the block of operations that was placed since the last point without a need.
+    /// Discards the alternatives to the block of operations placed since the last point with `Need::Any`.
     ///
-    /// This applies if no remaining read can show any of them. Every order then stays valid when the block moves to its
-    /// end. With distinct values this holds for each block, so the search never returns to an earlier one.
+    /// This applies if no unplaced read can show an operation of the block. Any valid order then stays valid with the
+    /// block moved to its end. With distinct values every block qualifies, so the search never backtracks into an
+    /// earlier block.
     fn fix_independent_block(&mut self) {
         let Some(start) = self.path.iter().rposition(|point| matches!(point.need, Need::Any)) else { return };
         let block = &mut self.path[start..];
@@ -204,7 +205,7 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// Places a remaining operation, or takes a placed one back.
+    /// Places an unplaced operation, or removes a placed one.
     fn toggle(&mut self, at: usize) {
         self.placed ^= draw(&[at as u64]);
         match self.remaining.binary_search(&at) {

@@ -1,4 +1,4 @@
-//! The checker beside one that tries everything, known histories, and how much it takes.
+//! Tests the checker against brute force and on known histories, and bounds its memory.
 
 use std::collections::BTreeSet;
 
@@ -8,7 +8,7 @@ use super::*;
 use crate::util::kv_store::appended;
 use OperationKind::{Append, Read, Write};
 
-/// An operation of a history that is known as a whole: what it does, and from when to when; none: never answered.
+/// An operation of a complete history. `answered` is `None` if it was never answered.
 #[derive(Clone, Debug)]
 pub(super) struct RecordedOperation {
     pub(super) kind: OperationKind,
@@ -26,7 +26,7 @@ fn lived(kind: OperationKind, text: &str, asked: u64, answered: u64) -> Recorded
     RecordedOperation { kind, text, asked, answered: (answered > 0).then_some(answered) }
 }
 
-/// What the checker says of a history, live. Moments are all different; 0 is none.
+/// Feeds a history to a new checker, event by event. All times must be distinct.
 fn judged(history: &[RecordedOperation]) -> (Verdict, KeyHistory) {
     let mut checker = new_history();
     let verdict = judged_by(&mut checker, history);
@@ -62,7 +62,7 @@ fn judged_by(checker: &mut KeyHistory, history: &[RecordedOperation]) -> Verdict
                 return verdict;
             }
         }
-        // A guess, and mostly a wrong one.
+        // Give the checker an arbitrary hint about the order. It is usually wrong, and must not affect the verdict.
         checker.apply(numbers[moment as usize * 7 % history.len()]);
     }
     Verdict::Ok
@@ -89,13 +89,13 @@ pub(super) fn brute_force(history: &[RecordedOperation]) -> bool {
             }
         })
     }
-    // What was read without anybody seeing it explains itself.
+    // An unanswered read constrains nothing.
     let seen: Vec<RecordedOperation> =
         history.iter().filter(|operation| operation.kind != Read || operation.answered.is_some()).cloned().collect();
     goes_on(&seen, 0, None)
 }
 
-/// A history of so many operations, in which reads show what some order gives, or now and then something else.
+/// A random history. Most reads return the value of some valid order, and about a quarter return an arbitrary value.
 fn random_history(seed: u64, operations: u64) -> Vec<RecordedOperation> {
     let draw = |low, high, at, what| draw_between(low, high, &[seed, at, what]);
     let moments = operations * 2 + 2;
@@ -104,7 +104,7 @@ fn random_history(seed: u64, operations: u64) -> Vec<RecordedOperation> {
     for at in 0..operations {
         let mut moment = |what| {
             let moments: Vec<u64> = free.iter().copied().collect();
-            // Near each other, so that not everything is concurrent.
+            // Pick nearby times, so that not all operations overlap.
             let nearest = moments.partition_point(|&moment| moment < at * 2);
             let chosen = moments[(nearest + draw(0, 3, at, what) as usize).min(moments.len() - 1)];
             free.remove(&chosen);
@@ -116,7 +116,7 @@ fn random_history(seed: u64, operations: u64) -> Vec<RecordedOperation> {
         let answered = (draw(0, 4, at, 5) > 0).then_some(one.max(other));
         history.push(RecordedOperation { kind, text, asked: one.min(other), answered });
     }
-    // Reads show the values of an order by moments drawn within each operation's life.
+    // Derive the reads' values by letting each operation take effect at a random time while it is pending.
     let effect = |at: usize| {
         let RecordedOperation { asked, answered, .. } = history[at];
         let last = answered.unwrap_or(moments + 3);
@@ -127,7 +127,7 @@ fn random_history(seed: u64, operations: u64) -> Vec<RecordedOperation> {
     let mut value: Option<String> = None;
     for (moment, at) in order {
         match history[at].kind {
-            // Some never take effect.
+            // Some unanswered operations never take effect.
             Write | Append if moment > moments => {}
             Write => value.clone_from(&history[at].text),
             Append => {
@@ -175,7 +175,7 @@ fn a_violation_is_seen_with_the_very_answer_that_makes_it_one() {
         if brute_force(&history) {
             continue;
         }
-        // The history up to each answer, with everything later unknown.
+        // The history as it was known at `moment`: later answers are missing.
         let mut answers: Vec<u64> = history.iter().filter_map(|operation| operation.answered).collect();
         answers.sort_unstable();
         let upto = |moment: u64| -> Vec<RecordedOperation> {
@@ -202,7 +202,7 @@ fn histories_from_the_literature_are_judged_as_they_are_there() {
         |text, asked, answered| lived(Append, text, asked, answered),
         |text, asked, answered| lived(Read, text, asked, answered),
     );
-    // Herlihy and Wing, 1990, told of a register instead of a queue: what may and may not be.
+    // Examples from Herlihy and Wing (1990), adapted from a queue to a register.
     let table: [(&str, Vec<RecordedOperation>, bool); 12] = [
         ("a read overlaps a write and may show either side", vec![write("1", 1, 4), read("-", 2, 3)], true),
         ("or the other", vec![write("1", 1, 4), read("1", 2, 3)], true),
@@ -244,7 +244,7 @@ fn histories_from_the_literature_are_judged_as_they_are_there() {
 
 #[test]
 fn a_read_that_took_long_is_judged_by_all_that_it_overlapped_and_no_more() {
-    // The long read needs the first value; the short ones inside it say how far things had come by then.
+    // The long read overlaps all operations but the first, so it may return any value that the key had meanwhile.
     let around = |text| {
         vec![
             lived(Write, "1", 1, 2),
@@ -280,11 +280,11 @@ fn a_read_gives_the_order_of_forty_overlapping_appends() {
     }
 }
 
-/// So many operations by so many clients on so many keys, as a correct store answers them; each takes a while. Returns the
-/// number of undecided reads, and the most stored operations.
+/// Checks a random workload with the answers of a correct store. Returns the number of undecided reads, and the peak
+/// number of operations stored for a key.
 fn load(seed: u64, operations: u64, clients: u64, keys: u64, reads_percent: u64, appends_percent: u64) -> (u64, usize) {
     let draw = |low, high, at, what| draw_between(low, high, &[seed, at, what]);
-    // (moment, what: 0 asked, 1 takes effect, 2 answered, operation)
+    // Each event is (time, phase, operation). The phases are 0 requested, 1 takes effect, and 2 answered.
     let mut moments: Vec<(u64, u8, u64)> = Vec::new();
     let mut free_at = vec![0; clients as usize];
     for operation in 0..operations {

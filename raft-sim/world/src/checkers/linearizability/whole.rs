@@ -1,4 +1,4 @@
-//! The search for a short history of one key that is known as a whole. The key starts without a value.
+//! The linearizability search for a short, complete history of one key. The key starts without a value.
 //!
 //! All times must differ, because the time of its request identifies an operation.
 
@@ -36,7 +36,7 @@ impl Searcher {
         }
     }
 
-    /// Of operations without an order, those that contradict `read`, and then that read.
+    /// For a history that is not linearizable: the operations that contradict `read`, followed by that read.
     pub fn explain(&mut self, operations: &[&ClientOperation], read: &ClientOperation) -> Vec<ClientOperation> {
         contradiction(&problem(operations), read.asked_us.0, &mut self.0)
     }
