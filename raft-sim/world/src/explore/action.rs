@@ -32,7 +32,7 @@ pub enum Kind {
 }
 
 impl Kind {
-    /// Whether it answers another message.
+    /// Whether this is a reply to another message.
     #[must_use]
     pub const fn is_reply(self) -> bool {
         matches!(
@@ -45,7 +45,7 @@ impl Kind {
         )
     }
 
-    /// Whether it belongs to an election.
+    /// Whether this message is part of an election.
     #[must_use]
     pub const fn is_of_election(self) -> bool {
         matches!(
@@ -54,7 +54,7 @@ impl Kind {
         )
     }
 
-    /// Its name in a list of steps.
+    /// The name of this kind in a list of steps.
     #[must_use]
     pub const fn short(self) -> &'static str {
         match self {
@@ -78,9 +78,9 @@ impl Kind {
 pub struct MessageSignature {
     /// The kind of message.
     pub kind: Kind,
-    /// Its sender.
+    /// The sender.
     pub from: ServerId,
-    /// Its receiver.
+    /// The receiver.
     pub to: ServerId,
     /// The sender's term.
     pub term: Term,

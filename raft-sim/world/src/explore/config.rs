@@ -192,7 +192,7 @@ impl SearchConfig {
             Rule::EachVoteCountsOnce => grounds = vec![plain(5, true, 8), plain(5, false, 8)],
             Rule::AppendReplyTermChecked | Rule::MatchStartsAtZero => {
                 grounds = vec![plain(5, true, 8), plain(5, false, 8)];
-                // One server has to lead twice, and another between.
+                // The bug needs one server to lead twice, with another leader in between.
                 each(&mut grounds, &|ground| ground.actions_max = 300);
             }
             Rule::QuorumIsMoreThanHalf => grounds = vec![plain(2, true, 8), plain(4, true, 8)],
@@ -236,7 +236,7 @@ impl SearchConfig {
                 } else {
                     *clock = 20
                 }
-                // The more clocks may differ, the shorter a lease has to be: by so much the rule's absence is seen from afar.
+                // A large allowed drift shortens a correct lease a lot, so ignoring the drift is easy to expose.
                 ground.options.clock_drift_ppm_max = 500_000;
             }),
             Rule::PreVoteIsNoContact => each(&mut grounds, &|ground| {
@@ -263,7 +263,7 @@ impl SearchConfig {
         self.step_us() * 1_500
     }
 
-    /// The slowest clock that the options allow beside a correct one.
+    /// The slowest clock rate that stays within the allowed drift from a correct clock.
     pub(crate) fn slowest_rate_ppm(&self) -> u32 {
         let million = u64::from(MILLION);
         (million * million / (million + u64::from(self.options.clock_drift_ppm_max))) as u32 + 1
@@ -290,8 +290,8 @@ impl SearchConfig {
         }
     }
 
-    /// The initial scenario. For a search, messages arrive only when delivered explicitly. If `shown`, each message
-    /// takes one step.
+    /// The initial scenario. In a search, messages are delayed so long that they arrive only when delivered explicitly.
+    /// In a run that is `shown` to the user, each message takes one step.
     ///
     /// # Errors
     /// Names the first field that is out of its range.
@@ -303,7 +303,7 @@ impl SearchConfig {
         check_range("slow_disks", self.slow_disks.into(), 0, self.servers.into())?;
         let at_first = |input| TimedInput { at_us: 0, after_events: 0, input };
         let appear = (0..self.spares).map(|_| Input::NewServer {});
-        // Done just before a step, so that it is no question which of the two comes first.
+        // A save completes 1 µs before a step, so that the two never tie.
         let us = (u64::from(self.disk_steps) * self.step_us()).saturating_sub(1);
         let slow = |server| Input::SetDisk { server: ServerId(server), us_min: us, us_max: us, lies: false };
         let slow = (1..=if us > 0 { self.slow_disks } else { 0 }).map(slow);

@@ -33,9 +33,9 @@ pub struct Counterexample {
 /// The fate of a message in flight, according to the steps.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Ending {
-    /// It arrives at this moment.
+    /// The message arrives at this time.
     Arrives(Time),
-    /// It is lost at this moment.
+    /// The message is lost at this time.
     IsLost(Time),
 }
 
@@ -120,7 +120,7 @@ impl Timetable {
 /// The timed run of a counterexample.
 pub(super) struct TimedRun {
     pub(super) world: World,
-    /// The steps that are still to come.
+    /// The remaining steps.
     table: Timetable,
     step_us: u64,
     /// The ID of the latest message whose fate has been scheduled.
@@ -130,7 +130,7 @@ pub(super) struct TimedRun {
 }
 
 impl TimedRun {
-    /// The run of these steps, before the first. `field` is at its beginning.
+    /// Prepares the timed run of `actions`. The stepped world must be in its initial state.
     pub(super) fn new(field: SteppedWorld, actions: &[Action]) -> Result<Self, ScenarioError> {
         let version = field.world().scenario().version;
         let world = World::new(Scenario { version, ..field.config().scenario(true)? })?;
@@ -166,7 +166,7 @@ impl TimedRun {
         true
     }
 
-    /// Loses the messages that the last step has sent, so that the scenario records their fate too.
+    /// Runs until the undelivered messages of the last step are dropped, so that the scenario records their loss too.
     pub(super) fn finish(&mut self) {
         if let Some(&(last_loss, _)) = self.lost.iter().max() {
             self.run_until(last_loss);
@@ -185,7 +185,7 @@ impl TimedRun {
             {
                 self.lost.remove(0);
                 self.world.advance(at.since(self.world.now()), u64::MAX);
-                // It may be gone with its sender's step already.
+                // The message may already be gone, so an error is ignored.
                 let _ = self.world.apply(Input::Drop { message });
                 continue;
             }

@@ -1,4 +1,4 @@
-//! Which states were seen, by what tells them apart for a search.
+//! Tracks the abstract states that a search has visited, for the coverage strategy.
 
 use std::collections::HashSet;
 use std::hash::{BuildHasherDefault, Hash, Hasher};
@@ -10,7 +10,7 @@ use crate::util::fingerprint::Fingerprint;
 use crate::util::rng::Rng;
 use crate::world::World;
 
-/// Passes on what is a hash already.
+/// An identity hasher for keys that are already hashes.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct AsItIs(u64);
 
@@ -26,21 +26,21 @@ impl Hasher for AsItIs {
     }
 }
 
-/// A set of hashes. Nothing is read off it but whether something is in it and how much, so its order decides nothing.
+/// A set of hashes. Only membership and size are queried, so its iteration order cannot affect a search.
 pub(crate) type Seen = HashSet<u64, BuildHasherDefault<AsItIs>>;
 
-/// The states that an epoch's runs came to, and the ways to those that were new.
+/// The states that an epoch's runs have reached, and the steps that led to new ones.
 #[derive(Debug, Default)]
 pub(crate) struct Coverage {
     seen: Seen,
     ways: Vec<Vec<Action>>,
 }
 
-/// The most ways that are kept: later ones take the place of earlier ones.
+/// The maximum number of stored paths. Beyond it, a new path replaces an old one.
 const WAYS_MAX: usize = 256;
 
 impl Coverage {
-    /// Whether a state is new; if so, it is not any more.
+    /// Marks the world's state as visited, and returns whether it was new.
     pub(crate) fn is_new(&mut self, world: &World) -> bool {
         self.seen.insert(abstract_state(world))
     }
@@ -58,7 +58,7 @@ impl Coverage {
         }
     }
 
-    /// A way to go on from. Later ones, which lead further, come more often.
+    /// Picks a path to continue from. The pick favours later paths, which usually lead further.
     pub(crate) fn a_way(&self, chance: &mut Rng) -> Option<&[Action]> {
         let count = self.ways.len();
         if count == 0 {
@@ -69,7 +69,8 @@ impl Coverage {
     }
 }
 
-/// What a state is like, whichever servers it is of: roles, terms by rank, ends of logs and what is committed, up to a bound.
+/// A coarse hash of the servers' states that ignores their ids. It covers roles, votes, the relative order of terms,
+/// and the ends of logs and commit indexes, capped at 6.
 pub(crate) fn abstract_state(world: &World) -> u64 {
     let of_each = || world.nodes.iter();
     let mut terms: Vec<Term> = of_each()

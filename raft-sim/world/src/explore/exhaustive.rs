@@ -77,7 +77,7 @@ impl Spot {
         let says = |message: &HashedMessage| (message.from, message.to, message.says);
         let all = identity.on_the_way(&self.field);
         for message in all {
-            // Of messages that say the same, the first that was sent arrives.
+            // Among identical messages, deliver only the oldest, because the others lead to the same state.
             let is_first = all.iter().all(|other| other.id >= message.id || says(other) != says(message));
             if is_first && world.nodes[index_of(message.to)].is_up() {
                 moves.push(Move::Deliver(message.slot));
@@ -115,7 +115,7 @@ pub struct Expanded {
     steps: u64,
     /// The number of states expanded.
     states: u64,
-    /// The hashes of the successors that no earlier level contains. `ways` holds their paths, concatenated.
+    /// The hashes of the successors that no earlier level contains. The next field holds their paths, concatenated.
     found: Vec<u64>,
     ways: Vec<u8>,
     violation: Option<Vec<u8>>,
@@ -198,7 +198,7 @@ impl Exhaustive {
         let mut expanded = Expanded { steps: 0, states: 0, found: Vec::new(), ways: Vec::new(), violation: None };
         let length = self.depth as usize;
         let mut identity = identity(&self.small);
-        // The states along the way, with what can be done in each.
+        // The states along the current path, each with its possible steps.
         let mut along = vec![(self.begin.clone(), Vec::new()); length + 1];
         let mut next = self.begin.clone();
         let mut before: &[u8] = &[];
@@ -372,7 +372,7 @@ impl Level {
         self.violation = expanded.violation;
     }
 
-    /// Its memory use in bytes.
+    /// The memory that this level uses, in bytes.
     #[must_use]
     pub fn bytes(&self) -> u64 {
         self.fresh.bytes() + self.ways.bytes()

@@ -29,7 +29,7 @@ pub struct ExpectationResult {
     /// The expectation as written.
     #[serde(flatten)]
     pub expectation: Expectation,
-    /// Whether it was met.
+    /// Whether the expectation was met.
     pub status: ExpectationStatus,
     /// The values of the expression's operands. Empty if the moment was not reached.
     pub found: Vec<Operand>,
@@ -39,7 +39,8 @@ impl ScenarioFile {
     /// Validates the scenario and the expressions without running anything.
     ///
     /// # Errors
-    /// Names the first invalid field. An expression is invalid if it does not parse or names a server that never exists.
+    /// Names the first invalid field. An expression is invalid if it does not parse or names a server that never
+    /// exists.
     pub fn check(&self) -> Result<(), ScenarioError> {
         self.scenario.check()?;
         self.expressions().map(drop)

@@ -1,14 +1,14 @@
-//! Hashes in parts, which take memory as evenly as they become more.
+//! A set of hashes, split into segments so that its memory grows smoothly.
 
 use super::coverage::Seen;
 
-/// How many parts there are.
+/// The number of segments.
 const PARTS: usize = 64;
-/// How many shares of the hashes all of them have together.
+/// The number of equal shares into which the hash space is divided.
 const SHARES: usize = PARTS * PARTS + PARTS * (PARTS - 1) / 2;
 
-/// Whose each share is. The first part has 64 of them, the last nearly twice as many: a set doubles its room once it is full, and if all
-/// were as large they would do so at once, and all memory with them.
+/// The segment that owns each share. The first segment owns 64 shares and the last 127. A `HashSet` doubles its
+/// capacity when full, so equal segments would all double at once, and total memory would double with them.
 const OWNERS: [u8; SHARES] = {
     let mut owners = [0; SHARES];
     let (mut share, mut part) = (0, 0);
@@ -23,7 +23,7 @@ const OWNERS: [u8; SHARES] = {
     owners
 };
 
-/// Neither by the lowest bits nor by the highest, by which a set finds its places.
+/// The segment of a hash. It uses the middle bits, because `HashSet` uses the lowest and highest to place a key.
 const fn part(hash: u64) -> usize {
     OWNERS[((hash >> 32) & 0xff_ffff) as usize % SHARES] as usize
 }
@@ -39,7 +39,7 @@ impl Default for SegmentedSet {
 }
 
 impl SegmentedSet {
-    /// Whether it was not in it.
+    /// Inserts a hash, and returns whether it was new.
     pub(super) fn insert(&mut self, hash: u64) -> bool {
         self.0[part(hash)].insert(hash)
     }
@@ -48,7 +48,7 @@ impl SegmentedSet {
         self.0[part(hash)].contains(&hash)
     }
 
-    /// Takes in all of another.
+    /// Moves all hashes of `other` into this set.
     pub(super) fn extend(&mut self, other: Self) {
         for (mine, theirs) in self.0.iter_mut().zip(other.0) {
             mine.extend(theirs);
@@ -59,9 +59,9 @@ impl SegmentedSet {
         self.0.iter().map(|set| set.len() as u64).sum()
     }
 
-    /// How many bytes it takes.
+    /// The allocated memory, in bytes.
     pub(super) fn bytes(&self) -> u64 {
-        // A place takes the hash and a byte, and seven of eight are used at most.
+        // A bucket takes 8 bytes for the hash and 1 control byte, and `capacity` counts only 7/8 of the buckets.
         self.0.iter().map(|set| set.capacity() as u64 * 9 * 8 / 7).sum()
     }
 }
@@ -85,7 +85,7 @@ mod tests {
                 assert!((13..=17).contains(&per_hash(&parts)), "{} bytes of each of {number}", per_hash(&parts));
             }
         }
-        // Also where much comes at once.
+        // The bound also holds when many hashes are added at once.
         for more in [50_000, 200_000, 400_000] {
             let (mut large, mut fresh) = (parts.clone(), SegmentedSet::default());
             assert!(hashes(1_000_000, 1_000_000 + more).all(|hash| fresh.insert(hash)));

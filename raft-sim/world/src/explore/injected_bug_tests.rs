@@ -1,4 +1,4 @@
-//! The search finds bugs that are not in the table of rules.
+//! Tests that the search finds injected bugs, which no rule switch can cause.
 
 use crate::checkers::Property;
 use crate::explore::{Search, SearchConfig};
@@ -36,7 +36,7 @@ fn breaches_that_are_in_no_table_are_found_and_made_short_too() {
     }
 }
 
-/// What the search finds is the breach: the same grounds give it nothing without one.
+/// The control for the test above: without an injected bug, the same configurations yield no violation.
 #[test]
 #[ignore = "slow"]
 fn without_a_breach_the_same_grounds_give_nothing() {

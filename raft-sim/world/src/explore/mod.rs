@@ -15,8 +15,8 @@
 //!
 //! # Harm
 //!
-//! `Search::harm_epoch` continues after violations until a client gets hurt. A `HarmStory` tells
-//! such a run, and a `NarratedRun` one that is written as a script.
+//! `Search::harm_epoch` continues after violations until a client is harmed. A `HarmStory` narrates such a run, and a
+//! `NarratedRun` narrates a run that is written as a script.
 //!
 //! # Exhaustive search
 //!

@@ -1,6 +1,6 @@
-//! The ways to many states, a byte a step.
+//! Stores the paths to many states, at one byte per step.
 
-/// Ways that are all as long. In blocks, so that what is there is never copied to a larger place, which takes both meanwhile.
+/// A list of paths of equal length. It grows in blocks, because reallocating one vector would briefly need both copies.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Paths {
     blocks: Vec<Vec<u8>>,
@@ -8,7 +8,7 @@ pub(super) struct Paths {
 }
 
 impl Paths {
-    /// How many ways a block has.
+    /// The number of paths in a block.
     const BLOCK: u64 = 1_024;
 
     pub(super) fn push(&mut self, way: &[u8]) {
@@ -21,7 +21,7 @@ impl Paths {
         self.count += 1;
     }
 
-    /// One of them, of so many steps.
+    /// The path with index `number`. `steps` is the length of every path.
     pub(super) fn get(&self, number: u64, steps: usize) -> &[u8] {
         let from = (number % Self::BLOCK) as usize * steps;
         &self.blocks[(number / Self::BLOCK) as usize][from..from + steps]
@@ -31,7 +31,7 @@ impl Paths {
         self.count
     }
 
-    /// How many bytes they take: all blocks are as large. It is asked after each chunk, of which there are as many as blocks.
+    /// The allocated bytes. This is called after every chunk, so it multiplies instead of summing the equal blocks.
     pub(super) fn bytes(&self) -> u64 {
         self.blocks.first().map_or(0, |block| (self.blocks.len() * block.capacity()) as u64)
     }

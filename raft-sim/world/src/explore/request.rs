@@ -100,7 +100,7 @@ impl SearchRequest {
         }
         let mut search = Search::new(self.seed, grounds)?;
         (search.shares, search.goal) = (self.shares, self.goal.clone());
-        // In version 1, every heartbeat to a follower with a conflict carries the entry that removes the conflict.
+        // In scenario version 1, a heartbeat carries the entry that removes a follower's conflict. That hides the harm.
         if self.rules_off.contains(&Rule::CommitOnlyWhatWasVerified) {
             search.harm_version = 2;
         }

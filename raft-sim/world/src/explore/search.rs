@@ -52,9 +52,9 @@ pub struct Search {
 /// The result of an epoch of runs.
 #[derive(Clone, Debug)]
 pub struct Epoch {
-    /// Its number, from 0.
+    /// The epoch's number, from 0.
     pub number: u64,
-    /// The strategy of its runs.
+    /// The strategy of the epoch's runs.
     pub strategy: Strategy,
     /// The number of runs.
     pub runs: u64,
@@ -69,17 +69,17 @@ pub struct Epoch {
 /// A run that reached the goal.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Found {
-    /// The number of its epoch.
+    /// The number of the epoch that found the run.
     pub epoch: u64,
-    /// Its number within the epoch, from 0.
+    /// The run's number within the epoch, from 0.
     pub run: u64,
-    /// Its configuration.
+    /// The run's configuration.
     pub ground: Arc<SearchConfig>,
-    /// Its strategy.
+    /// The run's strategy.
     pub strategy: Strategy,
-    /// The property that it violates; `None` if the goal is an expression.
+    /// The violated property; `None` if the goal is an expression.
     pub property: Option<Property>,
-    /// All its steps.
+    /// All steps of the run.
     pub actions: Vec<Action>,
 }
 
@@ -140,7 +140,7 @@ impl Search {
         Ok(self.epoch_with_undecided(number)?.0)
     }
 
-    /// Like [`epoch`](Self::epoch). Also counts the runs in which the limit of a check may hide the goal.
+    /// Like [`epoch`](Self::epoch). Also counts the runs that may hide a violation because their check was undecided.
     ///
     /// # Errors
     /// Never fails for a search created by [`new`](Self::new).
@@ -199,7 +199,7 @@ impl Search {
             }
         }
         let mut chooser = Chooser::new(strategy, field, chance);
-        // A step may turn out not to be possible, and several may in a row.
+        // A chosen step may be impossible, so allow twice as many attempts as steps.
         let actions_max = field.config().actions_max;
         for _ in 0..actions_max * 2 {
             if reached || field.world().violation().is_some() {

@@ -8,10 +8,11 @@ use serde::Serialize;
 use crate::checkers::ViolationKind;
 use crate::checkers::linearizability::ClientOperation;
 
-/// A sentence about a counterexample. It is displayed in English, without a full stop, and serialized with its kind and values.
+/// A sentence about a counterexample. It is displayed in English, without a full stop, and serialized with its kind and
+/// values.
 #[derive(Clone, PartialEq, Debug, Serialize)]
 pub struct Sentence {
-    /// The page shows this, so it has no English of its own.
+    /// The English text. It is serialized too, so that the page needs no English templates of its own.
     pub(super) english: String,
     #[serde(flatten)]
     kind: SentenceKind,

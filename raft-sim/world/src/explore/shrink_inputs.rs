@@ -5,7 +5,7 @@ use crate::scenario::{Scenario, ScenarioError};
 use crate::soak::shrink::shrink;
 use crate::world::World;
 
-/// The number of events between two chances to stop.
+/// The number of events to simulate before asking the caller again whether to continue.
 const SLICE_EVENTS: u64 = 10_000;
 
 /// The result of shrinking a scenario.
@@ -49,7 +49,7 @@ pub fn shorten_while(
         }
         shortened.replays += 1;
         let fewer = Scenario { inputs: inputs.to_vec(), ..scenario.clone() };
-        // Without an input that brings a server, others may name one that is not there.
+        // Removing a `new_server` input can make the scenario invalid. That counts as not failing.
         let still_fails = run(fewer, until_us, &mut || goes_on(remaining)).is_ok_and(|(found, _)| found == property);
         if still_fails {
             remaining = inputs.len();

@@ -18,13 +18,13 @@ use crate::util::rng::Rng;
 /// A run that reaches the goal, after shrinking.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Shrunk {
-    /// Its configuration.
+    /// The run's configuration.
     pub ground: Arc<SearchConfig>,
     /// The goal.
     pub goal: Goal,
     /// The violated property, the same as before shrinking; `None` if the goal is an expression.
     pub property: Option<Property>,
-    /// Its steps.
+    /// The remaining steps.
     pub actions: Vec<Action>,
     /// The number of runs tried while shrinking.
     pub replays: u64,
@@ -117,7 +117,7 @@ impl Shrinking<'_> {
         }
         let mut size = (self.best.len() / 2).max(1);
         loop {
-            // From the end: what was done last is most often of no use.
+            // Start at the end, because the last steps are the most likely to be unnecessary.
             let mut end = self.best.len();
             while end > 0 {
                 let begin = end.saturating_sub(size);
@@ -246,7 +246,7 @@ impl Shrinking<'_> {
         }
         let unused = self.field.config().servers().filter(|server| !order.contains(server)).collect::<Vec<_>>();
         order.extend(unused);
-        // Those with slow disks and those that do not vote at first are others, and stay among themselves.
+        // Servers with slow disks, other voters and spares are not interchangeable, so each group keeps its ids.
         let slow = self.field.config().slow_disks;
         let kind = |server: &ServerId| (server.0 > slow) as u8 + (server.0 > voters) as u8;
         order.sort_by_key(kind);

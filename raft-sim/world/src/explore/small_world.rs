@@ -54,12 +54,12 @@ impl SmallWorld {
     pub(super) fn config(&self) -> Result<SearchConfig, ScenarioError> {
         check_range("servers", self.servers.into(), 1, SERVERS_MAX as u64)?;
         check_range("terms", self.terms.into(), 1, 7)?;
-        // A leader that has no more entries than these never holds any back, and what it has on its way decides nothing.
+        // With at most 8 entries, flow control never limits a leader, so the state hash can omit its in-flight entries.
         check_range("writes", self.writes.into(), 0, (8 - self.terms).into())?;
         check_range("crashes", self.crashes.into(), 0, 8)?;
         check_range("duplicates", self.duplicates.into(), 0, 8)?;
         if self.rules_off.contains(&Rule::MatchStartsAtZero) {
-            // A server without it remembers followers from earlier leaderships, which is no part of a state here.
+            // Without this rule, a leader reuses matchIndex from its earlier terms, which the state hash omits.
             let rule = Rule::MatchStartsAtZero.name();
             return Err(invalid_field("rules_off", rule, "a rule that the exhaustive search supports"));
         }

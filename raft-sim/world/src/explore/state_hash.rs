@@ -1,25 +1,22 @@
-//! When two states are one to an exhaustive search: 64 bits of what decides what can come after.
+//! The 64-bit state hash of the exhaustive search. It covers everything that can affect later steps.
 //!
-//! # What is left out, and why it may be
+//! # Omitted state
 //!
-//! - Clocks, timers and draws: no timer runs out within a search but when it is told to, and all delays are alike.
-//! - Numbers of messages, of saves and of lives, and when things were sent: they tell things apart and decide nothing.
-//! - Rounds of heartbeats: they decide about reads, of which there are none here. An answer that is ahead of its leader's round is
-//!   refused, but none is ahead where a server leads a term once. Where it could lead one twice, because what it
-//!   wrote down of it is gone after a crash, they count.
-//! - Disks beyond the term and the vote: saves take no time here, so the log on the disk is the server's own.
-//! - What a leader has on its way to a follower: it holds back when that is much more than a small world has entries.
-//! - Refusals of votes, and the votes of who is no candidate: nobody looks at them.
-//! - What clients know: they ask one leader for one write, and no read could show a difference.
+//! - Clocks, timers and random draws: timers expire only through an explicit step, and all delays are equal.
+//! - Sequence numbers of messages, saves and restarts, and send times: they are only labels.
+//! - Heartbeat rounds: they matter for reads, and this search has none. A leader also rejects a reply from a future
+//!   round, but that needs a server to lead one term twice. So rounds are hashed if a crash can lose the term or vote.
+//! - Most of the disk: saves take no time, so the log on disk equals the log in memory.
+//! - A leader's in-flight entries per follower: flow control starts far above the log length of a small world.
+//! - Refused votes, and the votes collected by a server that is not a candidate: nothing reads them.
+//! - The clients' state: each sends one write to one leader, and no read could reveal a difference.
 //!
-//! What the checkers remember is a part of a state: that a term had another leader long ago decides whether the next one is a
-//! violation.
+//! The checkers' records are part of the state, because they decide whether a later step is a violation.
 //!
 //! # Symmetry
 //!
-//! All servers begin alike, so a state in which they have changed places has the same future with places changed. Of all ways to
-//! number them, the one with the least hash is taken. What a server is whatever the others are called puts most of
-//! them in order at once; only those that look alike are tried in all orders.
+//! All servers start in the same state, so renumbering them gives an equivalent state. The hash is the minimum over the
+//! renumberings. To save time, servers are sorted by a hash that ignores ids, and only ties are permuted.
 
 use std::hash::{Hash, Hasher};
 
@@ -30,10 +27,10 @@ use crate::util::fingerprint::Fingerprint;
 use crate::util::index_of;
 use crate::world::node::Node;
 
-/// The most servers of a small world.
+/// The maximum number of servers in a small world.
 pub(super) const SERVERS_MAX: usize = 4;
 
-/// A message on its way: where it stands, its number, and what it says whoever says it to whom.
+/// A message in flight: its slot in the network, its id, its endpoints, and a hash of its term and body.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct HashedMessage {
     pub(super) slot: u32,
@@ -43,13 +40,13 @@ pub(super) struct HashedMessage {
     pub(super) says: u64,
 }
 
-/// What the servers are called, by their place.
+/// A renumbering of the servers: the new number of each server, by its position.
 type Names = [u64; SERVERS_MAX];
 
-/// Tells states apart.
+/// Computes state hashes.
 #[derive(Debug)]
 pub(super) struct Identity {
-    /// Orders of the servers: the first is that in which they are.
+    /// The renumberings to try. The first is the identity.
     orders: Vec<Names>,
     rounds_count: bool,
     on_the_way: Vec<HashedMessage>,
@@ -63,7 +60,7 @@ impl Identity {
         Self { orders, rounds_count, on_the_way: Vec::new() }
     }
 
-    /// All messages on their way, in the order of where they stand.
+    /// All messages in flight, in slot order.
     pub(super) fn on_the_way(&mut self, field: &SteppedWorld) -> &[HashedMessage] {
         let all = field.world().network.slots_in_flight().map(|(slot, guest)| {
             let message = guest.message();
@@ -77,7 +74,7 @@ impl Identity {
         &self.on_the_way
     }
 
-    /// By what a state is known. `spent`: what else decides what may come: how much of what is bounded has been done.
+    /// The hash of a state. `spent` counts the writes, crashes and duplications so far, which limit later steps.
     pub(super) fn of(&mut self, field: &SteppedWorld, spent: [u32; 3]) -> u64 {
         self.on_the_way(field);
         let nodes = &field.world().nodes;
@@ -90,7 +87,7 @@ impl Identity {
         if others.is_empty() {
             return named(first);
         }
-        // Only orders in which what each is by itself rises.
+        // Try only the renumberings that sort the servers by their id-independent hashes.
         let rises = |names: &&Names| {
             (0..nodes.len())
                 .all(|a| (0..a).all(|b| (names[a] < names[b]) == (alone[a] < alone[b]) || alone[a] == alone[b]))
@@ -98,7 +95,7 @@ impl Identity {
         self.orders.iter().filter(rises).map(named).min().unwrap_or_default()
     }
 
-    /// What a server is whatever it and the others are called.
+    /// A hash of one server's state that does not depend on any server id.
     fn alone(&self, field: &SteppedWorld, node: &Node) -> u64 {
         let mut hasher = Fingerprint::new();
         let own = node.id();
@@ -129,12 +126,12 @@ impl Identity {
         hasher.finish()
     }
 
-    /// The state with servers called by these names.
+    /// The hash of the whole state, with the servers renumbered by `names`.
     fn named(&self, field: &SteppedWorld, alone: &[u64; SERVERS_MAX], names: &Names, spent: [u32; 3]) -> u64 {
         let world = field.world();
         let called = |server: ServerId| names[index_of(server)];
         let or_none = |server: Option<ServerId>| server.map_or(u64::MAX, called);
-        // Sums, so that the order in which servers and messages stand does not count.
+        // Summing the hashes makes the result independent of the order of servers and messages.
         let mut servers = 0_u64;
         for (node, alone) in world.nodes.iter().zip(alone) {
             let mut hasher = Fingerprint::new();
@@ -159,12 +156,12 @@ impl Identity {
     }
 }
 
-/// What a server knows of others.
+/// Hashes the parts of a server's role that refer to other servers: its leader, its voters or its followers.
 fn knows(server: &Server, called: impl Fn(ServerId) -> u64, hasher: &mut Fingerprint) {
     match server.role() {
         Role::Follower { leader, .. } => leader.map_or(u64::MAX, called).hash(hasher),
         Role::PreCandidate | Role::Candidate { .. } => {
-            // Each vote once or, where that rule is off, as often as it was counted; in whichever order they came.
+            // One 8-bit counter per voter, because a vote can count twice if `EachVoteCountsOnce` is disabled.
             let granted = server.votes().granted.iter().map(|&voter| 1_u64 << (8 * called(voter)));
             granted.fold(0_u64, u64::wrapping_add).hash(hasher);
         }
@@ -185,7 +182,7 @@ fn knows(server: &Server, called: impl Fn(ServerId) -> u64, hasher: &mut Fingerp
     }
 }
 
-/// Takes in what a message says.
+/// Hashes a message body, with its heartbeat round only if `rounds_count`.
 fn says(body: &Body, rounds_count: bool, hasher: &mut Fingerprint) {
     match body {
         Body::AppendEntries { prev_log_index, prev_log_term, entries, leader_commit, round } => {
@@ -201,12 +198,12 @@ fn says(body: &Body, rounds_count: bool, hasher: &mut Fingerprint) {
                 round.hash(hasher);
             }
         }
-        // None of the others that are sent here names a server or a round.
+        // The other messages in this search contain no server id and no round.
         body => (2_u8, body).hash(hasher),
     }
 }
 
-/// All orders of the first `count`, beginning with that in which they are.
+/// Appends all permutations of `names[fixed..count]` to `orders`, starting with the current order.
 fn permute(names: &mut Names, fixed: usize, count: usize, orders: &mut Vec<Names>) {
     if fixed == count {
         orders.push(*names);
@@ -233,7 +230,7 @@ mod tests {
 
     fn field(actions: &[Action]) -> SteppedWorld {
         let mut ground = SearchConfig::plain(3, &[]);
-        // A leader that has written nothing leaves no trace but that it led.
+        // Without a no-op, only the checkers record that a server has led.
         ground.options.noop_on_election = false;
         let mut field = SteppedWorld::new(Arc::new(ground)).unwrap();
         for action in actions {
@@ -242,7 +239,7 @@ mod tests {
         field
     }
 
-    /// The message of this kind on this way arrives.
+    /// Delivers the message of this kind on this link.
     fn receive(field: &mut SteppedWorld, kind: Kind, from: ServerId, to: ServerId) {
         let is_it = |sign: &MessageSignature| (sign.kind, sign.from, sign.to) == (kind, from, to);
         let sign = signs(field).into_iter().find(is_it).unwrap_or_else(|| panic!("no {kind:?} from {from} to {to}"));
@@ -263,7 +260,7 @@ mod tests {
         Identity::new(3, symmetry, false).of(field, [field.written(), 0, 0])
     }
 
-    /// S1 and S2 stand in the same term, S3 votes for one of them, and nothing is on its way.
+    /// S1 and S2 are candidates in the same term, S3 has voted for `candidate`, and no message is in flight.
     fn voted_for(candidate: ServerId) -> SteppedWorld {
         let mut field = field(&[Action::TimeOut(S1), Action::TimeOut(S2)]);
         receive(&mut field, Kind::RequestVote, candidate, S3);
@@ -321,7 +318,7 @@ mod tests {
         lose_all(&mut wrote);
         assert_ne!(of(&leads, true), of(&wrote, true));
         let mut sent = leads.clone();
-        // The first probes each follower, of which the leader makes a note; the second only repeats it.
+        // The first heartbeat probes each follower, which changes the leader's state. The second only raises the round.
         sent.perform(&Action::Heartbeat(S1)).unwrap();
         lose_all(&mut sent);
         let mut again = sent.clone();
@@ -334,7 +331,7 @@ mod tests {
 
     #[test]
     fn a_past_that_is_only_remembered_tells_states_apart() {
-        // S1 led term 1 and knows nothing of it any more; or it stood in vain. That decides what a second leader of term 1 would be.
+        // S1 crashes after winning term 1, or before. Only after a win is another leader of term 1 a violation.
         let mut led = leading();
         led.perform(&Action::Crash(S1)).unwrap();
         let mut stood = field(&[Action::TimeOut(S1)]);

@@ -1,7 +1,7 @@
 //! The strategies by which a search chooses the next step.
 //!
-//! Macro steps find the most violations. They elect a server, replicate a round, leave a leader behind, transfer
-//! leadership, or deliver a very old reply.
+//! Macro steps find the most violations. They elect a server, replicate a round, isolate a leader, transfer leadership,
+//! or deliver a very old reply.
 
 use raft_core::{Role, Server, ServerId};
 
@@ -31,7 +31,7 @@ impl Strategy {
     /// All strategies.
     pub const ALL: [Self; 5] = [Self::Swarm, Self::Weighted, Self::Macro, Self::Priorities, Self::Coverage];
 
-    /// Its name.
+    /// The strategy's name.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -70,7 +70,7 @@ pub(crate) struct Chooser {
     /// For the priorities strategy: the priority of each link. `changes` holds the steps at which one changes.
     priorities: Vec<u32>,
     changes: [u32; 3],
-    /// Kept from step to step so that it need not grow each time.
+    /// The slots of the deliverable messages. The buffer is reused between steps to avoid allocations.
     flying: Vec<u32>,
 }
 
@@ -95,7 +95,7 @@ impl Chooser {
             for weight in &mut weights {
                 *weight = *weight * [3, 10, 30][chance.below(3)] / 10;
             }
-            // A run in which nothing is lost, doubled or down goes further than one in which all of it is.
+            // Disable some kinds of actions at random. A run without losses, duplicates or crashes gets further.
             for (class, permille) in [(DROP, 400), (CRASH, 400), (DUPLICATE, 500), (COMPACT, 300), (TRANSFER, 300)] {
                 if chance.permille(permille) {
                     weights[class] = 0;
@@ -224,7 +224,7 @@ impl Chooser {
             HEARTBEAT => Action::Heartbeat(*self.chance.one_of(&leaders())?),
             PROPOSE => Action::Propose(*self.chance.one_of(&leaders())?),
             READ => {
-                // Whoever leads, or believes to, is asked more often.
+                // Send most reads to leaders, including stale ones.
                 let asked = if self.chance.permille(800) { leaders() } else { some(&|_| true) };
                 Action::Read(*self.chance.one_of(&asked)?)
             }
@@ -310,7 +310,7 @@ impl Chooser {
         if self.chance.permille(SINGLE_PERMILLE) {
             return self.weighted_step(field);
         }
-        // What happens to servers between larger moves, as often as the ground has it.
+        // Between macro moves, perform a server action such as a crash, with the configuration's weights.
         let mut weights = self.weights;
         for class in [DELIVER, DROP, DUPLICATE, TIME_OUT, HEARTBEAT, PROPOSE] {
             weights[class] = 0;
@@ -329,7 +329,7 @@ impl Chooser {
         let of_the_past = |guest: &InFlight| {
             let message = guest.message();
             let node = &field.world().nodes[index_of(message.to)];
-            // Whoever asks nothing any more takes no answer.
+            // Skip followers, because they ignore replies.
             let asks = |server: &Server| !matches!(server.role(), Role::Follower { .. });
             MessageSignature::of(message).kind.is_reply()
                 && node.server().is_some_and(|server| message.term < server.current_term() && asks(server))
@@ -359,11 +359,11 @@ impl Chooser {
         let Some(one) = self.chance.one_of(from).map(id) else { return };
         let often = [400, 600, 1_000][self.chance.below(3)];
         let asked = self.some_of(field, one, often);
-        // Answers come back from some of those who were asked.
+        // The replies of some or all receivers arrive.
         let back = if self.chance.permille(550) { 1_000 } else { 500 };
         let chance = &mut self.chance;
         let answer: Vec<ServerId> = asked.iter().copied().filter(|_| chance.permille(back)).collect();
-        // The last is done first.
+        // `moves` is a stack, so the trigger is pushed last and runs first.
         for _ in 0..if elect { elections(field) } else { 1 } {
             self.round(one, &asked, &answer, elect);
         }
@@ -418,7 +418,7 @@ impl Chooser {
         if self.weights[READ] > 0 && field.read() < READ_MAX {
             self.moves.push(Move::Do(Action::Read(before)));
         }
-        // The first round is the answer to the first guess where the logs agree.
+        // Two rounds, because the first may only find out where the logs match.
         for _ in 0..2 {
             self.round(leader, asked, asked, false);
         }
@@ -427,7 +427,7 @@ impl Chooser {
         }
     }
 
-    /// The oldest message of the link with the highest priority, and single steps between.
+    /// Delivers the oldest message on the link with the highest priority. 15% of the steps are random instead.
     fn step_by_priorities(&mut self, field: &mut SteppedWorld) -> Option<Action> {
         if self.changes.contains(&field.taken()) {
             let highest = (0..self.priorities.len()).max_by_key(|&link| self.priorities[link])?;

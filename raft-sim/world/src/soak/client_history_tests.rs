@@ -9,7 +9,7 @@ use crate::scenario::{Scenario, WorldOptions};
 use crate::soak::random_faults::{Intensities, random_inputs};
 use crate::world::World;
 
-/// Eight clients in a storm, with nobody to judge reads but their history.
+/// Runs eight clients under random faults. Only the linearizability check judges their reads.
 fn storm(seed: u64, until_us: u64, options: WorldOptions) -> World {
     let options = WorldOptions {
         clients: 8,
@@ -36,7 +36,7 @@ fn storm(seed: u64, until_us: u64, options: WorldOptions) -> World {
 
 #[test]
 fn disabled_read_rules_are_detected_from_the_clients_answers() {
-    // Contexts of reads that repeat are found in one of some hundred storms.
+    // `ReadContextIsUnique` is left out, because only one run in several hundred exposes it.
     for rule in [Rule::ReadNeedsFreshConfirmation, Rule::ReadAfterOwnTermCommit] {
         let found = (0..300).find_map(|seed| {
             let world = storm(seed, 20_000_000, WorldOptions { rules_off: vec![rule], ..WorldOptions::default() });

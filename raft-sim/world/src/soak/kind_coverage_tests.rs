@@ -1,8 +1,8 @@
-//! Every kind of input is applied, and everything that can happen happens, in a small number of runs: counted kind by kind, and
-//! written into raft-sim/tests/fixtures/fault-coverage.md.
+//! Tests that a small number of runs applies every kind of input and produces every kind of event. The counts are
+//! stored in raft-sim/tests/fixtures/fault-coverage.md.
 //!
-//! `RAFT_BLESS=1 cargo test -p raft-sim-world --lib kind_coverage -- --ignored` writes the table anew. Its numbers are
-//! of the day on which it was written; only the kinds are compared.
+//! `RAFT_BLESS=1 cargo test -p raft-sim-world --lib kind_coverage -- --ignored` regenerates that file. The test
+//! compares only the kinds, so the stored counts may be out of date.
 
 use std::fmt::Write;
 use std::path::Path;
@@ -18,7 +18,7 @@ use crate::soak::random_faults::{Intensities, random_inputs};
 use crate::world::World;
 use crate::world::record::{EventKind, Loss, ReadError, Retry};
 
-/// A name for each kind, and the list of all names. Nothing stands for what is not named, so a new kind does not compile.
+/// Defines a name for each kind, and the list of all names. An unlisted kind is a compile error.
 macro_rules! kinds {
     ($list:ident, $kind:ident: $of:ty { $($pattern:pat => $name:literal,)* }) => {
         const $list: &[&str] = &[$($name),*];
@@ -113,13 +113,13 @@ kinds!(HAPPENINGS, happening_kind: EventKind {
     EventKind::Violated { .. } => "violated",
 });
 
-/// In which runs, with what the table calls them.
+/// The table's column headings, one for each group of runs.
 const COLUMNS: [&str; 4] = ["swarm", "hunt", "by number", "beyond"];
 const SWARMS: u64 = 30;
 const HUNTS: u64 = 120;
 const BY_NUMBER: u64 = 10;
 
-/// How often each kind of something was seen, column by column.
+/// The number of occurrences of each kind, per column.
 struct Counts {
     kinds: &'static [&'static str],
     seen: Vec<[u64; COLUMNS.len()]>,
@@ -162,7 +162,7 @@ struct Seen {
 }
 
 impl Seen {
-    /// Lives a world up to a moment, with something done every so often, and counts what is recorded.
+    /// Runs a world until `until_us` and counts its event records. Calls `act` after each `every_us` or 50 events.
     fn live(&mut self, column: usize, world: &mut World, until_us: u64, every_us: u64, act: impl Fn(&mut World)) {
         self.look(column, world, 0);
         while world.now() < Time(until_us) && world.violation().is_none() {
@@ -193,7 +193,7 @@ impl Seen {
     }
 }
 
-/// Does something to a message that is on its way, drawn by its number. What would change nothing is refused.
+/// Applies a random input to a random message in flight, then requests a heartbeat. Refused inputs are ignored.
 fn touch_a_message(world: &mut World) {
     let draw = |most: usize, what: u64| draw_between(0, most as u64 - 1, &[world.seed, world.now.0, what]) as usize;
     let numbers: Vec<u64> = world.messages().map(|message| message.id()).collect();
@@ -214,7 +214,7 @@ fn touch_a_message(world: &mut World) {
     let _ = world.apply(Input::Heartbeat { server });
 }
 
-/// What Raft does not tolerate, and what no run of a plan comes to.
+/// Runs faults that Raft does not tolerate, and situations that no `Plan` produces.
 fn beyond(seen: &mut Seen) {
     const COLUMN: usize = 3;
     let storms = Intensities {
@@ -242,7 +242,7 @@ fn beyond(seen: &mut Seen) {
     }
     seen.live(COLUMN, &mut world, 20_000, 20_000, |_| {});
 
-    // A thousand heartbeats a second, for six seconds, to servers that are all paused but one.
+    // A thousand heartbeats a second, for six seconds, overflow the inbox of a paused server.
     let options = WorldOptions { heartbeat_us: 1_000, ..WorldOptions::default() };
     let mut world = World::new(Scenario { servers: 3, options, ..Scenario::default() }).unwrap();
     world.apply(Input::TimeOut { server: ServerId(1) }).unwrap();
@@ -250,8 +250,7 @@ fn beyond(seen: &mut Seen) {
     world.apply(Input::Pause { server: ServerId(2) }).unwrap();
     seen.live(COLUMN, &mut world, 6_000_000, 1_000_000, |_| {});
 
-    // Messages that no server of this world sends: one that is absurd, and a snapshot that is none. And a disk that somebody
-    // has written on.
+    // An edited disk, a partial wall, and two messages that no server sends: an invalid one and an unreadable snapshot.
     let server = ServerId(3);
     let edit = Input::EditDisk { server, term: Some(1), voted_for: None, keep: None, log: Vec::new() };
     let wall = Input::Wall { wall: 1, ax: 0, ay: 5_000, bx: 10_000, by: 5_000 };
@@ -280,8 +279,8 @@ fn beyond(seen: &mut Seen) {
     seen.live(COLUMN, &mut world, 50_000, 50_000, |_| {});
 }
 
-/// Whoever waits at a leader is told as soon as it ceases to lead, before it can apply another leader's entry: a guard that nothing
-/// has come to.
+/// The one event that cannot occur. A leader notifies its waiting clients when it steps down, before it can apply
+/// another leader's entry.
 const NEVER: &str = "client retries: replaced";
 
 fn documented(seen: &Seen) -> String {
@@ -317,8 +316,8 @@ fn every_kind_of_input_is_applied_and_everything_that_can_happen_happens() {
     assert_eq!(seen.inputs.nowhere(), [""; 0], "never applied");
     assert_eq!(seen.happenings.nowhere(), [NEVER], "never happened");
 
-    // What the plans leave out, and nothing else: messages by their numbers, which cannot be known ahead, and disks that lie or
-    // are written by hand; heartbeats before their time; and walls that let something through.
+    // `Plan::Hunt` omits exactly these inputs: lying and edited disks, forced heartbeats, partial walls, and inputs
+    // that name a message, whose number is not known in advance.
     let by_number = ["`hold`", "`release`", "`drop`", "`duplicate`", "`deliver`", "`set_delay`"];
     let left_out: Vec<&str> = seen.inputs.never(1);
     assert_eq!(

@@ -14,9 +14,9 @@ use crate::world::node::Node;
 /// A span of time in which no fault is active.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 pub struct QuietPeriod {
-    /// Its first microsecond.
+    /// The period's first microsecond.
     pub from_us: u64,
-    /// Its last microsecond.
+    /// The period's last microsecond.
     pub until_us: u64,
 }
 
@@ -41,16 +41,16 @@ pub enum Stall {
     NoAnswer {
         /// The client.
         client: u32,
-        /// The number of its operation.
+        /// The sequence number of the client's operation.
         sequence: u64,
     },
     /// A member has not applied all entries that were committed at the start of the period.
     Behind {
         /// The member.
         server: ServerId,
-        /// Its last applied index.
+        /// The member's last applied index.
         applied: Index,
-        /// The index that it should have reached.
+        /// The index that the member should have reached.
         committed: Index,
     },
 }
@@ -69,7 +69,7 @@ impl fmt::Display for Stall {
     }
 }
 
-/// How finely it is looked when something came true.
+/// The interval at which the progress conditions are polled.
 const LOOK_EVERY_US: u64 = 10_000;
 
 impl QuietPeriod {
@@ -105,7 +105,7 @@ impl QuietPeriod {
                 agreed_us.get_or_insert(passed);
             }
             if let (Some(leader_us), Some(answered_us), Some(agreed_us)) = (leader_us, answered_us, agreed_us) {
-                // The rest of the calm is lived all the same: it belongs to the run.
+                // All conditions are met. Simulate the rest of the quiet period anyway, because it is part of the run.
                 world.advance(self.until_us.saturating_sub(world.now().0), u64::MAX);
                 return Ok(Progress { leader_us, answered_us, agreed_us });
             }
@@ -124,7 +124,7 @@ impl QuietPeriod {
     }
 }
 
-/// The leader of the highest term, if nobody who runs and counts for it knows a newer term.
+/// The leader of the highest term, unless one of its running voters has a newer term.
 fn leads(world: &World) -> Option<&Server> {
     let leader = world.leader()?;
     let is_newer =
@@ -132,7 +132,7 @@ fn leads(world: &World) -> Option<&Server> {
     (!world.servers().iter().filter_map(Node::server).any(is_newer)).then_some(leader)
 }
 
-/// A member that has not applied all up to an index.
+/// The member that is furthest behind `index`, with its last applied index. `None` if all have applied `index`.
 fn behind(world: &World, leader: &Server, index: Index) -> Option<(ServerId, Index)> {
     let members = leader.configuration().voters().iter().chain(leader.configuration().learners());
     let applied = members.map(|&member| {

@@ -31,9 +31,9 @@ pub enum Plan {
 /// A generated run, ready to be simulated.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Planned {
-    /// Its scenario.
+    /// The run's scenario.
     pub scenario: Scenario,
-    /// Its duration, in microseconds.
+    /// The run's duration, in microseconds.
     pub until_us: u64,
     /// The quiet periods in which progress is required, in order. The last one ends with the run.
     pub calms: Vec<QuietPeriod>,
@@ -80,14 +80,14 @@ impl Planned {
     }
 }
 
-/// How long a calm is: long enough for elections among servers that lose messages.
+/// The length of a quiet period. It is long enough for elections among servers that lose messages.
 const CALM_US: u64 = 12_000_000;
 
 impl Plan {
     /// All plans.
     pub const ALL: &'static [Self] = &[Self::Calm, Self::Storm, Self::Swarm, Self::Hunt];
 
-    /// Its name: `calm`, `storm`, `swarm` or `hunt`.
+    /// The plan's name: `calm`, `storm`, `swarm` or `hunt`.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -109,7 +109,7 @@ impl Plan {
         }
     }
 
-    /// The length of its quiet periods, in which correct servers recover. A shorter run has a shorter one.
+    /// The length of this plan's quiet periods, in which correct servers recover. A run shorter than this is all quiet.
     #[must_use]
     pub const fn quiet_period_us(self) -> u64 {
         if matches!(self, Self::Hunt) { dense_faults::CALM_US } else { CALM_US }
@@ -134,7 +134,7 @@ impl Plan {
         let (mut calms, mut inputs) = (Vec::new(), Vec::new());
         if let Some(intensities) = intensities {
             inputs = random_inputs(seed, servers, last.from_us, &intensities);
-            // One that the end of the storms cuts short goes over into the last.
+            // Omit a quiet period that reaches the final one, because the final one continues it.
             calms = intensities
                 .quiet_periods(last.from_us)
                 .into_iter()
@@ -153,7 +153,7 @@ impl fmt::Display for Plan {
     }
 }
 
-/// Conditions and faults that differ from seed to seed.
+/// Draws the options and fault rates of a `Plan::Swarm` run from its seed.
 struct Swarm(u64);
 
 impl Swarm {
@@ -165,12 +165,12 @@ impl Swarm {
         self.one_of(what, &[0, 1]) == 1
     }
 
-    /// How often a fault begins: in half of the runs never.
+    /// Draws the mean time between faults of one kind. Half of the runs get 0, which disables the fault.
     fn every_us(&self, what: u64, often_us: u64, seldom_us: u64) -> u64 {
         self.one_of(what, &[0, 0, often_us, seldom_us])
     }
 
-    /// How many servers, under which conditions, and what goes wrong.
+    /// Draws the number of servers, the options and the fault rates.
     fn conditions(&self) -> (u32, WorldOptions, Option<Intensities>) {
         let options = self.options();
         let intensities = self.intensities(&options);
@@ -184,7 +184,7 @@ impl Swarm {
         let delay_tail_us = self.one_of(21, &[0, 0, 10_000, 50_000]);
         let disk_us_min = self.one_of(19, &[0, 500]);
         let client_keys = self.one_of(44, &[0, 1, 3]) as u32;
-        // Raft owes progress only where messages take far less time than an election timeout (P§5.6).
+        // Raft guarantees progress only if messages take far less time than an election timeout (P§5.6).
         let election_timeout_us_min = (6 * (delay_us_max + delay_tail_us)).max(150_000);
         WorldOptions {
             election_timeout_us_min,
@@ -203,11 +203,11 @@ impl Swarm {
             client_reads_by: if self.one_of(42, &[0, 0, 1]) == 1 { ReadsBy::Log } else { ReadsBy::ReadIndex },
             client_appends_ppm: self.one_of(43, &[0, 300_000]) as u32,
             client_keys,
-            // Operations that may have been done or not are costly to explain where clients share keys.
+            // Always retry with shared keys: abandoned operations make the linearizability check expensive.
             client_retries: client_keys > 0 || self.is(45),
             wrong_hints_ppm: self.one_of(46, &[0, 0, 200_000]) as u32,
             entries_per_append_max: self.one_of(5, &[3, 8, 64]) as u32,
-            // Fewer could not make up for what a storm leaves within a calm: each takes a round trip, and some are lost.
+            // With a smaller window, a follower on a slow, lossy link could not catch up within a quiet period.
             entries_in_flight_max: self.one_of(6, &[64, 256]) as u32,
             eager_commit: self.is(7),
             snapshot_chunk_bytes: self.one_of(8, &[20, 65_536]) as u32,
@@ -222,7 +222,7 @@ impl Swarm {
         }
     }
 
-    /// Lying disks are not among them, nor clocks that jump under leases: Raft tolerates neither.
+    /// Draws the fault rates. Disks never lie, and clocks never jump if leases are on, because Raft tolerates neither.
     fn intensities(&self, options: &WorldOptions) -> Intensities {
         let clock_jump_every_us = if options.lease_reads { 0 } else { self.every_us(39, 500_000, 3_000_000) };
         Intensities {

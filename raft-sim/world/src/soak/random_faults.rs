@@ -163,7 +163,7 @@ impl Intensities {
         calms
     }
 
-    /// Until when a fault may last that begins at a moment; none in a calm.
+    /// The latest end for a fault that begins at `at_us`. `None` if `at_us` is in a quiet period.
     const fn storms_until(&self, at_us: u64) -> Option<u64> {
         if self.storm_us == 0 {
             return Some(u64::MAX);
@@ -254,7 +254,7 @@ enum Kind {
     Propose,
 }
 
-/// What of a fault is drawn.
+/// The property of a fault that a random draw decides.
 #[derive(Clone, Copy)]
 enum Part {
     Gap = 1,
@@ -278,7 +278,7 @@ struct Faults<'a> {
     inputs: Vec<TimedInput>,
 }
 
-/// One fault: its kind, and how many of its kind came before.
+/// Identifies a fault by its kind and its sequence number within that kind.
 type Fault = (Kind, u64);
 
 impl Faults<'_> {
@@ -291,16 +291,16 @@ impl Faults<'_> {
     }
 
     fn ppm(&self, fault: Fault, part: Part) -> u32 {
-        // At most what it is bounded by.
+        // The cast is lossless, because the upper bound is a `u32`.
         self.between(0, self.intensities.bad_ppm_max.into(), fault, part) as u32
     }
 
-    /// A server, by its place among so many.
+    /// Draws a number below `count`.
     fn one_of(&self, count: u32, fault: Fault, part: Part) -> u32 {
         self.between(0, u64::from(count) - 1, fault, part) as u32
     }
 
-    /// A place on the stage, along one axis.
+    /// Draws one coordinate of a position on the stage.
     fn coordinate(&self, fault: Fault, part: Part) -> u32 {
         self.between(0, Stage::SIZE.into(), fault, part) as u32
     }
@@ -328,10 +328,10 @@ impl Faults<'_> {
         }
     }
 
-    /// How a fault begins, and how it ends.
+    /// Draws the input that starts a fault, and the input that ends it, if it needs one.
     fn draw_one(&self, fault: Fault) -> (Input, Option<Input>) {
         let server = ServerId(self.one_of(self.servers, fault, Part::Server) + 1);
-        // Another one: so many places further on, around the circle.
+        // A different server: add a nonzero offset, wrapping around.
         let other = || {
             let further = 1 + self.one_of(self.servers - 1, fault, Part::Other);
             ServerId((server.0 - 1 + further) % self.servers + 1)
@@ -348,7 +348,7 @@ impl Faults<'_> {
             }
             Kind::Crash => {
                 let most = u64::from(self.intensities.crash_written_max);
-                // As far below zero as above it.
+                // The subtraction saturates, so about half of the crashes complete no pending write.
                 let written = self.between(0, 2 * most, fault, Part::Written).saturating_sub(most) as u32;
                 (Input::Crash { server, written }, Some(Input::Restart { server }))
             }
@@ -364,7 +364,7 @@ impl Faults<'_> {
                 let mut voters: Vec<ServerId> = (1..=self.servers).map(ServerId).collect();
                 voters.sort_by_key(|id| draw(&[shape, id.0.into()]));
                 let learners = voters.split_off(count).into_iter().filter(|id| shape >> id.0 & 1 == 1).collect();
-                // Most catch up first, and few stay joint.
+                // Three in four changes let new voters catch up first, and one in four stays in joint consensus.
                 let (catch_up, stays_joint) = (shape >> 60 & 3 != 0, shape >> 62 == 0);
                 let begin = Input::SetMembers { voters, learners, server: None, catch_up, stays_joint };
                 (begin, stays_joint.then_some(Input::LeaveJoint { server: None }))
@@ -373,7 +373,7 @@ impl Faults<'_> {
             Kind::Wall => {
                 let number = fault.1 as u32;
                 let [ax, ay, bx] = [Part::Shape, Part::Delay, Part::Tail].map(|part| self.coordinate(fault, part));
-                // From the one half to the other: never from a point to itself.
+                // The wall runs from one half of the stage to the other, so its length is never zero.
                 let (ay, by) = (ay / 2, Stage::SIZE / 2 + 1 + self.coordinate(fault, Part::Loss) / 3);
                 (Input::Wall { wall: number, ax, ay, bx, by }, Some(Input::RemoveWall { wall: number }))
             }
@@ -381,8 +381,8 @@ impl Faults<'_> {
                 let [x, y] = [Part::Shape, Part::Delay].map(|part| self.coordinate(fault, part));
                 (Input::Move { server, x, y }, None)
             }
-            // By the client, which asks until it knows: what is handed to a server and never heard of again may be done at any
-            // later time, and each such write doubles the ways in which reads can be explained.
+            // Write through the client, which retries until it gets an answer. An unanswered direct write may take
+            // effect at any later time, and each one doubles the orders that the linearizability check must consider.
             Kind::Propose => (Input::Propose { value: format!("x={}", fault.1), server: None }, None),
             Kind::Cut => {
                 let (from, to) = (server, other());

@@ -1,31 +1,31 @@
-//! What there was in a run so far, as far as it was looked at: what no state shows by itself.
+//! Counts the events of a run that a single state does not show, such as elections and crashes.
 
 use raft_core::{EntryId, Index, Role, Server, Term, Time};
 
 use crate::world::World;
 use crate::world::node::Node;
 
-/// A term in which a server stood for election.
+/// A term in which a server started an election.
 #[derive(Clone, Copy, Debug)]
 struct Contest {
     term: Term,
-    /// Who stood in it, a bit each.
+    /// The candidates of this term, one bit per server.
     candidates: u64,
     led: bool,
 }
 
-/// A server when it was looked at last.
+/// A server's state at the previous update.
 #[derive(Clone, Copy, Debug)]
 struct Sight {
     up: bool,
-    /// The last entry of its log, while it ran.
+    /// The last entry of the server's log; `None` while it is down.
     last: Option<EntryId>,
 }
 
-/// What there was in a run so far.
+/// The counters of a run so far.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Counters {
-    /// By rising term.
+    /// The elections, sorted by term.
     contests: Vec<Contest>,
     sights: Vec<Sight>,
     crashes: i64,
@@ -37,7 +37,7 @@ pub(super) struct Counters {
 }
 
 impl Counters {
-    /// Looks at a world once more. Twice at the same state is no more than once.
+    /// Updates the counters from the world's current state. Repeating this for the same state changes nothing.
     pub(super) fn look(&mut self, world: &World) {
         if world.committed() > self.committed {
             (self.committed, self.committed_at) = (world.committed(), world.now());
@@ -55,7 +55,7 @@ impl Counters {
                 continue;
             };
             self.crashes += i64::from(before.up && !sight.up);
-            // What is in the place of a log's last entry says whether anything of it was taken away: it goes first.
+            // Any truncation removes the last entry, so checking the previous last entry is enough.
             if let (Some(last), Some(log)) = (before.last, server.map(Server::log)) {
                 self.overwritten += i64::from(last.index > log.base().index && !log.has(last));
             }
@@ -82,17 +82,17 @@ impl Counters {
         self.crashes
     }
 
-    /// How often a server took entries off its log.
+    /// The number of times that a server truncated its log.
     pub(super) const fn overwritten(&self) -> i64 {
         self.overwritten
     }
 
-    /// In how many terms a server led.
+    /// The number of terms that have had a leader.
     pub(super) fn elections(&self) -> i64 {
         self.contests.iter().filter(|contest| contest.led).count() as i64
     }
 
-    /// How many terms are over in which several stood and nobody led (P§5.2).
+    /// The number of past terms with several candidates and no leader (P§5.2).
     pub(super) fn split_votes(&self, world: &World) -> i64 {
         let now = world.nodes.iter().filter_map(Node::server).map(Server::current_term).max().unwrap_or_default();
         let is_split = |contest: &&Contest| !contest.led && contest.term < now && contest.candidates.count_ones() > 1;

@@ -30,7 +30,7 @@ pub struct Expression {
 pub struct Operand {
     /// The operand as written, such as `S1.term`.
     pub name: String,
-    /// Its value, such as `3`, `true`, `'blue'` or `none`.
+    /// The operand's value, such as `3`, `true`, `'blue'` or `none`.
     pub value: String,
 }
 
@@ -233,7 +233,7 @@ impl Expression {
         &self.text
     }
 
-    /// The highest server ID that it names; 0 if it names none.
+    /// The highest server ID in the expression; 0 if it names no server.
     #[must_use]
     pub const fn servers_named(&self) -> u32 {
         self.servers_named
@@ -243,12 +243,12 @@ impl Expression {
         self.holds_for(world, seen, ServerId(0))
     }
 
-    /// `server` is the value of a variable that was declared outside the expression.
+    /// Evaluates the expression with `server` bound to `S`, the variable that a lesson declares outside the expression.
     pub(super) fn holds_for(&self, world: &World, seen: &Counters, server: ServerId) -> bool {
         self.condition.value(&Scene { world, seen }, [server; EACH_MAX]) != 0
     }
 
-    /// The first part that makes it false, with `server` as in [`holds_for`](Self::holds_for).
+    /// The first subexpression that makes the expression false, with `server` as in [`holds_for`](Self::holds_for).
     pub(super) fn unmet_for(&self, world: &World, seen: &Counters, server: ServerId) -> Option<super::Unmet> {
         let scene = Scene { world, seen };
         scene.unmet(&self.condition, true, [server; EACH_MAX]).map(|unmet| scene.or_crash(unmet))
@@ -467,7 +467,7 @@ impl Scene<'_> {
         }
     }
 
-    /// The number of other running servers that recognize it as the leader of its term.
+    /// The number of other running servers that recognize `leader` as the leader of their term.
     fn followers(&self, leader: &Server) -> u64 {
         let follows = |server: &&Server| {
             server.id() != leader.id()
@@ -477,7 +477,7 @@ impl Scene<'_> {
         if leader.is_leader() { self.running().filter(follows).count() as u64 } else { 0 }
     }
 
-    /// The last entry of its log that a quorum of its configuration also has.
+    /// The last entry of the server's log that a quorum of its configuration also has.
     fn held(&self, server: &Server) -> EntryId {
         let log = server.log();
         let reached =

@@ -1,4 +1,5 @@
-//! Values that only lessons can use (docs/lesson-format.md). A counterexample of a search would not reproduce most of them.
+//! Values that only lessons can use (docs/lesson-format.md). A counterexample of a search would not reproduce most of
+//! them.
 
 use raft_core::{Configuration, Index, ServerId};
 
@@ -13,9 +14,9 @@ use crate::world::World;
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[doc(hidden)]
 pub enum Scope {
-    /// Those of docs/goals.md.
+    /// The names in docs/goals.md.
     Search,
-    /// Also those of this module, and the variables `S` and `I` of a pick if they are set.
+    /// Also the names in this module. The flags enable `S` and `I`, the server and index in a lesson's `pick`.
     Lesson { server: bool, index: bool },
 }
 
@@ -28,7 +29,7 @@ pub struct StepContext {
     pub earlier: Vec<TimedInput>,
     /// The number of inputs that servers have refused in the step.
     pub refused: u64,
-    /// The value of `I`.
+    /// The value of the variable `I`: the log index that a lesson's `pick` is testing.
     pub index: u64,
 }
 

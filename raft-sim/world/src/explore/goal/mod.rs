@@ -24,13 +24,13 @@ pub use expression::{Expression, Operand};
 pub use replay::Replay;
 pub use unmet::{Reading, Unmet};
 
-/// What a search looks for.
+/// The goal of a search.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub enum Goal {
     /// A violation of any property.
     #[default]
     Violation,
-    /// A violation of this property. A run that violates another one first has missed it.
+    /// A violation of this property. A run that first violates another property does not reach the goal.
     Violates(Property),
     /// A state in which this expression is true, whether or not a property is violated.
     Reach(Expression),
@@ -39,11 +39,11 @@ pub enum Goal {
 /// A predefined goal that can be requested by name.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct NamedGoal {
-    /// The name that selects it.
+    /// The name that selects this goal.
     pub name: &'static str,
-    /// The title of a run that reaches it.
+    /// The title of a run that reaches this goal.
     pub title: &'static str,
-    /// Its expression.
+    /// The goal's expression.
     pub text: &'static str,
 }
 
@@ -102,7 +102,7 @@ impl Goal {
 }
 
 impl Watch<'_> {
-    /// Whether the goal is reached by now.
+    /// Whether the goal is reached in the world's current state.
     pub fn reached(&mut self, world: &World) -> bool {
         match self.goal {
             Goal::Violation => world.violation.is_some(),
@@ -154,7 +154,7 @@ impl Goal {
         }
         match Expression::parse(text) {
             Ok(expression) => Ok(Self::Reach(expression)),
-            // Not even its first word is known: who wrote it may have meant a name.
+            // The first word is already unknown, so the text may be a misspelled name. List the names in the error.
             Err(wrong)
                 if text.is_empty() || (wrong.found.starts_with('"') && wrong.found.ends_with("at character 1")) =>
             {

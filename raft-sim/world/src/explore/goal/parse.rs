@@ -1,4 +1,4 @@
-//! Reading an expression: strictly, each error with its place.
+//! Parses an expression. Each error gives its character position.
 
 mod lesson;
 
@@ -53,7 +53,7 @@ enum What {
     End,
 }
 
-/// A word, a number or a sign, and at which character it begins.
+/// A token and the character position at which it starts, counted from 1.
 #[derive(Clone, Copy, Debug)]
 struct Token<'a> {
     what: What,
@@ -61,8 +61,7 @@ struct Token<'a> {
     at: usize,
 }
 
-/// The words, numbers and signs of a text, and its end. Signs without a meaning are among them: where they stand nothing is
-/// expected that looks like them.
+/// Splits a text into tokens, followed by `End`. Unknown characters become symbols, which the parser later rejects.
 fn tokens(text: &str) -> Vec<Token<'_>> {
     let mut tokens = Vec::new();
     let (mut rest, mut at) = (text, 1);
@@ -112,7 +111,7 @@ fn source(tokens: &[Token<'_>]) -> String {
 /// A parsed subexpression.
 struct Read {
     typed: Typed,
-    /// At which character it begins.
+    /// The character position at which the subexpression starts.
     at: usize,
 }
 
@@ -152,12 +151,12 @@ fn wrong_at(found: &str, at: usize, expected: impl Into<String>) -> Box<FieldErr
     FieldError::new("goal", format!("{found} at character {at}"), expected)
 }
 
-/// A name, as long as it is not taken by anything else, that stands for each server in turn.
+/// Whether `name` can be a fold's variable: it starts with a capital letter and is not a server name.
 fn may_stand_for_each(name: &str) -> bool {
     name.starts_with(|first: char| first.is_ascii_uppercase()) && server_named(name).is_none()
 }
 
-/// The server that is named so: S1 and on.
+/// Parses a server name: `S1`, `S2` and so on.
 fn server_named(name: &str) -> Option<ServerId> {
     let number = name.strip_prefix('S').filter(|number| !number.starts_with('0'))?;
     let digits = !number.is_empty() && number.len() <= 4 && number.bytes().all(|digit| digit.is_ascii_digit());
@@ -171,9 +170,9 @@ fn names<T>(named: &[(&str, T)]) -> String {
 struct Parser<'a> {
     tokens: Vec<Token<'a>>,
     next: usize,
-    /// How many levels are open.
+    /// The current nesting depth.
     depth: usize,
-    /// The names that stand for each server in turn, the outermost first.
+    /// The variables of the enclosing folds, outermost first.
     each: Vec<&'a str>,
     operands: Vec<(String, Typed)>,
     servers_named: u32,
@@ -182,7 +181,7 @@ struct Parser<'a> {
 
 impl<'a> Parser<'a> {
     fn here(&self) -> Token<'a> {
-        // The end is always there, and never gone past.
+        // The last token is always `End`, and is returned for any later position.
         self.tokens[self.next.min(self.tokens.len() - 1)]
     }
 
@@ -192,7 +191,7 @@ impl<'a> Parser<'a> {
         token
     }
 
-    /// Goes past a word or sign, if it stands here.
+    /// Consumes the next token if its text is `text`, and returns whether it did.
     fn takes(&mut self, text: &str) -> bool {
         let here = self.here();
         let is_it = here.what != What::End && here.text == text;
@@ -208,7 +207,7 @@ impl<'a> Parser<'a> {
         if self.takes(text) { Ok(()) } else { Err(self.wrong(&quoted(text))) }
     }
 
-    /// What stands here cannot stand here.
+    /// The error for an unexpected current token.
     fn wrong(&self, expected: &str) -> Box<FieldError> {
         let Token { what, text, at } = self.here();
         match what {
@@ -217,7 +216,7 @@ impl<'a> Parser<'a> {
         }
     }
 
-    /// One level deeper.
+    /// Runs `read` one nesting level deeper, or fails at the depth limit.
     fn within<T>(&mut self, read: impl FnOnce(&mut Self) -> Result<T, Box<FieldError>>) -> Result<T, Box<FieldError>> {
         if self.depth == Expression::DEPTH_MAX {
             let found = format!("nested {} deep", self.depth + 1);
@@ -237,7 +236,7 @@ impl<'a> Parser<'a> {
         self.truths("and", Operator::And, Self::negation)
     }
 
-    /// One or more that are true or false, with a word between them.
+    /// Parses one or more operands, separated by the keyword `word` (`and` or `or`).
     fn truths(
         &mut self,
         word: &str,
@@ -421,7 +420,7 @@ impl<'a> Parser<'a> {
         })
     }
 
-    /// What goes over all servers: `(S: ...)`.
+    /// Parses the `(S: ...)` after the name of a fold over all servers.
     fn fold(&mut self, fold: Fold) -> Result<Typed, Box<FieldError>> {
         self.expect("(")?;
         let name = self.here();

@@ -1,8 +1,8 @@
 //! Replays a scenario so that expressions can be evaluated at any moment of it.
 //!
-//! Expectations never reach the world, so they cannot change a fingerprint. The price is a second simulation, which
-//! updates the counters after each event and input. `element.holds()` uses the same replay in the trace module
-//! (`raft-wasm/src/evaluate.rs`), so the page's first module contains no evaluator.
+//! Expressions are evaluated outside the world, so they cannot change a fingerprint. The price is a second simulation,
+//! which updates the counters after each event and input. The page's `element.holds()` uses this replay through
+//! `raft-wasm/src/evaluate.rs`, so the WebAssembly module that loads first contains no evaluator.
 
 use raft_core::Time;
 
@@ -17,8 +17,8 @@ use crate::world::{World, in_order};
 
 /// A run in which [`Expression`]s can be evaluated.
 ///
-/// A step of a [`World`] includes all inputs that follow the event. A replay applies them one at a time, so that counters such
-/// as `elections` include a leader that crashes in the moment of its election.
+/// A step of a [`World`] includes all inputs that follow the event. A replay applies them one at a time, so that
+/// counters such as `elections` include a leader that crashes in the moment of its election.
 ///
 /// ```
 /// # use raft_sim_world as raft_sim;
@@ -151,7 +151,7 @@ impl Replay {
         expression.unmet_for(&self.world, &self.seen, raft_core::ServerId(0))
     }
 
-    /// The same for the condition of a pick, with these values of `S` and `I`.
+    /// Like `unmet`, with `S` and `I` bound to `server` and `index`, as a lesson's `pick` needs.
     #[doc(hidden)]
     pub fn unmet_for(
         &mut self,
@@ -163,7 +163,7 @@ impl Replay {
         condition.unmet_for(&self.world, &self.seen, server)
     }
 
-    /// Evaluates the condition of a pick with these values of `S` and `I`.
+    /// Evaluates `condition` with `S` and `I` bound to `server` and `index`, as a lesson's `pick` needs.
     #[doc(hidden)]
     pub fn holds_for(&mut self, condition: &Expression, server: raft_core::ServerId, index: u64) -> bool {
         self.seen.step.index = index;

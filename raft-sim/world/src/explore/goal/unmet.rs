@@ -11,9 +11,9 @@ use super::lookup::{LOOKUPS, Lookup, NumberLookup};
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
 #[non_exhaustive]
 pub struct Reading {
-    /// Its name, such as `leaders` or `term_at`. A server variable is `server`, and a calculation is `expression`.
+    /// The name, such as `leaders` or `term_at`. A server variable is `server`, and a calculation is `expression`.
     pub name: &'static str,
-    /// The server that it belongs to.
+    /// The server that the value belongs to.
     pub server: Option<ServerId>,
     /// The index or server in parentheses; 0 if there is none.
     pub argument: u32,
@@ -37,7 +37,7 @@ pub struct Unmet {
     pub other: Option<Reading>,
 }
 
-/// The servers that the variables stand for.
+/// The servers bound to the variables of folds.
 type Variables = [ServerId; EACH_MAX];
 
 const SERVER: &str = "server";
@@ -62,14 +62,14 @@ impl Unmet {
         Self { reading, relation, wanted, other: None }
     }
 
-    /// False for a test such as `S != S5`, which only selects the servers that the rest is about.
+    /// False for a condition such as `S != S5`, which only selects the servers that the other conditions apply to.
     fn is_state(&self) -> bool {
         self.reading.name != SERVER
     }
 }
 
 impl Scene<'_> {
-    /// The first reason why `part` does not have the value `wanted`, or `None` if it has.
+    /// The first reason why `part` does not evaluate to `wanted`, or `None` if it does.
     pub(super) fn unmet(&self, part: &Part, wanted: bool, each: Variables) -> Option<Unmet> {
         if (part.value(self, each) != 0) == wanted {
             return None;
@@ -79,7 +79,7 @@ impl Scene<'_> {
             Part::Both(operator @ (Operator::And | Operator::Or), left, right) => {
                 let [left, right] = [left, right].map(|side| self.unmet(side, wanted, each));
                 let needs_both = (*operator == Operator::And) == wanted;
-                // Of alternatives, the last one is usually the point, and the others are its conditions.
+                // If either side would do, report the right one: the left side is usually just its precondition.
                 if needs_both || !right.as_ref().is_some_and(Unmet::is_state) { left.or(right) } else { right }
             }
             Part::Both(operator, left, right) => Some(self.comparison(relation(*operator, wanted), left, right, each)),
@@ -110,13 +110,13 @@ impl Scene<'_> {
         let other = (!is_constant(right)).then(|| self.reading(right, each)).filter(|it| it.name != EXPRESSION);
         let reading = self.reading(left, each);
         if other.as_ref() == Some(&reading) && reading.server.is_some() {
-            // A server that is compared with itself is not the one that is meant.
+            // A server compared with itself says nothing about the state, so report this as a selection of servers.
             return Unmet::new(Reading { name: SERVER, ..reading }, relation, 0);
         }
         Unmet { other, ..Unmet::new(reading, relation, small(wanted)) }
     }
 
-    /// Replaces a value that only a running server has by the fact that the server is down.
+    /// If the unmet value belongs to a crashed server's volatile state, reports instead that the server must be up.
     pub(super) fn or_crash(&self, unmet: Unmet) -> Unmet {
         let Reading { name, server, .. } = unmet.reading;
         let is_down = self.world.nodes.iter().any(|node| Some(node.id()) == server && !node.is_up());
@@ -134,16 +134,17 @@ impl Scene<'_> {
         })
     }
 
-    /// The reason of the first server for which `inner` is not as wanted.
+    /// The unmet condition of the first server for which `inner` does not evaluate to `wanted`.
     fn counterexample(&self, inner: &Part, wanted: bool, depth: usize, each: Variables) -> Option<Unmet> {
         self.each_server(depth, each).filter_map(|each| self.unmet(inner, wanted, each)).find(Unmet::is_state)
     }
 
-    /// Where one server would be enough: the reason of the server that meets the most conditions from the left.
+    /// For a fold that one server could satisfy: the unmet condition of the server that meets the most leading
+    /// conditions.
     fn closest(&self, inner: &Part, wanted: bool, depth: usize, each: Variables) -> Option<Unmet> {
         let best = self.each_server(depth, each).rev().max_by_key(|&each| self.leading_truths(inner, each))?;
         let unmet = self.unmet(inner, wanted, best)?;
-        // If no server has the role, to name one would be misleading.
+        // If no server has the required role, naming one server would be misleading.
         let name = match (unmet.reading.name, unmet.wanted, self.leading_truths(inner, best)) {
             ("leads", 1, 0) => "leaders",
             ("candidate", 1, 0) => "candidates",

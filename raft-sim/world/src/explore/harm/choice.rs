@@ -26,15 +26,16 @@ enum Class {
     Wait,
 }
 
-/// How often an epoch has delivered a late message in each situation.
+/// The number of late messages that an epoch has delivered, for each `situation`.
 #[derive(Default)]
 pub(super) struct LateCounts(BTreeMap<[u8; 5], u32>);
 
-/// The odds of one run. Each run draws its own, and leaves some classes of moves out.
+/// The probabilities for the moves of one run. Each run draws its own, and disables some classes of moves.
 pub(super) struct Chooser {
     chance: Rng,
     classes: [(Class, u32); 11],
-    /// The chances, in thousandths, of a lost reply, of a single round, of a minority, and of duplicated replies.
+    /// The chances, in thousandths, that a move has a missing reply, few rounds, only a minority of receivers, or
+    /// duplicated replies.
     unanswered: u32,
     brief: u32,
     minority: u32,
@@ -64,7 +65,7 @@ impl Chooser {
         Self { chance, classes, unanswered, brief, minority, duplicated }
     }
 
-    /// `None` if the drawn class has no possible move.
+    /// Draws the next move. Returns `None` if the drawn class has no possible move.
     pub(super) fn draw(&mut self, run: &Run, late: &mut LateCounts) -> Option<Move> {
         let up = run.world().servers().iter().filter_map(|node| node.server());
         let (leaders, others): (Vec<&Server>, Vec<&Server>) = up.clone().partition(|server| server.is_leader());
@@ -96,7 +97,7 @@ impl Chooser {
         Some(self.with_receivers(run, server.id(), trigger, count))
     }
 
-    /// Mostly just enough for a majority, which leaves the other servers behind.
+    /// Draws the number of servers that receive a move's requests. Usually a bare majority, so others lag.
     fn receiver_count(&mut self, config: &SearchConfig, class: Class) -> usize {
         let (others, enough) = (config.all_servers() as usize - 1, config.servers as usize / 2);
         let minority = if class == Class::Elect { self.minority / 2 } else { self.minority };
@@ -134,7 +135,7 @@ impl Chooser {
         voters
     }
 
-    /// Prefers a message whose situation the epoch has rarely tried.
+    /// Draws a move that delivers an old message. It prefers a message whose `situation` the epoch has rarely tried.
     fn late_move(&mut self, run: &Run, late: &mut LateCounts) -> Option<Move> {
         let messages: Vec<_> = run.world().messages().filter_map(|it| Some((it, situation(run, it)?))).collect();
         let rarity = |(_, situation): &(_, [u8; 5])| MILLION / (1 + late.0.get(situation).unwrap_or(&0));

@@ -13,8 +13,8 @@ use crate::story::{Consequence, Opening, StoryStep};
 const LOST_COMMAND: &str = "x=1";
 const OTHER_KEYS: &str = "yzabcdefghijklmnopqrstuvw";
 
-/// The run of `moves`, followed by the fewest closing steps that end in a wrong read. `told` is their run without these.
-/// `None` if no write is lost, or no closing shows it.
+/// Extends the run of `moves` by the fewest steps that make a read miss the lost write. `told` is the unextended run.
+/// Returns `None` if no write is lost, or if no extension shows the loss.
 pub(super) fn close(start: &Run, moves: &[Move], told: &NarratedRun) -> Result<Option<NarratedRun>, ScenarioError> {
     let Some(HarmKind::LostWrite { command, leader, .. }) = told.harm.as_ref().map(|harm| &harm.kind) else {
         return Ok(None);

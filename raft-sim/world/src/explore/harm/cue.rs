@@ -1,4 +1,4 @@
-//! A step of a story before it runs. Its server may depend on the state, and so on the rules.
+//! A planned step of a story. The server that performs it may depend on the state, and therefore on the enabled rules.
 
 use std::cmp::Reverse;
 
@@ -7,7 +7,7 @@ use raft_core::{Server, ServerId};
 use super::moves::{Move, Run, Servers, Trigger};
 use crate::world::node::Node;
 
-/// A candidate may need one election to learn the current term, and one more to pass a vote that is already given.
+/// A candidate may lose one election to learn the current term, and another because the votes of that term are taken.
 const ELECTION_TRIES: u8 = 3;
 
 /// An instruction for one step.
@@ -50,7 +50,7 @@ impl Cue {
     }
 }
 
-/// The running servers: first the leaders by falling term, then the others with the most up-to-date log first.
+/// The running servers: first the leaders, highest term first, then the others, most up-to-date log first.
 fn by_claim_to_lead(run: &Run) -> Vec<&Server> {
     let mut servers: Vec<&Server> = run.world().servers().iter().filter_map(Node::server).collect();
     servers.sort_by_key(|server| {
@@ -66,7 +66,7 @@ fn attempt_to_lead(run: &Run, server: &Server) -> Move {
     reaching_all(run, server.id(), trigger)
 }
 
-/// Who can win depends on the rules and on each server's voters, so a copy of the run decides.
+/// Whether the server leads after `attempt`. That depends on the rules and voters, so it is tried on a copy of the run.
 fn leads_after(run: &Run, attempt: Move) -> bool {
     let mut trial = run.clone();
     trial.perform(attempt);

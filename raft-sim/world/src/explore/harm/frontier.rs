@@ -49,7 +49,7 @@ impl Danger {
     }
 }
 
-/// What tells states apart: the servers' roles and logs, and the progress of clients and clocks.
+/// A coarse hash of a state: the servers' roles and logs, and the progress of clients and clocks.
 fn kind_of_state(run: &Run) -> u64 {
     let world = run.world();
     let waited = run.field.waited_us() / run.field.config().timeout_us_min();
@@ -62,7 +62,7 @@ fn kind_of_state(run: &Run) -> u64 {
 
 struct Start {
     run: Run,
-    /// The number of runs that have continued from it.
+    /// The number of runs that have continued from this state.
     uses: usize,
 }
 
@@ -75,7 +75,7 @@ pub(super) struct Frontier {
 
 /// Bounds the memory of an epoch.
 const STARTS_PER_DANGER_MAX: usize = 500;
-/// The number of random starts of which the shortest and least used one is taken.
+/// `pick` samples this number of states, and takes the one with the lowest sum of moves and uses.
 const SAMPLE: usize = 3;
 
 impl Frontier {
@@ -93,7 +93,7 @@ impl Frontier {
         }
     }
 
-    /// Each danger that has been reached is equally likely, and so is a new run, for which this returns `None`.
+    /// Picks a state to continue from, or `None` for a new run. A new run is as likely as each danger level.
     pub(super) fn pick(&mut self, chance: &mut Rng) -> Option<&Run> {
         let danger = chance.below(self.starts.len() + 1);
         let starts = self.starts.values_mut().nth(danger)?;

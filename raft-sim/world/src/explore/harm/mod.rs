@@ -1,26 +1,26 @@
-//! The search for harm: a short story in which a client gets hurt.
+//! The search for harm: a short run in which a client loses data or gets a wrong answer.
 //!
 //! A run consists of moves, each of which is one sentence, such as "S2 wins term 2 with S1's vote". Harm is rarely more
 //! than ten moves away. Runs continue after a violation, and most start from the state of an earlier run.
 //!
 //! # Hidden harm
 //!
-//! raft-core, the simulator or the search's settings hide what six rules prevent. Each has a test that shows the fault,
-//! and the first three have a stored story.
+//! For six rules, raft-core, the simulator or the search's settings hide the harm of disabling them. Each has a test
+//! that shows the fault, and the first three have a stored story.
 //!
-//! - `commit_only_what_was_verified`: a heartbeat of version 1 repeats the entry that removes a follower's conflict.
-//!   After an empty heartbeat, the follower commits its own stale entry. So its search always uses version 2.
-//! - `overwritten_write_marks_nothing`: the wrong mark lies beyond the log's end. As a leader, the server counts an
-//!   entry that it has not saved, and loses it in a crash. The search for this rule has no crashes.
+//! - `commit_only_what_was_verified`: in scenario version 1, a heartbeat repeats the entry that removes a follower's
+//!   conflict. Only after an empty heartbeat does the follower commit its stale entry, so this search uses version 2.
+//! - `overwritten_write_marks_nothing`: the server wrongly marks an index beyond its log as saved. As a leader, it then
+//!   counts an unsaved entry, and loses it in a crash. The search for this rule has no crashes.
 //! - `progress_fresh_on_re_adding`: a removal is overwritten, and its leader wins again with the removed server's old
 //!   `matchIndex`. That takes five voters, and the search starts with four. The rule also covers a replaced disk,
 //!   which the simulator cannot produce.
 //! - `term_and_vote_in_one_write`: the switch splits only writes of a granted vote. The harm needs the cleared vote to
 //!   be saved before the new term. After a crash in between, the server votes twice in the old term.
-//! - `ack_bounded_by_log`: it takes a faulty or corrupted reply, and the simulator sends none.
+//! - `ack_bounded_by_log`: the harm needs a faulty or corrupted reply, and the simulator sends none.
 //! - `snapshot_edge_checked`: the server keeps entries that never followed the snapshot. No client seems to notice,
 //!   because the leader's next entries replace them, and they win the server no election that it would have lost.
-//!   This is an argument, and no proof.
+//!   This is an argument, not a proof.
 //!
 //! Without `commit_only_own_term_by_count`, the wrongly committed write gets no OK, because its leader was deposed in
 //! between. The stored story therefore shows the paper's Figure 8 with two reads. Without the rule it ends as in (d),
@@ -55,7 +55,7 @@ use moves::{Move, Run};
 pub use narrated_run::NarratedRun;
 pub use story::HarmStory;
 
-/// The maximum number of moves in a run, and of draws after its start.
+/// The maximum number of moves in a run. The next two limit the draws of a new run and of a continued run.
 const MOVES_MAX: usize = 18;
 const DRAWS_FROM_START: usize = 20;
 const DRAWS_FROM_FRONTIER: usize = 8;
@@ -71,7 +71,7 @@ const FOUND_MAX: usize = 24;
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct HarmEpoch {
-    /// Its number, from 0.
+    /// The epoch's number, from 0.
     pub number: u64,
     /// The number of runs.
     pub runs: u64,
@@ -81,7 +81,7 @@ pub struct HarmEpoch {
     pub found: Vec<HarmfulRun>,
 }
 
-/// A run that did harm. [`HarmStory::shortest`] tells it.
+/// A run that did harm. [`HarmStory::shortest`] turns such runs into a story.
 #[derive(Clone, Debug)]
 pub struct HarmfulRun {
     /// The harm.
@@ -92,8 +92,8 @@ pub struct HarmfulRun {
 }
 
 impl Search {
-    /// Runs an epoch that searches for harm. It uses the seed, the configurations and `harm_version`, but not the goal or
-    /// the shares. The result depends only on these and `number`.
+    /// Runs an epoch that searches for harm. It uses the seed, the configurations and `harm_version`, but not the goal
+    /// or the shares. The result depends only on these and `number`.
     ///
     /// # Errors
     /// If `harm_version` is out of range.
@@ -101,7 +101,7 @@ impl Search {
         Ok(self.harm_epoch_with_undecided(number)?.0)
     }
 
-    /// Like [`harm_epoch`](Self::harm_epoch). Also counts the runs in which the limit of a check may hide harm.
+    /// Like [`harm_epoch`](Self::harm_epoch). Also counts the runs that may hide harm because of an undecided check.
     ///
     /// # Errors
     /// As for [`harm_epoch`](Self::harm_epoch).

@@ -47,13 +47,13 @@ pub(super) struct MessageName {
     pub(super) kind: Kind,
     pub(super) from: ServerId,
     pub(super) to: ServerId,
-    /// Its position among the messages in flight that share the other fields.
+    /// The message's position among the messages in flight that share the other fields.
     pub(super) nth: usize,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Trigger {
-    /// The server times out until it leads, at most this often.
+    /// The server times out until it leads, at most this number of times.
     Elect(u8),
     Heartbeat,
     Write,
@@ -74,11 +74,11 @@ pub(super) enum Trigger {
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) struct Move {
-    /// Unique within its run.
+    /// The move's id, unique within its run.
     pub(super) id: u32,
     pub(super) server: ServerId,
     pub(super) trigger: Trigger,
-    /// The servers that receive its requests. All other messages stay in flight.
+    /// The servers that receive the requests of `server`. All other messages stay in flight.
     pub(super) receivers: Servers,
     /// The servers whose replies return.
     pub(super) repliers: Servers,
@@ -94,13 +94,13 @@ impl Move {
     /// Enough rounds to repair a log.
     pub(super) const ALL_ROUNDS: u8 = 8;
 
-    /// A move of which no other server hears.
+    /// A move whose messages reach no other server.
     pub(super) fn unheard(id: u32, server: ServerId, trigger: Trigger) -> Self {
         let (receivers, repliers, duplicates, ends_at_commit) = Default::default();
         Self { id, server, trigger, receivers, repliers, rounds: Self::ALL_ROUNDS, duplicates, ends_at_commit }
     }
 
-    /// The same move with other servers.
+    /// The same move with each server ID mapped by `other`.
     pub(super) fn renamed(self, other: &dyn Fn(ServerId) -> ServerId) -> Self {
         let all = |servers: Servers| servers.iter().map(other).collect();
         let trigger = match self.trigger {
@@ -148,8 +148,8 @@ impl Run {
         self.first_messages.clone_from(&other.first_messages);
     }
 
-    /// Performs a move. Whatever part of it is impossible is skipped, so any list of moves is a run.
-    /// Returns whether its trigger was possible.
+    /// Performs a move. Impossible parts are skipped, so any list of moves is a valid run. Returns whether the move's
+    /// trigger was possible.
     pub(super) fn perform(&mut self, next: Move) -> bool {
         let (server, first) = (next.server, self.world().network.next_number());
         self.moves.push(next);
@@ -195,7 +195,8 @@ impl Run {
         true
     }
 
-    /// Appends an entry. A follower that has not answered yet gets it only with a heartbeat.
+    /// Appends an entry. Adds a heartbeat if needed, because a follower that has not answered yet gets entries only
+    /// with a heartbeat.
     fn append(&mut self, action: &Action, next: Move, first: u64) -> bool {
         if !self.act(action) {
             return false;
@@ -208,7 +209,7 @@ impl Run {
         true
     }
 
-    /// Delivers the messages from number `first` on between the move's server and its receivers.
+    /// Delivers requests and replies between the move's server and its receivers, ignoring messages older than `first`.
     fn exchange(&mut self, next: Move, first: u64) {
         let Move { server, receivers, repliers, duplicates, ends_at_commit, .. } = next;
         let commit_index = |run: &Self| run.server(server).map(Server::commit_index);
@@ -224,7 +225,7 @@ impl Run {
         }
     }
 
-    /// Lets slow disks finish the saves for which messages of these servers wait.
+    /// Waits until slow disks have finished the saves that hold back the messages of these servers.
     fn await_saves(&mut self, servers: Servers) {
         let config = self.field.config();
         let save_us = u64::from(config.disk_steps) * config.step_us();
@@ -234,7 +235,7 @@ impl Run {
         }
     }
 
-    /// Returns whether there was a message on one of the links.
+    /// Delivers the messages from number `first` on over the links that `is_open` accepts. Returns whether any arrived.
     fn deliver_all(&mut self, first: u64, twice: bool, is_open: impl Fn(ServerId, ServerId) -> bool) -> bool {
         let due =
             |run: &Self| run.in_flight(|sent| sent.id() >= first && is_open(sent.message().from, sent.message().to));
@@ -255,7 +256,7 @@ impl Run {
         found.into_iter().map(|(_, slot)| slot).collect()
     }
 
-    /// The name of a message, with position 0.
+    /// The name of a message, with `nth` set to 0.
     fn group_of(&self, message: &InFlight) -> MessageName {
         let MessageSignature { kind, from, to, .. } = MessageSignature::of(message.message());
         let position = self.first_messages.partition_point(|&first| first <= message.id());
@@ -288,7 +289,7 @@ impl Run {
         self.record(step)
     }
 
-    /// Returns whether the step was possible.
+    /// Records a step, if steps are being recorded. Returns whether the step was possible.
     fn record(&mut self, step: Option<Action>) -> bool {
         let was_possible = step.is_some();
         if let Some(steps) = &mut self.steps {

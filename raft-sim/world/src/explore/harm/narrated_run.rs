@@ -1,4 +1,4 @@
-//! A run with one sentence per step: of moves, of a script, or of an ordinary scenario.
+//! A run with one sentence per step, built from moves, a script or an ordinary scenario.
 
 use std::sync::Arc;
 
@@ -21,7 +21,7 @@ use crate::world::World;
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct NarratedRun {
-    /// The run. It reaches its last step if it continues after a violation.
+    /// The run. To play all steps, the world must continue after a violation.
     pub scenario: Scenario,
     /// One sentence per step.
     pub steps: Vec<StoryStep>,
@@ -44,12 +44,13 @@ impl NarratedRun {
     /// | `S1 slow`, `S1 wait 1500` | its clock becomes as slow as the options allow; milliseconds pass |
     /// | `S2 receives append from S1 step 1` | a delayed `append`, `append_reply`, `vote_reply` or `snapshot` arrives |
     ///
-    /// After that, `to S2,S3` names the servers that hear of the step and reply, for at most `rounds 8` round trips.
-    /// `until commit` ends them once the server commits an entry, which can take another number of them with other rules.
-    /// `replies none` delays their replies, and `replies twice` duplicates them. No other message arrives.
+    /// After that, `to S2,S3` names the servers that receive the step's messages and reply, for at most `rounds 8`
+    /// round trips. `until commit` stops the round trips once the server commits an entry, however many the enabled
+    /// rules require. `replies none` delays the replies, and `replies twice` duplicates them. No other message arrives.
     ///
-    /// Three steps choose their server by the state, and all running servers hear of them. With `any lead`, the leader
-    /// sends a heartbeat, or else a server that can win is elected. `any write y=2` and `any read` go to the latest leader.
+    /// Three steps choose their server from the current state, and reach all running servers. With `any lead`, the
+    /// leader sends a heartbeat, or else a server that can win is elected. `any write y=2` and `any read` go to the
+    /// latest leader.
     ///
     /// # Errors
     /// Names the first step or field of the configuration that is invalid.
@@ -69,7 +70,7 @@ impl NarratedRun {
         run.ok_or_else(|| FieldError::new("script", "a run with a refused input", "valid writes"))
     }
 
-    /// Runs a scenario, whose steps end at these times.
+    /// Runs a scenario, and narrates it in steps that end at the times in `ends`.
     ///
     /// # Errors
     /// Names the first field of the scenario that is invalid.
@@ -133,14 +134,14 @@ impl NarratedRun {
     }
 }
 
-/// What a cue has done in the untimed run.
+/// The result of a cue in the untimed run.
 struct Rehearsed {
     next: Move,
     was_possible: bool,
     action_count: usize,
 }
 
-/// Adds what is known only at the `end` of the run: the fates of messages, and a fork that remains.
+/// Adds the facts that are known only at the `end` of the run: undelivered messages, and logs that remain diverged.
 fn completed(
     steps: Vec<(StoryStep, StepSpan)>,
     end: &World,

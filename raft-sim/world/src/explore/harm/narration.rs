@@ -1,4 +1,4 @@
-//! Finds what a step has done, from its event records and the states before and after it.
+//! Derives the sentence for a step from its event records and the states before and after it.
 
 use raft_core::{AppendRefusal, CommitReason, Entry, Event, Index, Log, Payload, Role, RoleName, ServerId, Term};
 
@@ -27,7 +27,7 @@ fn name(entry: Entry) -> EntryName {
     }
 }
 
-/// Of equal neighbours, only one is named.
+/// The names of entries, with consecutive duplicates removed.
 fn named(entries: impl Iterator<Item = Entry>) -> Vec<EntryName> {
     let mut names: Vec<EntryName> = entries.map(name).collect();
     names.dedup();
@@ -107,7 +107,7 @@ impl Narrator<'_> {
         self.step((!is_plain_win).then(|| self.opening(next, None)), consequences)
     }
 
-    /// The sentence of a move whose trigger was impossible. `command` is that of a write.
+    /// The sentence of a move whose trigger was impossible. `command` is the command if the move is a write.
     pub(super) fn impossible(&self, next: Move, command: Option<&str>) -> StoryStep {
         let server = if let Trigger::TransferFrom(leader) = next.trigger { leader } else { next.server };
         let leads = self.after.servers()[index_of(server)].server().is_some_and(|server| server.is_leader());
@@ -145,7 +145,7 @@ impl Narrator<'_> {
         consequences.extend(self.after.servers().iter().filter_map(|node| self.acknowledged_by(node)));
         consequences.extend(self.client());
         let wait = Opening::Wait { ms: self.after.now().since(self.before.now()) / 1_000 };
-        // A forced timeout is the step's first consequence.
+        // A forced timeout is narrated as the first consequence, so the step needs no opening.
         let is_forced = self.events().any(|it| matches!(it, EventKind::InputApplied { input: Input::TimeOut { .. } }));
         self.step(opening.or((!is_forced).then_some(wait)), consequences)
     }
@@ -246,7 +246,7 @@ impl Narrator<'_> {
         consequences
     }
 
-    /// The replies that won a term may have arrived in earlier moves.
+    /// Describes an election win. It scans the whole run, because the votes may have arrived in earlier moves.
     fn win(&self, server: ServerId, term: Term) -> Consequence {
         let (mut voters, mut refusers, mut refused) = (Vec::new(), Vec::new(), Vec::new());
         for (decider, event) in decisions(self.after.events_since(0).map(|record| &record.happening)) {
@@ -313,7 +313,7 @@ impl Narrator<'_> {
         })
     }
 
-    /// The candidates that a server which led their term throughout the step has reached.
+    /// The servers that remain candidates although a message from the leader of their term has reached them.
     fn remaining_candidates(&self) -> Vec<Consequence> {
         let Some(leading) = self.before.leader() else { return Vec::new() };
         let (leader, term) = (leading.id(), leading.current_term());
@@ -376,7 +376,7 @@ impl Narrator<'_> {
         consequences
     }
 
-    /// The acknowledgements that lead to a commit or an OK, of followers that `told` does not mention yet.
+    /// The followers whose acknowledgements led to `answer`, except those that `told` already mentions.
     fn confirmation(&self, answer: &Consequence, told: &[Consequence]) -> Option<Consequence> {
         let is_noop = |entry: &EntryName| matches!(entry, EntryName::Noop { .. });
         let leader = match answer {
@@ -395,7 +395,7 @@ impl Narrator<'_> {
         (!servers.is_empty()).then_some(Consequence::Confirms { servers, leader })
     }
 
-    /// Commits, and what clients are told.
+    /// The commits of this step, and the answers to clients.
     fn answers(&self) -> Vec<Consequence> {
         let mut consequences = Vec::new();
         for node in self.after.servers() {
@@ -431,7 +431,8 @@ impl Narrator<'_> {
         })
     }
 
-    /// The OKs for writes that were sent directly to a server. The judge of harm records none after the harm.
+    /// The acknowledgements of writes sent directly to a server. They are derived from its commits, because `HarmJudge`
+    /// stops recording them once a client is harmed.
     fn acknowledged_by(&self, node: &Node) -> Option<Consequence> {
         let server = node.id();
         let (from, to) = self.commit_range(node)?;
@@ -453,7 +454,7 @@ impl Narrator<'_> {
         (!commands.is_empty()).then_some(Consequence::Acknowledges { server, commands })
     }
 
-    /// Any other write is the simulated client's, whose answer [`Self::client`] tells.
+    /// Whether `command` was sent directly to a server. [`Self::client`] narrates the writes of the simulated client.
     fn is_direct_write(&self, command: &str) -> bool {
         self.after.events_since(0).any(|record| match &record.happening {
             EventKind::InputApplied { input: Input::Propose { value, server: Some(_) } } => value == command,

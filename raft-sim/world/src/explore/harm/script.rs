@@ -40,7 +40,7 @@ pub(super) fn parse_cue(config: &SearchConfig, number: u32, line: &str) -> Resul
         "wait" => Trigger::Wait(u64::from(words.number::<u32>()?) * 1_000),
         "receives" => {
             let name = words.message(server)?;
-            // An exchange belongs to the server that sends the requests.
+            // A move's server is the one that sends the requests: the receiver of a reply, or else the sender.
             server = if name.kind.is_reply() { name.to } else { name.from };
             Trigger::Late(name)
         }
@@ -88,7 +88,7 @@ impl<'a> Words<'a, '_> {
         self.parsed(&expected, |word| word.split(',').map(|name| server_named(config, name)).collect())
     }
 
-    /// `any lead`, `any write y=2` or `any read`.
+    /// Parses `any lead`, `any write y=2` or `any read`.
     fn cue_of_any(&mut self) -> Result<Cue, ScenarioError> {
         self.keyword("any")?;
         let cue = match self.word(TRIGGERS_OF_ANY)? {
@@ -103,7 +103,7 @@ impl<'a> Words<'a, '_> {
         }
     }
 
-    /// `append from S1 step 1`: the first such message of that step.
+    /// Parses a phrase such as `append from S1 step 1`, which names the first such message of that step.
     fn message(&mut self, to: ServerId) -> Result<MessageName, ScenarioError> {
         let kind = self.parsed("append, append_reply, vote_reply or snapshot", |word| match word {
             "append" => Some(Kind::AppendEntries),

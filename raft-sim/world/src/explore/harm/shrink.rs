@@ -27,7 +27,7 @@ struct Shrinker {
 }
 
 impl Shrinker {
-    /// Takes these moves, up to the harm, if they do it.
+    /// Replays `moves`. If they still do the harm, stores the moves up to that point as the best run and returns true.
     fn accept(&mut self, moves: impl IntoIterator<Item = Move>) -> bool {
         self.run.reset();
         for next in moves {
@@ -45,7 +45,7 @@ impl Shrinker {
         self.accept(all.filter(|&(position, _)| !is_removed(position)).map(|(_, kept)| kept))
     }
 
-    /// Tries each range and each pair.
+    /// Tries to remove each range of moves and each pair of moves.
     fn remove_moves(&mut self) {
         for first in (0..self.best.len()).rev() {
             let mut last = first;
@@ -71,7 +71,7 @@ impl Shrinker {
         }
     }
 
-    /// Numbers the voters in order of appearance, if the harm stays.
+    /// Renumbers the servers in order of appearance, if the run still does the harm.
     fn renumber(&mut self) {
         let config = self.run.field.config();
         let mut order: Vec<ServerId> = Vec::new();

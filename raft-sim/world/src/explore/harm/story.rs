@@ -15,7 +15,7 @@ use crate::story::StoryStep;
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct HarmStory {
-    /// The run, with a title and the sentences as its text. It shows the harm if it continues after its violation.
+    /// The run, with a title and the sentences as its text. Its harm occurs after its violation.
     pub scenario: Scenario,
     /// One sentence per move.
     pub steps: Vec<StoryStep>,
@@ -23,7 +23,7 @@ pub struct HarmStory {
     pub harm: Harm,
 }
 
-/// A shrunk run, told up to its harm.
+/// A shrunk run, narrated up to its harm.
 struct Draft {
     start: Run,
     moves: Vec<Move>,
@@ -31,7 +31,7 @@ struct Draft {
 }
 
 impl Draft {
-    /// `None` if the timed run does less harm.
+    /// Shrinks and narrates a run. Returns `None` if the timed run does less harm.
     fn of(found: &HarmfulRun) -> Result<Option<Self>, ScenarioError> {
         let start = Run::new(&found.config, found.version)?;
         let moves = shrink(start.clone(), &found.moves, found.harm.severity());
@@ -42,14 +42,14 @@ impl Draft {
 }
 
 impl HarmStory {
-    /// Shrinks the runs, and tells the shortest. `None` if there is none, or none keeps its harm as a timed scenario.
+    /// Shrinks the runs, and narrates the shortest. `None` if no run still does its harm as a timed scenario.
     ///
     /// # Errors
     /// Never fails for the runs of a search.
     pub fn shortest(found: &[HarmfulRun]) -> Result<Option<Self>, ScenarioError> {
         let drafts = found.iter().filter_map(|run| Draft::of(run).transpose());
         let drafts: Vec<Draft> = drafts.collect::<Result<_, _>>()?;
-        // Of equally long stories, the one with fewer messages is easier to follow on the stage.
+        // Among stories with equally many steps, the one that ends first has fewer messages and is easier to follow.
         let length = |draft: &Draft| (draft.told.steps.len(), draft.told.steps.last().map(|step| step.at));
         let Some(Draft { start, moves, told }) = drafts.into_iter().min_by_key(length) else { return Ok(None) };
         let NarratedRun { scenario, steps, harm } = close(&start, &moves, &told)?.unwrap_or(told);

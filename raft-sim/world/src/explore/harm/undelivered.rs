@@ -1,4 +1,4 @@
-//! Finds the links on which the network keeps a step's messages from their receiver.
+//! Finds the links on which a step's messages do not reach their receiver.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -10,12 +10,12 @@ use crate::story::Undelivered;
 use crate::world::World;
 use crate::world::record::{EventKind, Loss};
 
-/// What decides when a message arrives.
+/// The mechanism that decides when a message arrives.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Delivery {
-    /// The steps. A message that outlasts its step is held back.
+    /// The script decides. A message that is still in flight after its step counts as held back.
     Scripted,
-    /// The network's latency. A message that outlasts its step is only in flight.
+    /// The network's latency decides. A message that is still in flight after its step is normal.
     Timed,
 }
 
@@ -43,13 +43,13 @@ impl SeenMessages {
 
 /// The part of a run that is one step.
 pub(super) struct StepSpan {
-    /// The positions of its event records.
+    /// The positions of the step's event records.
     events: Range<u64>,
-    /// The logs of the servers that run at its end. A crash explains by itself why nothing arrives.
+    /// The logs of the running servers at the end of the step. Messages to crashed servers need no explanation.
     logs: BTreeMap<ServerId, Log>,
 }
 
-/// What becomes of a message that the step sends.
+/// The fate of a message that the step sends.
 #[derive(Default)]
 struct Fate {
     number: u64,
@@ -65,7 +65,7 @@ impl StepSpan {
         Self { events: before.event_count()..after.event_count(), logs }
     }
 
-    /// `end` is the world after the last step: only there is a delay distinct from a loss.
+    /// The step's undelivered messages. Only `end`, the world after the last step, can tell a delay from a loss.
     pub(super) fn undelivered(&self, end: &World, seen: &SeenMessages, delivery: Delivery) -> Vec<Undelivered> {
         let mut undelivered = Vec::new();
         for ((from, to), fates) in self.fates_by_link(end) {
@@ -83,7 +83,7 @@ impl StepSpan {
         undelivered
     }
 
-    /// The fates on each link are in the order of sending.
+    /// The fates of the step's messages, by link and in the order of sending.
     fn fates_by_link(&self, end: &World) -> BTreeMap<(ServerId, ServerId), Vec<Fate>> {
         let mut links: BTreeMap<_, Vec<Fate>> = BTreeMap::new();
         for (position, record) in (self.events.start..).zip(end.events_since(self.events.start)) {

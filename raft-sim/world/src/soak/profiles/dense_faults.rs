@@ -1,6 +1,6 @@
-//! Conditions and faults in which a broken rule shows after few events: few servers, short timeouts, and faults as often as
-//! elections. Nothing here is for one rule; what a rule is about (leases, snapshots, changes of members) is there in a part of all
-//! runs.
+//! The options and faults of `Plan::Hunt`, which exposes a broken rule after few events. It has few servers, short
+//! timeouts, and faults about as frequent as elections. No setting targets a single rule: features such as leases,
+//! snapshots and membership changes are each enabled in a share of the runs.
 
 use raft_core::random::draw_between;
 
@@ -9,21 +9,21 @@ use crate::scenario::client_options::{ClientLoop, ReadsBy};
 use crate::soak::random_faults::Intensities;
 use crate::util::draw_domains;
 
-/// How long a calm is: a client that got no answer asks again after half a second, and may have to several times.
+/// The length of a quiet period. A client without an answer retries after half a second, and may need several retries.
 pub(super) const CALM_US: u64 = 6_000_000;
 
-/// The most entries on their way to a server, and the longest time that a slow disk takes for a save: with one entry an append all
-/// of them together must not take as long as a calm.
+/// The maximum number of entries in flight to a server, and the longest save on a slow disk. Saving all these entries
+/// one by one must take less than a quiet period.
 const IN_FLIGHT_MAX: u64 = 64;
 const BAD_DISK_US_MAX: u64 = 40_000;
 const _: () = assert!(IN_FLIGHT_MAX * BAD_DISK_US_MAX < CALM_US);
 
-/// Added to the addresses of a swarm's draws: a hunt's runs are others.
+/// Added to the key of each random draw, so that the draws differ from those of `Plan::Swarm` with the same seed.
 const OF_A_HUNT: u64 = 1_000;
 
 struct Hunt(u64);
 
-/// How many servers there are, under which conditions, and what goes wrong.
+/// Draws the number of servers, the options and the fault rates.
 pub(super) fn conditions(seed: u64) -> (u32, WorldOptions, Option<Intensities>) {
     let hunt = Hunt(seed);
     let servers = hunt.one_of(1, &[2, 3, 3, 3, 3, 4, 4, 5]) as u32;
@@ -41,7 +41,7 @@ impl Hunt {
         self.one_of(what, &[0, 1]) == 1
     }
 
-    /// How often a fault begins: in a third of the runs never.
+    /// Draws the mean time between faults of one kind. A third of the runs get 0, which disables the fault.
     fn every_us(&self, what: u64, often_us: u64, seldom_us: u64) -> u64 {
         self.one_of(what, &[0, often_us, seldom_us])
     }
@@ -50,11 +50,11 @@ impl Hunt {
         let delay_us_max = self.one_of(2, &[1_500, 5_000]);
         let delay_tail_us = self.one_of(3, &[0, 0, 3_000]);
         let disk_us_max = self.one_of(4, &[300, 2_000, 10_000]);
-        // Raft owes progress only where messages and disks take far less time than an election timeout (P§5.6). How much less
-        // decides how much can happen before a leader or a lease is given up.
+        // Raft guarantees progress only if messages and saves take far less time than an election timeout (P§5.6). The
+        // ratio decides how much can happen before a leader is replaced or a lease expires.
         let slack = self.one_of(27, &[4, 12, 40]);
         let election_timeout_us_min = (slack * (delay_us_max + delay_tail_us) + 4 * disk_us_max).max(20_000);
-        // Neither, CheckQuorum alone, or leases with it.
+        // 0 enables neither CheckQuorum nor leases, 1 enables CheckQuorum, and 2 enables both.
         let holds_on = self.one_of(5, &[0, 1, 2]);
         let client_keys = self.one_of(6, &[0, 1, 2]) as u32;
         WorldOptions {
@@ -74,7 +74,7 @@ impl Hunt {
             client_reads_by: if self.one_of(14, &[0, 0, 0, 1]) == 1 { ReadsBy::Log } else { ReadsBy::ReadIndex },
             client_appends_ppm: self.one_of(15, &[0, 300_000]) as u32,
             client_keys,
-            // Operations that may have been done or not are costly to explain where clients share keys.
+            // Always retry with shared keys: abandoned operations make the linearizability check expensive.
             client_retries: client_keys > 0 || self.is(16),
             wrong_hints_ppm: self.one_of(17, &[0, 0, 200_000]) as u32,
             entries_per_append_max: self.one_of(18, &[1, 2, 64]) as u32,
@@ -93,9 +93,9 @@ impl Hunt {
         }
     }
 
-    /// As in a swarm, no disk lies, and no clock jumps under leases.
+    /// Draws the fault rates. As in `Plan::Swarm`, disks never lie, and clocks never jump if leases are on.
     fn intensities(&self, servers: u32, options: &WorldOptions) -> Intensities {
-        // Times that belong together: `often` is several faults an election, `seldom` several elections a fault.
+        // Fault rates scale with the election timeout: a fault of one kind every 2 timeouts, or every 10.
         let timeout_us = options.election_timeout_us_min;
         let (often_us, seldom_us) = (2 * timeout_us, 10 * timeout_us);
         let clock_jump_every_us = if options.lease_reads { 0 } else { self.every_us(101, often_us, seldom_us) };
@@ -107,7 +107,7 @@ impl Hunt {
             link_every_us: self.every_us(106, often_us, seldom_us),
             time_out_every_us: self.every_us(107, timeout_us, seldom_us),
             members_every_us: self.every_us(108, often_us, seldom_us),
-            // Single voters as well as steps of one server at a time.
+            // A minimum of 1 allows a single voter. A minimum of `servers - 1` favours single-server changes.
             voters_min: self.one_of(109, &[1, 2, u64::from(servers.max(2) - 1)]) as u32,
             newcomers: self.one_of(110, &[0, 0, 1, 2]) as u32,
             compact_every_us: self.every_us(111, often_us, seldom_us),

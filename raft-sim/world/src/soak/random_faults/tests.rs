@@ -1,4 +1,4 @@
-//! Faults drawn ahead: each is over in time, and none depends on the others.
+//! Tests that generated faults end in time, and that the kinds of faults are independent of each other.
 
 use std::collections::BTreeSet;
 
@@ -76,7 +76,7 @@ fn no_fault_begins_in_a_calm_or_lasts_into_it() {
         let within = |timed: &&TimedInput| timed.at_us > calm.from_us && timed.at_us < calm.until_us;
         assert_eq!(inputs.iter().find(within), None, "{calm:?}");
     }
-    // The others are where they would be without calms.
+    // Before the first quiet period, the inputs are the same as without quiet periods.
     let storms = |timed: &&TimedInput| timed.at_us < storm_us;
     let without = random_inputs(5, 5, 17_000_000, &Intensities { storm_us: 0, ..all });
     assert!(inputs.iter().filter(storms).eq(without.iter().filter(storms)));

@@ -7,7 +7,7 @@ use crate::format::value::{FieldError, quoted};
 use crate::scenario::input_parser::KINDS;
 
 impl Parser<'_> {
-    /// The continuation of a list of expected names.
+    /// The lesson-only names, to append to the list of expected names in an error.
     pub(super) fn lesson_names(&self, of_server: bool) -> String {
         match self.scope {
             Scope::Search => String::new(),
