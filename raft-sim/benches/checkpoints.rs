@@ -1,4 +1,4 @@
-//! What a checkpoint, which is a clone of a world, costs after 100,000 committed entries.
+//! Measures the time to take a checkpoint (a clone of a world) after 100,000 committed entries.
 //!
 //! `cargo bench -p raft-sim --bench checkpoints`
 #![allow(clippy::unwrap_used)]
@@ -10,7 +10,7 @@ use raft_sim::{Scenario, World, WorldOptions};
 const ENTRIES: u64 = 100_000;
 const CLONES: usize = 51;
 
-/// Five servers that have committed so many entries.
+/// Five servers that have committed `ENTRIES` entries.
 fn world(snapshot_every: u64) -> World {
     let options = WorldOptions {
         clients: 20,

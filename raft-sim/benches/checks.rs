@@ -1,9 +1,9 @@
-//! What the checks cost: the same run with them and without, of three kinds.
+//! Measures the cost of the checkers, by running three workloads with and without them.
 //!
-//! `cargo bench -p raft-sim --bench checks` takes times, by turns. On a machine that others use too, counted instructions are
-//! the honest measure, and they say what each check takes:
-//! `valgrind --tool=callgrind target/release/deps/checks-* busy with`, and the same with `without`; then `callgrind_annotate
-//! --inclusive=yes`.
+//! `cargo bench -p raft-sim --bench checks` alternates between the two and reports times. On a shared machine,
+//! instruction counts are more reliable, and they show the cost of each check. Run
+//! `valgrind --tool=callgrind target/release/deps/checks-* busy
+//! with`, the same with `without`, and then `callgrind_annotate --inclusive=yes`.
 #![allow(clippy::unwrap_used, clippy::float_arithmetic)]
 
 mod scenes;
@@ -15,14 +15,14 @@ use raft_sim::{Scenario, World, WorldOptions};
 
 const TURNS: usize = 41;
 
-/// What goes on in a run.
+/// A workload.
 #[derive(Clone, Copy)]
 enum Scene {
     /// Five servers and nothing but heartbeats.
     Idle,
     /// Five servers, a thousand writes a second and 1 % of all messages lost.
     Busy,
-    /// Five servers with every kind of fault now and then, twenty clients and a snapshot every thousand entries.
+    /// Five servers with the default random faults, twenty clients and a snapshot every thousand entries.
     Faults,
 }
 
@@ -71,7 +71,7 @@ impl Scene {
     }
 }
 
-/// How much of a time the checks take, in percent.
+/// The checkers' share of the run time, in percent.
 fn share(with: Duration, without: Duration) -> f64 {
     100.0 - 100.0 * without.as_secs_f64() / with.as_secs_f64()
 }
@@ -85,7 +85,7 @@ fn compare(name: &str, scene: Scene) {
         times[0].push(with);
         times[1].push(without);
     }
-    // The turns of a pair met the same machine; the least of all felt it least.
+    // Compare within each pair, whose runs saw similar machine load. The minimum times are the least disturbed.
     let pairs = times[0].iter().zip(&times[1]);
     let mut shares: Vec<f64> = pairs.map(|(&with, &without)| share(with, without)).collect();
     shares.sort_unstable_by(f64::total_cmp);

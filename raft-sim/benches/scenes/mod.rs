@@ -1,5 +1,4 @@
-//! What goes on in the worlds that are measured: one piece for the benchmarks here, and for those of tests/bench, which is a workspace of
-//! its own.
+//! The workloads of these benchmarks. tests/bench, a separate workspace, includes this file too.
 
 use raft_sim::{ClientLoop, WorldOptions};
 
@@ -8,8 +7,8 @@ pub(crate) fn idle() -> WorldOptions {
     WorldOptions { heartbeat_us: 50_000, ..WorldOptions::default() }
 }
 
-/// A thousand writes a second, of ten clients that do not wait for each other; 1 % of all messages is lost, and a snapshot
-/// is taken every thousand entries.
+/// Ten open-loop clients that make a thousand writes a second in total. 1% of all messages are lost, and a snapshot is
+/// taken every thousand entries.
 pub(crate) fn busy() -> WorldOptions {
     WorldOptions {
         clients: 10,

@@ -2,7 +2,7 @@
 
 use raft_core::random::draw_between;
 
-/// Changes a few bytes: turned, put in, taken out, doubled, or taken from elsewhere.
+/// Makes one to six random edits: flips a bit, replaces, inserts or deletes bytes, truncates, or copies a range.
 pub(crate) fn mutate(bytes: &mut Vec<u8>, number: u64) {
     for change in 0..draw_between(1, 6, &[number, 1]) {
         let drawn = |of: u64, most: usize| draw_between(0, most as u64, &[number, 2, change, of]) as usize;

@@ -9,11 +9,11 @@ use raft_sim::{History, Input, Moment, Scenario, World, WorldOptions};
 use crate::{ALLOCATIONS, LIVE};
 
 const MINUTE_US: u64 = 60_000_000;
-/// As in the page.
+/// The memory budget for checkpoints that the page uses.
 const BUDGET: usize = 12 << 20;
-/// The logs of two clients exceed it within four minutes.
+/// A budget that the logs of a run with two clients exceed within four minutes.
 const SMALL_BUDGET: usize = 1 << 20;
-/// For the timeline's marks, and the event records since the last checkpoint.
+/// An allowance for the timeline's marks, and the event records since the last checkpoint.
 const RECORD_BYTES: usize = 2 << 20;
 
 fn scenario(clients: u32, snapshot_every: u64) -> Scenario {
@@ -56,7 +56,7 @@ fn costs_at(history: &mut History, minute: u64) -> Costs {
     costs
 }
 
-/// Compares with a world that has no history. Checkpoints are weighed by an estimate, which may be a quarter off.
+/// Asserts that a history needs at most its budget more than a plain world. Its size estimates may be 25% off.
 fn assert_memory_within(mut history: History, budget: usize) {
     // A step back discards most event records, and the plain world makes none.
     history.step_back();

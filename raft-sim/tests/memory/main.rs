@@ -1,4 +1,4 @@
-//! How much memory a scenario from outside can take before it is refused, whatever it announces: an allocator counts.
+//! Bounds the memory that parsing an untrusted scenario can take, whatever sizes it declares. An allocator counts it.
 #![allow(clippy::unwrap_used, clippy::panic)]
 
 mod long_runs;
@@ -10,16 +10,16 @@ use raft_core::random::draw_between;
 use raft_sim::Scenario;
 use raft_sim::soak::profiles::Plan;
 
-/// At its most, so many bytes for each byte of JSON, beside [`AT_LEAST`].
+/// The maximum peak memory per byte of JSON, in addition to [`AT_LEAST`].
 const PER_BYTE_OF_JSON: usize = 64;
-/// At its most, for a link of any length.
+/// The maximum peak memory for decoding a scenario from a URL of any length.
 const OF_A_LINK: usize = 16 << 20;
-/// At its most, when what an initial state comes to is looked at.
+/// The maximum peak memory for validating an initial state.
 const OF_A_CHECK: usize = 64 << 20;
-/// For messages and what is there once.
+/// A fixed allowance for error messages and one-time allocations.
 const AT_LEAST: usize = 16 << 10;
 
-/// The system's allocator; counts what each thread holds.
+/// Wraps the system allocator, and counts the bytes that each thread holds.
 struct Counting;
 
 thread_local! {
@@ -29,7 +29,7 @@ thread_local! {
 }
 
 fn count(by: usize, less: usize) {
-    // While a thread ends, nobody asks any more.
+    // Thread-locals may be unavailable while a thread exits. Nothing reads the counts then, so the error is ignored.
     let counted = LIVE.try_with(|live| {
         live.set(live.get() + by.cast_signed());
         ALLOCATIONS.set(ALLOCATIONS.get() + usize::from(by > 0));
@@ -39,17 +39,17 @@ fn count(by: usize, less: usize) {
     counted.unwrap_or_default();
 }
 
-// SAFETY: every call is handed on unchanged to the system's allocator.
+// SAFETY: every call is forwarded unchanged to the system allocator.
 #[allow(unsafe_code)]
 unsafe impl GlobalAlloc for Counting {
     unsafe fn alloc(&self, layout: Layout) -> *mut u8 {
         count(layout.size(), 0);
-        // SAFETY: the caller's promises are the system allocator's conditions.
+        // SAFETY: the caller upholds the contract of `GlobalAlloc`, which is all that `System` requires.
         unsafe { System.alloc(layout) }
     }
 
     unsafe fn realloc(&self, block: *mut u8, layout: Layout, size: usize) -> *mut u8 {
-        // As if it were moved: for a moment there are both.
+        // Assume that the block moves, so that the peak includes both the old and the new one.
         count(size, layout.size());
         // SAFETY: as above.
         unsafe { System.realloc(block, layout, size) }
@@ -65,7 +65,7 @@ unsafe impl GlobalAlloc for Counting {
 #[global_allocator]
 static COUNTING: Counting = Counting;
 
-/// By how many bytes what a thread holds grows at its most while something is done.
+/// Runs `done`. Returns the peak growth of this thread's memory in bytes, and the result.
 fn peak_of<T>(done: impl FnOnce() -> T) -> (usize, T) {
     let before = LIVE.get();
     PEAK.set(before);
@@ -84,7 +84,7 @@ fn link_takes(bytes: &[u8]) -> (usize, Result<Scenario, String>) {
 /// The number of places in a scenario at which lists are tried.
 const PLACES: usize = 9;
 
-/// A list of a value so many times.
+/// A JSON list that repeats `value`.
 fn list(value: &str, times: usize) -> String {
     format!("[{}]", vec![value; times].join(","))
 }
@@ -92,7 +92,7 @@ fn list(value: &str, times: usize) -> String {
 #[test]
 #[ignore = "slow"]
 fn json_takes_at_most_so_much_for_each_byte() {
-    // Each place and each value has long lists at least once.
+    // To save time, try long lists for only some pairs, which still cover each place and each value.
     check_lists(|place, value| value % PLACES == place);
 }
 
@@ -104,7 +104,7 @@ fn manual_json_takes_at_most_so_much_with_long_lists_of_each_value_in_each_place
 
 fn check_lists(has_long_lists: fn(usize, usize) -> bool) {
     let many = 300_000;
-    // Lists of what is short and takes much, in the places where a scenario has lists and where it has none.
+    // Values that are short in JSON but large in memory. Lists of them go into list fields and into other fields.
     let short =
         ["1", "[]", "{}", "[1]", "[[]]", "\"\"", "null", "1e300", "1e-300", "1e20", "{\"\":1}", "18446744073709551615"];
     let around: [fn(String) -> String; PLACES] = [
@@ -166,7 +166,7 @@ fn long_texts_and_deep_nesting_take_no_more() {
     }
 }
 
-/// A number as links write it.
+/// Encodes a number as the varint of the URL format.
 fn number(mut number: u64) -> Vec<u8> {
     let mut bytes = Vec::new();
     while number > 0x7f {
@@ -181,7 +181,7 @@ fn number(mut number: u64) -> Vec<u8> {
 fn a_link_needs_bounded_resources_whatever_size_it_announces() {
     let long = |length: usize| 200_000_usize.min(length);
     let mut links: Vec<Vec<u8>> = Vec::new();
-    // Lengths of up to 2^60 that nothing follows, or a little, of each kind.
+    // Values of each kind that declare lengths up to 2^60, followed by far too few bytes.
     for kind in 0..8 {
         for shift in 0..61 {
             for rest in [vec![], vec![0; 9], vec![6; 250_000]] {
@@ -189,14 +189,14 @@ fn a_link_needs_bounded_resources_whatever_size_it_announces() {
             }
         }
     }
-    // Small things in great numbers: nothing, empty texts, lists and objects, lists of lists.
+    // Long lists of tiny values: null, zero, empty texts, empty lists and objects, and nested lists.
     for value in [6, 0, 2, 3, 4, 5, 12] {
         links.push([vec![1], number((long(255_000) as u64) << 3 | 4), vec![value; long(255_990)]].concat());
     }
-    // Lists in each other, and lists of one in a list.
+    // Deeply nested lists, and a long list of one-element lists.
     links.push([vec![1], vec![12; 250_000]].concat());
     links.push([vec![1], number(100_000 << 3 | 4), [12, 6].repeat(100_000)].concat());
-    // A shape of a thousand short fields with words for their values, and then as many objects of that shape as can be named.
+    // An object layout ("shape") with a thousand fields, followed by 200,000 one-byte objects that reuse it.
     for (head, name) in [(1_u64, vec![0_u8, 3]), (0, vec![0])] {
         let mut shape = number(1_000);
         for _ in 0..1_000 {
@@ -205,7 +205,7 @@ fn a_link_needs_bounded_resources_whatever_size_it_announces() {
         }
         links.push([vec![1], number(200_000 << 3 | 4), vec![5], shape.clone(), vec![5; 200_000]].concat());
     }
-    // A shape as long as the link, and shapes without fields.
+    // One object layout that fills the whole input, and many layouts without fields.
     links.push([vec![1, 5], number(120_000), [0, 0].repeat(120_000)].concat());
     links.push(
         [
@@ -215,7 +215,7 @@ fn a_link_needs_bounded_resources_whatever_size_it_announces() {
         ]
         .concat(),
     );
-    // Too long a link is not looked at.
+    // An oversized input must be rejected without being parsed.
     links.push(vec![1; 50_000_000]);
     let mut most = 0;
     for link in links {

@@ -1,10 +1,10 @@
-//! Every record says what brought it about, and that is true.
+//! Tests that every event record names a plausible cause.
 
 use raft_core::{Event, TimerReset};
 use raft_sim::soak::random_faults::{Intensities, random_inputs};
 use raft_sim::{EventKind, Record, Scenario, World, WorldOptions};
 
-/// A world in a storm of everything, observed, and all its records.
+/// All event records of a run with many kinds of random faults.
 fn storm(seed: u64, until_us: u64) -> Vec<Record> {
     let options = WorldOptions {
         loss_ppm: 100_000,
@@ -35,7 +35,7 @@ fn storm(seed: u64, until_us: u64) -> Vec<Record> {
     records
 }
 
-/// Whether `cause` can have brought `effect` about.
+/// Whether `cause` is a plausible cause of `effect`.
 fn fits(effect: &Record, cause: &Record) -> bool {
     match (&effect.happening, &cause.happening) {
         (
@@ -83,7 +83,7 @@ fn fits(effect: &Record, cause: &Record) -> bool {
             EventKind::Decision { server: before, .. },
         ) => server == before,
         (EventKind::ReadAnswered { server, .. }, EventKind::Delivered { label }) => label.to == *server,
-        // A client's next request follows its last answer, its answers and retries what it asked or what was decided.
+        // A client's request is caused by its previous answer. Answers and retries follow a request or a server event.
         (EventKind::ClientRequested { client, .. }, EventKind::ClientAnswered { client: before, .. }) => {
             client == before
         }
@@ -111,7 +111,7 @@ fn in_storms_every_cause_is_earlier_than_its_effect_and_can_have_brought_it_abou
         let records = storm(seed, 20_000_000);
         for record in &records {
             let Some(cause) = record.cause else {
-                // Only what comes from outside, from a client's own start, or from a timer that ran since the beginning.
+                // Only inputs, a client's first request, and a timer that has run since the start have no cause.
                 assert!(
                     match &record.happening {
                         EventKind::InputApplied { .. } | EventKind::InputRefused { .. } => true,

@@ -1,4 +1,4 @@
-//! What clients ask comes true once, whoever leads and whatever breaks.
+//! Tests that a client's request takes effect exactly once, despite leader changes and faults.
 
 use raft_core::{Payload, ServerId};
 use raft_sim::{ClientLoop, EventKind, Input, Operation, Retry, Scenario, World, WorldOptions};
@@ -7,7 +7,7 @@ const S1: ServerId = ServerId(1);
 const S2: ServerId = ServerId(2);
 const S3: ServerId = ServerId(3);
 
-/// A save takes 1 ms, a message 20 ms, nobody times out by himself, and this server leads.
+/// Three servers led by `leader`. A save takes 1 ms, a message 20 ms, and no election timer expires.
 fn led_by(leader: ServerId, clients: u32) -> World {
     let options = WorldOptions { clients, ..crate::common::calm_options() };
     let mut world = World::new(Scenario { seed: 1, servers: 3, options, ..Scenario::default() }).unwrap();
@@ -78,8 +78,8 @@ fn a_client_without_an_answer_asks_the_next_server_after_half_a_second() {
 fn an_operation_that_was_committed_without_its_client_learning_of_it_is_not_applied_again() {
     let mut world = led_by(S1, 0);
     world.apply(ask("first")).unwrap();
-    // The request takes 20 ms, the entry as long to the others and a millisecond to their disks. Then the leader falls
-    // silent, before it could know that its entry is held by all.
+    // The request takes 20 ms, replication another 20 ms, and the followers' saves 1 ms. The leader then crashes before
+    // their acknowledgements arrive.
     world.advance(45_000, u64::MAX);
     let held = |world: &World, server: ServerId| world.servers()[server.0 as usize - 1].durable().log.len();
     assert_eq!((held(&world, S2), held(&world, S3)), (2, 2), "the no-op and the entry");
@@ -105,7 +105,7 @@ fn an_operation_that_was_committed_without_its_client_learning_of_it_is_not_appl
 #[test]
 fn a_client_of_a_deposed_leader_gets_an_unknown_outcome_and_retries() {
     let mut world = led_by(S1, 0);
-    // S1 can hear but not be heard: what it takes, it cannot spread.
+    // S1 can receive but not send to the other servers, so it cannot replicate the write.
     world.apply(Input::Cut { from: S1, to: S2 }).unwrap();
     world.apply(Input::Cut { from: S1, to: S3 }).unwrap();
     world.apply(ask("1")).unwrap();
@@ -174,7 +174,7 @@ fn a_client_finds_its_way_out_of_a_minority_whose_leader_cannot_answer() {
     let leader = leads(&world)[0];
     world.apply(ask("x=1")).unwrap();
     world.advance(1_000_000, u64::MAX);
-    // The leader keeps the follower that the client asks next, and which will go on naming that leader.
+    // The leader's minority includes the follower that the client tries next. That follower still names the old leader.
     let other = ServerId(leader.0 % 5 + 1);
     world.apply(Input::Partition { groups: vec![vec![leader, other]] }).unwrap();
     world.advance(2_000_000, u64::MAX);
@@ -185,7 +185,7 @@ fn a_client_finds_its_way_out_of_a_minority_whose_leader_cannot_answer() {
     assert_eq!(answers(&world), 2);
 }
 
-/// What each background client asked for first, client by client, and how often they did so at all.
+/// The operations that one client has requested, in order and without retries.
 fn requested(world: &World, client: u32) -> Vec<String> {
     let asked = |record: &raft_sim::Record| match &record.happening {
         EventKind::ClientRequested { client: asks, value, .. } if *asks == client => Some(value.clone()),
@@ -200,20 +200,20 @@ fn in_an_open_loop_wishes_come_whether_or_not_the_last_was_answered() {
         let options = WorldOptions { clients: 1, client_loop, client_pause_us, ..crate::common::calm_options() };
         let mut world = World::new(Scenario { seed: 1, servers: 3, options, ..Scenario::default() }).unwrap();
         world.advance(3_000_000, u64::MAX);
-        // Until now nobody led.
+        // There is no leader for the first three seconds.
         world.apply(Input::TimeOut { server: S1 }).unwrap();
         world.advance(10_000_000, u64::MAX);
         requested(&world, 2)
     };
-    // In a closed loop one wish waited for the leader, and then each for the answer before it; an answer takes about 80 ms.
+    // In a closed loop, only one request waits for the leader. Each later one follows an answer (80 ms) and a pause.
     let closed = run(ClientLoop::Closed, 200_000);
     assert!((30..40).contains(&closed.len()), "{} in ten seconds", closed.len());
-    // In an open one those of the first three seconds waited as well: 13 seconds of five a second.
+    // In an open loop, the requests of the first three seconds queue up too: 13 seconds at five per second.
     let open = run(ClientLoop::Open, 200_000);
     assert!((50..80).contains(&open.len()), "{} in thirteen seconds", open.len());
     let numbered: Vec<String> = (1..=open.len()).map(|number| format!("c2={number}")).collect();
     assert_eq!(open, numbered);
-    // More than it can ask for in time: the queue stays full, and nothing is numbered twice.
+    // Requests arrive faster than they are answered. The queue stays full, and no sequence number is used twice.
     let crowded = run(ClientLoop::Open, 5_000);
     let numbered: Vec<String> = (1..=crowded.len()).map(|number| format!("c2={number}")).collect();
     assert_eq!(crowded, numbered);
@@ -267,7 +267,7 @@ fn a_client_that_does_not_ask_again_goes_on_without_knowing() {
         })
         .collect();
     assert_eq!((ended, retries(&world).len(), world.linearizability().unknown), (vec![(1, 1, S1)], 0, 1));
-    // A refusal says that nothing was done, and the client looks for another: S2 and S3 by turns until one leads.
+    // A refusal means that the write had no effect, so the client retries at S2 and S3 until one of them leads.
     world.apply(Input::TimeOut { server: S3 }).unwrap();
     world.advance(500_000, u64::MAX);
     assert!(retries(&world).iter().all(|(_, why)| *why == Retry::NotLeader) && !retries(&world).is_empty());

@@ -1,4 +1,4 @@
-//! The same scenario is the same run, to the last bit and however it is lived.
+//! Tests that a scenario always gives exactly the same run, however its time is advanced.
 
 use std::collections::BTreeMap;
 
@@ -8,13 +8,13 @@ use raft_sim::{EventKind, Input, Scenario, World, WorldOptions};
 
 const UNTIL_US: u64 = 8_000_000;
 
-/// A run with everything in it.
+/// A scenario with clients, message loss, duplicates and random faults.
 fn eventful(seed: u64) -> Scenario {
     let options = WorldOptions {
         loss_ppm: 50_000,
         duplicate_ppm: 50_000,
         clients: 3,
-        // Narrow ranges: many things happen at the same microsecond, where order is hardest to keep.
+        // Narrow ranges put many events on the same microsecond, where their order is hardest to keep deterministic.
         delay_us_min: 10_000,
         delay_us_max: 10_003,
         disk_us_min: 0,
@@ -42,8 +42,8 @@ fn the_same_scenario_has_the_same_fingerprint_and_another_seed_another() {
 
 #[test]
 fn a_fingerprint_noted_once_holds_on_every_platform() {
-    // The same number is asked of the engine in WebAssembly. It changes whenever the run changes, for instance because
-    // Raft or the network does something in another order; then write down the new one.
+    // The WebAssembly engine is tested against the same number. It changes whenever the run changes, for example if
+    // Raft or the network acts in another order. In that case, update the number.
     assert_eq!(format!("{:016x}", lived(eventful(1)).fingerprint()), "9239764e63bf0711");
 }
 
@@ -76,7 +76,7 @@ fn it_makes_no_difference_in_which_steps_time_passes() {
                 break;
             }
             assert_eq!(advanced.steps, 7);
-            // Seven steps are seven single steps, whether events happen in them or the scenario's inputs.
+            // `advance` counts steps as `step_event` does, whether a step is an event or an input of the scenario.
             assert!((0..7).all(|_| single.step_event()));
             assert_eq!(single.fingerprint(), world.fingerprint(), "seed {seed} at {:?}", world.now());
         }
@@ -113,7 +113,7 @@ fn a_clone_continues_like_the_original() {
     assert!(clone.events_since(latest).eq(world.events_since(latest)));
 }
 
-/// Things that a person might do, from an own stream of numbers.
+/// A random input that a user might apply. It depends on `number`, not on the world's seed.
 fn whim(world: &World, number: u64) -> Input {
     let draw = |what: u64, below: u64| raft_core::random::draw(&[number, what]) % below;
     let server = ServerId(draw(1, 5) as u32 + 1);
@@ -156,7 +156,8 @@ fn the_scenario_replays_every_applied_input() {
         let mut world = World::new(eventful(seed)).unwrap();
         for number in 0..300 {
             let number = seed * 1_000 + number;
-            // By turns in leaps and event by event, so that some inputs fall between two events of one microsecond.
+            // Alternate between advancing by time and by events, so that some inputs fall between two events of one
+            // microsecond.
             match number % 3 {
                 0 => drop(world.advance(raft_core::random::draw(&[number]) % 40_000, u64::MAX)),
                 1 => drop(world.step_event()),
@@ -184,7 +185,7 @@ fn the_scenario_replays_every_applied_input() {
     assert!(within_a_moment > 20, "the test says little: {within_a_moment} inputs within a moment");
 }
 
-/// For each link, how long each message sent on it takes.
+/// The delay of each message, by link and in the order of sending.
 fn delays(scenario: Scenario) -> BTreeMap<(ServerId, ServerId), Vec<u64>> {
     let mut world = World::new(scenario).unwrap();
     let mut delays: BTreeMap<_, Vec<u64>> = BTreeMap::new();

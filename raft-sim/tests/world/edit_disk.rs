@@ -1,4 +1,4 @@
-//! Disks written by hand: what is refused, what it leads to, and that it breaks what rests on the disk.
+//! Tests of `Input::EditDisk`: invalid edits, restarts from an edited disk, and the violations that edits cause.
 
 use raft_core::{Index, ServerId, Term};
 use raft_sim::{InitialEntry, InitialRun, Input, Property, Scenario, World};
@@ -11,7 +11,7 @@ fn run(term: u64, entries: InitialEntry) -> InitialRun {
     InitialRun { term, entries: vec![entries] }
 }
 
-/// Three servers with a leader and two values committed, and who leads.
+/// Three servers that have committed two writes, and the id of their leader.
 fn settled() -> (World, u32) {
     let mut world = World::new(Scenario { servers: 3, ..Scenario::default() }).unwrap();
     world.advance(1_000_000, u64::MAX);
@@ -74,7 +74,7 @@ fn a_server_starts_from_its_edited_disk_and_is_repaired() {
     assert_eq!((edited.current_term(), edited.voted_for()), (Term(8), Some(server)));
     assert_eq!(edited.log().last_index(), Index(1));
     world.advance(5_000_000, u64::MAX);
-    // Its term has deposed the leader, and two copies of what was committed were enough.
+    // The edited term has deposed the leader. No committed entry was lost, because the other two disks had them all.
     assert_eq!(world.violation(), None);
     assert!(world.leader().unwrap().current_term() > Term(8));
     assert!(world.servers().iter().all(|node| node.server().unwrap().commit_index() >= Index(4)));
@@ -82,7 +82,7 @@ fn a_server_starts_from_its_edited_disk_and_is_repaired() {
 
 #[test]
 fn removing_promised_state_from_disks_violates_a_property() {
-    // A term that others have heard.
+    // Erase a term in which the server has already sent messages.
     let (mut world, leader) = settled();
     let other = leader % 3 + 1;
     crash(&mut world, other);
@@ -92,7 +92,7 @@ fn removing_promised_state_from_disks_violates_a_property() {
     restart(&mut world, other);
     assert_eq!(world.violation().map(|violation| violation.property), Some(Property::TermsNeverFall));
 
-    // An entry of a term in which nobody was elected.
+    // Add an entry of a term that had no leader.
     let (mut world, leader) = settled();
     let server = ServerId(leader % 3 + 1);
     crash(&mut world, server.0);
@@ -101,7 +101,7 @@ fn removing_promised_state_from_disks_violates_a_property() {
     restart(&mut world, server.0);
     assert_eq!(world.violation().map(|violation| violation.property), Some(Property::OneAuthorPerTerm));
 
-    // Entries that are committed: two copies are a majority, one is not.
+    // Erase committed entries. Two remaining copies are still a majority, but one is not.
     let (mut world, leader) = settled();
     for server in (1..=3).filter(|&id| id != leader) {
         assert_eq!(world.violation(), None);
@@ -111,7 +111,7 @@ fn removing_promised_state_from_disks_violates_a_property() {
     }
     assert_eq!(world.violation().map(|violation| violation.property), Some(Property::AcknowledgedWritesSurvive));
 
-    // All that goes into a link, and comes out the same.
+    // The edits survive the binary encoding for URLs, and replay to the same fingerprint.
     let scenario = world.scenario();
     let again = Scenario::from_bytes(&scenario.to_bytes().unwrap()).unwrap();
     assert_eq!(again, scenario);

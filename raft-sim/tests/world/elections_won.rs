@@ -1,4 +1,4 @@
-//! The counter by which the page finds the next election.
+//! Tests the counter that the page uses to find the next election.
 
 use raft_core::ServerId;
 use raft_sim::{Input, Scenario, World, WorldOptions};

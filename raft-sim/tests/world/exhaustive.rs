@@ -1,5 +1,5 @@
-//! Trying everything in a small world: what is found at which number of steps, that it can be played, and that a state is one only with
-//! those that have the same future.
+//! Tests of the exhaustive search: the depth at which it finds each violation, that its counterexamples replay, and
+//! that it merges only equivalent states.
 
 use crate::common::violated::violated;
 use raft_core::Rule;
@@ -9,7 +9,7 @@ use raft_sim::explore::{
 };
 use raft_sim::format::value::ValueTree;
 
-/// How many terms, writes and crashes there are at most.
+/// The maximum numbers of terms, writes and crashes.
 type Limits = (u32, u32, u32);
 
 /// A world with these bounds.
@@ -17,14 +17,14 @@ fn small(rules_off: &[Rule], (terms, writes, crashes): Limits) -> SmallWorld {
     SmallWorld { terms, writes, crashes, ..SmallWorld::new(3, rules_off) }
 }
 
-/// Tries everything up to so many steps, or until something is violated.
+/// Searches up to `depth` steps, or until the first violation.
 fn search(small: SmallWorld, depth: u32) -> (Exhaustive, Option<Shrunk>) {
     let mut search = Exhaustive::new(small).unwrap();
     let found = (0..depth).find_map(|_| search.deepen());
     (search, found)
 }
 
-/// How many different states there are up to each number of steps.
+/// The number of distinct states up to each depth.
 fn unique(small: SmallWorld, depth: u32) -> Vec<u64> {
     let mut search = Exhaustive::new(small).unwrap();
     let states = (0..depth).map(|_| {
@@ -47,7 +47,7 @@ fn nothing_that_correct_servers_do_in_a_few_steps_violates_anything() {
     }
 }
 
-/// Rules, in how small a world their absence shows, and after how many steps: by no fewer.
+/// For each disabled rule: the bounds that expose it, the violated property, and the length of the shortest violation.
 const SHORTEST: &[(Rule, Limits, Property, usize)] = &[
     (Rule::QuorumIsMoreThanHalf, (1, 1, 0), Property::CommittedIsDurable, 2),
     (Rule::OneVotePerTerm, (1, 0, 0), Property::OneVotePerTerm, 3),
@@ -90,7 +90,7 @@ fn servers_that_change_places_change_nothing_but_how_many_states_there_are() {
     let apart = |small: SmallWorld| SmallWorld { symmetry: false, ..small };
     let correct = small(&[], (2, 1, 1));
     let (one, all) = (unique(correct.clone(), 6), unique(apart(correct), 6));
-    // At first all three are alike; later nearly every state stands for six.
+    // The three servers start out identical. Later, almost every state represents six renumberings.
     assert_eq!((one[0], all[0]), (3, 7), "nothing, a timeout of one of three, a crash of one of three");
     assert!(one[5] * 5 < all[5] && all[5] <= one[5] * 6, "{one:?} against {all:?}");
     for &(rule, bounds, property, steps) in SHORTEST {
@@ -107,7 +107,7 @@ fn a_level_has_the_same_result_for_any_order_of_its_chunks() {
     for depth in 1..=7 {
         let chunks = backward.chunks();
         assert_eq!(chunks, forward.chunks());
-        // Lived from the last to the first, and taken in in their order.
+        // Expand the chunks from last to first, then merge them in their normal order.
         let mut expanded: Vec<_> = chunks.iter().rev().map(|chunk| backward.expand(chunk)).collect();
         let mut level = Level::default();
         while let Some(next) = expanded.pop() {
@@ -122,7 +122,7 @@ fn a_level_has_the_same_result_for_any_order_of_its_chunks() {
 
 #[test]
 fn a_small_world_has_an_end_and_it_is_said() {
-    // One server: it stands, and leads.
+    // A single server wins its election in one step.
     let alone = SmallWorld { servers: 1, ..small(&[], (1, 1, 0)) };
     let (mut search, found) = search(alone, 3);
     assert_eq!(found, None);
@@ -165,7 +165,7 @@ fn a_level_that_is_not_finished_is_not_taken_for_one_that_is() {
     assert_eq!(search.tally(None), before, "one step more would be too much to say");
 }
 
-/// Goes on by so many chunks at a time until it ends; how far it came with each level, and in all.
+/// Runs a search in slices of `chunks` chunks. Returns the tally after each level, and the finished search.
 fn piece_by_piece(bounds: Bounds, chunks: u32) -> (Vec<Tally>, IncrementalSearch) {
     let mut pieces = IncrementalSearch::new(bounds).unwrap();
     let mut levels = Vec::new();

@@ -1,4 +1,4 @@
-//! Why something happened: exact explanations, and that they hold together in storms.
+//! Tests of explanations: their exact content in simple runs, and their consistency under random faults.
 
 use raft_core::{Event, Index, ServerId};
 use raft_sim::soak::random_faults::{Intensities, random_inputs};
@@ -10,7 +10,7 @@ fn calm() -> History {
     History::new(Scenario { servers: 3, options: calm_options(), ..Scenario::default() }).unwrap()
 }
 
-/// What a record says, in a word or two.
+/// A short description of an event record.
 fn told(happening: &EventKind) -> String {
     match happening {
         EventKind::Decision { server, event, .. } => {
@@ -24,7 +24,7 @@ fn told(happening: &EventKind) -> String {
     }
 }
 
-/// An explanation as a tree: two spaces for each branch off the line before, the main line at the level of what it explains.
+/// An explanation as an indented tree. A side cause is indented by two spaces; the main cause keeps its effect's level.
 fn outline(reasons: &[Reason]) -> Vec<String> {
     fn walk(reasons: &[Reason], at: usize, depth: usize, lines: &mut Vec<String>) {
         lines.push(format!("{:depth$}{}", "", told(&reasons[at].record.happening), depth = depth * 2));
@@ -43,7 +43,7 @@ fn outline(reasons: &[Reason]) -> Vec<String> {
     lines
 }
 
-/// The latest record that a server decided so.
+/// The number of the latest record in which `server` made a decision that matches `is`.
 fn latest(history: &mut History, server: u32, is: impl Fn(&Event) -> bool) -> u64 {
     let decided = |happening: &EventKind| matches!(happening, EventKind::Decision { server: by, event, .. } if by.0 == server && is(event));
     let found = history.events_since(0).filter(|record| decided(&record.happening)).last();
@@ -71,7 +71,7 @@ fn a_leader_leads_because_of_each_vote_counted_and_the_timer_that_ran_out() {
     assert_eq!(outline(&history.why_leader(ServerId(1)).unwrap()), expected);
     assert_eq!(history.why_leader(ServerId(2)), None);
 
-    // Minutes later the records are long gone, and are lived again.
+    // Ten minutes later, the records have been discarded, so the history must replay the run to get them.
     history.advance(600_000_000, u64::MAX);
     assert!(history.world().events_since(0).next().unwrap().number > 1_000);
     assert_eq!(outline(&history.why_leader(ServerId(1)).unwrap()), expected);
@@ -97,10 +97,10 @@ fn an_entry_is_committed_because_of_its_proposal_and_each_acknowledgement_counte
     ];
     assert_eq!(outline(&history.why_committed(Index(2)).unwrap()), expected);
     assert_eq!(history.why_committed(Index(3)), None);
-    // The leader's first entry is there because it was elected; the election is another question.
+    // The explanation of the leader's no-op stops at its election, which has an explanation of its own.
     let first = outline(&history.why_committed(Index(1)).unwrap());
     assert_eq!(&first[first.len() - 2..], ["S1 entries_appended", "S1 became_leader"]);
-    // A follower has it from its leader.
+    // A follower's commit is traced through its leader to the write.
     let learned = latest(&mut history, 3, |event| matches!(event, Event::Committed { .. }));
     let learned = outline(&history.why(learned).unwrap());
     assert_eq!(learned[0], "S3 committed");
@@ -113,7 +113,7 @@ fn an_entry_is_held_because_of_its_proposal_whichever_append_brought_it() {
     let mut history = calm();
     history.apply(Input::TimeOut { server: ServerId(1) }).unwrap();
     history.advance(100_000, u64::MAX);
-    // What is proposed while nobody is reached comes with the appends that follow later.
+    // Entries proposed while S3 is cut off reach it in later appends.
     let cut = |to: u32| Input::Cut { from: ServerId(1), to: ServerId(to) };
     history.apply(cut(3)).unwrap();
     for value in ["x=1", "x=2"] {

@@ -1,4 +1,4 @@
-//! Searches in steps: what they find, that it is short, that it can be played, and that correct servers give them nothing to find.
+//! Tests of the random search: it finds short, playable counterexamples for disabled rules, and none for correct Raft.
 
 use crate::common::violated::violated;
 use raft_core::{Rule, ServerId, Term};
@@ -8,7 +8,7 @@ use raft_sim::explore::{
 };
 use raft_sim::{Property, Scenario, World};
 
-/// The first find of a search within so many epochs.
+/// The first run that reaches the goal within `epochs` epochs.
 fn find(search: &Search, epochs: u64) -> Option<Found> {
     (0..epochs).find_map(|number| search.epoch(number).unwrap().found.into_iter().next())
 }
@@ -17,7 +17,7 @@ fn search_for(rule: Rule, seed: u64) -> Search {
     Search::new(seed, SearchConfig::for_rule(rule)).unwrap()
 }
 
-/// All finds of the first epoch that has some, made short; the shortest of them.
+/// Shrinks all runs that the first successful epoch found, and returns the shortest.
 fn shortest(search: &Search, epochs: u64) -> Shrunk {
     let found = (0..epochs).map(|number| search.epoch(number).unwrap().found).find(|found| !found.is_empty());
     let shrunk = found.unwrap_or_default().into_iter().map(|found| search.shrink(&found).unwrap());
@@ -40,8 +40,8 @@ fn an_epoch_comes_to_the_same_whenever_and_in_whatever_order_it_is_lived() {
     assert_ne!(others, forward, "another seed is another search");
 }
 
-/// Rules, in how many epochs each is found out at the latest, and how short its story is at most. The lengths are those of the shortest
-/// find of one epoch, with some room.
+/// For each disabled rule: the maximum number of epochs to find a violation, and the maximum steps after shrinking. The
+/// step limits are the measured lengths plus a margin.
 const TOLD: &[(Rule, u64, usize)] = &[
     (Rule::QuorumIsMoreThanHalf, 10, 6),
     (Rule::OneVotePerTerm, 10, 4),
@@ -90,14 +90,14 @@ fn a_rule_that_is_switched_off_is_found_out_and_its_story_can_be_played() {
             assert!(title.contains(property.unwrap().name()), "{title}");
         }
         assert!(scenario.text.as_ref().unwrap().contains(" is violated: "), "{:?}", scenario.text);
-        // The rule alone makes the difference: followed again, the same story ends well.
+        // With the rule enabled, the same scenario has no violation.
         let mut kept = scenario.clone();
         kept.options.rules_off.clear();
         assert_eq!(violated(&kept, ends_us), None, "{rule}: the story breaks Raft itself");
     }
 }
 
-/// Where disks are slow a step that is refused takes its time all the same.
+/// A rejected step still takes time, which matters with slow disks. A replay must reproduce that time.
 #[test]
 #[ignore = "slow"]
 fn whatever_is_found_on_slow_disks_comes_to_the_same_again() {
@@ -118,7 +118,7 @@ fn a_story_has_nothing_that_it_could_do_without() {
     let search = search_for(Rule::VoteOnlyForUpToDateLog, 5);
     let shrunk = shortest(&search, 40);
     let Counterexample { scenario, ends_us, .. } = shrunk.counterexample().unwrap().unwrap();
-    // Among its inputs are times of messages; those that only set the pace can go, but no crash, timer or write.
+    // Shrinking may remove inputs that only time or drop messages, but no crash, timeout or write.
     let shortened = shorten(&scenario, ends_us).unwrap();
     assert_eq!(shortened.property, shrunk.property);
     let acts = |scenario: &Scenario| {
@@ -204,7 +204,7 @@ fn a_ground_that_cannot_be_is_refused_with_its_field() {
     assert!(Search::new(0, Vec::new()).unwrap_err().to_string().starts_with("grounds is empty; expected at least one"));
 }
 
-/// A message by what matters of it; the rest is found by likeness.
+/// A signature with only a kind and a link. The replay picks the most similar message in flight.
 fn message(kind: Kind, from: u32, to: u32) -> MessageSignature {
     MessageSignature { kind, from: ServerId(from), to: ServerId(to), term: Term(0), place: 0, size: 0, more: [0; 2] }
 }
@@ -232,10 +232,10 @@ fn the_counterexample_keeps_its_losses_duplicates_and_waits() {
         let of_kind = scenario.inputs.iter().filter(|timed| timed.input.kind() == kind);
         of_kind.map(|timed| timed.at_us).collect::<Vec<_>>()
     };
-    // S3's is lost in its step; what nobody hears of, S4's request and others', half a step after it left.
+    // The request to S3 is dropped in its own step. Messages without a step are dropped after half a step.
     assert!(at("drop").contains(&2_000) && at("drop").contains(&1_500), "{:?}", at("drop"));
     assert_eq!((at("duplicate"), at("time_out")), (vec![3_000], vec![1_000]));
-    // The copy is under way while time passes.
+    // The duplicate stays in flight during the wait.
     let mut world = World::new(scenario).unwrap();
     world.advance(200_000, u64::MAX);
     assert!(world.messages().any(|message| message.is_copy() && message.arrives_at().0 == 305_000));

@@ -1,5 +1,5 @@
-//! Goals of searches: that named ones are reached on correct servers and in the stories of that, what the language of goals says of
-//! a world driven by hand, and what it refuses.
+//! Tests of search goals: named goals are reachable with correct servers, expressions evaluate correctly on a scripted
+//! world, and invalid expressions are rejected.
 
 use raft_core::{Rule, ServerId};
 use raft_sim::explore::{Counterexample, Expression, Goal, Search, SearchRequest, Shrunk};
@@ -16,7 +16,7 @@ fn search_for(text: &str, rules_off: &[Rule]) -> Search {
         .unwrap()
 }
 
-/// The shortest find of the first epoch that has some.
+/// Shrinks all runs that the first successful epoch found, and returns the shortest.
 fn shortest(search: &Search, epochs: u64) -> Shrunk {
     let found = (0..epochs).map(|number| search.epoch(number).unwrap()).find(|epoch| !epoch.found.is_empty());
     let Some(epoch) = found else { panic!("{} is not reached in {epochs} epochs", search.goal) };
@@ -25,7 +25,7 @@ fn shortest(search: &Search, epochs: u64) -> Shrunk {
     shrunk.min_by_key(|shrunk| shrunk.actions.len()).unwrap()
 }
 
-/// Goals, in how many epochs each is reached at the latest, and how long its story is at most.
+/// For each goal: the maximum number of epochs to reach it, and the maximum number of steps after shrinking.
 const TOLD: &[(&str, u64, usize)] = &[
     ("two_leaders", 20, 12),
     ("split_vote_thrice", 200, 9),
@@ -59,7 +59,7 @@ fn a_goal_is_reached_on_correct_servers_and_in_its_story_at_the_last_step() {
     }
 }
 
-/// When a goal is reached first in a scenario that is lived like any other, from its JSON.
+/// The time at which a goal is first reached when the scenario is run normally, after a round trip through JSON.
 fn reached_at(text: &str, scenario: &Scenario, step_us: u64, until_us: u64) -> Option<u64> {
     let json = serde_json::to_string(scenario).unwrap();
     let mut world = World::new(serde_json::from_str(&json).unwrap()).unwrap();
@@ -120,8 +120,8 @@ fn a_title_does_not_repeat_a_property_that_is_named_like_its_rule() {
     assert_eq!(story.scenario.title.as_deref(), Some("Without “one vote per term”"));
 }
 
-/// Three servers: S2 has been elected in term 1 and written two values, which all hold; S3 has crashed since, and S1 is cut off
-/// and has stood for election in vain.
+/// Three servers. S2 wins term 1 and replicates two writes to all. Then S3 crashes, and S1 is cut off and starts an
+/// election that it cannot win. `look` is called at the start and after each input.
 fn by_hand(mut look: impl FnMut(&World)) -> World {
     let options = WorldOptions {
         noop_on_election: true,
@@ -186,7 +186,7 @@ fn an_expression_evaluates_to_the_state_of_a_world() {
         "S1.up = S2.up",
         "(S1.up) != (S3.up)",
         "1 < 2 and 2 > 1 and 2 <= 2 and 2 >= 2",
-        // A word between two others binds the tighter the further down it stands here: or, and, not.
+        // `not` binds tightest, then `and`, then `or`.
         "1 = 1 or 1 = 1 and 1 = 2",
         "not 1 = 2 or 1 = 1",
         "not (1 = 1 and 1 = 2)",
@@ -245,7 +245,7 @@ fn past_values_are_counted_once_per_evaluation() {
     };
     let time_out = |server| Input::TimeOut { server: ServerId(server) };
     let cut = |from, to| Input::Cut { from: ServerId(from), to: ServerId(to) };
-    // S1 and S2 stand at once, twice, and S3 hears nobody; the second term is over when a third begins.
+    // S1 and S2 are both candidates in terms 1 and 2, and reach nobody. A split vote counts once a later term begins.
     for (from, to) in [(1, 2), (1, 3), (2, 1), (2, 3)] {
         live(&mut world, cut(from, to), 0);
     }
@@ -253,16 +253,16 @@ fn past_values_are_counted_once_per_evaluation() {
         assert!(!live(&mut world, time_out(server), 100)[0], "no term is over yet, or only one");
     }
     assert_eq!(live(&mut world, time_out(1), 100), [true, false, false, false]);
-    // S1 wins term 4 with S3's vote, and writes what S2 never hears of and S3 neither.
+    // S1 wins term 4 with S3's vote, then appends a write that reaches no other server.
     live(&mut world, Input::Uncut { from: ServerId(1), to: ServerId(3) }, 0);
     live(&mut world, time_out(1), 1_000_000);
     let propose = Input::Propose { value: "x=1".into(), server: Some(ServerId(1)) };
     live(&mut world, cut(1, 3), 0);
     live(&mut world, propose, 1_000_000);
     assert_eq!(live(&mut world, Input::Crash { server: ServerId(1), written: 0 }, 1_000), [true, false, true, false]);
-    // What a crash takes is not overwritten: its disk holds all of it.
+    // The crash does not count as overwriting, because S1's disk has its whole log.
     assert_eq!(live(&mut world, Input::Restart { server: ServerId(1) }, 1_000), [true, false, true, false]);
-    // S3 wins term 5 with S2's vote. S1, which hears nothing of that, has another second entry than they.
+    // S3 wins term 5 with S2's vote. S1 is cut off from both, so its second entry differs from theirs.
     let uncut = |from, to| Input::Uncut { from: ServerId(from), to: ServerId(to) };
     live(&mut world, cut(3, 1), 0);
     live(&mut world, uncut(2, 3), 0);
@@ -338,7 +338,7 @@ fn a_goal_is_asked_for_in_a_text_beside_the_rest() {
     assert!(wrong.to_string().starts_with("goal is cut off at character 16; expected a number, "), "{wrong}");
     let wrong = ask(ValueTree::Whole(1)).unwrap_err();
     assert_eq!(wrong.to_string(), "goal is 1; expected a text such as leaders > 1");
-    // Servers that are nowhere, and what is so from the beginning.
+    // A goal is rejected if it names a server that no configuration has, or is already true at the start.
     let refused = |text: &'static str| of(text).search().unwrap_err().to_string();
     assert_eq!(refused("S6.leads"), "goal is about S6; expected servers up to S5");
     assert_eq!(refused("leaders = 0"), "goal is already true at the start; expected an initially false goal");
@@ -348,7 +348,7 @@ fn a_goal_is_asked_for_in_a_text_beside_the_rest() {
     }
 }
 
-/// Words and signs of the language, and some that are none.
+/// Valid and invalid tokens of the expression language.
 const WORDS: &[&str] = &[
     "any",
     "all",
@@ -405,7 +405,7 @@ const WORDS: &[&str] = &[
 #[ignore = "slow"]
 fn whatever_is_written_is_read_or_refused() {
     let world = by_hand(|_| {});
-    // A generator of its own: the texts are to be the same each time.
+    // A fixed-seed generator, so that the texts are the same in every run.
     let mut state = 7_u64;
     let mut below = |count: usize| {
         state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
@@ -415,7 +415,7 @@ fn whatever_is_written_is_read_or_refused() {
     for _ in 0..100_000 {
         let mut text = String::new();
         if below(4) == 0 {
-            // Sums of what makes sense, of which a piece is then taken out.
+            // Join valid conditions, then sometimes delete one character.
             for part in 0..1 + below(6) {
                 let ands = ["", " and ", " or ", " and not "];
                 text += if part == 0 { "" } else { ands[1 + below(3)] };
@@ -452,7 +452,7 @@ fn whatever_is_written_is_read_or_refused() {
 #[test]
 fn every_word_of_the_language_is_documented() {
     let document = include_str!("../../../docs/goals.md");
-    // What is refused names all that could stand in its place.
+    // A parse error lists all names that are valid at its position.
     let expected = |text: &str| text.parse::<Goal>().unwrap_err().expected;
     let words = |all: &str| all.split(", ").map(str::to_owned).collect::<Vec<_>>();
     let begins = expected("leaders > x");

@@ -1,4 +1,4 @@
-//! Power that fails in the middle of a save, and disks.
+//! Tests of power failures in the middle of a save.
 
 use raft_core::{Durable, Index, Rule, ServerId, Term};
 use raft_sim::soak::random_faults::{Intensities, random_inputs};
@@ -16,7 +16,8 @@ fn disk(world: &World, server: ServerId) -> &Durable {
     world.servers()[server.0 as usize - 1].durable()
 }
 
-/// What is durable after S1 has asked for votes and its power failed when so many pieces were written.
+/// S1 starts an election and crashes with up to `written` pieces of the save on disk. Returns the term and vote on
+/// disk, and the number of pieces that were written.
 fn vote_after(written: u32, rules_off: Vec<Rule>) -> (u64, Option<ServerId>, u32) {
     let options = WorldOptions { rules_off, ..crate::common::calm_options() };
     let mut world = World::new(Scenario { servers: 3, options, ..Scenario::default() }).unwrap();
@@ -35,14 +36,14 @@ fn vote_after(written: u32, rules_off: Vec<Rule>) -> (u64, Option<ServerId>, u32
 fn the_term_and_the_vote_get_onto_the_disk_together_unless_that_rule_is_off() {
     assert_eq!(vote_after(0, vec![]), (0, None, 0));
     assert_eq!(vote_after(1, vec![]), (1, Some(S1), 1));
-    // No more than there was to write.
+    // `written` is capped at the number of pending pieces.
     assert_eq!(vote_after(9, vec![]), (1, Some(S1), 1));
     let apart = || vec![Rule::TermAndVoteInOneWrite];
     assert_eq!(vote_after(1, apart()), (0, Some(S1), 1), "the vote of term 1 counts for term 0");
     assert_eq!(vote_after(9, apart()), (1, Some(S1), 2));
 }
 
-/// S1 leads; S2 was cut off meanwhile and is just being sent the three entries that it lacks.
+/// S1 leads. S2 has been cut off, and is now saving the three entries that it missed.
 fn catching_up() -> World {
     let mut world =
         World::new(Scenario { servers: 3, options: crate::common::calm_options(), ..Scenario::default() }).unwrap();
@@ -66,7 +67,7 @@ fn the_entries_of_one_write_get_onto_the_disk_one_by_one() {
     for written in 0..6 {
         let mut world = catching_up();
         world.apply(Input::Crash { server: S2, written }).unwrap();
-        // The first piece is the term with the vote, which has not changed.
+        // The first piece of the save is the term and vote, which are unchanged.
         let entries = u64::from(written.saturating_sub(1).min(3));
         assert_eq!(disk(&world, S2).log.last_index(), before.plus(entries), "{written} pieces");
         assert_eq!(disk(&world, S2).current_term, Term(1));
@@ -78,7 +79,7 @@ fn the_entries_of_one_write_get_onto_the_disk_one_by_one() {
 
 #[test]
 fn replaced_entries_are_truncated_with_the_first_new_one() {
-    // S3 has two entries of term 1 that nobody else has. S1 leads term 2 with others in their place.
+    // S3 has two entries of term 1 that no other server has. S1 leads term 2 with different entries at those indexes.
     let parted = || {
         let mut world =
             World::new(Scenario { servers: 3, options: crate::common::calm_options(), ..Scenario::default() }).unwrap();
@@ -126,7 +127,7 @@ fn correct_servers_keep_every_property_when_power_fails_in_the_middle_of_saves()
             duplicate_ppm: 50_000,
             clients: 5,
             client_pause_us: 20_000,
-            // Slow disks, so that much is under way when the power fails.
+            // Slow disks, so that many saves are pending at a crash.
             disk_us_max: 60_000,
             snapshot_every: if seed % 2 == 0 { 10 } else { 0 },
             ..WorldOptions::default()

@@ -1,4 +1,4 @@
-//! Messages by hand, delays, and links that flap.
+//! Tests of inputs that act on single messages, of delays, and of flapping links.
 
 use raft_core::{ServerId, Term, Time};
 use raft_sim::{EventKind, Fate, Input, Loss, MessageInfo, Scenario, World, WorldOptions};
@@ -7,7 +7,7 @@ const S1: ServerId = ServerId(1);
 const S2: ServerId = ServerId(2);
 const S3: ServerId = ServerId(3);
 
-/// S1 has asked for votes. Its requests, 1 to S2 and 2 to S3, left at 1 ms and arrive at 21 ms.
+/// S1 has started an election. Its requests (message 1 to S2, message 2 to S3) left at 1 ms and arrive at 21 ms.
 fn asking() -> World {
     let options = crate::common::calm_options();
     let mut world = World::new(Scenario { seed: 1, servers: 3, options, ..Scenario::default() }).unwrap();
@@ -24,7 +24,7 @@ fn times(world: &World, is: impl Fn(&EventKind) -> bool) -> Vec<u64> {
     world.events_since(0).filter(|record| is(&record.happening)).map(|record| record.at.0).collect()
 }
 
-/// When a message with this number was delivered.
+/// The times at which the message with this number was delivered.
 fn delivered(world: &World, number: u64) -> Vec<u64> {
     times(world, |happening| matches!(happening, EventKind::Delivered { label } if label.message == number))
 }
@@ -44,7 +44,7 @@ fn a_message_that_is_held_stays_where_it_is_and_then_goes_the_rest_of_its_way() 
     assert_eq!((held.fate(), held.held_at(), held.ends_at()), (Fate::Held, Some(Time(11_000)), Time::LIMIT));
     world.apply(Input::Release { message: 1 }).unwrap();
     let goes_on = world.messages().find(|message| message.id() == 1).unwrap();
-    // As though it had left 89 ms later.
+    // The message continues as if it had been sent 89 ms later.
     assert_eq!((goes_on.fate(), goes_on.sent_at(), goes_on.ends_at()), (Fate::Arrives, Time(90_000), Time(110_000)));
     until(&mut world, 200_000);
     assert_eq!(delivered(&world, 1), [110_000]);
@@ -59,7 +59,7 @@ fn obstacles_apply_again_when_a_message_is_released() {
         until(&mut world, held_at);
         world.apply(Input::Hold { message: 1 }).unwrap();
         until(&mut world, 50_000);
-        // At half of the way.
+        // A cut stops messages at the midpoint of the link, which this one reaches after 10 ms of travel.
         world.apply(Input::Cut { from: S1, to: S2 }).unwrap();
         assert_eq!(world.messages().find(|message| message.id() == 1).unwrap().fate(), Fate::Held);
         until(&mut world, 60_000);
@@ -207,7 +207,7 @@ fn a_held_message_is_part_of_the_fingerprint_and_of_the_replay() {
     assert_eq!(again.fingerprint(), world.fingerprint());
 }
 
-/// How long each message took from S1, and which had a message pass it that left later.
+/// The delays of messages from S1 to S2, and the number of messages that a later one overtook.
 fn travels(delay_tail_us: u64, in_order: bool) -> (Vec<u64>, usize) {
     let options = WorldOptions {
         heartbeat_us: 1_000,
@@ -248,7 +248,7 @@ fn a_tail_makes_some_messages_late_and_lets_them_pass_each_other_unless_they_go_
     assert!(took.iter().all(|&us| us == 1_000) && passed == 0);
     let (took, passed) = travels(5_000, false);
     let mean = took.iter().sum::<u64>() / took.len() as u64;
-    // 1 ms and 5 ms more on average, give or take a tenth of a millisecond.
+    // The expected mean is the fixed 1 ms plus the tail's mean of 5 ms.
     assert!((5_600..6_400).contains(&mean), "{mean}");
     assert!(took.iter().all(|&us| us >= 1_000) && took.iter().any(|&us| us > 25_000));
     assert!(passed > 1_000, "{passed} of 3,000 came out of order");
@@ -267,7 +267,7 @@ fn no_message_takes_longer_than_a_minute() {
     until(&mut world, 1_000);
     let way = |message: &raft_sim::InFlight| message.arrives_at().since(message.sent_at());
     let longest = world.messages().map(way).filter(|&us| us == 60_000_000).count();
-    // Of 2,450 messages more than a third, as e^-1 is 0.37.
+    // The tail exceeds its mean with probability e^-1 = 0.37, so about 900 of the 2,450 messages hit the limit.
     assert!((800..1_000).contains(&longest), "{longest}");
     assert!(world.messages().all(|message| way(message) <= 60_000_000));
 }
@@ -323,7 +323,7 @@ fn a_link_that_flaps_is_cut_and_mended_by_turns_until_it_is_set_otherwise() {
         assert_eq!((turns(&world).len(), world.link(S1, S2).unwrap().cut), (4, cut), "{end:?}");
         assert_eq!(world.link(S1, S2).unwrap().flap, None);
     }
-    // What is at half of the way while the link is whole gets through.
+    // A message gets through if the link is up when the message reaches its midpoint.
     let mut world = asking();
     world.apply(flap).unwrap();
     until(&mut world, 30_000);
@@ -345,12 +345,12 @@ fn flapping_anew_takes_the_place_of_the_turns_before() {
 #[test]
 fn a_message_takes_as_long_for_the_rest_of_its_way_as_is_said_and_does_not_jump() {
     let mut world = asking();
-    // A quarter of the way.
+    // At 6 ms, the message has travelled a quarter of the link.
     until(&mut world, 6_000);
     world.apply(Input::SetDelay { message: 1, us: 90_000 }).unwrap();
     let slow = world.messages().find(|message| message.id() == 1).unwrap();
     let (gone, whole) = (world.now().0.abs_diff(slow.sent_at().0), slow.arrives_at().0 - slow.sent_at().0);
-    // Where it would have left before the beginning of time, it left at the beginning.
+    // The send time is moved back to keep the message's position, but not to before time zero.
     assert_eq!((slow.ends_at(), slow.sent_at()), (Time(96_000), Time(0)));
     assert!(gone * 4 <= whole);
     until(&mut world, 50_000);

@@ -1,4 +1,4 @@
-//! All kinds of faults at random: correct servers keep every property, and get on in each calm.
+//! Tests with all kinds of random faults: correct servers keep every property, and make progress in each quiet period.
 
 use std::collections::BTreeMap;
 
@@ -95,7 +95,7 @@ fn hunt_correct_servers(seeds: u64) {
 fn a_run_ends_at_a_violation_or_a_stall() {
     let broken = Plan::Hunt.run(0, 10_000_000, &[Rule::QuorumIsMoreThanHalf]).run().unwrap();
     assert!(broken.world.violation().is_some() && broken.stalled.is_none());
-    // Nobody comes back from these crashes.
+    // A majority crashes and never restarts.
     let mut planned = Plan::Calm.run(1, 20_000_000, &[]);
     planned.scenario.options.check_quorum = true;
     let crashes = [1, 2, 3].map(|server| Input::Crash { server: ServerId(server), written: 0 });
@@ -106,7 +106,7 @@ fn a_run_ends_at_a_violation_or_a_stall() {
     assert!(stuck.progress.is_empty() && stuck.world.violation().is_none());
 }
 
-/// Whether no fault lasts: all run at their speed, with their disks and clocks, and nothing is cut or held.
+/// Whether no fault is active: all servers, disks, clocks and links work normally, and no message is held.
 fn is_whole(world: &World) -> bool {
     let options = world.options();
     let disk_us = (options.disk_us_min, options.disk_us_max);

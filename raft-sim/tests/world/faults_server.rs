@@ -1,4 +1,4 @@
-//! Servers that are paused or slow, disks that are slow or lie, and clocks.
+//! Tests of paused and slow servers, slow and lying disks, and clock faults.
 
 use raft_core::{Event, Index, Rule, ServerId, Term, Time};
 use raft_sim::{EventKind, Input, Loss, Property, Scenario, World, WorldOptions};
@@ -15,7 +15,7 @@ fn calm() -> World {
     with(crate::common::calm_options())
 }
 
-/// S1 leads since about 42 ms; its heartbeats come every 75 ms.
+/// S1 has been leader since about 42 ms, and sends heartbeats every 75 ms.
 fn led() -> World {
     let mut world = calm();
     world.apply(Input::TimeOut { server: S1 }).unwrap();
@@ -40,7 +40,7 @@ fn deliveries(world: &World, to: ServerId) -> Vec<u64> {
     times(world, |happening| matches!(happening, EventKind::Delivered { label } if label.to == to))
 }
 
-/// When a server saw its own election timer run out.
+/// The times at which a server handled an election timeout.
 fn timeouts(world: &World, of: ServerId) -> Vec<u64> {
     times(
         world,
@@ -94,7 +94,7 @@ fn the_timer_of_a_paused_server_is_late_and_its_disk_works_on() {
         world.apply(Input::Pause { server: frozen }).unwrap();
     }
     until(&mut world, 155_000);
-    // S1 has asked for votes, and its disk is about to have its term.
+    // S1 has started an election, and the save of its term is still pending.
     world.apply(Input::Pause { server: S1 }).unwrap();
     until(&mut world, 400_000);
     assert_eq!((timeouts(&world, S1), timeouts(&world, S2)), (vec![150_000], vec![]));
@@ -104,7 +104,7 @@ fn the_timer_of_a_paused_server_is_late_and_its_disk_works_on() {
     world.apply(Input::Resume { server: S2 }).unwrap();
     until(&mut world, 400_001);
     assert_eq!(timeouts(&world, S2), [400_000]);
-    // S1's save came before its own timer, which has run out again meanwhile.
+    // S1 handles its completed save and sends its two requests. Then its timer, which expired in the pause, fires.
     assert_eq!((timeouts(&world, S1), world.messages().count()), (vec![150_000, 400_000], 2));
     assert_eq!(timeouts(&world, S3), [0_u64; 0]);
 }
@@ -141,7 +141,7 @@ fn a_slow_server_takes_its_time_for_each_thing_and_the_others_wait() {
     world.apply(Input::Slow { server: S2, step_us: 3_000 }).unwrap();
     let before = deliveries(&world, S2).len();
     until(&mut world, 131_000);
-    // Beside the four appends it hears from its disk: a save of each takes 1 ms.
+    // The four appends queue up with the completions of their saves, which take 1 ms each.
     assert_eq!(deliveries(&world, S2)[before..], [123_000, 126_000, 129_000]);
     until(&mut world, 140_000);
     assert_eq!(deliveries(&world, S2)[before..], [123_000, 126_000, 129_000, 132_000]);
@@ -280,7 +280,7 @@ fn a_lying_disk_loses_confirmed_saves_at_a_crash_unless_it_has_stopped_lying() {
 
 #[test]
 fn committed_entries_are_lost_with_lying_disks_and_the_checkers_say_so() {
-    // Handed to a server directly, nobody waits for an answer; a client does.
+    // Only a write through a client counts as acknowledged, so a direct write violates a different property.
     for (server, property) in [(Some(S1), Property::CommittedIsDurable), (None, Property::AcknowledgedWritesSurvive)] {
         let mut world = led();
         for server in [S1, S2] {
@@ -305,7 +305,7 @@ fn a_fast_clock_lets_a_timer_run_out_sooner_and_a_slow_one_later_to_the_microsec
         // 150,000 / 1.3 = 115,384.6
         (1_300_000, 0, 115_385),
         (1_000_000, 100_000, 50_000),
-        // Past it: at once.
+        // The clock jumps past the deadline, so the timer expires immediately.
         (1_000_000, 3_600_000_000, 0),
     ] {
         let options = WorldOptions {
@@ -331,17 +331,17 @@ fn the_timers_that_are_shown_are_in_the_worlds_time() {
     });
     let timer = world.servers()[0].election_timer().unwrap();
     assert_eq!((timer.started, Some(timer.deadline)), (Time(0), shown));
-    // 10 to 20 s by its own clock.
+    // The timeout is 10 to 20 s on S1's clock, which runs twice as fast.
     assert!((5_000_000..=10_000_000).contains(&timer.deadline.0), "{timer:?}");
     assert_eq!(world.servers()[0].clock().shows(Time(500)), Time(1_001_000));
     until(&mut world, timer.deadline.0 - 1);
-    // S1 leads long since; what matters is that the world's time and its own are told apart.
+    // S1 won long before that deadline, so it has no election timer.
     assert!(server(&world, S1).is_leader());
     assert_eq!(world.servers()[0].election_timer(), None);
 }
 
-/// S1 leads with a lease of 150 ms of its own clock, less what clocks may drift, and is cut off. The clocks of the others
-/// run faster. S2 is elected and writes as soon as it may, and S1 is asked for a read as late as it answers by lease.
+/// S1 leads with a lease of 150 ms minus the allowed drift, and is cut off. The other clocks run at `rate_ppm`. S2 is
+/// elected and writes as early as it can, while S1 receives a read every 0.5 ms until it steps down.
 fn lease_story(rate_ppm: u32, clock_drift_ppm_max: u32, rules_off: Vec<Rule>) -> World {
     let options = WorldOptions {
         election_timeout_us_min: 150_000,
@@ -361,7 +361,7 @@ fn lease_story(rate_ppm: u32, clock_drift_ppm_max: u32, rules_off: Vec<Rule>) ->
     for server in [S2, S3] {
         world.apply(Input::SetClock { server, rate_ppm, ahead_us: 0 }).unwrap();
     }
-    // Whoever is first hands over to S1.
+    // If another server wins first, it transfers leadership to S1.
     until(&mut world, 1_000_000);
     if let Some(leader) = world.servers().iter().find(|node| node.id() != S1 && node.server().unwrap().is_leader()) {
         let leader = leader.id();
@@ -373,7 +373,7 @@ fn lease_story(rate_ppm: u32, clock_drift_ppm_max: u32, rules_off: Vec<Rule>) ->
     world.advance(100_000, u64::MAX);
     world.apply(Input::Partition { groups: vec![vec![S1]] }).unwrap();
     let mut written = false;
-    // Until S1 sees that it has lost its quorum.
+    // Continue until CheckQuorum makes S1 step down.
     while server(&world, S1).is_leader() && world.violation().is_none() {
         if !written {
             if !server(&world, S2).is_leader() {

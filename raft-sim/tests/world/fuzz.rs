@@ -1,7 +1,7 @@
-//! Arbitrary and mutated data for whatever reads scenarios: each is read or refused, and nothing panics.
+//! Fuzzes the scenario parsers with random and mutated data: each input is parsed or rejected, and nothing panics.
 //!
-//! A hundred thousand of each are tried by default; `cargo test --release -p raft-sim --test world fuzz:: -- --ignored --nocapture`
-//! tries ten million of each. How much memory they may take is tested in `memory.rs`.
+//! The slow tests try 20,000 inputs per format, and the `manual_` tests ten million. Run them all with `cargo test
+//! --release -p raft-sim --test world fuzz:: -- --ignored --nocapture`. `tests/memory` bounds the memory use.
 
 use raft_core::random::{draw, draw_between};
 use raft_sim::Scenario;
@@ -12,7 +12,7 @@ use crate::mutation::mutate;
 const MANY: u64 = 20_000;
 const VERY_MANY: u64 = 10_000_000;
 
-/// Scenarios to start from: what soaks draw, and one that has what those lack.
+/// The scenarios to mutate: some from `Plan::Swarm`, the default, and one with an initial state.
 fn seeds() -> Vec<Scenario> {
     let initial = r#"{"title": "t", "servers": 3, "options": {"rules_off": ["one_vote_per_term"]}, "initial": {
         "configuration": {"voters": [1, 2], "old": [2, 3], "learners": [3]},
@@ -39,27 +39,27 @@ fn other_digits(json: &mut [u8], number: u64) {
     }
 }
 
-/// Makes one byte a little larger or smaller: a number mostly stays one.
+/// Changes one byte slightly, which usually keeps an encoded number valid.
 fn nudge(bytes: &mut [u8], number: u64) {
     let at = draw_between(1, bytes.len() as u64 - 1, &[number, 9]) as usize;
     bytes[at] = bytes[at].wrapping_add([1, 255, 8, 248][draw_between(0, 3, &[number, 10]) as usize]);
 }
 
-/// Bytes of every length up to a few hundred, half of them small numbers, of which the form is made.
+/// Up to 200 random bytes. Half of the inputs use only small values, which are common in the encoding.
 fn arbitrary(number: u64) -> Vec<u8> {
     let most = if draw(&[number, 4]) & 1 == 0 { 255 } else { 24 };
     let length = draw_between(0, 200, &[number, 3]);
     (0..length).map(|at| draw_between(0, most, &[number, 5, at]) as u8).collect()
 }
 
-/// Whatever is read can be checked, written and read again.
+/// Asserts that a parsed scenario survives a round trip through bytes, and that validating it does not panic.
 fn look(scenario: Scenario) {
     let bytes = scenario.to_bytes().unwrap();
     assert_eq!(Scenario::from_bytes(&bytes).as_ref(), Ok(&scenario));
     drop(scenario.check());
 }
 
-/// How many of so many mutated and arbitrary inputs could be read.
+/// Parses `count` mutated or random inputs, and returns how many were accepted.
 fn bytes_are_read_or_refused(count: u64) -> u64 {
     let seeds: Vec<Vec<u8>> = seeds().iter().map(|scenario| scenario.to_bytes().unwrap()).collect();
     let (mut read, mut bytes) = (0, Vec::new());
@@ -89,7 +89,7 @@ fn json_is_read_or_refused(count: u64) -> u64 {
     for number in 0..count {
         json.clear();
         json.extend(&seeds[(number / 2) as usize % seeds.len()]);
-        // Other bytes mostly try the syntax, other digits what is behind it.
+        // Mutated bytes mostly test the syntax. Changed digits keep it valid, and test the checks of values.
         if number % 2 == 0 {
             mutate(&mut json, number);
         } else {

@@ -1,4 +1,4 @@
-//! Any moment of a run can be visited, and lived differently.
+//! Tests of `History`: seeking to any moment of a run, and branching from there.
 
 use std::collections::BTreeMap;
 
@@ -18,7 +18,7 @@ fn stormy(seed: u64) -> Scenario {
         duplicate_ppm: 50_000,
         clients: 3,
         client_reads_ppm: 200_000,
-        // Narrow ranges: many things happen at the same microsecond, where places are hardest to keep.
+        // Narrow ranges put many events on the same microsecond, where seeking is hardest to get right.
         delay_us_min: 10_000,
         delay_us_max: 10_003,
         disk_us_min: 0,
@@ -43,7 +43,7 @@ fn stormy(seed: u64) -> Scenario {
     }
 }
 
-/// What is known of a run lived straight on: by the moment after each step, its fingerprint and how many records there were.
+/// Runs a scenario without a history. Returns the fingerprint and record count after each step, and all event records.
 fn straight(scenario: Scenario, until_us: u64) -> (BTreeMap<Moment, (u64, u64)>, Vec<Record>) {
     let mut world = World::new(scenario).unwrap();
     let mut known = BTreeMap::from([(world.moment(), (world.fingerprint(), world.event_count()))]);
@@ -74,7 +74,7 @@ fn after_any_walk_through_the_past_a_moment_is_as_in_a_run_lived_straight_on() {
     let (mut looked, mut back, mut branches) = (0, 0, 0);
     for walk in 0..200 {
         let draw = |number, what, most| draw_between(0, most, &[77, walk, number, what]);
-        // Tiny budgets thin the checkpoints out, down to the beginning and the latest few.
+        // Small budgets thin out the checkpoints, down to the first and the latest few.
         let budget = [0, 400_000, 2_000_000, 64 << 20][walk as usize % 4];
         let mut history = History::with_budget(stormy(walk), budget).unwrap();
         history.advance(draw(0, 1, UNTIL_US), u64::MAX);
@@ -106,7 +106,7 @@ fn after_any_walk_through_the_past_a_moment_is_as_in_a_run_lived_straight_on() {
                 _ => drop(history.apply(whim(walk, number))),
             }
             if number % 3 == 0 {
-                // The scenario of the branch, lived straight on, is at this moment the same.
+                // A plain run of the branch's scenario must reach the same state at this moment.
                 let mut world = World::new(history.world().scenario()).unwrap();
                 let here = history.moment();
                 while world.next_event_at().is_some_and(|next| next.0 <= here.time_us) && world.moment() < here {
@@ -140,7 +140,7 @@ fn stepping_back_visits_every_event_in_turn_and_records_come_back_with_their_num
                 let again: Vec<Record> = history.events_since(0).cloned().collect();
                 assert_eq!(again, records[..count as usize], "seed {seed}: {moment:?}");
             }
-            // Each step back is lived once more, so a whole run of them would take long.
+            // Each step back replays from a checkpoint, so skip most moments to keep the test fast.
             if moments.len() > 300 && moments.len() % 3 > 0 {
                 moments.truncate(moments.len() - 60);
                 if let Some(&(to, _)) = moments.last() {
@@ -220,7 +220,7 @@ fn acting_in_the_past_keeps_the_old_future_with_its_applied_and_planned_inputs()
 #[test]
 fn an_input_at_the_moment_of_a_checkpoint_is_replayed_from_it() {
     let mut history = History::new(Scenario::default()).unwrap();
-    // The beginning is a checkpoint, and these are done just there.
+    // The start is a checkpoint, and these inputs are applied at exactly that moment.
     history.apply(Input::Crash { server: ServerId(3), written: 0 }).unwrap();
     history.apply(Input::TimeOut { server: ServerId(2) }).unwrap();
     let beginning = history.world().fingerprint();
@@ -277,9 +277,9 @@ fn jumps_find_the_same_records_forward_and_back() {
             (Mark::Input, &|happening: &EventKind| matches!(happening, EventKind::InputApplied { .. })),
         ] {
             let mut history = History::with_budget(stormy(seed), 3_000_000).unwrap();
-            // A microsecond more: a jump back does not find what happened at the very moment where it begins.
+            // Advance one extra microsecond, because a jump back skips events at the moment where it starts.
             history.advance(UNTIL_US + 1, u64::MAX);
-            // Several inputs of one step are one place to jump to: the last of them.
+            // Several inputs in one step are a single jump target, identified by the last of them.
             let mut expected: Vec<u64> = Vec::new();
             history.seek(Moment::default()).unwrap();
             while let Some(number) = history.jump(mark, true) {
@@ -302,7 +302,7 @@ fn jumps_find_the_same_records_forward_and_back() {
                 back.push(number);
             }
             back.reverse();
-            // A jump back reaches the beginning, where there is nothing to jump forward to.
+            // A jump back also finds records at time zero, which a jump forward from the start skips.
             let back: Vec<u64> = back.into_iter().filter(|number| records[*number as usize - 1].at.0 > 0).collect();
             assert_eq!(back, expected, "seed {seed}, {mark:?}");
             assert_eq!(history.jump(Mark::Violation, true), None);
@@ -365,7 +365,7 @@ fn a_difference_names_the_first_event_and_what_is_not_the_same() {
     assert_eq!(crashed.differs_in[0], Aspect::Up);
     assert!(!difference.network);
 
-    // At once after a server has begun an election, only that and what it sends is not the same.
+    // Shortly after a forced timeout, the only server that differs is the one that timed out.
     history.switch(0).unwrap();
     history.seek(Moment::end_of(1_000_000)).unwrap();
     history.apply(Input::TimeOut { server: follower }).unwrap();
@@ -379,7 +379,7 @@ fn a_difference_names_the_first_event_and_what_is_not_the_same() {
     let itself = history.diff(1, 1).unwrap();
     assert!(itself.first.is_none() && itself.servers.is_empty() && !itself.messages && !itself.network);
 
-    // Two branches of one branch: the same entry in other places.
+    // Two sibling branches that write different values at the same index.
     history.switch(0).unwrap();
     history.seek(Moment::end_of(1_000_000)).unwrap();
     history.apply(Input::Propose { value: "y=1".into(), server: None }).unwrap();

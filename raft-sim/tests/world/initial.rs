@@ -1,4 +1,4 @@
-//! Runs that begin in the middle of things.
+//! Tests of runs that start from a given initial state.
 
 use raft_core::{Index, Role, ServerId, Term};
 use raft_sim::{
@@ -14,7 +14,7 @@ fn world(initial: &str) -> World {
     World::new(scenario(initial).unwrap()).unwrap_or_else(|error| panic!("{initial}: {error}"))
 }
 
-/// Why a scenario is refused, by its reader or by a world; how it is called that is not.
+/// The error with which the parser or `World::new` rejects an initial state, or "lived" if both accept it.
 fn refused(initial: &str) -> String {
     match scenario(initial) {
         Err(error) => error,
@@ -52,7 +52,7 @@ fn logs_terms_votes_and_leaders_are_filled_in_as_they_must_have_been() {
     let run = World::new(serde_json::from_str(figure).unwrap()).unwrap();
     assert_eq!(votes(&run), [(8, 1), (8, 1), (8, 1), (8, 0), (8, 0), (8, 1), (8, 1)]);
     assert_eq!(terms(&run, 5), [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 7, 7]);
-    // Nobody leads term 8: S2 must have, as S1 was in term 7 then.
+    // No leader is given for term 8. S2 has an entry of that term, so S2 and S3 are inferred to have voted for S2.
     let run = world(
         r#"{"configuration": {"voters": [1, 2, 3]}, "servers": [{"server": 1, "term": 7, "log": [5, 6, 7]},
             {"server": 2, "log": [5, 8]}, {"server": 3, "log": [5, 8]}]}"#,
@@ -89,7 +89,7 @@ fn servers_begin_with_the_given_initial_state() {
 
 #[test]
 fn snapshots_are_the_committed_log_even_where_no_log_reaches_back() {
-    // S1 has 4 behind a snapshot up to 3, S2 the same log behind one up to 2, S3 nothing that anyone knows more of.
+    // S1 and S4 have snapshots up to index 3, and S2 has one up to index 2. No log has entries 1 and 2.
     let mut run = world(
         r#"{"servers": [
             {"server": 1, "snapshot": {"last_included_index": 3, "last_included_term": 1, "values": ["b=1"]}, "log": [[2, "a=2"]], "role": "leader"},
@@ -270,7 +270,7 @@ fn an_invalid_state_is_refused_at_its_field() {
             servers(r#"{"server": 1, "log": [[1, "x=1"]]}, {"server": 2, "log": [[1, "x=2"]]}"#),
             "initial.servers[1] is impossible (S1 and S2 both have an entry of term 1 at index 1, but their logs up to it differ",
         ),
-        // S3 could still be given term 2 by S1 and S2.
+        // S4 has an entry of term 2, but a majority is still in term 1, so term 2 cannot have had a leader.
         (
             servers(
                 r#"{"server": 1, "term": 1}, {"server": 2, "term": 1}, {"server": 3, "term": 1}, {"server": 4, "log": [2]}"#,
@@ -281,7 +281,7 @@ fn an_invalid_state_is_refused_at_its_field() {
             servers(r#"{"server": 1, "role": "leader", "term": 3, "log": [3]}, {"server": 2, "log": [3, 3]}"#),
             "initial.servers[1].log is one with entry 2 of term 3; expected only entries that the term's leader S1 has",
         ),
-        // On two of five only.
+        // The committed entry is on only two of five servers.
         (
             servers(r#"{"server": 1, "log": [1], "commit_index": 1}, {"server": 2, "log": [1]}"#),
             "initial.servers[0].commit_index is 1; expected an entry that every electable server has; S3 lacks it",
@@ -293,7 +293,7 @@ fn an_invalid_state_is_refused_at_its_field() {
             ),
             "initial.servers[0].commit_index is 2; expected an entry that every electable server has; S5 lacks it",
         ),
-        // A leader of a later term without what is committed.
+        // The leader of a later term lacks a committed entry.
         (
             servers(
                 r#"{"server": 1, "role": "leader", "log": [1], "term": 3}, {"server": 2, "log": [1, 2], "commit_index": 2}, {"server": 3, "log": [1, 2]}, {"server": 4, "log": [1, 2], "voted_for": 1}, {"server": 5, "voted_for": 1, "log": [1, 2]}"#,
@@ -375,7 +375,7 @@ fn the_title_and_the_description_have_a_limited_length() {
     assert!(World::new(serde_json::from_str(&long("text", 1_000)).unwrap()).is_ok());
 }
 
-/// A drawn state of three to five servers; most are refused.
+/// A random initial state of three to five servers. Most such states are invalid.
 fn drawn(seed: u64) -> Scenario {
     let draws = std::cell::Cell::new(0);
     let draw = |most: u64| {
@@ -390,7 +390,7 @@ fn drawn(seed: u64) -> Scenario {
         let voters = (1..=servers).map(ServerId).filter(|_| !one_in(4)).collect();
         initial.configuration = Some(InitialMembers { voters, ..InitialMembers::default() });
     }
-    // Logs are cut from two that part somewhere, so that many of them match.
+    // Each log is a prefix of one of two logs with a common start, so that many logs match.
     let parts = draw(3);
     let trunk: Vec<u64> = (0..parts).map(|at| 1 + at / 2).collect();
     let term = |base: u64| 1 + base / 2 + draw(2);

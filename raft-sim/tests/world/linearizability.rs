@@ -1,4 +1,4 @@
-//! What clients are answered can be explained where servers keep Raft's rules, and is found out where they do not.
+//! Tests that correct servers give linearizable answers, and that local reads and missing sessions are detected.
 
 use std::time::Instant;
 
@@ -52,7 +52,7 @@ fn correct_servers_stay_linearizable_through_storms_however_clients_read() {
         let started = Instant::now();
         let (mut answered, mut unknown, mut undecided) = (0, 0, 0);
         for seed in 0..20 {
-            // Half of them ask again until they have an answer.
+            // In half of the runs, clients retry until they get an answer.
             let world = storm(seed, WorldOptions { client_retries: seed % 4 < 2, ..options.clone() });
             assert_eq!(world.violation(), None, "reads by {name}, seed {seed}");
             let judged = world.linearizability();
@@ -66,7 +66,7 @@ fn correct_servers_stay_linearizable_through_storms_however_clients_read() {
     }
 }
 
-/// The first storm in which clients find something out, and how many storms and how long that took.
+/// The first run with a violation, which must be of Linearizability. Prints its seed and the time that the search took.
 fn found(name: &str, options: &WorldOptions) -> World {
     let started = Instant::now();
     let found = (0..100).find_map(|seed| {
@@ -85,13 +85,13 @@ fn found(name: &str, options: &WorldOptions) -> World {
 fn random_faults_find_its_violations() {
     found("local reads", &WorldOptions { client_reads_by: ReadsBy::Local, ..WorldOptions::default() });
     let world = found("no sessions", &WorldOptions { sessions: false, ..WorldOptions::default() });
-    // The same run comes to the same evidence.
+    // A replay reports the same violation.
     let mut again = World::new(world.scenario()).unwrap();
     again.advance(20_000_000, u64::MAX);
     assert_eq!((again.violation(), again.fingerprint()), (world.violation(), world.fingerprint()));
 }
 
-/// Of three servers S1 leads, and nothing happens by chance.
+/// Three servers, with S1 as leader.
 fn led_by_s1(options: WorldOptions) -> World {
     let mut world = World::new(Scenario { seed: 1, servers: 3, options, ..Scenario::default() }).unwrap();
     world.apply(Input::TimeOut { server: S1 }).unwrap();
@@ -107,7 +107,7 @@ fn read(key: &str) -> Input {
     Input::Read { key: key.into(), server: None }
 }
 
-/// Three clients read at S1, which was deposed and does not know; what the person's client wrote it has never heard of.
+/// Three clients read from S1, which is partitioned and deposed. The user's client writes to the new leader, S2.
 fn local_read_by_a_deposed_leader(client_reads_by: ReadsBy) -> World {
     let clients =
         WorldOptions { clients: 3, client_keys: 1, client_reads_ppm: 1_000_000, ..crate::common::calm_options() };
@@ -139,14 +139,14 @@ fn local_read_by_a_deposed_leader_is_older_than_what_was_answered() {
         "{violation}"
     );
 
-    // The same with reads as Raft has them: S1 finds nobody to confirm that it leads, and clients find S2.
+    // With Raft's own reads, S1 cannot confirm its leadership, and the clients move on to S2.
     for by in [ReadsBy::ReadIndex, ReadsBy::Log] {
         let world = local_read_by_a_deposed_leader(by);
         assert_eq!((world.violation(), world.waiting().count()), (None, 0), "{by:?}");
     }
 }
 
-/// S1 falls silent once the others hold what the person's client appends; the client asks S2 for the same again.
+/// S1 crashes after the others have stored the user's append, but before it answers. The client retries at S2.
 fn retry_without_an_answer(sessions: bool) -> World {
     let mut world = led_by_s1(WorldOptions { sessions, ..crate::common::calm_options() });
     world.apply(ask("x+=1")).unwrap();
@@ -180,7 +180,7 @@ fn direct_requests_are_checked_too() {
     world.apply(Input::Read { key: "x".into(), server: Some(S3) }).unwrap();
     world.advance(300_000, u64::MAX);
     assert_eq!(world.linearizability(), Linearizability { asked: 2, answered: 2, ..Linearizability::default() });
-    // What S1 takes now nobody else hears of, and with it goes whoever waits.
+    // This write reaches no other server, and the crash leaves its outcome unknown.
     world.apply(Input::Partition { groups: vec![vec![S1], vec![S2, S3]] }).unwrap();
     world.apply(Input::Propose { value: "x=2".into(), server: Some(S1) }).unwrap();
     world.apply(Input::Crash { server: S1, written: 0 }).unwrap();
@@ -210,7 +210,7 @@ fn a_client_is_handed_what_was_read() {
 
 #[test]
 fn reading_a_value_of_the_initial_logs_is_no_violation() {
-    // y=1 is in a snapshot, x=1 is committed, and x=2 is not yet.
+    // y=1 is in a snapshot, x=1 is committed, and x+=2 is not committed yet.
     let json = r#"{"servers": 3, "initial": {"servers": [
         {"server": 1, "role": "leader", "commit_index": 3, "log": [[1, "x=1"], [2, "x+=2"]],
          "snapshot": {"last_included_index": 2, "last_included_term": 1, "values": ["y=1"]}},

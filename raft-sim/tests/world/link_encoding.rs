@@ -1,4 +1,4 @@
-//! Scenarios as bytes for links: they come back as they were, they are short, and nothing else is read.
+//! Tests of the binary encoding of scenarios for URLs: round trips, size, and the rejection of malformed bytes.
 
 use raft_core::random::draw_between;
 use raft_core::{Rule, ServerId};
@@ -16,7 +16,7 @@ fn refused(bytes: &[u8]) -> String {
     Scenario::from_bytes(bytes).map_err(|wrong: Box<FieldError>| wrong.to_string()).unwrap_err()
 }
 
-/// An input of any kind, drawn.
+/// A random input.
 fn any_input(seed: u64, number: u64) -> Input {
     let draw = |of: u64, least: u64, most: u64| draw_between(least, most, &[seed, number, of]);
     let small = |of: u64| draw(of, 0, 10_000) as u32;
@@ -158,8 +158,7 @@ const DEFAULTS: &str = r#"
     "disk_us_min":500, "disk_us_max":1500, "clients":0, "client_pause_us":50000, "client_reads_ppm":0, "rules_off":[]
 "#;
 
-/// What a link says is what it said when it was made: nothing of the form may change without a new version, the defaults
-/// that are left out included.
+/// Existing URLs must keep their meaning. The encoding and its omitted defaults may change only with a new version.
 #[test]
 fn a_link_made_yesterday_says_the_same_today() {
     let json = r#"{"version": 1, "seed": 42, "servers": 3, "options": {"loss_ppm": 10000, "rules_off": ["one_vote_per_term"]},
@@ -171,7 +170,7 @@ fn a_link_made_yesterday_says_the_same_today() {
         hex,
         "010504080a0e10d002180d02384680f1040c8b06141502121680a4e8031d0219236c08250312141601102d02192b705a66c3a47262653d626c6175"
     );
-    // More options may come, with defaults that leave everything as it was.
+    // New options may be added, if their defaults keep the old behaviour.
     let defaults = serde_json::to_string(&Scenario::default()).unwrap();
     for default in DEFAULTS.split_whitespace() {
         assert!(defaults.contains(default), "{default} is no default any more");
@@ -184,7 +183,7 @@ fn a_hundred_ordinary_inputs_are_far_below_1500_bytes() {
         let intensities =
             Intensities { members_every_us: 5_000_000, read_every_us: 2_000_000, ..Intensities::default() };
         let mut inputs = random_inputs(seed, 5, 10_000_000, &intensities);
-        // What a person does in between: writes, and drags walls and servers about.
+        // Add typical user actions: writes, and dragging servers and walls.
         for number in 0..40 {
             let place = |of: u64| draw_between(0, 10_000, &[seed, number, of]) as u32;
             let input = match number % 4 {
@@ -223,7 +222,7 @@ fn malformed_bytes_are_refused_with_their_offset() {
     let endless = [[1].as_slice(), &[0xff; 12]].concat();
     assert!(refused(&endless).starts_with("byte 11 is an invalid number"));
     assert!(refused(&[1, 0xfb, 0xff, 0x7f]).contains("is the word 262143; expected one of the"));
-    // What can be read, and is no scenario.
+    // The first of these decodes, but is not a scenario. The second announces a list longer than the input.
     assert_eq!(refused(&[1, 0]), "scenario is 0; expected an object");
     assert_eq!(refused(&[1, 0x84, 1, 0]), "byte 3 is a length of 16; expected one that fits in 1 bytes");
 }
@@ -239,7 +238,7 @@ fn every_cut_of_a_link_is_refused() {
 #[test]
 fn oversized_or_deeply_nested_input_is_refused() {
     assert_eq!(refused(&[0; 256_001]), "the link is 256001 bytes long; expected at most 256000 bytes");
-    // One object of three words, and then again and again with a byte each.
+    // A long list of objects with three fields. Each repetition costs one byte, but expands to much more.
     let mut swollen = vec![1, 0x84, 0xf4, 0x03, 5, 3, 3, 0, 5, 1, 7, 2];
     swollen.resize(64_000, 5);
     assert!(refused(&swollen).starts_with("the plain data is more than 256000 bytes"), "{}", refused(&swollen));

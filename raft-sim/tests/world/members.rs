@@ -1,4 +1,4 @@
-//! Servers come and go while the cluster works.
+//! Tests of membership changes in a running cluster.
 
 use raft_core::{InvalidConfiguration, Rejected, ServerId};
 use raft_sim::{EventKind, Input, InputError, Scenario, TimedInput, World, WorldOptions};
@@ -15,7 +15,7 @@ fn set_voters(voters: &[u32]) -> Input {
     Input::SetMembers { voters: of(voters), learners: Vec::new(), server: None, catch_up: true, stays_joint: false }
 }
 
-/// Of three servers S1 leads, and nothing happens by chance.
+/// Three servers with fixed delays, and S1 as leader.
 fn led_by_s1() -> World {
     let mut world =
         World::new(Scenario { seed: 1, servers: 3, options: crate::common::calm_options(), ..Scenario::default() })
@@ -49,7 +49,7 @@ fn a_new_server_waits_until_it_is_added_and_then_has_all() {
     for server in of(&[1, 2, 3, 4]) {
         assert_eq!((voters(&world, server), value(&world, server, "a")), (vec![1, 2, 3, 4], Some("1")), "{server}");
     }
-    // Its disk is its own: it comes back as what it was.
+    // After a restart, S4 recovers the configuration from its own disk.
     world.apply(Input::Crash { server: S4, written: 0 }).unwrap();
     world.apply(Input::Restart { server: S4 }).unwrap();
     assert_eq!(voters(&world, S4), [1, 2, 3, 4]);
@@ -81,7 +81,7 @@ fn all_members_can_be_replaced_by_others_and_those_who_left_run_on() {
     assert_eq!(world.apply(set_voters(&[4, 5])), Err(InputError::NobodyLeads));
     world.apply(Input::TimeOut { server: ServerId(5) }).unwrap();
     world.advance(300_000, u64::MAX);
-    // The person's client finds the new leader: it asks every server in turn.
+    // The user's client finds the new leader by trying each server in turn.
     world.apply(Input::Propose { value: "b=2".into(), server: None }).unwrap();
     world.advance(5_000_000, u64::MAX);
     assert_eq!(

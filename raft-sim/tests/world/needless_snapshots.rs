@@ -1,4 +1,4 @@
-//! Scenarios in which version 3 sends entries, and version 2 snapshots.
+//! Scenarios in which scenario version 2 sends snapshots, and version 3 sends entries instead.
 
 use std::collections::BTreeSet;
 
@@ -18,7 +18,7 @@ fn server(world: &World, id: usize) -> &Server {
     world.servers()[id - 1].server().unwrap()
 }
 
-/// S3's entry 91 conflicts with the leader's, which is compacted but still in the tail.
+/// S3's entry 91 conflicts with the leader's. The leader has compacted that entry, but keeps it in its retained tail.
 fn conflict_inside_tail(version: u32) -> Value {
     json!({
         "version": version,

@@ -1,4 +1,4 @@
-//! The outlook of each group of a partition, compared with what its servers then do.
+//! Compares the predicted outlook of each side of a partition with what its servers then do.
 
 use raft_core::random::draw_between;
 use raft_core::{Rule, ServerId};
@@ -123,7 +123,7 @@ fn random_partition(seed: u64) -> World {
             _ => {}
         }
     }
-    // Messages that had passed the cut arrive, and a leader that has removed itself steps down.
+    // Let messages that had passed the cut arrive, and let a leader that has removed itself step down.
     world.advance(140_000 + below(2) * below(SECOND_US), u64::MAX);
     world
 }

@@ -1,4 +1,4 @@
-//! Generated strokes, each drawn for servers that were chosen first.
+//! Tests of the strokes that a user draws to partition servers. Each stroke is generated for a known set of servers.
 #![allow(clippy::float_arithmetic)] // Only the hand that draws uses them.
 
 use std::f64::consts::TAU;
@@ -72,7 +72,7 @@ impl Stage {
         }
     }
 
-    /// Whether the stroke separates exactly these servers from the others.
+    /// Whether the stroke separates exactly the servers in `meant` from the others.
     fn separates(&self, path: &[Point], meant: &[u32]) -> bool {
         let found = self.cut_off(path);
         let agreeing = (1..=self.centres.len() as u32).filter(|id| found.contains(id) == meant.contains(id)).count();
@@ -95,7 +95,7 @@ impl Hand {
         low + (high - low) * f64::from(self.number(0, 1_000)) / 1_000.0
     }
 
-    /// The path with a tremor, in either direction.
+    /// Adds random jitter to a path, and reverses it half of the time.
     fn draw(&mut self, mut path: Vec<Point>, tremor: f64) -> Vec<Point> {
         if self.number(0, 1) == 1 {
             path.reverse();
@@ -104,7 +104,7 @@ impl Hand {
     }
 }
 
-/// Runs `case` on rings of 2 to 50 servers. It returns a path and the servers that it means.
+/// Runs `case` on rings of 2 to 50 servers. `case` returns a path and the servers that the path should cut off.
 fn check_generated(case: impl Fn(&mut Hand, &mut Stage, u32) -> (Vec<Point>, Vec<u32>)) {
     for seed in 0..980 {
         let servers = 2 + seed as u32 % 49;
@@ -131,7 +131,7 @@ fn a_loop_that_stays_open_or_overshoots_means_its_server() {
 fn a_loop_can_collect_servers_that_are_not_neighbours() {
     check_generated(|hand, _, servers| {
         let meant: Vec<_> = (1..servers).filter(|&server| server == 1 || hand.number(0, 2) == 0).collect();
-        // It passes outside the ring at each of them, and inside at the others.
+        // The loop passes outside the ring at the chosen servers, and inside it at the others.
         let passing = |server: u32| {
             let distance = if meant.contains(&server) { 330.0 } else { 150.0 };
             [-0.4, -0.2, 0.0, 0.2, 0.4]

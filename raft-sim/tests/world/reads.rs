@@ -1,4 +1,4 @@
-//! Reads take no entry in the log, and are never older than what was answered before them.
+//! Tests that reads need no log entry, and reflect every operation that was answered before them.
 
 use raft_core::{Rejected, Rule, ServerId};
 use raft_sim::{EventKind, Input, InputError, Property, ReadError, Retry, Scenario, World, WorldOptions};
@@ -7,7 +7,7 @@ const S1: ServerId = ServerId(1);
 const S2: ServerId = ServerId(2);
 const S3: ServerId = ServerId(3);
 
-/// Of three servers S1 leads, and nothing happens by chance.
+/// Three servers, with S1 as leader.
 fn led_by_s1(options: WorldOptions) -> World {
     let mut world = World::new(Scenario { seed: 1, servers: 3, options, ..Scenario::default() }).unwrap();
     world.apply(Input::TimeOut { server: S1 }).unwrap();

@@ -1,4 +1,4 @@
-//! Scenarios as they come from files, links and people.
+//! Tests of parsing and validating scenarios.
 
 use raft_core::{Rule, ServerId};
 use raft_sim::{ClientLoop, Input, ReadsBy, Scenario, Stops, TimedInput, World, WorldOptions};
@@ -115,7 +115,7 @@ fn every_field_out_of_its_range_is_named_with_what_was_found_and_expected() {
     }
 }
 
-/// One input of each kind.
+/// Sample inputs of every kind except `Transfer` and `EditDisk`.
 fn every_input() -> Vec<Input> {
     let (server, from, to) = (ServerId(1), ServerId(1), ServerId(2));
     vec![

@@ -1,4 +1,4 @@
-//! The scenes of `scenarios/`: each is lived, and shows what the paper says of it at each letter.
+//! Runs the scenes in `scenarios/`, and compares them with each lettered stage of the paper's figures.
 
 use raft_core::{Event, Index, ServerId, Term};
 use raft_sim::{EventKind, Property, Scenario, World};
@@ -9,7 +9,7 @@ macro_rules! scene {
     };
 }
 
-/// A world that is looked at now and then.
+/// A running scene, with helpers to inspect its state.
 struct Scene(World);
 
 impl Scene {
@@ -17,13 +17,13 @@ impl Scene {
         Self(World::new(scenario).unwrap())
     }
 
-    /// Lives on until so many milliseconds after the beginning.
+    /// Advances to `ms` milliseconds after the start.
     fn at(&mut self, ms: u64) -> &mut Self {
         self.0.advance(ms * 1_000 - self.0.now().0, u64::MAX);
         self
     }
 
-    /// The log on a server's disk, by terms.
+    /// The terms of the entries on a server's disk.
     fn log(&self, server: usize) -> Vec<u64> {
         self.0.servers()[server - 1].durable().log.iter_from(Index(1)).map(|(_, term, _)| term.0).collect()
     }
@@ -32,13 +32,13 @@ impl Scene {
         (1..=self.0.servers().len()).map(|server| self.log(server)).collect()
     }
 
-    /// Who leads which term.
+    /// The id and term of each leader.
     fn leaders(&self) -> Vec<(u32, u64)> {
         let servers = self.0.servers().iter().filter_map(raft_sim::Node::server);
         servers.filter(|server| server.is_leader()).map(|server| (server.id().0, server.current_term().0)).collect()
     }
 
-    /// What each running server knows to be committed.
+    /// The commit index of each running server.
     fn commits(&self) -> Vec<u64> {
         self.0.servers().iter().filter_map(raft_sim::Node::server).map(|server| server.commit_index().0).collect()
     }
@@ -51,7 +51,7 @@ impl Scene {
         self.0.servers()[server - 1].store().values().get(key).map(String::as_str)
     }
 
-    /// The terms that a server has stood for.
+    /// The terms in which a server has started an election.
     fn stood(&self, server: u32) -> Vec<u64> {
         let records = self.0.events_since(0).filter_map(|record| match &record.happening {
             EventKind::Decision { server: by, event: Event::BecameCandidate { term, .. }, .. } if by.0 == server => {
@@ -113,7 +113,8 @@ fn figure_6_seven_entries_are_committed_and_the_eighth_follows_when_a_majority_h
     assert!((1..=5).all(|server| scene.value(server, "x") == Some("4")));
 }
 
-/// "When the leader at the top comes to power, it is possible that any of scenarios (a-f) could occur in follower logs."
+/// "When the leader at the top comes to power, it is possible that any of scenarios (a-f) could occur in follower
+/// logs."
 #[test]
 fn figure_7_all_followers_end_with_the_leaders_log() {
     let mut scene = Scene::of(scene!("figure-7"));
@@ -132,7 +133,7 @@ fn figure_7_all_followers_end_with_the_leaders_log() {
         let by = |happening: &EventKind| matches!(happening, EventKind::Decision { server: by, event: Event::AppendRefused { .. }, .. } if by.0 == server);
         scene.0.events_since(0).filter(|record| by(&record.happening)).count()
     };
-    // (a) to (f), with the follower's word for where its term begins (P§5.3, end).
+    // The appends that (a) to (f) reject, when each reports the first index of its conflicting term (P§5.3, end).
     assert_eq!([2, 3, 4, 5, 6, 7].map(refusals), [1, 1, 0, 0, 2, 2]);
     let leaders = drawn[0].to_vec();
     for server in [2, 3, 6, 7] {
@@ -145,8 +146,8 @@ fn figure_7_all_followers_end_with_the_leaders_log() {
     assert_eq!((scene.logs(), scene.commits(), scene.violated()), (vec![log; 7], vec![11; 7], None));
 }
 
-/// (a) to (c), which the three scenes share; `committed` is what S1 knows in (c). It has started again, and without an entry
-/// of its own term on a majority it does not even know that entry 1 is.
+/// Checks stages (a) to (c), which the three scenes share. `committed` is S1's commit index in (c). With the rule
+/// enabled it is 0: S1 has restarted, and can commit only once an entry of its own term is on a majority.
 fn figure_8_up_to_c(scene: &mut Scene, committed: u64) {
     // "In (a) S1 is leader and partially replicates the log entry at index 2."
     let a = [vec![1, 2], vec![1, 2], vec![1], vec![1], vec![1]];
@@ -179,8 +180,8 @@ fn figure_8_an_entry_on_a_majority_is_replaced_as_it_was_not_committed() {
     figure_8_up_to_c(&mut scene, 0);
     scene.at(2_590);
     assert_eq!(scene.log(1), [1, 2, 4]);
-    // "If S1 crashes as in (d), S5 could be elected leader (with votes from S2, S3, and S4) and overwrite the entry with
-    // its own entry from term 3."
+    // "If S1 crashes as in (d), S5 could be elected leader (with votes from S2, S3, and S4) and overwrite the entry
+    // with its own entry from term 3."
     scene.at(3_090);
     assert_eq!((scene.leaders(), scene.stood(5)), (vec![], vec![3, 4]), "S2 and S3 have voted for S1 in term 4");
     scene.at(3_590);
@@ -198,8 +199,8 @@ fn figure_8_an_entry_on_a_majority_is_replaced_as_it_was_not_committed() {
 fn figure_8_e_an_entry_of_the_own_term_on_a_majority_commits_those_before_it() {
     let mut scene = Scene::of(scene!("figure-8-e"));
     figure_8_up_to_c(&mut scene, 0);
-    // "However, if S1 replicates an entry from its current term on a majority of the servers before crashing, as in (e),
-    // then this entry is committed (S5 cannot win an election)."
+    // "However, if S1 replicates an entry from its current term on a majority of the servers before crashing, as in
+    // (e), then this entry is committed (S5 cannot win an election)."
     scene.at(2_590);
     assert_eq!(scene.logs()[..3], [vec![1, 2, 4], vec![1, 2, 4], vec![1, 2, 4]]);
     assert_eq!(scene.commits()[..3], [3, 3, 3]);
@@ -245,7 +246,7 @@ fn figure_10_two_majorities_elect_two_leaders_of_one_term_without_joint_consensu
     assert_eq!((scene.leaders(), scene.stood(5), scene.violated()), (vec![(1, 2)], vec![2], None));
 }
 
-/// D§4.1, and its author's message of July 2015.
+/// The bug in single-server membership changes (D§4.1) that Ongaro reported in July 2015.
 #[test]
 fn two_single_server_changes_of_two_terms_need_not_overlap() {
     let scenario = scene!("single-server-change");
@@ -278,7 +279,7 @@ fn two_single_server_changes_of_two_terms_need_not_overlap() {
     assert_eq!(violation.property, Property::LeaderCompleteness);
     assert_eq!((&violation.servers[..], &violation.indexes[..]), (&[ServerId(1)][..], &[Index(1)][..]));
 
-    // With the rule on, neither change is begun.
+    // With the rule enabled, both changes are rejected.
     let mut with_rule = scenario;
     with_rule.options.rules_off.clear();
     let mut scene = Scene::of(with_rule);

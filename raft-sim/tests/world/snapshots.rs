@@ -1,4 +1,4 @@
-//! Snapshots take the place of the log, and nobody can tell.
+//! Tests that snapshots replace log entries without changing what state machines and clients see.
 
 use raft_core::{Index, Rejected, ServerId};
 use raft_sim::{EventKind, Input, InputError, Retry, Scenario, World, WorldOptions};
@@ -7,7 +7,7 @@ const S1: ServerId = ServerId(1);
 const S2: ServerId = ServerId(2);
 const S3: ServerId = ServerId(3);
 
-/// S1 leads, and nothing happens by chance.
+/// Three servers, with S1 as leader.
 fn led_by_s1(options: WorldOptions) -> World {
     let mut world = World::new(Scenario { seed: 1, servers: 3, options, ..Scenario::default() }).unwrap();
     world.apply(Input::TimeOut { server: S1 }).unwrap();
@@ -90,7 +90,7 @@ fn with_snapshot_every_servers_take_them_by_themselves() {
 #[test]
 fn a_client_retries_if_a_snapshot_covers_its_awaited_entry() {
     let mut world = led_by_s1(crate::common::calm_options());
-    // The person's client asks S1, whose word gets nowhere: its entry stays at index 2.
+    // The user's client writes to S1, which is partitioned, so the entry stays uncommitted at index 2.
     world.apply(Input::Partition { groups: vec![vec![S1], vec![S2, S3]] }).unwrap();
     world.apply(Input::Propose { value: "mine=1".into(), server: None }).unwrap();
     world.advance(30_000, u64::MAX);

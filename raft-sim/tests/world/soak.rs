@@ -1,4 +1,4 @@
-//! Correct servers come through every fault, and broken ones are found out.
+//! Soak tests: correct servers survive random faults, and disabled rules are detected.
 
 use std::time::Instant;
 
@@ -36,7 +36,7 @@ fn correct_servers_keep_every_property_through_fifty_minutes_of_storms_and_get_o
     println!("{events} events in {:?}", started.elapsed());
 }
 
-/// Small appends, frequent elections and short lives: where rules matter most.
+/// A run with one-entry appends, frequent elections and frequent crashes, which exposes disabled rules best.
 fn rough(seed: u64, rules_off: Vec<Rule>) -> World {
     let options = WorldOptions {
         loss_ppm: 200_000,
@@ -45,7 +45,7 @@ fn rough(seed: u64, rules_off: Vec<Rule>) -> World {
         client_pause_us: 100_000,
         entries_per_append_max: 1,
         noop_on_election: false,
-        // Slow disks: a crash often takes something with it.
+        // Slow disks, so that a crash often loses a pending save.
         disk_us_max: 30_000,
         rules_off,
         ..WorldOptions::default()
@@ -75,8 +75,7 @@ fn correct_servers_keep_every_property_where_broken_ones_do_not() {
     }
 }
 
-/// Everything at once: changes of members, snapshots, reads and hand-overs in a storm, under options that differ from seed
-/// to seed.
+/// A run with random faults, membership changes, snapshots, reads and leadership transfers. The options vary by seed.
 fn everything(seed: u64, until_us: u64, rules_off: Vec<Rule>) -> World {
     let one_of =
         |what: u64, choices: &[u64]| choices[draw_between(0, choices.len() as u64 - 1, &[seed, what]) as usize];
@@ -135,8 +134,8 @@ fn correct_servers_keep_every_property_while_members_change_and_logs_are_compact
         let in_the_storm = world.committed();
         world.advance(5_000_000, u64::MAX);
         assert_eq!(world.violation(), None, "seed {seed}");
-        // Without a new leader's own entry, reads wait for someone who writes; and here all clients may be reading. Without
-        // CheckQuorum, servers that were removed go on disturbing the others (D§4.2.3).
+        // Progress is required only with both options. Without a no-op, reads wait for a write, and all clients may be
+        // reading. Without CheckQuorum, removed servers keep disrupting the others (D§4.2.3).
         let owed = world.options().noop_on_election && world.options().check_quorum;
         if owed && world.committed().0 < in_the_storm.0 + 10 {
             stuck.push(seed);
@@ -173,7 +172,7 @@ fn whatever_broken_servers_do_the_world_goes_on_or_stops_with_a_violation() {
     assert!((100..390).contains(&violated), "the test says little: {violated} violations");
 }
 
-/// For each rule, how many of so many storms find out that it is switched off, and what the first of them finds.
+/// Prints, for each disabled rule, the first violation found and the share of runs that have one.
 #[test]
 #[ignore = "a table for people, which takes minutes"]
 fn manual_a_table_of_what_storms_find() {
@@ -195,7 +194,7 @@ fn manual_a_table_of_what_storms_find() {
     }
 }
 
-/// Runs a broken rule until a checker objects.
+/// The first seed whose run has a violation with `rule` disabled, and the violated property.
 fn first_violation(rule: Rule) -> Option<(u64, Property)> {
     let started = Instant::now();
     let found = (0..1_000).find_map(|seed| Some((seed, rough(seed, vec![rule]).violation()?.property)));
@@ -209,21 +208,21 @@ fn servers_that_break_a_rule_are_found_out() {
     let mut unnoticed = Vec::new();
     for &rule in Rule::ALL {
         match rule {
-            // Version 1 hides this one: raft-core's hints take a leader straight to where the logs part, so the first
-            // append that a follower accepts reaches that place, and whatever is someone else's is cut off with it.
+            // Scenario version 1 hides this rule. Conflict hints take a leader straight to where the logs diverge, so
+            // the first append that a follower accepts also truncates its stale entries.
             Rule::CommitOnlyWhatWasVerified => {}
-            // These guard progress, not safety: nothing wrong is ever decided without them.
+            // These rules protect liveness, so disabling them violates no safety property.
             Rule::CandidateYieldsToLeader | Rule::TimerResetOnlyByLeaderOrVote | Rule::PreVoteIsNoContact => {}
-            // Storms reach these too rarely; they have stories of their own in tests/core/tests/rules.rs.
+            // Random faults expose these too rarely. They have scripted tests in tests/core/tests/rules.rs.
             Rule::AppendReplyTermChecked
             | Rule::OverwrittenWriteMarksNothing
             | Rule::TermAndVoteInOneWrite
             | Rule::AckBoundedByLog => {}
-            // The clocks of this world run alike, and a vote that is missing only takes time.
+            // These runs have no clock drift, and a missing vote only delays an election.
             Rule::LeaseRespectsDrift | Rule::PromotedLearnerVotes => {}
-            // As rare as those above.
+            // Random faults expose these too rarely as well.
             Rule::ProgressFreshOnReAdding | Rule::LeaseEndsWithTransfer | Rule::OwnTermCommitBeforeChange => {}
-            // What came with snapshots, changes of members and reads is found where there are some.
+            // The later rules concern snapshots, membership changes and reads, so they need runs with those features.
             _ if rule > Rule::CommitOnlyWhatWasVerified => {
                 let found = |seed| Some((seed, everything(seed, 20_000_000, vec![rule]).violation()?.property));
                 let found = (0..400).find_map(found);

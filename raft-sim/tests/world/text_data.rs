@@ -1,4 +1,4 @@
-//! Refusals and counterexamples as `{kind, ...values}`.
+//! Tests that input errors and counterexamples serialize as `{kind, ...values}`.
 
 use raft_core::{InvalidStart, Rule, ServerId, Term};
 use raft_sim::explore::{Exhaustive, SmallWorld};

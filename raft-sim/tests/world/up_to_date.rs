@@ -1,4 +1,4 @@
-//! What votes rest on, looked at in all pairs of servers: too dear for every step of every run.
+//! Checks the invariant behind the election restriction on all pairs of servers, which is too costly for normal runs.
 //!
 //! A log that is at least as up-to-date as another server's has every entry that this server has committed (P§5.4.1).
 
@@ -6,14 +6,15 @@ use raft_core::{Index, Rule, Server, at_least_as_up_to_date};
 use raft_sim::soak::random_faults::{Intensities, random_inputs};
 use raft_sim::{Node, Scenario, World, WorldOptions};
 
-/// Whether a log holds what another server knows to be committed. What a snapshot stands for is committed, so it is held.
+/// Whether the log of `one` has every entry that `other` has committed. Entries covered by a snapshot count as present.
 fn holds_committed_of(one: &Server, other: &Server) -> bool {
     let index = other.commit_index();
     let (one, other) = (one.log(), other.log());
     one.base().index >= index || other.term_at(index).is_some_and(|term| one.term_at(index) == Some(term))
 }
 
-/// The first pair in a storm of which one has the newer log, or one as new, and lacks what the other knows to be committed.
+/// Runs random faults until a server lacks an entry that another has committed, although its log is as up-to-date.
+/// Returns the number of events so far and the other's commit index.
 fn first_pair(seed: u64, rules_off: Vec<Rule>) -> Option<(u64, Index)> {
     let options = WorldOptions {
         loss_ppm: 200_000,

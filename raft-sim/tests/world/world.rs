@@ -1,4 +1,4 @@
-//! The network, the disks, and what inputs do to them.
+//! Tests of the network, the disks, and the inputs that act on them.
 
 use raft_core::{Body, Rejected, ServerId, Term, Time};
 use raft_sim::{EventKind, Fate, Input, InputError, Loss, MessageInfo, Scenario, Stops, World, WorldOptions};
@@ -7,13 +7,13 @@ const S1: ServerId = ServerId(1);
 const S2: ServerId = ServerId(2);
 const S3: ServerId = ServerId(3);
 
-/// Three servers on a network without chance: a save takes 1 ms, a message 20 ms, and nobody times out by himself.
+/// Three servers with fixed delays: a save takes 1 ms, a message 20 ms, and no election timer expires.
 fn calm() -> World {
     let options = crate::common::calm_options();
     World::new(Scenario { seed: 1, servers: 3, options, ..Scenario::default() }).unwrap()
 }
 
-/// S1 has asked for votes. Its requests left at 1 ms and arrive at 21 ms.
+/// S1 has started an election. Its requests left at 1 ms and arrive at 21 ms.
 fn asking() -> World {
     let mut world = calm();
     world.apply(Input::TimeOut { server: S1 }).unwrap();
@@ -29,7 +29,7 @@ fn term(world: &World, server: ServerId) -> u64 {
     world.servers()[server.0 as usize - 1].server().unwrap().current_term().0
 }
 
-/// A wall through the middle of the way from S1, at the top, to S2, at the lower right. S3 is out of its reach.
+/// A wall across the middle of the link from S1 (top) to S2 (lower right). It crosses no link of S3.
 fn wall(wall: u32) -> Input {
     Input::Wall { wall, ax: 5_500, ay: 5_000, bx: 7_500, by: 3_000 }
 }
@@ -117,9 +117,9 @@ fn a_wall_of_one_direction_stops_that_direction_alone_wherever_it_is_put() {
     {
         let mut world = calm();
         world.apply(wall(7)).unwrap();
-        // As it is drawn it stops both already.
+        // A new wall stops both directions, so setting `Both` changes nothing and is rejected.
         assert_eq!(world.apply(set_wall(7, stops, 1_000_000)).is_ok(), stops != Stops::Both);
-        // A step further out, and as it was set.
+        // Moving the wall slightly keeps its settings.
         world.apply(Input::Wall { wall: 7, ax: 5_600, ay: 5_100, bx: 7_600, by: 3_100 }).unwrap();
         assert_eq!(world.link(S1, S2).unwrap().wall.is_some(), there, "{stops:?}");
         assert_eq!(world.link(S2, S1).unwrap().wall.is_some(), back, "{stops:?}");
@@ -134,7 +134,7 @@ fn a_wall_of_one_direction_stops_that_direction_alone_wherever_it_is_put() {
 #[test]
 fn a_wall_that_lets_some_through_stops_about_as_many_as_it_is_set_to() {
     let ends = |loss_ppm: u32, moved: bool| {
-        // Heartbeats of S1, a hundred a second, for ten seconds.
+        // S1 sends a hundred heartbeats a second, for ten seconds.
         let options = WorldOptions { heartbeat_us: 10_000, check_quorum: false, ..crate::common::calm_options() };
         let mut world = World::new(Scenario { seed: 1, servers: 3, options, ..Scenario::default() }).unwrap();
         world.apply(Input::TimeOut { server: S1 }).unwrap();
@@ -147,7 +147,7 @@ fn a_wall_that_lets_some_through_stops_about_as_many_as_it_is_set_to() {
         for step in 0..100_u32 {
             let seen = world.event_count();
             if moved {
-                // Messages that are on their way are looked at again, and each keeps its lot.
+                // Moving the wall re-evaluates the messages in flight, which must not change their fates.
                 let by = step % 2;
                 world.apply(Input::Wall { wall: 1, ax: 5_501 - by, ay: 5_000, bx: 7_500, by: 3_001 - by }).unwrap();
             }
@@ -175,7 +175,7 @@ fn a_wall_that_lets_some_through_stops_about_as_many_as_it_is_set_to() {
 #[test]
 fn the_nearest_obstacle_is_the_one_that_stops() {
     let mut world = calm();
-    // S1 stands at 5,000 1,600: the second wall is right below it, and in the way to S3 as well.
+    // S1 is at (5000, 1600). Wall 2 is just below it, and also crosses the link to S3.
     world.apply(wall(1)).unwrap();
     world.apply(Input::Wall { wall: 2, ax: 4_000, ay: 2_000, bx: 6_000, by: 2_000 }).unwrap();
     world.apply(Input::Cut { from: S1, to: S2 }).unwrap();
@@ -193,7 +193,7 @@ fn a_server_carried_across_a_wall_takes_its_messages_way_with_it() {
     world.apply(wall(1)).unwrap();
     world.apply(Input::TimeOut { server: S1 }).unwrap();
     until(&mut world, 5_000);
-    // S2 goes to where S3 stands: the way there is free.
+    // Move S2 next to S3, where the wall does not cross its link to S1.
     world.apply(Input::Move { server: S2, x: 2_000, y: 6_700 }).unwrap();
     until(&mut world, 30_000);
     assert_eq!(delivered_at(&world, S1, S2), Some(21_000));
@@ -299,7 +299,7 @@ fn a_crash_discards_unsaved_state_and_the_messages_that_waited_for_it() {
 #[test]
 fn nothing_of_a_life_reaches_into_the_next() {
     let mut world = calm();
-    // S2's save is due first, so that S1's is not yet looked at while S1 is crashed.
+    // S2's save is first in the event queue, so S1's stale save is still queued when S1 restarts.
     for server in [S2, S1] {
         world.apply(Input::TimeOut { server }).unwrap();
     }
@@ -308,7 +308,7 @@ fn nothing_of_a_life_reaches_into_the_next() {
     {
         world.apply(input).unwrap();
     }
-    // The save of the first life would have been done at 1,000, that of the second is done at 1,999.
+    // The save from before the crash would have completed at 1,000 µs. The new save completes at 1,999 µs.
     let saved = |world: &World| (world.servers()[0].durable().current_term, world.servers()[0].saves_under_way());
     let sent = |world: &World| world.messages().filter(|message| message.message().from == S1).count();
     until(&mut world, 1_998);
@@ -348,7 +348,7 @@ fn a_server_has_other_timeouts_in_each_life() {
 fn at_most_five_thousand_messages_are_on_their_way() {
     let options = WorldOptions { delay_us_min: 60_000_000, delay_us_max: 60_000_000, ..WorldOptions::default() };
     let mut world = World::new(Scenario { servers: 50, options, ..Scenario::default() }).unwrap();
-    // Each asks 49 others for their votes, three times over.
+    // Each server sends 49 requests for votes, three times.
     for server in (1..=50).chain(1..=50).chain(1..=50).map(ServerId) {
         world.apply(Input::TimeOut { server }).unwrap();
     }
@@ -456,7 +456,7 @@ fn walls_values_and_inputs_are_limited() {
     assert_eq!(world.apply(wall(64)).unwrap_err().to_string(), "limit reached: at most 64 walls");
     world.apply(Input::Wall { wall: 3, ax: 9, ay: 9, bx: 9, by: 8 }).unwrap();
     let value = || Input::Propose { value: "1".into(), server: None };
-    // One is under way, a hundred wait.
+    // One request is in progress, and a hundred are queued.
     for _ in 0..101 {
         world.apply(value()).unwrap();
     }

@@ -1,10 +1,10 @@
-//! What several of these tests start from.
+//! Helpers that several of these tests share.
 
 pub(crate) mod violated;
 
 use raft_sim::WorldOptions;
 
-/// A world without chance: a save takes 1 ms, a message 20 ms, and nobody times out by himself.
+/// Options with fixed delays: a save takes 1 ms, and a message 20 ms. No election timer expires within 10 s.
 pub(crate) fn calm_options() -> WorldOptions {
     WorldOptions {
         election_timeout_us_min: 10_000_000,

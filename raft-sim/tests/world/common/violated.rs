@@ -1,8 +1,8 @@
-//! How what a search tells is held against a world that is lived like any other.
+//! Replays a search's counterexample as an ordinary scenario.
 
 use raft_sim::{Property, Scenario, World};
 
-/// What a scenario violates within a time, from its JSON.
+/// The property that a scenario violates within `until_us`, after a round trip through JSON.
 pub(crate) fn violated(scenario: &Scenario, until_us: u64) -> Option<Property> {
     let json = serde_json::to_string(scenario).unwrap();
     let mut world = World::new(serde_json::from_str(&json).unwrap()).unwrap();
