@@ -1,4 +1,4 @@
-//! A world that is driven step by step: whatever is on its way arrives when it is told to, and not by itself.
+//! A world that is driven step by step. A message in flight arrives only when a step delivers it.
 
 use std::cmp::Reverse;
 use std::sync::Arc;
@@ -18,35 +18,35 @@ use crate::world::World;
 #[derive(Clone, Debug)]
 pub(crate) struct SteppedWorld {
     ground: Arc<SearchConfig>,
-    /// Before the first step.
+    /// The world before the first step.
     start: World,
     world: World,
-    /// How many steps were taken.
+    /// The number of steps taken.
     taken: u32,
-    /// How many things were handed to leaders to write: each writes another value.
+    /// The number of writes sent to leaders. It gives each write a distinct value.
     written: u32,
-    /// How many reads were asked for.
+    /// The number of reads requested.
     read: u32,
-    /// How long was waited, in microseconds.
+    /// The time spent in waits, in microseconds.
     waited_us: u64,
-    /// How long the latest step took, and how long all those took since that came to nothing: whatever was asked for was refused.
+    /// The duration of the latest step. The next field sums the durations of rejected steps that are not reported yet.
     latest_us: u64,
     in_vain_us: u64,
-    /// Which message the latest step was about, and what was done to the world by it.
+    /// The id of the message that the latest step acted on.
     touched: Option<u64>,
     latest_input: Option<Input>,
     /// The keys that writes use in turn.
     keys: &'static [&'static str],
 }
 
-/// The most time that is let pass in a run: no message arrives by itself within it.
+/// The maximum total wait in a run. It is below the message delay of one minute, so that waits deliver no message.
 const WAITED_US_MAX: u64 = MINUTE_US - 5_000_000;
 
 impl SteppedWorld {
-    /// A world at its beginning.
+    /// Creates a world in its initial state.
     ///
     /// # Errors
-    /// Names the first field of the ground that is out of its range.
+    /// Names the first field of the configuration that is out of its range.
     pub(crate) fn new(ground: Arc<SearchConfig>) -> Result<Self, ScenarioError> {
         Self::in_version(ground, Scenario::VERSION)
     }
@@ -76,9 +76,9 @@ impl SteppedWorld {
         })
     }
 
-    /// The same world at its beginning, which judges harm and continues after a violation.
+    /// Resets the world, and makes it check for harm and continue after a violation.
     pub(crate) fn judging_harm(mut self) -> Self {
-        // A write is only missed if no later one replaces its value. Reads need writes to their key instead.
+        // A later write to the same key would hide a lost write, so use many keys. With reads, all writes go to `x`.
         if self.ground.weights.read == 0 {
             self.keys = &["x", "y", "z", "a", "b", "c", "d", "e"];
         }
@@ -88,25 +88,25 @@ impl SteppedWorld {
         self
     }
 
-    /// Back to the beginning.
+    /// Resets the world to its initial state.
     pub(crate) fn begin_anew(&mut self) {
         self.world.clone_from(&self.start);
         (self.taken, self.written, self.read, self.waited_us, self.in_vain_us) = (0, 0, 0, 0, 0);
     }
 
-    /// Goes to where another on the same ground stands.
+    /// Copies the state of `other`, which must have the same configuration.
     pub(crate) fn go_where(&mut self, other: &Self) {
         self.world.clone_from(&other.world);
         (self.taken, self.written, self.read, self.waited_us, self.in_vain_us) =
             (other.taken, other.written, other.read, other.waited_us, other.in_vain_us);
     }
 
-    /// The message that the latest step was about.
+    /// The id of the message that the latest step acted on.
     pub(crate) const fn touched(&self) -> Option<u64> {
         self.touched
     }
 
-    /// What the latest step did to the world, unless it was about a message.
+    /// The input that the latest step applied. `None` for a wait or a step that acted on a message.
     pub(crate) fn latest_input(&self) -> Option<Input> {
         self.latest_input.clone()
     }
@@ -119,17 +119,17 @@ impl SteppedWorld {
         &self.ground
     }
 
-    /// How many steps were taken.
+    /// The number of steps taken.
     pub(crate) const fn taken(&self) -> u32 {
         self.taken
     }
 
-    /// How many things were handed to leaders to write.
+    /// The number of writes sent to leaders.
     pub(crate) const fn written(&self) -> u32 {
         self.written
     }
 
-    /// How many reads were asked for.
+    /// The number of reads requested.
     pub(crate) const fn read(&self) -> u32 {
         self.read
     }
@@ -139,13 +139,13 @@ impl SteppedWorld {
         self.waited_us
     }
 
-    /// Whether so much time may be let pass.
+    /// Whether a wait of `us` microseconds stays within the limit for a run.
     pub(crate) const fn may_wait(&self, us: u64) -> bool {
         self.waited_us + us <= WAITED_US_MAX
     }
 
-    /// Where the message on its way stands that looks most like this; of several the one whose term is nearest, as all terms are
-    /// lower where an election was left out; and of those the one that was sent first.
+    /// The slot of the message in flight that is most similar to `sign`. Ties go to the nearest term, because removing
+    /// an election lowers all later terms, and then to the oldest message.
     pub(crate) fn find(&self, sign: &MessageSignature) -> Option<u32> {
         let alike = self.world.network.slots_in_flight().filter_map(|(slot, guest)| {
             let found = MessageSignature::of(guest.message());
@@ -156,7 +156,7 @@ impl SteppedWorld {
         alike.max().map(|(.., slot)| slot)
     }
 
-    /// Takes a step, if it is possible, and says as what: a message may be another than was asked for.
+    /// Takes a step if possible. Returns the step as performed, whose message may only resemble the requested one.
     pub(crate) fn perform(&mut self, action: &Action) -> Option<Action> {
         (self.touched, self.latest_input) = (None, None);
         match action {
@@ -168,11 +168,11 @@ impl SteppedWorld {
         }
     }
 
-    /// A message arrives.
+    /// Delivers the message in `slot`.
     pub(crate) fn deliver(&mut self, slot: u32) -> Option<Action> {
         let (id, sign) = self.signed(slot)?;
         self.pass(self.ground.step_us());
-        // A timer that ran out meanwhile has not moved it, but it may have arrived by itself.
+        // While time passed, the message may have arrived by itself, and another message may have taken its slot.
         let ended = self.world.network.get(slot).filter(|guest| guest.id() == id)?;
         let label = ended.label();
         if self.world.nodes[index_of(label.to)].is_up() {
@@ -187,7 +187,7 @@ impl SteppedWorld {
         self.took(Action::Deliver(sign))
     }
 
-    /// A message is lost.
+    /// Drops the message in `slot`.
     pub(crate) fn drop(&mut self, slot: u32) -> Option<Action> {
         let (_, sign) = self.signed(slot)?;
         self.pass(self.ground.step_us());
@@ -196,7 +196,7 @@ impl SteppedWorld {
         self.took(Action::Drop(sign))
     }
 
-    /// A message is doubled.
+    /// Duplicates the message in `slot`.
     pub(crate) fn duplicate(&mut self, slot: u32) -> Option<Action> {
         let (_, sign) = self.signed(slot)?;
         self.pass(self.ground.step_us());
@@ -206,14 +206,14 @@ impl SteppedWorld {
         self.took(Action::Duplicate(sign))
     }
 
-    /// A step was taken.
+    /// Marks the latest step as successful, so that its duration does not count as wasted.
     fn took(&mut self, action: Action) -> Option<Action> {
         self.in_vain_us -= self.latest_us;
         Some(action)
     }
 
-    /// The time that passed with steps that came to nothing, as a step of its own; none where time is nothing to anybody. Without it
-    /// a run with slow disks would go another way when it is lived again.
+    /// Returns the time spent on rejected steps as a `Wait`, if timing matters in this configuration. Without that
+    /// wait, a replay with slow disks would diverge from the original run.
     pub(crate) fn passed_in_vain(&mut self) -> Option<Action> {
         let us = std::mem::take(&mut self.in_vain_us);
         let matters = self.ground.slow_disks > 0 || self.ground.weights.wait > 0;
@@ -226,7 +226,7 @@ impl SteppedWorld {
         Some((guest.id(), MessageSignature::of(guest.message())))
     }
 
-    /// Time passes, in which what is due happens.
+    /// Lets time pass, and runs the events that become due.
     fn wait(&mut self, us: u64) -> bool {
         if !self.may_wait(us) {
             return false;
@@ -237,7 +237,7 @@ impl SteppedWorld {
         true
     }
 
-    /// What is done to one server. False when it refuses: nothing but time has passed then.
+    /// Performs an action on one server. Returns false if it is rejected, in which case at most time has passed.
     fn act(&mut self, action: &Action) -> bool {
         if !self.may(action) {
             return false;
@@ -245,7 +245,7 @@ impl SteppedWorld {
         self.pass(self.ground.step_us());
         let Some(input) = self.input(action) else { return false };
         let done = match input {
-            // The same as by the input, without the record of it that nobody reads.
+            // Pass these directly to the server. This equals `World::act`, but skips recording the input.
             Input::TimeOut { server } => self.hand(server, CoreInput::TimeOut),
             Input::Heartbeat { server } => self.hand(server, CoreInput::Heartbeat),
             ref input => self.world.act(input).is_ok(),
@@ -259,7 +259,7 @@ impl SteppedWorld {
         self.world.hand(index_of(server), input, None).is_ok()
     }
 
-    /// The action as an input of the world. What is done to messages has others.
+    /// The world input for an action. `None` for waits and for actions on messages.
     fn input(&mut self, action: &Action) -> Option<Input> {
         Some(match *action {
             Action::TimeOut(server) => Input::TimeOut { server },
@@ -289,7 +289,7 @@ impl SteppedWorld {
         })
     }
 
-    /// Whether it is worth a try: what is refused for certain takes no step.
+    /// Whether the action can succeed. An action that is certain to be rejected takes no step and no time.
     fn may(&self, action: &Action) -> bool {
         let Some(node) = action.server().and_then(|server| self.world.nodes.get(index_of(server))) else {
             return false;
@@ -310,13 +310,13 @@ impl SteppedWorld {
         self.world.advance(us, u64::MAX);
     }
 
-    /// What was brought about at this very moment happens: saves that take no time.
+    /// Runs the events that are due immediately, such as saves that take no time.
     fn settle(&mut self) {
         self.world.discard_stale_events();
         self.world.advance(0, u64::MAX);
     }
 
-    /// Takes steps from the beginning until the goal is reached. Those that were possible are returned, if it is.
+    /// Replays `actions` from the initial state. If the goal is reached, returns the steps performed up to that point.
     pub(crate) fn replay(&mut self, actions: &[Action], goal: &Goal) -> Option<Vec<Action>> {
         self.begin_anew();
         let mut watch = goal.watch();
