@@ -256,7 +256,7 @@ impl SteppedWorld {
     }
 
     fn hand(&mut self, server: ServerId, input: CoreInput) -> bool {
-        self.world.hand(index_of(server), input, None).is_ok()
+        self.world.pass_to_server(index_of(server), input, None).is_ok()
     }
 
     /// The world input for an action. `None` for waits and for actions on messages.

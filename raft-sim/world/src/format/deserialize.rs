@@ -9,13 +9,13 @@ use crate::format::value::{EXACT, SizeLimit, ValueTree};
 
 impl<'de> Deserialize<'de> for ValueTree {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        Metered(&mut SizeLimit::for_files()).deserialize(deserializer)
+        LimitedReader(&mut SizeLimit::for_files()).deserialize(deserializer)
     }
 }
 
-struct Metered<'a>(&'a mut SizeLimit);
+struct LimitedReader<'a>(&'a mut SizeLimit);
 
-impl<'de> DeserializeSeed<'de> for Metered<'_> {
+impl<'de> DeserializeSeed<'de> for LimitedReader<'_> {
     type Value = ValueTree;
 
     fn deserialize<D: Deserializer<'de>>(self, deserializer: D) -> Result<ValueTree, D::Error> {
@@ -23,14 +23,14 @@ impl<'de> DeserializeSeed<'de> for Metered<'_> {
     }
 }
 
-impl Metered<'_> {
+impl LimitedReader<'_> {
     fn one<E: Error>(self, value: ValueTree) -> Result<ValueTree, E> {
         self.0.count(0).map_err(E::custom)?;
         Ok(value)
     }
 }
 
-impl<'de> Visitor<'de> for Metered<'_> {
+impl<'de> Visitor<'de> for LimitedReader<'_> {
     type Value = ValueTree;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -79,7 +79,7 @@ impl<'de> Visitor<'de> for Metered<'_> {
     fn visit_seq<A: SeqAccess<'de>>(self, mut items: A) -> Result<ValueTree, A::Error> {
         self.0.enter().map_err(A::Error::custom)?;
         let mut list = Vec::new();
-        while let Some(item) = items.next_element_seed(Metered(self.0))? {
+        while let Some(item) = items.next_element_seed(LimitedReader(self.0))? {
             list.push(item);
         }
         self.0.leave();
@@ -92,7 +92,7 @@ impl<'de> Visitor<'de> for Metered<'_> {
         while let Some(name) = entries.next_key::<String>()? {
             self.0.count(name.len()).map_err(A::Error::custom)?;
             let name = Cow::Owned(name);
-            fields.push((name, entries.next_value_seed(Metered(self.0))?));
+            fields.push((name, entries.next_value_seed(LimitedReader(self.0))?));
         }
         self.0.leave();
         Ok(ValueTree::Fields(fields))

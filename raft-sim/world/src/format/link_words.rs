@@ -229,7 +229,7 @@ mod tests {
     const NOTED: (usize, u64) = (189, 0xc7fc_5031_0ce7_143b);
 
     #[test]
-    fn no_word_is_ever_moved_or_taken_away() {
+    fn words_are_never_moved_or_removed() {
         let (count, expected) = NOTED;
         let found = fingerprint(&WORDS[..count]);
         assert_eq!(found, expected, "a link that was made yesterday would say something else: {found:#018x}");

@@ -238,7 +238,7 @@ impl Object {
     }
 
     #[inline(never)]
-    fn keep(&mut self, wrong: Box<FieldError>) {
+    fn store_error(&mut self, wrong: Box<FieldError>) {
         if self.wrong.is_none() {
             self.wrong = Some(wrong);
         }
@@ -250,7 +250,7 @@ impl Object {
         match T::read(self.find(name)?) {
             Ok(value) => Some(value),
             Err(wrong) => {
-                self.keep(wrong.within(name));
+                self.store_error(wrong.within(name));
                 None
             }
         }
@@ -269,13 +269,13 @@ impl Object {
     pub fn need<T: Blank>(&mut self, name: &'static str) -> T {
         self.take(name).unwrap_or_else(|| {
             // For an invalid value, `take` has already stored an error, and the first error wins.
-            self.keep(FieldError::new(name, "missing", "a value"));
+            self.store_error(FieldError::new(name, "missing", "a value"));
             T::BLANK
         })
     }
 
-    pub(crate) fn keep_wrong(&mut self, field: &str, found: impl Into<String>, expected: impl Into<String>) {
-        self.keep(FieldError::new(field, found, expected));
+    pub(crate) fn store_field_error(&mut self, field: &str, found: impl Into<String>, expected: impl Into<String>) {
+        self.store_error(FieldError::new(field, found, expected));
     }
 
     /// The field names requested so far.

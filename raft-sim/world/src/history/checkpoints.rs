@@ -4,7 +4,7 @@ use super::{Branch, History, Moment};
 use crate::world::World;
 
 /// The number of events between new checkpoints. A seek replays about this many at most, unless some were discarded.
-pub(super) const EVENTS_APART: u64 = 2_048;
+pub(super) const CHECKPOINT_INTERVAL: u64 = 2_048;
 
 /// Number of the current branch's latest checkpoints that are kept with any budget, so that a step back stays cheap.
 const LATEST_KEPT: usize = 3;
@@ -99,7 +99,7 @@ fn usefulness(checkpoints: &[Checkpoint], at: usize) -> u64 {
         return u64::MAX;
     }
     let events = |at: usize| checkpoints[at].world.events();
-    let before = if at > 0 { events(at - 1) } else { events(0).saturating_sub(EVENTS_APART) };
-    let (gap, age) = (events(at + 1) - before, events(last) - events(at) + EVENTS_APART);
+    let before = if at > 0 { events(at - 1) } else { events(0).saturating_sub(CHECKPOINT_INTERVAL) };
+    let (gap, age) = (events(at + 1) - before, events(last) - events(at) + CHECKPOINT_INTERVAL);
     (gap << 16) / age
 }

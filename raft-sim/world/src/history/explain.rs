@@ -21,7 +21,7 @@ pub struct Reason {
 }
 
 /// The number of earlier records that are searched for causes.
-pub(super) const LOOKED_THROUGH: u64 = 10_000;
+pub(super) const RECORDS_SEARCHED: u64 = 10_000;
 
 /// The maximum number of records in an explanation.
 const REASONS_MAX: usize = 200;
@@ -67,13 +67,13 @@ impl History {
         if number == 0 || number > self.world.event_count() {
             return None;
         }
-        let from = number.saturating_sub(LOOKED_THROUGH);
-        let lived_again;
+        let from = number.saturating_sub(RECORDS_SEARCHED);
+        let replayed;
         let world = if self.world.forgotten() <= from {
             &self.world
         } else {
-            lived_again = self.replayed_to_record(number, from);
-            &lived_again
+            replayed = self.replayed_to_record(number, from);
+            &replayed
         };
         let records = world.events_since(from).take_while(|record| record.number <= number).collect();
         let mut search = Search { records, index, reasons: Vec::new(), open: Vec::new(), entry: None };
@@ -205,7 +205,7 @@ impl Search<'_> {
             | Event::BecameLeader { .. }
             | Event::FollowerMatches { .. }
             | Event::Committed { .. }
-                if !asked && !self.counts(at, event) => {}
+                if !asked && !self.is_followed(at, event) => {}
             Event::BecameLeader { .. } => {
                 self.votes(at, server, &|event| matches!(event, Event::VoteCounted { .. }), &|event| {
                     matches!(event, Event::BecameCandidate { .. })
@@ -257,7 +257,7 @@ impl Search<'_> {
     }
 
     /// Whether to follow the causes of a decision of a kind at which explanations normally end.
-    fn counts(&self, at: usize, event: &Event) -> bool {
+    fn is_followed(&self, at: usize, event: &Event) -> bool {
         let explained = self.reasons[at].explains.map(|of| &self.reasons[of].record.happening);
         match event {
             Event::FollowerMatches { .. } => {
@@ -305,14 +305,14 @@ impl Search<'_> {
             }
         }
         // If the commit's step has an acknowledgement, it completed the quorum. Otherwise the leader's own save did.
-        let own_disk =
+        let deciding_ack =
             self.in_step(&self.reasons[at].record, leader, &|event| matches!(event, Event::FollowerMatches { .. }));
-        let mut main = own_disk.is_some();
+        let mut main = deciding_ack.is_some();
         for (_, acknowledged) in first.into_iter().rev() {
             self.add(Some(acknowledged), Some(at), main);
             main = false;
         }
-        if own_disk.is_none() {
+        if deciding_ack.is_none() {
             self.add(Some(appended), Some(at), true);
         } else {
             self.entry = Some((appended, at));

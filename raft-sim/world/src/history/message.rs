@@ -13,7 +13,7 @@ use crate::world::reading::{Content, MessageId, Reading, Reception, Status};
 use crate::world::record::{EventKind, Record};
 
 /// The result of a replay: the captured message, and the records of its sending and its end.
-struct Way {
+struct Replayed {
     watch: Watch,
     sent: Option<u64>,
     end: Option<Record>,
@@ -25,7 +25,7 @@ impl History {
         if let Some(reading) = self.message_in_flight(id) {
             return Some(reading);
         }
-        let Way { watch: Watch { sought, message, before, .. }, sent, end } = self.replay_way(id)?;
+        let Replayed { watch: Watch { sought, message, before, .. }, sent, end } = self.replay_message(id)?;
         let (content, arrival) = message?;
         let (status, world) = match &before {
             // `id` named a record, which the replay has resolved to a client's message. Look that message up.
@@ -61,7 +61,7 @@ impl History {
     }
 
     /// Replays from before the sending until the message has ended, or up to the current moment.
-    fn replay_way(&self, id: MessageId) -> Option<Way> {
+    fn replay_message(&self, id: MessageId) -> Option<Replayed> {
         if id == MessageId::Server(0) || !self.world.has_sent(id) {
             return None;
         }
@@ -89,7 +89,7 @@ impl History {
                 break;
             }
         }
-        Some(Way { watch: *world.watch?, sent, end })
+        Some(Replayed { watch: *world.watch?, sent, end })
     }
 
     fn before_all_inputs(&self) -> Option<World> {

@@ -207,12 +207,12 @@ impl History {
         {
             self.mark_new_records(false);
             steps += 1;
-            if steps % checkpoints::EVENTS_APART == 0 {
-                self.note_lived();
+            if steps % checkpoints::CHECKPOINT_INTERVAL == 0 {
+                self.note_progress();
             }
         }
         let advanced = self.world.advance(until.since(self.world.now()), 0);
-        self.note_lived();
+        self.note_progress();
         Advanced { steps, ..advanced }
     }
 
@@ -220,7 +220,7 @@ impl History {
     pub fn step_event(&mut self) -> bool {
         let stepped = self.world.step_event();
         self.mark_new_records(false);
-        self.note_lived();
+        self.note_progress();
         stepped
     }
 
@@ -253,9 +253,9 @@ impl History {
         let here = self.moment();
         let done = self.world.planned_done();
         let by_hand = &self.branches[self.current].by_hand;
-        let goes_on = here == self.simulated_until();
-        if goes_on {
-            let (at, place) = (done, self.world.apply_by_hand(input).map_err(HistoryError::Input)?);
+        let extends_branch = here == self.simulated_until();
+        if extends_branch {
+            let (at, place) = (done, self.world.apply_manual(input).map_err(HistoryError::Input)?);
             let branch = &mut self.branches[self.current];
             branch.by_hand.push(at);
             branch.plan = place;
@@ -271,7 +271,7 @@ impl History {
         let plan = (0..past.len()).filter(stays).map(|at| past[at].clone()).collect::<Vec<TimedInput>>();
         let mut by_hand: Vec<usize> = by_hand.iter().copied().filter(|&at| at < done).collect();
         self.world.set_plan(Arc::new(plan));
-        match self.world.apply_by_hand(input) {
+        match self.world.apply_manual(input) {
             Err(refused) => {
                 self.world.set_plan(past);
                 Err(HistoryError::Input(refused))
@@ -321,7 +321,7 @@ impl History {
         let count = self.world.event_count();
         let wanted = number.max(count.saturating_sub(RECORDS_KEPT as u64));
         if wanted < count && self.world.forgotten() > wanted {
-            self.world = self.remembering(self.current, self.moment(), wanted);
+            self.world = self.replay_with_records(self.current, self.moment(), wanted);
         }
         self.world.events_since(number)
     }
@@ -331,15 +331,15 @@ impl History {
         if branch < branches { Ok(branch as usize) } else { Err(HistoryError::NoSuchBranch { branch, branches }) }
     }
 
-    /// Updates the branch's latest simulated moment, and adds a checkpoint every `EVENTS_APART` events.
-    fn note_lived(&mut self) {
+    /// Updates the branch's latest simulated moment, and adds a checkpoint every `CHECKPOINT_INTERVAL` events.
+    fn note_progress(&mut self) {
         let moment = self.world.moment();
         if moment <= self.branches[self.current].lived {
             return;
         }
         self.branches[self.current].lived = moment;
         let latest = self.checkpoint_before(self.current, moment);
-        if self.world.events() >= latest.world.events() + checkpoints::EVENTS_APART {
+        if self.world.events() >= latest.world.events() + checkpoints::CHECKPOINT_INTERVAL {
             self.add_checkpoint();
         }
     }
@@ -368,7 +368,7 @@ impl History {
     }
 
     /// Like `replay`, but starts early enough that the world has all records after the record `number`.
-    fn remembering(&self, branch: usize, to: Moment, number: u64) -> World {
+    fn replay_with_records(&self, branch: usize, to: Moment, number: u64) -> World {
         self.replay_from(self.checkpoint_before_record(branch, to, number), branch, to)
     }
 
@@ -400,7 +400,7 @@ impl History {
             }
             let checkpoint = self.checkpoint_before(self.current, until.just_before());
             let mut world = self.replay_from(checkpoint, self.current, checkpoint.moment());
-            let mut last = world.stands_behind_a_step().then(|| world.moment());
+            let mut last = world.is_at_step_end().then(|| world.moment());
             while world.next_event_at().is_some_and(|next| next <= Time(moment.time_us)) && world.step_event() {
                 if world.moment() >= moment {
                     break;
@@ -453,7 +453,7 @@ impl World {
     }
 
     /// Applies a manual input now, and inserts it into the plan. Returns the updated plan.
-    fn apply_by_hand(&mut self, input: Input) -> Result<Arc<Vec<TimedInput>>, InputError> {
+    fn apply_manual(&mut self, input: Input) -> Result<Arc<Vec<TimedInput>>, InputError> {
         let (at, at_us, after_events) = (self.planned_done, self.now.0, self.events_at_now);
         let timed = TimedInput { at_us, after_events, input: input.clone() };
         self.apply(input)?;
@@ -485,7 +485,7 @@ impl World {
     }
 
     /// Whether a step ended at the current moment: an event or an input happened in this microsecond.
-    fn stands_behind_a_step(&self) -> bool {
+    fn is_at_step_end(&self) -> bool {
         let latest = self.planned_done.checked_sub(1).and_then(|at| self.planned.get(at));
         self.events_at_now > 0 || latest.is_some_and(|timed| timed.at_us == self.now.0)
     }

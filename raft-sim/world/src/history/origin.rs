@@ -3,7 +3,7 @@
 use raft_core::{Event, Index, ServerId};
 
 use super::History;
-use super::explain::{LOOKED_THROUGH, appends};
+use super::explain::{RECORDS_SEARCHED, appends};
 use crate::world::record::EventKind;
 
 /// Something whose [origin](History::origin) can be found.
@@ -53,7 +53,7 @@ impl History {
     /// records up to the current moment.
     pub fn origin(&mut self, subject: Subject) -> Option<u64> {
         let mut found = None;
-        for record in self.events_since(self.world.event_count().saturating_sub(LOOKED_THROUGH)) {
+        for record in self.events_since(self.world.event_count().saturating_sub(RECORDS_SEARCHED)) {
             if subject.results_from(&record.happening) {
                 found = Some(record.number);
             }

@@ -34,6 +34,6 @@ impl History {
             (message == why).then_some(value)
         };
         let branch = self.known(branch).ok()?;
-        find(&self.world).or_else(|| find(&self.remembering(branch, Moment::end_of(time_us), number - 1)))
+        find(&self.world).or_else(|| find(&self.replay_with_records(branch, Moment::end_of(time_us), number - 1)))
     }
 }

@@ -8,15 +8,15 @@ use crate::scenario::MILLION;
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Clock {
     rate_ppm: u32,
-    /// The world time at which the clock was last set. `showed` is the clock's reading at that time.
+    /// The world time at which the clock was last set. `reading` is the clock's reading at that time.
     set_at: Time,
-    showed: Time,
+    reading: Time,
 }
 
 impl Default for Clock {
     /// A clock that equals world time.
     fn default() -> Self {
-        Self { rate_ppm: MILLION, set_at: Time::ZERO, showed: Time::ZERO }
+        Self { rate_ppm: MILLION, set_at: Time::ZERO, reading: Time::ZERO }
     }
 }
 
@@ -28,43 +28,43 @@ impl Clock {
     }
 
     /// Whether the clock equals world time.
-    pub(crate) const fn is_right(&self) -> bool {
-        self.rate_ppm == MILLION && self.set_at.0 == self.showed.0
+    pub(crate) const fn equals_world_time(&self) -> bool {
+        self.rate_ppm == MILLION && self.set_at.0 == self.reading.0
     }
 
     /// Converts a world time to the clock's reading. `at` must not be before the clock was last set. The reading is
     /// computed from that setting, so fractions of a microsecond accumulate.
     #[must_use]
     pub const fn shows(&self, at: Time) -> Time {
-        if self.is_right() {
+        if self.equals_world_time() {
             return at;
         }
-        self.showed.plus(scaled(at.since(self.set_at), self.rate_ppm as u64, MILLION as u64, 0))
+        self.reading.plus(scaled(at.since(self.set_at), self.rate_ppm as u64, MILLION as u64, 0))
     }
 
     /// The earliest world time at which the clock reads `own`. A reading from before the clock was last set is
     /// extrapolated at the current rate.
     #[must_use]
     pub const fn shows_at(&self, own: Time) -> Time {
-        if self.is_right() {
+        if self.equals_world_time() {
             return own;
         }
         let (rate, million) = (self.rate_ppm as u64, MILLION as u64);
-        if own.0 >= self.showed.0 {
-            self.set_at.plus(scaled(own.since(self.showed), million, rate, rate - 1))
+        if own.0 >= self.reading.0 {
+            self.set_at.plus(scaled(own.since(self.reading), million, rate, rate - 1))
         } else {
-            Time(self.set_at.0.saturating_sub(scaled(self.showed.since(own), million, rate, 0)))
+            Time(self.set_at.0.saturating_sub(scaled(self.reading.since(own), million, rate, 0)))
         }
     }
 
     /// Sets the clock's rate, and moves its reading forward by `ahead_us`.
     #[doc(hidden)]
     pub const fn set(&mut self, now: Time, rate_ppm: u32, ahead_us: u64) {
-        *self = Self { rate_ppm, set_at: now, showed: self.shows(now).plus(ahead_us) };
+        *self = Self { rate_ppm, set_at: now, reading: self.shows(now).plus(ahead_us) };
     }
 
     /// Converts the deadlines in a server's event from this clock to world time. Durations are not converted.
-    pub(crate) const fn in_the_worlds_time(&self, mut event: Event) -> Event {
+    pub(crate) const fn to_world_time(&self, mut event: Event) -> Event {
         match &mut event {
             Event::TimerReset { deadline: moment, .. } | Event::ReadByLease { lease_until: moment, .. } => {
                 *moment = self.shows_at(*moment);
@@ -76,8 +76,8 @@ impl Clock {
 }
 
 /// Computes `(us * times + more) / by` without overflow. `times` and `by` must be at most 2 million.
-const fn scaled(us: u64, times: u64, by: u64, more: u64) -> u64 {
-    (us / by) * times + ((us % by) * times + more) / by
+const fn scaled(us: u64, times: u64, by: u64, addend: u64) -> u64 {
+    (us / by) * times + ((us % by) * times + addend) / by
 }
 
 #[cfg(test)]
@@ -92,11 +92,11 @@ mod tests {
         for us in [0, 1, 999_999, 1_000_001, (1 << 53) - 1] {
             assert_eq!((clock.shows(Time(us)), clock.shows_at(Time(us))), (Time(us), Time(us)));
         }
-        assert!(clock.is_right());
+        assert!(clock.equals_world_time());
     }
 
     #[test]
-    fn a_moment_of_a_clock_is_the_first_at_which_it_shows_that() {
+    fn shows_at_returns_the_earliest_time_of_a_reading() {
         for number in 0..200_000 {
             let drawn = |low, high, what| draw_between(low, high, &[number, what]);
             let mut clock = Clock::default();
@@ -119,7 +119,7 @@ mod tests {
         clock.set(Time(3_600_000_007), 500_000, 5);
         assert_eq!(clock.shows(Time(3_600_000_007)), Time(3_960_000_012));
         assert_eq!(clock.shows(Time(3_600_000_009)), Time(3_960_000_013));
-        assert!(!clock.is_right());
+        assert!(!clock.equals_world_time());
     }
 
     #[test]

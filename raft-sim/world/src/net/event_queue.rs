@@ -39,14 +39,14 @@ struct Scheduled {
 
 impl Scheduled {
     /// The sort key: the time and the serial number in one integer, so that a comparison needs no branch.
-    const fn place(&self) -> u128 {
+    const fn sort_key(&self) -> u128 {
         (self.at.0 as u128) << 64 | self.number as u128
     }
 }
 
 impl Ord for Scheduled {
     fn cmp(&self, other: &Self) -> Ordering {
-        self.place().cmp(&other.place())
+        self.sort_key().cmp(&other.sort_key())
     }
 }
 

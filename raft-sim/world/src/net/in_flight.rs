@@ -102,16 +102,16 @@ impl<M> InFlight<M> {
     }
 
     /// Ends a hold by shifting the message's times by the hold's duration. The caller must then recompute its fate.
-    pub(super) fn go_on(&mut self, now: Time) {
+    pub(super) fn end_hold(&mut self, now: Time) {
         let Some(held_at) = self.held_at.take() else { return };
-        let rested_us = now.since(held_at);
-        self.sent_at = self.sent_at.plus(rested_us);
-        self.arrives_at = self.arrives_at.plus(rested_us);
-        self.lost_at = self.lost_at.map(|lost_at| lost_at.plus(rested_us));
+        let held_us = now.since(held_at);
+        self.sent_at = self.sent_at.plus(held_us);
+        self.arrives_at = self.arrives_at.plus(held_us);
+        self.lost_at = self.lost_at.map(|lost_at| lost_at.plus(held_us));
     }
 
     /// Makes the message arrive in `us` microseconds. Its position, and the point at which it is lost, stay the same.
-    pub(super) fn take(&mut self, now: Time, us: u64) {
+    pub(super) fn set_remaining_delay(&mut self, now: Time, us: u64) {
         let whole = self.arrives_at.since(self.sent_at).max(1);
         let fraction = |at: Time| at.since(self.sent_at) * u64::from(WHOLE_WAY) / whole;
         // `paced` is the time for the whole path at the new speed. It is capped so that `sent_at` is not negative.
@@ -126,7 +126,7 @@ impl<M> InFlight<M> {
 
     /// Ends the message now, with this fate.
     pub(crate) fn end(&mut self, now: Time, fate: Fate) {
-        self.go_on(now);
+        self.end_hold(now);
         (self.ends_at, self.fate) = (now, fate);
     }
 
@@ -143,16 +143,16 @@ impl<M> InFlight<M> {
     }
 
     /// The time at which the message reaches this fraction of its path, in 65,536ths.
-    pub(super) const fn is_at(&self, fraction: u32) -> Time {
+    pub(super) const fn time_at(&self, fraction: u32) -> Time {
         self.sent_at.plus((self.arrives_at.since(self.sent_at) * fraction as u64) >> WHOLE_WAY.trailing_zeros())
     }
 
     /// Computes the message's fate and end time, given the first wall ahead of it and whether a cut is ahead of it.
     pub(super) fn settle(&mut self, wall: Option<Crossing>, cut: bool) {
         let by_wall = wall.map(|crossing| (crossing.fraction, Some(crossing.wall)));
-        let by_hand = cut.then_some((CUT_AT, None));
-        let blocked = by_wall.into_iter().chain(by_hand).min_by_key(|&(fraction, _)| fraction);
-        let blocked = blocked.map(|(fraction, wall)| (self.is_at(fraction), Fate::Blocked { wall }));
+        let by_cut = cut.then_some((CUT_AT, None));
+        let blocked = by_wall.into_iter().chain(by_cut).min_by_key(|&(fraction, _)| fraction);
+        let blocked = blocked.map(|(fraction, wall)| (self.time_at(fraction), Fate::Blocked { wall }));
         let natural = self.lost_at.map_or((self.arrives_at, Fate::Arrives), |lost_at| (lost_at, Fate::Lost));
         // On a tie, blocking wins over arrival: a wall that touches the receiver still blocks the message.
         (self.ends_at, self.fate) = blocked.into_iter().chain([natural]).min_by_key(|&(at, _)| at).unwrap_or(natural);
@@ -168,7 +168,7 @@ impl Ended {
         self.0.push_back(message);
     }
 
-    pub(crate) fn forget_what_is_gone(&mut self, now: Time) {
+    pub(crate) fn discard_expired(&mut self, now: Time) {
         while self.0.front().is_some_and(|message| now.since(message.ends_at) > SEEN_AFTER_END_US) {
             self.0.pop_front();
         }

@@ -160,11 +160,11 @@ pub trait NetworkInputs<M: Packet + 'static> {
     }
 
     fn hold(&mut self, input: &Input, message: u64) -> Result<(), InputError> {
-        let (slot, guest) = self.find(message)?;
-        if guest.held_at().is_some() {
+        let (slot, flight) = self.find(message)?;
+        if flight.held_at().is_some() {
             return Err(unchanged::HELD);
         }
-        let label = guest.label();
+        let label = flight.label();
         self.accepted(input);
         let Net { now, network, .. } = self.net();
         network.hold(slot, now);
@@ -180,8 +180,8 @@ pub trait NetworkInputs<M: Packet + 'static> {
     }
 
     fn release(&mut self, input: &Input, message: u64) -> Result<(), InputError> {
-        let (slot, guest) = self.find(message)?;
-        if guest.held_at().is_none() {
+        let (slot, flight) = self.find(message)?;
+        if flight.held_at().is_none() {
             return Err(unchanged::NOT_HELD);
         }
         self.accepted(input);
@@ -232,11 +232,11 @@ pub trait NetworkInputs<M: Packet + 'static> {
 
     fn set_delay(&mut self, input: &Input, message: u64, us: u64) -> Result<(), InputError> {
         let now = self.net().now;
-        let (slot, guest) = self.find(message)?;
-        if guest.held_at().is_some() {
+        let (slot, flight) = self.find(message)?;
+        if flight.held_at().is_some() {
             return Err(unchanged::HELD);
         }
-        if guest.arrives_at() == now.plus(us) {
+        if flight.arrives_at() == now.plus(us) {
             return Err(unchanged::DELAY);
         }
         self.accepted(input);

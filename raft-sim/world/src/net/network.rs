@@ -23,7 +23,7 @@ pub const IN_FLIGHT_MAX: u32 = 5_000;
 #[derive(Clone, Hash, Debug)]
 struct Slot<M> {
     generation: u32,
-    guest: Option<InFlight<M>>,
+    flight: Option<InFlight<M>>,
 }
 
 /// All links, and all messages in flight.
@@ -130,7 +130,7 @@ impl<M: Packet> Network<M> {
 
     /// All messages in flight.
     pub fn in_flight(&self) -> impl Iterator<Item = &InFlight<M>> {
-        self.slots.iter().filter_map(|slot| slot.guest.as_ref())
+        self.slots.iter().filter_map(|slot| slot.flight.as_ref())
     }
 
     pub const fn in_flight_count(&self) -> u32 {
@@ -139,7 +139,7 @@ impl<M: Packet> Network<M> {
 
     /// All messages in flight, with their slots.
     pub(crate) fn slots_in_flight(&self) -> impl Iterator<Item = (u32, &InFlight<M>)> {
-        (0..).zip(&self.slots).filter_map(|(slot, place)| Some((slot, place.guest.as_ref()?)))
+        (0..).zip(&self.slots).filter_map(|(slot, place)| Some((slot, place.flight.as_ref()?)))
     }
 
     /// The number of the next message.
@@ -209,13 +209,13 @@ impl<M: Packet> Network<M> {
         let wall =
             if link.sifted { stage.first_crossing(from, to, |wall, _| wall.catches(seed, id)) } else { link.wall };
         let (is_copy, fate, held_at) = (copy_of.is_some(), Fate::Arrives, None);
-        let guest =
+        let flight =
             InFlight { id, message, is_copy, sent_at: now, arrives_at, lost_at, ends_at: arrives_at, fate, held_at };
-        let (slot, generation, guest) = self.admit(guest);
+        let (slot, generation, flight) = self.admit(flight);
         if wall.is_some() || cut || lost_at.is_some() {
-            guest.settle(wall, cut);
+            flight.settle(wall, cut);
         }
-        queue.schedule(guest.ends_at, Due::MessageEnds { slot, generation });
+        queue.schedule(flight.ends_at, Due::MessageEnds { slot, generation });
         id
     }
 
@@ -242,61 +242,61 @@ impl<M: Packet> Network<M> {
 
     /// Stores a message in a free slot. Returns the slot, its generation and the stored message.
     #[inline]
-    fn admit(&mut self, guest: InFlight<M>) -> (u32, u32, &mut InFlight<M>) {
+    fn admit(&mut self, flight: InFlight<M>) -> (u32, u32, &mut InFlight<M>) {
         let slot = self.free.pop().unwrap_or_else(|| {
-            self.slots.push(Slot { generation: 0, guest: None });
+            self.slots.push(Slot { generation: 0, flight: None });
             // The cast is safe: there are at most `IN_FLIGHT_MAX` slots.
             self.slots.len() as u32 - 1
         });
         self.in_flight += 1;
         let place = &mut self.slots[slot as usize];
-        (slot, place.generation, place.guest.insert(guest))
+        (slot, place.generation, place.flight.insert(flight))
     }
 
     /// The slot of the message with this number, if it is in flight.
     pub fn find(&self, id: u64) -> Option<u32> {
-        let has = |slot: &Slot<M>| slot.guest.as_ref().is_some_and(|guest| guest.id == id);
+        let has = |slot: &Slot<M>| slot.flight.as_ref().is_some_and(|flight| flight.id == id);
         self.slots.iter().position(has).map(|slot| slot as u32)
     }
 
     /// The message in a slot.
     pub fn get(&self, slot: u32) -> Option<&InFlight<M>> {
-        self.slots[slot as usize].guest.as_ref()
+        self.slots[slot as usize].flight.as_ref()
     }
 
     /// The slots of all held messages.
     pub(crate) fn held(&self) -> Vec<u32> {
         (0..self.slots.len() as u32)
-            .filter(|&slot| self.get(slot).is_some_and(|guest| guest.held_at.is_some()))
+            .filter(|&slot| self.get(slot).is_some_and(|flight| flight.held_at.is_some()))
             .collect()
     }
 
     /// The slot of the most recently sent message from `from` to `to` that is in flight and not held.
     pub(crate) fn latest(&self, from: ServerId, to: ServerId) -> Option<u32> {
-        let goes = |guest: &&InFlight<M>| guest.held_at.is_none() && guest.message.route() == (from, to);
-        let latest = self.in_flight().filter(goes).map(|guest| guest.id).max()?;
+        let is_candidate = |flight: &&InFlight<M>| flight.held_at.is_none() && flight.message.route() == (from, to);
+        let latest = self.in_flight().filter(is_candidate).map(|flight| flight.id).max()?;
         self.find(latest)
     }
 
     /// Stops a message at its current position, and cancels its scheduled end.
     pub(crate) fn hold(&mut self, slot: u32, now: Time) {
-        let Slot { generation, guest: Some(guest) } = &mut self.slots[slot as usize] else { return };
-        guest.hold(now);
+        let Slot { generation, flight: Some(flight) } = &mut self.slots[slot as usize] else { return };
+        flight.hold(now);
         *generation = generation.wrapping_add(1);
     }
 
     /// Lets a held message continue from its position.
     pub(crate) fn release(&mut self, slot: u32, now: Time, stage: &Stage, queue: &mut Queue) {
-        let Slot { guest: Some(guest), .. } = &mut self.slots[slot as usize] else { return };
-        guest.go_on(now);
-        self.look_again(slot, now, stage, queue);
+        let Slot { flight: Some(flight), .. } = &mut self.slots[slot as usize] else { return };
+        flight.end_hold(now);
+        self.recompute_fate(slot, now, stage, queue);
     }
 
     /// Sets the remaining delay of a message.
     pub(crate) fn set_delay(&mut self, slot: u32, now: Time, us: u64, stage: &Stage, queue: &mut Queue) {
-        let Slot { guest: Some(guest), .. } = &mut self.slots[slot as usize] else { return };
-        guest.take(now, us);
-        self.look_again(slot, now, stage, queue);
+        let Slot { flight: Some(flight), .. } = &mut self.slots[slot as usize] else { return };
+        flight.set_remaining_delay(now, us);
+        self.recompute_fate(slot, now, stage, queue);
     }
 
     /// Duplicates a message at its position. Returns the copy's number, or `None` if too many messages are in flight.
@@ -313,7 +313,7 @@ impl<M: Packet> Network<M> {
             queue.schedule(copy.ends_at, Due::MessageEnds { slot, generation });
         }
         // Recompute the copy's fate: it does not inherit the random loss of the original.
-        self.look_again(slot, now, stage, queue);
+        self.recompute_fate(slot, now, stage, queue);
         Some(id)
     }
 
@@ -366,11 +366,11 @@ impl<M: Packet> Network<M> {
     #[inline]
     pub fn take(&mut self, slot: u32) -> Option<InFlight<M>> {
         let place = &mut self.slots[slot as usize];
-        let guest = place.guest.take()?;
+        let flight = place.flight.take()?;
         place.generation = place.generation.wrapping_add(1);
         self.free.push(slot);
         self.in_flight -= 1;
-        Some(guest)
+        Some(flight)
     }
 
     /// Recomputes the walls on each link for which `concerns(sender, receiver)` is true, and the fates of the messages
@@ -383,42 +383,42 @@ impl<M: Packet> Network<M> {
         concerns: &dyn Fn(usize, usize) -> bool,
     ) {
         let servers = self.servers as usize;
-        let sieves = stage.walls().values().any(|wall| !wall.is_tight());
+        let has_partial_walls = stage.walls().values().any(|wall| !wall.is_tight());
         for from in 0..servers {
             for to in (0..servers).filter(|&to| to != from && concerns(from, to)) {
                 let link = self.link_mut(from, to);
                 link.wall = stage.first_crossing(from, to, |wall, _| wall.is_tight());
-                link.sifted = sieves && stage.first_crossing(from, to, |wall, _| !wall.is_tight()).is_some();
+                link.sifted = has_partial_walls && stage.first_crossing(from, to, |wall, _| !wall.is_tight()).is_some();
             }
         }
         for slot in 0..self.slots.len() as u32 {
-            let Some(guest) = self.get(slot) else { continue };
-            let (from, to) = ends_of(&guest.message);
+            let Some(flight) = self.get(slot) else { continue };
+            let (from, to) = ends_of(&flight.message);
             if concerns(from, to) {
-                self.look_again(slot, now, stage, queue);
+                self.recompute_fate(slot, now, stage, queue);
             }
         }
     }
 
     /// Recomputes the fate of a message that is not held, and reschedules its end if the time has changed.
-    fn look_again(&mut self, slot: u32, now: Time, stage: &Stage, queue: &mut Queue) {
-        let Slot { generation, guest: Some(guest) } = &mut self.slots[slot as usize] else { return };
-        if guest.held_at.is_some() {
+    fn recompute_fate(&mut self, slot: u32, now: Time, stage: &Stage, queue: &mut Queue) {
+        let Slot { generation, flight: Some(flight) } = &mut self.slots[slot as usize] else { return };
+        if flight.held_at.is_some() {
             return;
         }
-        let (from, to) = ends_of(&guest.message);
+        let (from, to) = ends_of(&flight.message);
         let link = &self.links[from * self.servers as usize + to];
-        let is_ahead = |fraction| guest.is_at(fraction) >= now;
-        let stops = |wall: &Wall, fraction| is_ahead(fraction) && wall.catches(self.seed, guest.id);
+        let is_ahead = |fraction| flight.time_at(fraction) >= now;
+        let stops = |wall: &Wall, fraction| is_ahead(fraction) && wall.catches(self.seed, flight.id);
         // Skip the search if no wall crosses the link at all.
         let walled = link.wall.is_some() || link.sifted;
         let wall = if walled { stage.first_crossing(from, to, stops) } else { None };
         let cut = link.cut && is_ahead(CUT_AT);
-        let before = guest.ends_at;
-        guest.settle(wall, cut);
-        if guest.ends_at != before {
+        let before = flight.ends_at;
+        flight.settle(wall, cut);
+        if flight.ends_at != before {
             *generation = generation.wrapping_add(1);
-            queue.schedule(guest.ends_at, Due::MessageEnds { slot, generation: *generation });
+            queue.schedule(flight.ends_at, Due::MessageEnds { slot, generation: *generation });
         }
     }
 }

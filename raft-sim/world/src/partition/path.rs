@@ -21,7 +21,7 @@ impl Pixel {
     }
 
     /// Whether the angle between `a` and `b`, seen from this point, is less than 90 degrees.
-    pub(super) const fn sees_close_together(self, a: Self, b: Self) -> bool {
+    pub(super) const fn has_acute_angle(self, a: Self, b: Self) -> bool {
         (a.x - self.x) * (b.x - self.x) + (a.y - self.y) * (b.y - self.y) > 0
     }
 

@@ -143,7 +143,7 @@ impl<'a> Reader<'a> {
 
     fn encloses(&self, centre: Pixel) -> bool {
         // A straight line close to a server also sweeps about 180 degrees, so it must return or sweep 270 degrees.
-        let is_loop = !self.is_line || self.is_closed() || centre.sees_close_together(self.start, self.end);
+        let is_loop = !self.is_line || self.is_closed() || centre.has_acute_angle(self.start, self.end);
         is_loop && sweeps_round(self.path, centre)
     }
 

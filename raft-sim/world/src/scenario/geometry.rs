@@ -75,7 +75,7 @@ impl Wall {
     }
 
     /// Whether the wall blocks the direction from `from` to `to`. Does not test whether that path touches the wall.
-    fn stands_against(&self, from: Position, to: Position) -> bool {
+    fn blocks_direction(&self, from: Position, to: Position) -> bool {
         // The y axis points down, so the cross product is positive for a path from the wall's left to its right.
         let turn = Vector::between(self.a, self.b).cross(Vector::between(from, to));
         match self.stops {
@@ -200,7 +200,7 @@ impl Stage {
         let (from, to) = (self.positions[from], self.positions[to]);
         self.walls
             .values()
-            .filter(|wall| wall.stands_against(from, to))
+            .filter(|wall| wall.blocks_direction(from, to))
             .filter_map(|wall| {
                 let fraction = crossing(from, to, wall.a, wall.b)?;
                 counts(wall, fraction).then_some(Crossing { wall: wall.id, fraction })
@@ -254,7 +254,7 @@ pub fn crossing(from: Position, to: Position, a: Position, b: Position) -> Optio
     // s = (to_a x wall) / (way x wall) and t = (to_a x way) / (way x wall), where x is the cross product.
     let divisor = way.cross(wall);
     if divisor == 0 {
-        return along(way, wall, to_a);
+        return parallel_crossing(way, wall, to_a);
     }
     let sign = divisor.signum();
     let (s, t, divisor) = (to_a.cross(wall) * sign, to_a.cross(way) * sign, divisor.abs());
@@ -262,7 +262,7 @@ pub fn crossing(from: Position, to: Position, a: Position, b: Position) -> Optio
 }
 
 /// Computes [`crossing`] for a path and a wall that are parallel, or if either is a single point.
-fn along(way: Vector, wall: Vector, to_a: Vector) -> Option<u32> {
+fn parallel_crossing(way: Vector, wall: Vector, to_a: Vector) -> Option<u32> {
     let length = way.dot(way);
     if length == 0 {
         // The sender and the receiver are at the same point. Test whether that point lies on the wall.
@@ -292,7 +292,7 @@ mod tests {
     }
 
     #[test]
-    fn ways_and_walls_cross_as_drawn_on_paper() {
+    fn paths_cross_walls_at_the_expected_fractions() {
         let way = (at(0, 5_000), at(10_000, 5_000));
         // Each row has a name, the two ends of the wall, and the expected fraction.
         let table = [
@@ -323,7 +323,7 @@ mod tests {
     }
 
     #[test]
-    fn a_wall_stands_in_both_directions_at_the_same_place() {
+    fn both_directions_cross_a_wall_at_the_same_point() {
         let draw = |n: u64, what: u64| u32::try_from(raft_core::random::draw_between(0, 40, &[n, what])).unwrap() * 250;
         let mut crossings = 0;
         for n in 0..20_000 {
@@ -341,7 +341,7 @@ mod tests {
     }
 
     #[test]
-    fn servers_stand_evenly_around_the_middle_the_first_at_the_top() {
+    fn servers_are_evenly_spaced_on_a_circle_from_the_top() {
         for servers in 1..=50 {
             let stage = Stage::with_servers(servers);
             assert_eq!(stage.position(0), Some(at(5_000, 1_600)));
@@ -359,7 +359,7 @@ mod tests {
     }
 
     #[test]
-    fn a_server_that_joins_moves_the_others_only_if_nobody_has_touched_the_stage() {
+    fn a_new_server_moves_the_others_only_on_an_unedited_stage() {
         let mut stage = Stage::with_servers(3);
         stage.add_server();
         assert_eq!(stage.positions, Stage::with_servers(4).positions);

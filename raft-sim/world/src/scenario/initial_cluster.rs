@@ -8,7 +8,7 @@ use raft_core::{
 
 use crate::format::value::{check_range, invalid_field};
 use crate::scenario::initial::{InitialKind, InitialMessage, InitialRole};
-use crate::scenario::initial_state::{Beginning, Outcome, Plain, known};
+use crate::scenario::initial_state::{Beginning, Described, Outcome, known};
 use crate::scenario::{MINUTE_US, ScenarioError};
 use crate::util::index_of;
 
@@ -17,7 +17,7 @@ pub(crate) struct State<'a> {
     /// The configuration at the start of the logs.
     pub(crate) first: &'a Configuration,
     /// Each server as the scenario describes it.
-    pub(crate) plain: &'a [Plain],
+    pub(crate) plain: &'a [Described],
     /// Each server with its defaults filled in.
     pub(crate) servers: Vec<Beginning>,
 }
@@ -46,7 +46,7 @@ impl State<'_> {
     }
 
     /// The current leader of `term`, or else its presumed former leader: the server with most of the term's entries.
-    fn led_by(&self, term: Term) -> Option<usize> {
+    fn presumed_leader_of(&self, term: Term) -> Option<usize> {
         let furthest = |server: &usize| self.log(*server).last_index_of_term_up_to(term);
         let has_some = |&server: &usize| self.log(server).term_at(furthest(&server)) == Some(term);
         // Reversed, so that the lowest id wins a tie: `max_by_key` returns the last maximum.
@@ -78,10 +78,12 @@ impl State<'_> {
                         plain.role == InitialRole::Candidate && self.term(*other) == term && plain.votes.contains(&id)
                     };
                     let given = (0..self.servers.len()).find(asks);
-                    let had_the_log = |other: &usize| {
+                    let was_up_to_date = |other: &usize| {
                         at_least_as_up_to_date(self.last_before(*other, term), self.last_before(server, term))
                     };
-                    given.or_else(|| self.led_by(term).filter(had_the_log)).map(|other| self.servers[other].id)
+                    given
+                        .or_else(|| self.presumed_leader_of(term).filter(was_up_to_date))
+                        .map(|other| self.servers[other].id)
                 }
             };
             self.servers[server].durable.voted_for = voted_for;
@@ -89,7 +91,7 @@ impl State<'_> {
         Ok(self)
     }
 
-    pub(crate) fn with_standing(mut self, servers: u32) -> Outcome<Self> {
+    pub(crate) fn with_roles(mut self, servers: u32) -> Outcome<Self> {
         for server in 0..self.servers.len() {
             let (_, plain) = &self.plain[server];
             let (role, term) = (plain.role, self.term(server));
@@ -105,26 +107,27 @@ impl State<'_> {
             if role != InitialRole::Candidate && !plain.votes.is_empty() {
                 return Err(self.error(server, "votes", "given", "it only for a candidate"));
             }
-            let now_leads = self.leader_of(term);
+            let current_leader = self.leader_of(term);
             let role = match role {
                 InitialRole::Leader => {
-                    if now_leads != Some(server) {
+                    if current_leader != Some(server) {
                         return Err(self.error(server, "role", "leader", &format!("no second leader of term {term}")));
                     }
                     StartRole::Leader
                 }
                 InitialRole::Candidate => {
                     let id = plain.server;
-                    let has_not =
+                    let has_not_voted =
                         |from: ServerId| from.0 == 0 || from.0 > servers || !self.has_voted(index_of(from), term, id);
-                    if let Some((place, from)) = plain.votes.iter().enumerate().find(|&(_, &from)| has_not(from)) {
+                    if let Some((place, from)) = plain.votes.iter().enumerate().find(|&(_, &from)| has_not_voted(from))
+                    {
                         let expected = format!("a server that has voted for {id} in term {term}");
                         return Err(self.error(server, &format!("votes[{place}]"), from.0, &expected));
                     }
                     StartRole::Candidate { votes: plain.votes.clone() }
                 }
                 InitialRole::Follower => {
-                    let leads = now_leads.map(|leader| self.servers[leader].id);
+                    let leads = current_leader.map(|leader| self.servers[leader].id);
                     let leader = match plain.leader {
                         Some(ServerId(0)) => None,
                         Some(other) if other.0 > servers || leads.is_some_and(|leads| leads != other) => {
@@ -161,11 +164,11 @@ impl State<'_> {
         let Beginning { durable, .. } = &self.servers[server];
         let base = durable.snapshot.as_ref().map_or(self.first, |snapshot| &*snapshot.configuration);
         let before = durable.log.iter_from(Index::ZERO).take_while(|(at, ..)| *at < index);
-        let stands = before.filter_map(|(_, _, payload)| match payload {
+        let configurations = before.filter_map(|(_, _, payload)| match payload {
             Payload::Configuration(configuration) => Some(&**configuration),
             _ => None,
         });
-        stands.last().unwrap_or(base).clone()
+        configurations.last().unwrap_or(base).clone()
     }
 
     /// The configuration that a server had when it started the election for `term`.
@@ -228,16 +231,16 @@ impl State<'_> {
 
     /// Checks that the commit indexes agree on one log, and that every electable server has that log (P§5.4.3).
     pub(crate) fn check_committed(&self) -> Outcome {
-        let Some(claims) = (0..self.servers.len()).max_by_key(|&server| self.committed(server).index) else {
+        let Some(most_committed) = (0..self.servers.len()).max_by_key(|&server| self.committed(server).index) else {
             return Ok(());
         };
-        let committed = self.committed(claims);
+        let committed = self.committed(most_committed);
         let index = committed.index;
         for server in 0..self.servers.len() {
             let claim = self.committed(server);
-            let other = self.log(claims).term_at(claim.index);
+            let other = self.log(most_committed).term_at(claim.index);
             if claim.term > committed.term || other.is_some_and(|other| other != claim.term) {
-                let knows = self.servers[claims].id;
+                let knows = self.servers[most_committed].id;
                 let expected = format!(
                     "agreement with entry {index} of term {}, which {knows} knows to be committed",
                     committed.term
@@ -256,13 +259,13 @@ impl State<'_> {
                 StartRole::Candidate { votes } => votes,
                 _ => &[],
             };
-            let would = |voter: ServerId| {
+            let would_vote = |voter: ServerId| {
                 votes.contains(&voter) || at_least_as_up_to_date(log.last(), self.log(index_of(voter)).last())
             };
-            if voters.tally(would).reached() {
+            if voters.tally(would_vote).reached() {
                 let expected =
                     format!("an entry that every electable server has; {} lacks it", self.servers[server].id);
-                return Err(self.error(claims, "commit_index", index, &expected));
+                return Err(self.error(most_committed, "commit_index", index, &expected));
             }
         }
         Ok(())
@@ -294,7 +297,7 @@ impl State<'_> {
         let now = sender.durable.current_term;
         let term = plain.term.map_or(now, Term);
         check_range("term", term.0, 1, now.0)?;
-        let stood = match kind {
+        let can_be_sender = match kind {
             InitialKind::RequestVote => self.has_voted(index_of(from), term, from),
             InitialKind::AppendEntries | InitialKind::TimeoutNow => match self.leader_of(term) {
                 Some(leader) => leader == index_of(from),
@@ -302,7 +305,7 @@ impl State<'_> {
             },
             InitialKind::RequestVoteReply | InitialKind::AppendEntriesReply => true,
         };
-        if !stood {
+        if !can_be_sender {
             return Err(invalid_field(
                 "from",
                 from.0,

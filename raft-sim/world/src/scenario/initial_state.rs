@@ -62,21 +62,21 @@ impl Beginning {
 }
 
 /// The complete initial state of a world.
-pub(crate) struct Begun {
+pub(crate) struct InitialWorld {
     pub(crate) first: Configuration,
     pub(crate) servers: Vec<Beginning>,
     pub(crate) messages: Vec<(Message, Time)>,
 }
 
 /// A server as the scenario describes it, with its index in `initial.servers` if it is listed there.
-pub(crate) type Plain = (Option<usize>, InitialServer);
+pub(crate) type Described = (Option<usize>, InitialServer);
 
 /// A result whose error names an invalid field of the scenario.
 pub(crate) type Outcome<T = ()> = Result<T, ScenarioError>;
 
 impl Scenario {
     /// Expands and validates the initial state. The scenario's other fields must already be valid.
-    pub(crate) fn begin(&self) -> Outcome<Begun> {
+    pub(crate) fn begin(&self) -> Outcome<InitialWorld> {
         let all = || (1..=self.servers).map(ServerId);
         let of_all = Configuration::of_voters(all());
         let first = of_all.map_err(|invalid| invalid_field("servers", self.servers, &invalid.to_string()))?;
@@ -89,7 +89,7 @@ impl Scenario {
                 down: false,
                 place: None,
             };
-            return Ok(Begun { servers: all().map(fresh).collect(), first, messages: Vec::new() });
+            return Ok(InitialWorld { servers: all().map(fresh).collect(), first, messages: Vec::new() });
         };
         let first = match &initial.configuration {
             Some(members) => members_of("initial.configuration", members, self.servers)?,
@@ -107,7 +107,7 @@ impl Scenario {
             server.durable.current_term = plain.term.map_or(highest, Term);
         }
         let state = State { first: &first, plain: &plain, servers };
-        let state = state.with_votes(self.servers)?.with_standing(self.servers)?;
+        let state = state.with_votes(self.servers)?.with_roles(self.servers)?;
         state.check_terms()?;
         state.check_committed()?;
         if initial.messages.len() > MESSAGES_MAX {
@@ -121,12 +121,12 @@ impl Scenario {
                 .map_err(|wrong| wrong.within(&format!("initial.messages[{at}]")))
         });
         let messages = messages.collect::<Outcome<_>>()?;
-        Ok(Begun { messages, servers: state.servers, first })
+        Ok(InitialWorld { messages, servers: state.servers, first })
     }
 }
 
 /// The descriptions of all servers, in the order of their ids. A server that is not listed gets the defaults.
-fn in_order_of_ids(initial: &Initial, servers: u32) -> Outcome<Vec<Plain>> {
+fn in_order_of_ids(initial: &Initial, servers: u32) -> Outcome<Vec<Described>> {
     let unnamed = (1..=servers).map(|id| (None, InitialServer { server: ServerId(id), ..InitialServer::default() }));
     let mut plain: Vec<_> = unnamed.collect();
     for (place, server) in initial.servers.iter().enumerate() {
@@ -177,14 +177,14 @@ fn on_disk(
         durable.log = Log::after(read.last_included);
         durable.snapshot = Some(read);
     }
-    put_behind(&field("log"), &plain.log, &mut durable.log, servers)?;
+    append_initial_entries(&field("log"), &plain.log, &mut durable.log, servers)?;
     let standing = StartState { commit_index: durable.log.base().index, ..StartState::default() };
     let first = if first.is_member(id) { first.clone() } else { Configuration::unknown() };
     Ok(Beginning { id, first, durable, standing, down: plain.down, place })
 }
 
 /// Validates the entries of `runs`, at most [`LOG_MAX`], and appends them to `log`.
-pub(crate) fn put_behind(field: &str, runs: &[InitialRun], log: &mut Log, servers: u32) -> Outcome {
+pub(crate) fn append_initial_entries(field: &str, runs: &[InitialRun], log: &mut Log, servers: u32) -> Outcome {
     let mut count = 0;
     for (at, run) in runs.iter().enumerate() {
         let place = format!("{field}[{at}]");

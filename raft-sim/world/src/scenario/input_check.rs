@@ -4,7 +4,7 @@ use raft_core::{Index, Log, ServerId, Term};
 
 use crate::format::value::{EXACT, check_range, invalid_field};
 use crate::scenario::geometry::Stage;
-use crate::scenario::initial_state::put_behind;
+use crate::scenario::initial_state::append_initial_entries;
 use crate::scenario::input::{FLAP_US_MIN, Input, VALUE_CHARS_MAX};
 use crate::scenario::input_error::InvalidInput;
 use crate::scenario::{HOUR_US, MILLION, MINUTE_US};
@@ -44,7 +44,7 @@ impl Input {
                 check_range("term", term.unwrap_or_default(), 0, Term::LIMIT.0)?;
                 voted_for.filter(|server| server.0 > 0).map_or(Ok(()), |server| known("voted_for", server))?;
                 check_range("keep", keep.unwrap_or_default(), 0, Index::LIMIT.0)?;
-                put_behind("log", log, &mut Log::default(), servers)
+                append_initial_entries("log", log, &mut Log::default(), servers)
             }
             &Self::SetClock { server, rate_ppm, ahead_us } => {
                 known("server", server)?;

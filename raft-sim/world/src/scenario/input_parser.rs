@@ -109,7 +109,7 @@ pub(crate) fn read_kind(kind: &str, object: &mut Object) -> Input {
         },
         "remove_wall" => Input::RemoveWall { wall: object.need("wall") },
         _ => {
-            object.keep_wrong("kind", quoted(kind), KINDS);
+            object.store_field_error("kind", quoted(kind), KINDS);
             Input::BLANK
         }
     }
@@ -124,7 +124,7 @@ mod tests {
     }
 
     #[test]
-    fn every_kind_is_read_as_it_is_written() {
+    fn every_kind_of_input_round_trips_through_json() {
         let inputs = [
             r#"{"kind":"crash","server":1}"#,
             r#"{"kind":"crash","server":1,"written":3}"#,
@@ -179,7 +179,7 @@ mod tests {
     }
 
     #[test]
-    fn a_missing_or_extra_field_is_named_with_its_kind() {
+    fn errors_name_the_missing_unknown_or_invalid_field() {
         let error = |json: &str| read(json).err().unwrap_or_default();
         assert!(error(r#"{"kind":"crash"}"#).starts_with("server is missing; expected"));
         assert!(error(r#"{"kind":"move","server":1,"x":2}"#).starts_with("y is missing; expected a value"));

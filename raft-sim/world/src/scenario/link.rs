@@ -49,7 +49,7 @@ mod tests {
     use crate::scenario::input_parser::{KINDS, read_kind};
 
     #[test]
-    fn every_kind_field_and_rule_that_can_be_read_is_a_word() {
+    fn the_link_dictionary_has_every_kind_field_and_rule() {
         let mut names: Vec<String> = Rule::ALL.iter().map(|rule| rule.name().to_owned()).collect();
         for kind in KINDS.trim_start_matches("one of ").split(", ") {
             names.push(kind.to_owned());

@@ -97,7 +97,7 @@ impl Line {
             _ => match of_server(&mut object, &event) {
                 Some(fact) => fact,
                 None => {
-                    object.keep_wrong("event", format!("\"{event}\""), one_of(&mut EVENTS.iter().copied()));
+                    object.store_field_error("event", format!("\"{event}\""), one_of(&mut EVENTS.iter().copied()));
                     TraceEvent::GiveUp((0, 0))
                 }
             },
@@ -180,7 +180,7 @@ fn of_server(object: &mut Object, event: &str) -> Option<TraceEvent> {
 fn from(object: &mut Object) -> Index {
     let from = object.take("from");
     if from == Some(0) {
-        object.keep_wrong("from", "0", "a positive index");
+        object.store_field_error("from", "0", "a positive index");
     } else if from.is_none() {
         // Stores the error "missing", unless `take` has already stored an error for an invalid value.
         let _: u64 = object.need("from");
@@ -191,7 +191,7 @@ fn from(object: &mut Object) -> Index {
 fn on_disk(object: &mut Object) -> OnDisk {
     let (term, vote) = (object.take("term").map(Term), object.take("vote"));
     if term.is_none() && vote.is_some() {
-        object.keep_wrong("vote", "given without a term", "a term as well");
+        object.store_field_error("vote", "given without a term", "a term as well");
     }
     OnDisk { term: term.map(|term| (term, vote)), last: object.take("last") }
 }
@@ -206,9 +206,11 @@ fn ask(object: &mut Object) -> TraceEvent {
     let key = object.need("key");
     let value: Option<String> = object.take("value");
     match (kind, &value) {
-        (OperationKind::Read, Some(_)) => object.keep_wrong("value", "given", "none: a read's value is in its answer"),
+        (OperationKind::Read, Some(_)) => {
+            object.store_field_error("value", "given", "none: a read's value is in its answer")
+        }
         (OperationKind::Write | OperationKind::Append, None) => {
-            object.keep_wrong("value", "missing", "the text to be written or appended");
+            object.store_field_error("value", "missing", "the text to be written or appended");
         }
         _ => {}
     }
@@ -232,7 +234,7 @@ fn members(object: &mut Object) -> Configuration {
         }
     };
     put_together().unwrap_or_else(|invalid: raft_core::InvalidConfiguration| {
-        object.keep_wrong("voters", format!("impossible ({invalid})"), "a valid configuration");
+        object.store_field_error("voters", format!("impossible ({invalid})"), "a valid configuration");
         Configuration::unknown()
     })
 }

@@ -40,7 +40,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn logarithms_of_powers_of_two_are_exact_and_the_others_lie_between() {
+    fn minus_log2_is_exact_for_powers_of_two_and_close_otherwise() {
         for power in 0..64_u32 {
             assert_eq!(minus_log2(1_u64 << power), u64::from(64 - power) << POINT, "2^{power}");
         }

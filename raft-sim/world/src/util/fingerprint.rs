@@ -114,20 +114,20 @@ mod tests {
     }
 
     #[test]
-    fn a_size_and_a_discriminant_count_as_64_bits_whatever_the_platforms_width() {
+    fn sizes_and_discriminants_hash_as_64_bits_on_every_platform() {
         assert_eq!(of(&7_usize), of(&7_u64));
         assert_eq!(of(&-1_isize), of(&-1_i64));
         assert_eq!(of(&vec![Some(true)]), of(&(1_u64, 1_i64, true)), "a list's length, an option's discriminant");
     }
 
     #[test]
-    fn the_same_value_has_the_same_fingerprint_for_ever() {
+    fn the_fingerprint_of_a_fixed_value_is_stable() {
         // Do not update this constant: a different hash invalidates every stored fingerprint.
         assert_eq!(of(&(1_u8, 2_u32, 3_u64, "Raft", [4_u8, 5], None::<u64>)), 0xe42b_aa95_0c5c_4fdb);
     }
 
     #[test]
-    fn bytes_count_as_words_of_eight_and_then_their_number() {
+    fn bytes_hash_as_eight_byte_words_followed_by_their_length() {
         for length in 0..=25_usize {
             let bytes: Vec<u8> = (1..=25).map(|byte| 10 * byte).take(length).collect();
             let (mut whole, mut by_words) = (Fingerprint::new(), Fingerprint::new());
@@ -143,7 +143,7 @@ mod tests {
     }
 
     #[test]
-    fn neighbours_do_not_run_together_and_order_matters() {
+    fn field_boundaries_and_order_change_the_fingerprint() {
         let values = [
             of(&("ab", "c")),
             of(&("a", "bc")),

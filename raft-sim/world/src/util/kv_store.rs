@@ -218,17 +218,17 @@ impl Store {
         let mut store = Self::default();
         let (values, mut rest) = number(bytes)?;
         for _ in 0..values {
-            let (key, behind) = text(rest)?;
-            let (value, behind) = text(behind)?;
+            let (key, after) = text(rest)?;
+            let (value, after) = text(after)?;
             store.set(key, value);
-            rest = behind;
+            rest = after;
         }
         let (sessions, mut rest) = number(rest)?;
         for _ in 0..sessions {
-            let (client, behind) = number(rest)?;
-            let (sequence, behind) = number(behind)?;
+            let (client, after) = number(rest)?;
+            let (sequence, after) = number(after)?;
             store.note_session(client.try_into().ok()?, sequence);
-            rest = behind;
+            rest = after;
         }
         // Accept only the exact bytes that `snapshot` writes: sorted, unique keys and clients, and no trailing bytes.
         (rest.is_empty() && store.snapshot() == bytes).then_some(store)
@@ -244,7 +244,7 @@ mod tests {
     }
 
     #[test]
-    fn an_operation_asked_for_twice_is_applied_once() {
+    fn a_retried_operation_is_applied_once() {
         let mut store = Store::default();
         store.apply(&entry(1, 1, "x=1"), true);
         store.apply(&entry(2, 1, "x=2"), true);
@@ -302,7 +302,7 @@ mod tests {
     }
 
     #[test]
-    fn a_text_with_an_equals_sign_names_its_key_and_any_other_means_x() {
+    fn requests_are_parsed_with_x_as_the_default_key() {
         use Wanted::{Append, Read, Write};
         let table = [
             ("a=b", Write("a", "b")),
@@ -324,7 +324,7 @@ mod tests {
     }
 
     #[test]
-    fn appending_lengthens_a_value_up_to_its_bound_and_then_begins_it_anew() {
+    fn an_append_beyond_the_size_limit_replaces_the_value() {
         let mut store = Store::default();
         for sequence in 1..=64 {
             store.apply(&entry(1, sequence, "a+=1234"), true);
@@ -348,7 +348,7 @@ mod tests {
     }
 
     #[test]
-    fn operations_come_back_from_their_bytes_and_nothing_else_does() {
+    fn operations_round_trip_and_invalid_bytes_are_rejected() {
         for (client, sequence) in [(0, 0), (1, 127), (127, 128), (u32::MAX, (1 << 53) - 1)] {
             let operation = Operation { client, sequence, text: "ключ=значение" };
             assert_eq!(Operation::decode(&operation.encode()), Some(operation));
@@ -359,7 +359,7 @@ mod tests {
     }
 
     #[test]
-    fn an_entry_that_is_no_operation_changes_nothing() {
+    fn an_entry_without_an_operation_changes_nothing() {
         let mut store = Store::default();
         store.apply(&Payload::Noop, true);
         store.apply(&Payload::Command(Command::from(&[0xff_u8, 0xff][..])), true);

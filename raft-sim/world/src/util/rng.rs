@@ -26,9 +26,9 @@ impl Rng {
         scaled(0, (count.max(1) - 1) as u64, self.next()) as usize
     }
 
-    /// Returns true with a probability of `often` / 1,000.
-    pub fn permille(&mut self, often: u32) -> bool {
-        scaled(0, 999, self.next()) < u64::from(often)
+    /// Returns true with a probability of `chance` / 1,000.
+    pub fn permille(&mut self, chance: u32) -> bool {
+        scaled(0, 999, self.next()) < u64::from(chance)
     }
 
     /// A random item of the list, or `None` if the list is empty.

@@ -42,7 +42,7 @@ impl<K: Ord, V> SortedMap<K, V> {
     }
 
     /// Like `find`, but faster if `key` is the last key or larger, as it nearly always is.
-    fn find_late(&self, key: &K) -> Result<usize, usize> {
+    fn find_near_end(&self, key: &K) -> Result<usize, usize> {
         match self.0.last().map(|(last, _)| last.cmp(key)) {
             None => Err(0),
             Some(Ordering::Less) => Err(self.0.len()),
@@ -53,13 +53,13 @@ impl<K: Ord, V> SortedMap<K, V> {
 
     /// Like `get_mut`, but faster if `key` is the last key.
     pub(crate) fn late_mut(&mut self, key: &K) -> Option<&mut V> {
-        self.find_late(key).ok().map(|at| &mut self.0[at].1)
+        self.find_near_end(key).ok().map(|at| &mut self.0[at].1)
     }
 
     /// Returns the key's value, after inserting `value` if the key is missing. Fastest at the end of the map.
     #[doc(hidden)]
     pub fn get_or_insert(&mut self, key: K, value: V) -> &mut V {
-        let at = self.find_late(&key).unwrap_or_else(|at| {
+        let at = self.find_near_end(&key).unwrap_or_else(|at| {
             self.0.insert(at, (key, value));
             at
         });
@@ -85,7 +85,7 @@ impl<K: Ord, V> SortedMap<K, V> {
     /// Sets the value of a key, and returns the previous value.
     #[doc(hidden)]
     pub fn insert(&mut self, key: K, value: V) -> Option<V> {
-        match self.find_late(&key) {
+        match self.find_near_end(&key) {
             Ok(at) => Some(std::mem::replace(&mut self.0[at].1, value)),
             Err(at) => {
                 self.0.insert(at, (key, value));
@@ -98,8 +98,8 @@ impl<K: Ord, V> SortedMap<K, V> {
         self.find(key).ok().map(|at| self.0.remove(at).1)
     }
 
-    /// Removes the entries with keys in `first..=last` for which `goes` returns true. Visits each once, in key order.
-    pub(crate) fn remove_between(&mut self, first: &K, last: &K, mut goes: impl FnMut(&K, &V) -> bool) {
+    /// Removes the entries in `first..=last` for which `should_remove` is true. Tests each once, in key order.
+    pub(crate) fn remove_between(&mut self, first: &K, last: &K, mut should_remove: impl FnMut(&K, &V) -> bool) {
         let mut at = match self.0.first() {
             Some((key, _)) if key < first => self.0.partition_point(|(key, _)| key < first),
             _ => 0,
@@ -107,9 +107,10 @@ impl<K: Ord, V> SortedMap<K, V> {
         while let Some((key, _)) = self.0.get(at)
             && key <= last
         {
-            let gone = self.0[at..].iter().take_while(|(key, value)| key <= last && goes(key, value)).count();
-            self.0.drain(at..at + gone);
-            // Skip the entry after the removed ones: `goes` has already returned false for it, or it is beyond `last`.
+            let removed =
+                self.0[at..].iter().take_while(|(key, value)| key <= last && should_remove(key, value)).count();
+            self.0.drain(at..at + removed);
+            // The next entry stays: `should_remove` has already returned false for it, or it is beyond `last`.
             at += 1;
         }
     }
@@ -178,7 +179,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn it_answers_as_a_btree_map_does() {
+    fn behaves_like_a_btree_map() {
         let (mut short, mut tree) = (SortedMap::default(), BTreeMap::new());
         for step in 0..2_000 {
             let key = draw_between(0, 20, &[1, step]);
@@ -187,14 +188,14 @@ mod tests {
             } else if draw_between(0, 2, &[3, step]) == 0 {
                 assert_eq!(short.remove(&key), tree.remove(&key), "step {step}");
             } else if draw_between(0, 4, &[4, step]) == 0 {
-                let (last, goes) = (key + 3, |key: &u64| !key.is_multiple_of(5));
+                let (last, should_remove) = (key + 3, |key: &u64| !key.is_multiple_of(5));
                 let mut asked = Vec::new();
                 short.remove_between(&key, &last, |key, _| {
                     asked.push(*key);
-                    goes(key)
+                    should_remove(key)
                 });
                 assert!(asked.iter().copied().eq(tree.range(key..=last).map(|(&key, _)| key)), "step {step}");
-                tree.retain(|known, _| !(key..=last).contains(known) || !goes(known));
+                tree.retain(|known, _| !(key..=last).contains(known) || !should_remove(known));
             } else {
                 assert_eq!(short.insert(key, step), tree.insert(key, step), "step {step}");
             }

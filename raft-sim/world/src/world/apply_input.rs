@@ -51,19 +51,19 @@ impl World {
                 self.edit_disk(input, server, (term, voted_for), (keep, log))
             }
             Input::SetClock { server, rate_ppm, ahead_us } => self.set_clock(input, server, rate_ppm, ahead_us),
-            Input::TimeOut { server } => self.hand_input(input, server, CoreInput::TimeOut),
-            Input::Heartbeat { server } => self.hand_input(input, server, CoreInput::Heartbeat),
-            Input::Transfer { server, to } => self.hand_input(input, server, CoreInput::Transfer(to)),
+            Input::TimeOut { server } => self.pass_input(input, server, CoreInput::TimeOut),
+            Input::Heartbeat { server } => self.pass_input(input, server, CoreInput::Heartbeat),
+            Input::Transfer { server, to } => self.pass_input(input, server, CoreInput::Transfer(to)),
             Input::Compact { server } => {
                 let compact = self.nodes[index_of(server)].compact().ok_or(InputError::ServerIsDown(server))?;
-                self.hand_input(input, server, compact)
+                self.pass_input(input, server, compact)
             }
             Input::NewServer {} => self.new_server(input),
             Input::SetMembers { ref voters, ref learners, server, catch_up, stays_joint } => {
                 let change = Change { voters: voters.clone(), learners: learners.clone(), catch_up, stays_joint };
-                self.hand_to_leader(input, server, CoreInput::Reconfigure(change))
+                self.pass_to_leader(input, server, CoreInput::Reconfigure(change))
             }
-            Input::LeaveJoint { server } => self.hand_to_leader(input, server, CoreInput::LeaveJoint),
+            Input::LeaveJoint { server } => self.pass_to_leader(input, server, CoreInput::LeaveJoint),
             Input::Propose { ref value, server: Some(server) } => self.propose(input, server, value),
             Input::Propose { ref value, server: None } => {
                 self.enqueue(input, QueuedRequest::to_write(self.now, value.clone()))
@@ -85,7 +85,7 @@ impl World {
     }
 
     /// Passes `what`, the raft-core form of `input`, to a running server. The server may refuse it.
-    fn hand_input(&mut self, input: &Input, server: ServerId, what: CoreInput) -> Result<(), InputError> {
+    fn pass_input(&mut self, input: &Input, server: ServerId, what: CoreInput) -> Result<(), InputError> {
         if !self.nodes[index_of(server)].is_up() {
             return Err(InputError::ServerIsDown(server));
         }
@@ -94,13 +94,13 @@ impl World {
         }
         let record_input = EventKind::InputApplied { input: input.clone() };
         let refused = |why: Rejected| InputError::Refused { server, why };
-        self.hand(index_of(server), what, Some(record_input)).map(drop).map_err(refused)
+        self.pass_to_server(index_of(server), what, Some(record_input)).map(drop).map_err(refused)
     }
 
-    /// Like `hand_input`. If `server` is `None`, the receiver is the running leader with the highest term.
-    fn hand_to_leader(&mut self, input: &Input, server: Option<ServerId>, what: CoreInput) -> Result<(), InputError> {
+    /// Like `pass_input`. If `server` is `None`, the receiver is the running leader with the highest term.
+    fn pass_to_leader(&mut self, input: &Input, server: Option<ServerId>, what: CoreInput) -> Result<(), InputError> {
         let server = server.or_else(|| self.leader().map(Server::id)).ok_or(InputError::NobodyLeads)?;
-        self.hand_input(input, server, what)
+        self.pass_input(input, server, what)
     }
 
     /// Proposes a write directly at a leader, without a client session, and registers it for an answer.
@@ -114,7 +114,8 @@ impl World {
         let operation = Operation { client: DIRECT, sequence: 0, text };
         let record_input = EventKind::InputApplied { input: input.clone() };
         let record = self.journal.count() + 1;
-        let appended = self.hand(index_of(server), CoreInput::Propose(operation.encode()), Some(record_input));
+        let appended =
+            self.pass_to_server(index_of(server), CoreInput::Propose(operation.encode()), Some(record_input));
         if let Some(EntryId { index, term }) = appended.map_err(|why| InputError::Refused { server, why })? {
             let asked = self.begin_direct_request(operation.wants());
             self.follow_request((DIRECT, asked.sequence), server, text, false, record);
@@ -129,7 +130,7 @@ impl World {
         let asked = self.begin_direct_request(Wanted::Read(key));
         self.follow_request((DIRECT, asked.sequence), server, key, true, self.journal.count() + 1);
         let read = self.register_read(server, key.to_owned(), self.answered, DIRECT, asked);
-        let handed = self.hand_input(input, server, CoreInput::Read(read));
+        let handed = self.pass_input(input, server, CoreInput::Read(read));
         if handed.is_err() {
             self.reads.remove(&read);
             self.reads_asked = reads_before;
@@ -177,7 +178,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_server_whose_disk_holds_no_possible_log_stays_crashed() {
+    fn a_server_with_an_invalid_log_on_disk_stays_crashed() {
         let mut world = World::new(Scenario::default()).unwrap();
         let server = ServerId(1);
         world.apply(Input::Crash { server, written: 0 }).unwrap();

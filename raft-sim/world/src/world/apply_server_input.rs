@@ -5,7 +5,7 @@ use raft_core::{Durable, Entries, Index, LogWrite, Save, SaveNumber, ServerId, T
 use crate::format::value::check_range;
 use crate::format::value::invalid_field;
 use crate::scenario::initial::InitialRun;
-use crate::scenario::initial_state::put_behind;
+use crate::scenario::initial_state::append_initial_entries;
 use crate::scenario::input::Input;
 use crate::scenario::input_error::{InputError, unchanged};
 use crate::util::index_of;
@@ -36,7 +36,7 @@ impl World {
         if self.nodes[index_of(server)].is_up() {
             return Err(InputError::ServerIsUp(server));
         }
-        self.start_again(index_of(server)).map_err(|why| InputError::CannotStart { server, why })?;
+        self.restart_from_disk(index_of(server)).map_err(|why| InputError::CannotStart { server, why })?;
         self.record_input(input);
         self.journal.note(self.now, || EventKind::Restarted { server });
         Ok(())
@@ -111,14 +111,14 @@ impl World {
             let log = Some(LogWrite { from: Index(keep).next(), entries: Entries::NONE });
             durable.write(&Save { number: SaveNumber::default(), current_term, voted_for, snapshot: None, log });
         }
-        put_behind("log", log, &mut durable.log, servers)?;
+        append_initial_entries("log", log, &mut durable.log, servers)?;
         durable.check().map_err(|why| InputError::CannotStart { server, why })?;
         if !node.disk.edit(durable) {
             return Err(unchanged::CONTENT);
         }
         self.record_input(input);
         let check = self.checkers.stopped(self.now, server, &self.nodes[..]);
-        self.stop_unless(check);
+        self.stop_on_violation(check);
         Ok(())
     }
 

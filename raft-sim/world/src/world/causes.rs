@@ -16,7 +16,7 @@ type Number = u64;
 
 /// The causes of one server's pending timer, saves and messages.
 #[derive(Clone, Debug, Default)]
-struct OfServer {
+struct ServerCauses {
     /// The record that last set the server's timer: a timer reset, its election as leader, or its start.
     timer: Number,
     /// Each pending save, with the record that caused it.
@@ -29,54 +29,54 @@ struct OfServer {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct PendingCauses {
     /// The record that triggered the current event or input, such as the delivery of a message.
-    began_with: Number,
+    trigger: Number,
     /// The latest decision of a server or client within the current event.
     decided: Number,
     /// The cause of the message that is being sent because its save has completed.
-    let_go: Number,
+    released: Number,
     /// The record of a read's result that is about to be sent to its client.
     read: Number,
     /// For each message in flight, by its number, the record of its sending.
     messages: SortedMap<u64, Number>,
     client_messages: SortedMap<u64, Number>,
-    servers: Vec<OfServer>,
+    servers: Vec<ServerCauses>,
     /// For each client, the record of its latest request, retry or outcome.
     clients: SortedMap<u32, Number>,
 }
 
 impl PendingCauses {
-    fn of(&mut self, server: ServerId) -> &mut OfServer {
+    fn of(&mut self, server: ServerId) -> &mut ServerCauses {
         let at = server.0 as usize;
         if self.servers.len() <= at {
-            self.servers.resize_with(at + 1, OfServer::default);
+            self.servers.resize_with(at + 1, ServerCauses::default);
         }
         &mut self.servers[at]
     }
 
     /// The approximate size of a clone's heap memory, in bytes.
     pub(crate) fn own_bytes(&self) -> usize {
-        let of_server = |server: &OfServer| size_of_val(server) + server.saves.len() * 16 + server.held.len() * 8;
+        let of_server = |server: &ServerCauses| size_of_val(server) + server.saves.len() * 16 + server.held.len() * 8;
         let servers: usize = self.servers.iter().map(of_server).sum();
         servers + (self.messages.len() + self.client_messages.len() + self.clients.len()) * 16
     }
 
     /// The default cause of a new record: the latest decision in the current event, or else the event's trigger.
-    const fn present(&self) -> Number {
-        if self.decided > 0 { self.decided } else { self.began_with }
+    const fn default_cause(&self) -> Number {
+        if self.decided > 0 { self.decided } else { self.trigger }
     }
 
     /// Starts a new event or input, which the record `with` has triggered.
     pub(crate) const fn begin(&mut self, with: Number) {
-        (self.began_with, self.decided, self.let_go, self.read) = (with, 0, 0, 0);
+        (self.trigger, self.decided, self.released, self.read) = (with, 0, 0, 0);
     }
 
-    pub(crate) fn woken(&mut self, server: ServerId) {
+    pub(crate) fn begin_wake_up(&mut self, server: ServerId) {
         let set_by = self.of(server).timer;
         self.begin(set_by);
     }
 
     pub(crate) fn begins_save(&mut self, server: ServerId, save: SaveNumber) {
-        let by = self.present();
+        let by = self.default_cause();
         self.of(server).saves.push_back((save, by));
     }
 
@@ -89,25 +89,25 @@ impl PendingCauses {
     }
 
     /// Stores the cause of a message that must wait for a save.
-    pub(crate) fn holds(&mut self, server: ServerId) {
-        let by = self.present();
+    pub(crate) fn hold_message(&mut self, server: ServerId) {
+        let by = self.default_cause();
         self.of(server).held.push_back(by);
     }
 
     /// Takes the cause of the oldest message that waited for a save. `waiting` counts the waiting messages, with it.
-    pub(crate) fn lets_go(&mut self, server: ServerId, waiting: usize) {
+    pub(crate) fn release_message(&mut self, server: ServerId, waiting: usize) {
         let held = &mut self.of(server).held;
         // Messages that started to wait while recording was off have no stored cause. They are the oldest.
-        self.let_go = if held.len() >= waiting { held.pop_front().unwrap_or(0) } else { 0 };
+        self.released = if held.len() >= waiting { held.pop_front().unwrap_or(0) } else { 0 };
     }
 
-    pub(crate) fn all_let_go(&mut self) {
-        self.let_go = 0;
+    pub(crate) fn end_release(&mut self) {
+        self.released = 0;
     }
 
     pub(crate) fn client_message_leaves(&mut self, number: u64) {
         let read = std::mem::take(&mut self.read);
-        let by = if read > 0 { read } else { self.present() };
+        let by = if read > 0 { read } else { self.default_cause() };
         self.client_messages.insert(number, by);
     }
 
@@ -117,18 +117,18 @@ impl PendingCauses {
     }
 
     /// Starts an event in which a client's timeout or pause ends. Its trigger is the client's latest record.
-    pub(crate) fn client_waited(&mut self, client: u32) {
+    pub(crate) fn begin_client_timer(&mut self, client: u32) {
         let since = self.clients.get(&client).copied().unwrap_or(0);
         self.begin(since);
     }
 
     /// Registers the new record `number`, and returns the number of its cause.
     pub(crate) fn link(&mut self, number: Number, happening: &EventKind) -> Option<Number> {
-        let mut cause = self.present();
+        let mut cause = self.default_cause();
         match happening {
             EventKind::Sent { label } => {
-                if self.let_go > 0 {
-                    cause = self.let_go;
+                if self.released > 0 {
+                    cause = self.released;
                 }
                 self.messages.insert(label.message, number);
             }
@@ -149,7 +149,7 @@ impl PendingCauses {
                 cause = self.messages.insert(label.message, number).unwrap_or(0);
             }
             EventKind::Decision { server, event, .. } => {
-                cause = self.began_with;
+                cause = self.trigger;
                 match event {
                     Event::TimerReset { .. } => self.of(*server).timer = number,
                     // A follower's new commit index or configuration is not the cause of its reply.
@@ -169,13 +169,13 @@ impl PendingCauses {
             }
             EventKind::InputRefused { .. } => cause = 0,
             EventKind::Crashed { server, .. } => {
-                cause = self.began_with;
+                cause = self.trigger;
                 let this = self.of(*server);
                 this.saves.clear();
                 this.held.clear();
             }
             EventKind::Restarted { server } | EventKind::ServerAppeared { server } => {
-                cause = self.began_with;
+                cause = self.trigger;
                 self.of(*server).timer = number;
             }
             EventKind::ClientRequested { client, .. }

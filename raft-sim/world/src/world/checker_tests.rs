@@ -8,7 +8,7 @@ use crate::scenario::{Scenario, WorldOptions};
 use crate::world::World;
 
 #[test]
-fn membership_safety_a_leader_that_changes_members_before_its_last_change_is_committed_is_found() {
+fn overlapping_membership_changes_violate_membership_safety() {
     let rules_off = vec![Rule::OneChangeAtATime];
     let options = WorldOptions { rules_off, ..WorldOptions::default() };
     let mut world = World::new(Scenario { servers: 5, options, ..Scenario::default() }).unwrap();

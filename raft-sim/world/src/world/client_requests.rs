@@ -71,7 +71,7 @@ impl World {
 
     fn send_request(&mut self, client: u32, Request { server, asked, queued }: Request) {
         // A crashed server never answers, so each attempt needs a deadline.
-        if let Some(deadline) = self.clients.call(client) {
+        if let Some(deadline) = self.clients.arm_timeout(client) {
             self.queue.schedule(deadline, Due::ClientGivesUp { client });
         }
         // A read must see everything answered before it was sent. The request carries that index for the check.
@@ -86,14 +86,14 @@ impl World {
         let arrives_at = clients::arrival(self.now, self.seed, client, address, delay_us);
         let number = self.clients.sent() + 1;
         self.follow_message(number, &message, arrives_at);
-        self.watch_client_message(number, &message, Seen::OnItsWay);
+        self.watch_client_message(number, &message, Seen::InFlight);
         self.clients.send(message);
         self.journal.link(|links| links.client_message_leaves(number));
         self.queue.schedule(arrives_at, Due::ClientMessage { number });
     }
 
     pub(crate) fn receive_answer(&mut self, client: u32, server: ServerId, asked: Asked, answer: Answer) {
-        let outcome = self.clients.hear(self.now, client, server, asked, answer);
+        let outcome = self.clients.handle_answer(self.now, client, server, asked, answer);
         let Outcome::Answered(index, value) = outcome else { return self.retry_or_give_up(client, outcome) };
         // From now on, every new read must see this index.
         self.answered = self.answered.max(index);
@@ -101,7 +101,7 @@ impl World {
         let check = self.complete_request((client, sequence), value.clone());
         // Record the answer before any violation that it reveals.
         self.journal.note(self.now, || EventKind::ClientAnswered { client, sequence, server, value });
-        self.stop_unless(check);
+        self.stop_on_violation(check);
         self.schedule_next_request(client);
     }
 

@@ -60,7 +60,7 @@ impl QueuedRequest {
 
 /// The request that a client has sent and not yet finished.
 #[derive(Clone, Hash, Debug)]
-struct UnderWay {
+struct CurrentRequest {
     sequence: u64,
     queued: QueuedRequest,
     attempt: u32,
@@ -71,19 +71,19 @@ struct UnderWay {
 #[derive(Clone, Hash, Debug)]
 pub(crate) struct Client {
     /// The server that gets the next request: the presumed leader.
-    asks: ServerId,
+    target: ServerId,
     /// The server that last failed to answer. Hints to it are ignored, because a deposed leader and its followers could
     /// otherwise keep the client among themselves forever.
     silent: Option<ServerId>,
     /// The number of "not leader" answers since the last successful request.
     refusals: u32,
     waiting: VecDeque<QueuedRequest>,
-    under_way: Option<UnderWay>,
+    under_way: Option<CurrentRequest>,
     sequence: u64,
     attempt: u32,
     /// Whether a `Due::ClientGivesUp` event is queued. Most answers arrive in time, so a client keeps one such event
     /// and postpones it, instead of scheduling one per attempt.
-    is_called: bool,
+    has_timeout_event: bool,
     /// The number of messages to and from this client. It is part of the address of the next delay's random draw.
     messages: u64,
 }
@@ -186,14 +186,14 @@ impl Clients {
     /// Creates the user's client and `background` background clients.
     pub(crate) fn new(servers: u32, background: u32, retries: bool) -> Self {
         let client = |number: u32| Client {
-            asks: ServerId(number % servers + 1),
+            target: ServerId(number % servers + 1),
             silent: None,
             refusals: 0,
             waiting: VecDeque::new(),
             under_way: None,
             sequence: 0,
             attempt: 0,
-            is_called: false,
+            has_timeout_event: false,
             messages: 0,
         };
         let list = (0..=background).map(client).collect();
@@ -243,7 +243,7 @@ impl Clients {
         }
         let queued = this.waiting.pop_front()?;
         this.sequence += 1;
-        this.under_way = Some(UnderWay { sequence: this.sequence, queued, attempt: this.attempt, until: now });
+        this.under_way = Some(CurrentRequest { sequence: this.sequence, queued, attempt: this.attempt, until: now });
         this.ask(now)
     }
 
@@ -253,14 +253,14 @@ impl Clients {
     }
 
     /// Returns the time for a new `Due::ClientGivesUp` event, or `None` if the client already has one queued.
-    pub(crate) fn call(&mut self, client: u32) -> Option<Time> {
+    pub(crate) fn arm_timeout(&mut self, client: u32) -> Option<Time> {
         let this = self.get(client);
-        if std::mem::replace(&mut this.is_called, true) { None } else { self.waits_until(client) }
+        if std::mem::replace(&mut this.has_timeout_event, true) { None } else { self.waits_until(client) }
     }
 
     /// Records that the client's `Due::ClientGivesUp` event has left the queue.
-    pub(crate) fn called(&mut self, client: u32) {
-        self.get(client).is_called = false;
+    pub(crate) fn clear_timeout(&mut self, client: u32) {
+        self.get(client).has_timeout_event = false;
     }
 
     /// The client id and sequence number of each request in progress.
@@ -284,14 +284,21 @@ impl Clients {
     pub(crate) fn give_up(&mut self, now: Time, client: u32) -> Outcome {
         let (servers, retries) = (self.servers, self.retries);
         let this = self.get(client);
-        let asked = this.asks;
+        let asked = this.target;
         this.silent = Some(asked);
-        this.asks = next_of(asked, servers);
-        this.again_or_end(now, retries, asked, Retry::NoAnswer)
+        this.target = next_server(asked, servers);
+        this.retry_or_abandon(now, retries, asked, Retry::NoAnswer)
     }
 
     /// Handles a server's answer to a client.
-    pub(crate) fn hear(&mut self, now: Time, client: u32, server: ServerId, asked: Asked, answer: Answer) -> Outcome {
+    pub(crate) fn handle_answer(
+        &mut self,
+        now: Time,
+        client: u32,
+        server: ServerId,
+        asked: Asked,
+        answer: Answer,
+    ) -> Outcome {
         let (servers, retries) = (self.servers, self.retries);
         let this = self.get(client);
         let Some(under_way) = &this.under_way else { return Outcome::Nothing };
@@ -301,7 +308,7 @@ impl Clients {
         let why = match answer {
             // A success counts even if it is late, or answers an earlier attempt.
             Answer::Done { index, value } => {
-                this.asks = server;
+                this.target = server;
                 this.silent = None;
                 this.refusals = 0;
                 this.under_way = None;
@@ -315,21 +322,21 @@ impl Clients {
             Answer::NotLeader { leader } => {
                 // Removed servers may hint at each other forever. So every second round of refusals ignores the hints,
                 // and tries all servers in order.
-                let hints_count = (this.refusals / servers).is_multiple_of(2);
+                let follows_hints = (this.refusals / servers).is_multiple_of(2);
                 this.refusals = this.refusals.wrapping_add(1);
-                let hint = leader.filter(|&leader| hints_count && leader != server && this.silent != Some(leader));
-                this.asks = hint.unwrap_or_else(|| next_of(server, servers));
+                let hint = leader.filter(|&leader| follows_hints && leader != server && this.silent != Some(leader));
+                this.target = hint.unwrap_or_else(|| next_server(server, servers));
                 Retry::NotLeader
             }
             Answer::Replaced => Retry::Replaced,
             Answer::Unknown => Retry::Unknown,
             Answer::NotRead => {
                 this.silent = Some(server);
-                this.asks = next_of(server, servers);
+                this.target = next_server(server, servers);
                 Retry::NotRead
             }
         };
-        this.again_or_end(now, retries || !matches!(why, Retry::Unknown), server, why)
+        this.retry_or_abandon(now, retries || !matches!(why, Retry::Unknown), server, why)
     }
 
     /// Stores a message as in flight. Its number is the new value of [`sent`](Self::sent).
@@ -362,7 +369,7 @@ impl Clients {
 
 impl Client {
     /// Retries the request in progress if `again` is true. Otherwise abandons it; `asked` is the server last asked.
-    fn again_or_end(&mut self, now: Time, again: bool, asked: ServerId, why: Retry) -> Outcome {
+    fn retry_or_abandon(&mut self, now: Time, again: bool, asked: ServerId, why: Retry) -> Outcome {
         if !again {
             return self.under_way.take().map_or(Outcome::Nothing, |ended| Outcome::Ended(ended.sequence, asked));
         }
@@ -375,11 +382,11 @@ impl Client {
         under_way.attempt = self.attempt;
         under_way.until = now.plus(ANSWER_WITHIN_US);
         let asked = Asked { sequence: under_way.sequence, attempt: self.attempt };
-        Some(Request { server: self.asks, asked, queued: under_way.queued.clone() })
+        Some(Request { server: self.target, asked, queued: under_way.queued.clone() })
     }
 }
 
-const fn next_of(server: ServerId, servers: u32) -> ServerId {
+const fn next_server(server: ServerId, servers: u32) -> ServerId {
     ServerId(server.0 % servers + 1)
 }
 

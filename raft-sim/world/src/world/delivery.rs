@@ -15,16 +15,16 @@ impl World {
     pub(crate) fn client_message_arrives(&mut self, number: u64, message: ClientMessage) {
         match message {
             ClientMessage::Request { server, .. }
-                if self.is_held_up(index_of(server)) && self.nodes[index_of(server)].is_up() =>
+                if self.must_queue(index_of(server)) && self.nodes[index_of(server)].is_up() =>
             {
-                self.put_off(index_of(server), Work::Request(number, message));
+                self.add_to_backlog(index_of(server), Work::Request(number, message));
             }
-            message => self.hear_client(number, message),
+            message => self.handle_client_message(number, message),
         }
     }
 
     /// Passes a request to its server, or an answer to its client.
-    pub(crate) fn hear_client(&mut self, number: u64, message: ClientMessage) {
+    pub(crate) fn handle_client_message(&mut self, number: u64, message: ClientMessage) {
         self.watch_client_message(number, &message, Seen::AtReceiver);
         self.journal.link(|links| links.client_message_arrives(number));
         match message {
@@ -38,11 +38,11 @@ impl World {
     }
 
     /// Handles a `Due::MessageEnds` event. It has a fast path for the usual case: delivery to a server that is ready.
-    pub(super) fn message_at_its_end(&mut self, slot: u32) {
+    pub(super) fn handle_message_end(&mut self, slot: u32) {
         let Some(ended) = self.network.get(slot) else { return };
         let (label, fate) = (ended.label(), ended.fate());
         let node = &self.nodes[index_of(label.to)];
-        if fate == Fate::Arrives && node.is_up() && !node.pace.is_held_up() {
+        if fate == Fate::Arrives && node.is_up() && !node.pace.must_queue() {
             if let Some(message) = self.network.take_message(slot) {
                 self.receive(label, message);
             }
@@ -53,21 +53,21 @@ impl World {
 
     pub(crate) fn message_ends(&mut self, ended: InFlight) {
         let label = ended.label();
-        self.watch_message(label.message, ended.message(), Seen::OnItsWay);
+        self.watch_message(label.message, ended.message(), Seen::InFlight);
         let receiver = index_of(ended.message().to);
         match ended.fate() {
-            Fate::Arrives if self.is_held_up(receiver) && self.nodes[receiver].is_up() => {
-                self.put_off(receiver, Work::Message(ended));
+            Fate::Arrives if self.must_queue(receiver) && self.nodes[receiver].is_up() => {
+                self.add_to_backlog(receiver, Work::Message(ended));
             }
             Fate::Arrives if self.nodes[receiver].is_up() => self.receive(label, ended.into_message()),
             Fate::Arrives => self.journal.note(self.now, || EventKind::Lost { label, why: Loss::ReceiverDown }),
             Fate::Lost => {
                 self.journal.note(self.now, || EventKind::Lost { label, why: Loss::Chance });
-                self.keep_in_sight(ended);
+                self.keep_visible(ended);
             }
             Fate::Blocked { wall } => {
                 self.journal.note(self.now, || EventKind::Blocked { label, wall });
-                self.keep_in_sight(ended);
+                self.keep_visible(ended);
             }
             // A held message has no scheduled end, so this case does not occur.
             Fate::Held => {}
@@ -81,12 +81,12 @@ impl World {
         self.journal.note(self.now, || EventKind::Delivered { label });
         self.trace.received(self.now, server, label.message);
         self.count_traffic(label.message, &message);
-        if let Err(why) = self.hand(index_of(server), CoreInput::Receive(message), None) {
+        if let Err(why) = self.pass_to_server(index_of(server), CoreInput::Receive(message), None) {
             self.journal.note(self.now, || EventKind::Refused { server, from, why });
         }
     }
 
-    pub(crate) fn keep_in_sight(&mut self, message: InFlight) {
+    pub(crate) fn keep_visible(&mut self, message: InFlight) {
         if self.journal.observed() {
             self.ended.push(message);
         }

@@ -16,7 +16,7 @@ pub struct Disk {
     /// The contents that the disk has reported as saved.
     durable: Durable,
     /// For a disk that only caches saves (see `lies`): the contents that survive a crash.
-    truly: Option<Durable>,
+    survives_crash: Option<Durable>,
     under_way: VecDeque<Save>,
     /// The time at which the last pending save completes.
     free_at: Time,
@@ -27,7 +27,7 @@ pub struct Disk {
 impl Disk {
     /// Creates a disk with these contents. `us` is the minimum and maximum duration of a save.
     pub(crate) fn holding(durable: Durable, us: (u64, u64)) -> Self {
-        Self { us, durable, truly: None, under_way: VecDeque::new(), free_at: Time::ZERO, begun: 0 }
+        Self { us, durable, survives_crash: None, under_way: VecDeque::new(), free_at: Time::ZERO, begun: 0 }
     }
 
     /// The minimum and maximum duration of a save, in microseconds.
@@ -39,7 +39,7 @@ impl Disk {
     /// Whether the disk acknowledges saves that are only cached. A crash loses those saves.
     #[must_use]
     pub const fn lies(&self) -> bool {
-        self.truly.is_some()
+        self.survives_crash.is_some()
     }
 
     /// Configures the disk. Turning `lies` off makes the cached saves durable. Returns false if nothing changed.
@@ -47,7 +47,7 @@ impl Disk {
         let changed = self.us != us || self.lies() != lies;
         self.us = us;
         if self.lies() != lies {
-            self.truly = lies.then(|| self.durable.clone());
+            self.survives_crash = lies.then(|| self.durable.clone());
         }
         changed
     }
@@ -107,9 +107,9 @@ impl Disk {
             }
             written -= count;
         }
-        if let Some(truly) = &self.truly {
+        if let Some(survives_crash) = &self.survives_crash {
             // The cache is lost, and with it every save that the disk only pretended to complete.
-            self.durable = truly.clone();
+            self.durable = survives_crash.clone();
         }
         self.free_at = Time::ZERO;
         asked - written
@@ -139,7 +139,7 @@ fn first_pieces(mut save: Save, count: u32) -> Save {
 
 impl Hash for Disk {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        (self.us, &self.durable, &self.truly).hash(state);
+        (self.us, &self.durable, &self.survives_crash).hash(state);
         self.under_way.len().hash(state);
         for Save { number, current_term, voted_for, snapshot, log } in &self.under_way {
             (number, current_term, voted_for, snapshot).hash(state);

@@ -33,7 +33,7 @@ impl World {
             if steps == max_steps && self.next_moment().is_some_and(|next| next <= until) {
                 break;
             }
-            if !self.happen_next(until) {
+            if !self.run_next_step(until) {
                 self.pass_to(until);
                 reached = true;
                 break;
@@ -46,7 +46,7 @@ impl World {
     /// Runs one step: the next event, or the scenario's inputs that are due before it. Returns `false` if no events or
     /// inputs remain, or if a violation has stopped the run.
     pub fn step_event(&mut self) -> bool {
-        !self.is_stopped() && self.happen_next(LAST_MOMENT)
+        !self.is_stopped() && self.run_next_step(LAST_MOMENT)
     }
 
     /// The time of the next scheduled event or scenario input. `None` if there is none or the run has stopped.
@@ -65,7 +65,7 @@ impl World {
     }
 
     /// Runs the next event, or the scenario's inputs that precede it. Returns false if nothing is due by `until`.
-    fn happen_next(&mut self, until: Time) -> bool {
+    fn run_next_step(&mut self, until: Time) -> bool {
         let due_at = self.queue.next().map(|(at, _)| at);
         if let Some(planned) = self.next_planned_at()
             && planned > self.now
@@ -99,7 +99,7 @@ impl World {
         if moment > self.now {
             self.now = moment;
             self.events_at_now = 0;
-            self.ended.forget_what_is_gone(moment);
+            self.ended.discard_expired(moment);
         }
     }
 
@@ -151,7 +151,7 @@ impl World {
                         false
                     }
                     None => {
-                        self.clients.called(client);
+                        self.clients.clear_timeout(client);
                         false
                     }
                     Some(_) => true,
@@ -170,15 +170,15 @@ impl World {
             Due::WakeUp { server, .. } => {
                 let node = server as usize;
                 self.nodes[node].wake_up.at = None;
-                if self.is_held_up(node) {
+                if self.must_queue(node) {
                     self.nodes[node].wake_up.waits = true;
-                    self.put_off(node, Work::WakeUp);
+                    self.add_to_backlog(node, Work::WakeUp);
                 } else {
                     self.wake_up(node);
                 }
             }
             Due::Turn { server, .. } => self.take_turn(server as usize),
-            Due::MessageEnds { slot, .. } => self.message_at_its_end(slot),
+            Due::MessageEnds { slot, .. } => self.handle_message_end(slot),
             Due::SaveDone { server, .. } => self.save_done(server as usize),
             Due::LinkTurns { from, to, .. } => {
                 self.journal.link(|links| links.begin(0));
@@ -190,13 +190,13 @@ impl World {
                 }
             }
             Due::ClientGivesUp { client } => {
-                self.journal.link(|links| links.client_waited(client));
-                self.clients.called(client);
+                self.journal.link(|links| links.begin_client_timer(client));
+                self.clients.clear_timeout(client);
                 let outcome = self.clients.give_up(self.now, client);
                 self.retry_or_give_up(client, outcome);
             }
             Due::ClientWrites { client } => {
-                self.journal.link(|links| links.client_waited(client));
+                self.journal.link(|links| links.begin_client_timer(client));
                 self.generate_request(client);
             }
         }

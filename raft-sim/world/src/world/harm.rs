@@ -33,7 +33,7 @@ impl World {
     }
 
     #[inline]
-    pub(super) fn tell_harm_judge(&mut self, tell: impl FnOnce(&mut HarmJudge, Time)) {
+    pub(super) fn with_harm_judge(&mut self, tell: impl FnOnce(&mut HarmJudge, Time)) {
         if let Some(judge) = &mut self.harm {
             tell(judge, self.now);
         }

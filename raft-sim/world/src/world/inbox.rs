@@ -42,15 +42,15 @@ pub(crate) struct Pace {
 
 impl Pace {
     /// Whether a new event must be queued in the backlog instead of being handled at once.
-    pub(crate) fn is_held_up(&self) -> bool {
+    pub(crate) fn must_queue(&self) -> bool {
         self.paused || self.step_us > 0 || !self.backlog.is_empty()
     }
 }
 
 impl World {
     /// Whether a server must queue new events, because it is paused or slow, or has a backlog.
-    pub(crate) fn is_held_up(&self, node: usize) -> bool {
-        self.nodes[node].pace.is_held_up()
+    pub(crate) fn must_queue(&self, node: usize) -> bool {
+        self.nodes[node].pace.must_queue()
     }
 
     /// Whether the message is in any server's backlog.
@@ -63,7 +63,7 @@ impl World {
     }
 
     /// Adds an event to a server's backlog. If the backlog is full, messages and requests are lost.
-    pub(crate) fn put_off(&mut self, node: usize, work: Work) {
+    pub(crate) fn add_to_backlog(&mut self, node: usize, work: Work) {
         let pace = &mut self.nodes[node].pace;
         let is_full = pace.backlog.len() >= BACKLOG_MAX;
         match work {
@@ -101,7 +101,7 @@ impl World {
             Some(Work::WakeUp) => self.wake_up(node),
             Some(Work::Message(message)) => self.receive(message.label(), message.into_message()),
             Some(Work::Saved(number)) => self.saved(node, number),
-            Some(Work::Request(number, message)) => self.hear_client(number, message),
+            Some(Work::Request(number, message)) => self.handle_client_message(number, message),
             None => {}
         }
         self.schedule_turn(node);
@@ -111,8 +111,8 @@ impl World {
     pub(crate) fn wake_up(&mut self, node: usize) {
         self.nodes[node].wake_up.waits = false;
         let id = self.nodes[node].id;
-        self.journal.link(|links| links.woken(id));
+        self.journal.link(|links| links.begin_wake_up(id));
         // raft-core never rejects a wake-up.
-        let _ = self.hand(node, CoreInput::WakeUp, None);
+        let _ = self.pass_to_server(node, CoreInput::WakeUp, None);
     }
 }

@@ -4,7 +4,7 @@ use raft_core::{Configuration, Durable, InvalidStart, Server, ServerId, Time};
 
 use crate::world::World;
 use crate::world::node::Node;
-use crate::world::start::seed_of_life;
+use crate::world::start::incarnation_seed;
 
 impl World {
     /// Builds a raft-core server from the disk contents `durable`, with this run's options.
@@ -17,7 +17,7 @@ impl World {
     ) -> Result<Server, InvalidStart> {
         let unknown = Configuration::unknown();
         let first = if self.configuration.is_member(id) { &self.configuration } else { &unknown };
-        let options = self.options.for_server(seed_of_life(self.seed, id, incarnation));
+        let options = self.options.for_server(incarnation_seed(self.seed, id, incarnation));
         let server = Server::start(id, first.clone(), options, durable, now)?;
         let server = match self.quorum_sizes {
             Some([commit, election]) => server.with_quorum_sizes(commit, election),
@@ -36,7 +36,7 @@ impl World {
     }
 
     /// Restarts a crashed server from its disk.
-    pub(crate) fn start_again(&mut self, node: usize) -> Result<(), InvalidStart> {
+    pub(crate) fn restart_from_disk(&mut self, node: usize) -> Result<(), InvalidStart> {
         let Node { id, disk, incarnation, clock, .. } = &self.nodes[node];
         let (id, incarnation, durable) = (*id, incarnation.wrapping_add(1), disk.durable().clone());
         let server = self.start(id, incarnation, durable, clock.shows(self.now))?;
@@ -48,10 +48,10 @@ impl World {
         let mut check = self.checkers.started(self.now, id, disk.current_term, &disk.log);
         if let Some(snapshot) = snapshot {
             self.restore(node, &snapshot);
-            check = check.and_then(|()| self.look_at_state(node, snapshot.last_included.index));
+            check = check.and_then(|()| self.check_state_machine(node, snapshot.last_included.index));
         }
         self.schedule_wake_up(node);
-        self.stop_unless(check);
+        self.stop_on_violation(check);
         Ok(())
     }
 
@@ -65,11 +65,11 @@ impl World {
         self.end_direct_writes(node);
         let written = self.nodes[node].crash(written);
         let server = self.nodes[node].id;
-        self.tell_harm_judge(|judge, _| judge.stopped(server));
+        self.with_harm_judge(|judge, _| judge.stopped(server));
         self.fail_reads_of(server);
         self.trace.stopped(self.now, server, self.nodes[node].durable());
         let check = self.checkers.stopped(self.now, server, &self.nodes[..]);
-        self.stop_unless(check);
+        self.stop_on_violation(check);
         written
     }
 }

@@ -146,7 +146,7 @@ impl World {
 
     pub(crate) fn new_with_trace(scenario: Scenario, trace: Tracer) -> Result<Self, ScenarioError> {
         scenario.check_fields()?;
-        let Started { configuration, nodes, checkers, history, messages } = Started::at_the_beginning_of(&scenario)?;
+        let Started { configuration, nodes, checkers, history, messages } = Started::from_scenario(&scenario)?;
         let mut first = scenario;
         let inputs = std::mem::take(&mut first.inputs);
         let (seed, servers, options) = (first.seed, first.servers, first.options.clone());

@@ -33,9 +33,9 @@ impl NetworkInputs<Message> for World {
 
     fn dropped(&mut self, message: InFlight) {
         let label = message.label();
-        self.watch_message(label.message, message.message(), Seen::OnItsWay);
+        self.watch_message(label.message, message.message(), Seen::InFlight);
         self.journal.note(self.now, || EventKind::Lost { label, why: Loss::ByHand });
-        self.keep_in_sight(message);
+        self.keep_visible(message);
     }
 
     fn delivered(&mut self, message: InFlight) {

@@ -23,7 +23,7 @@ impl World {
     pub(super) fn complete_request(&mut self, which: Which, value: Option<String>) -> Check {
         self.trace.answered(self.now, which, value.as_deref());
         self.history.answered(self.now, which, value).inspect_err(|violation| {
-            self.tell_harm_judge(|judge, _| judge.violated(violation));
+            self.with_harm_judge(|judge, _| judge.violated(violation));
         })
     }
 

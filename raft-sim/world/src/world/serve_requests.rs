@@ -57,7 +57,9 @@ impl World {
     /// Appends a request to the log. [`answer_awaited`](Self::answer_awaited) answers it when its index is applied.
     fn propose_request(&mut self, client: u32, server: ServerId, asked: Asked, text: &str) -> Result<(), Rejected> {
         let command = Operation { client, sequence: asked.sequence, text }.encode();
-        if let Some(EntryId { index, term }) = self.hand(index_of(server), CoreInput::Propose(command), None)? {
+        if let Some(EntryId { index, term }) =
+            self.pass_to_server(index_of(server), CoreInput::Propose(command), None)?
+        {
             self.nodes[index_of(server)].awaited.insert(index, Awaited { term, client, asked });
             self.history.recent.appended((client, asked.sequence), EntryId { index, term });
         }
@@ -75,7 +77,7 @@ impl World {
     ) -> Result<(), Rejected> {
         // The read is registered first, because a leader with a lease releases it within the same step.
         let read = self.register_read(server, key.to_owned(), answered, client, asked);
-        if let Err(rejected) = self.hand(index_of(server), CoreInput::Read(read), None) {
+        if let Err(rejected) = self.pass_to_server(index_of(server), CoreInput::Read(read), None) {
             self.reads.remove(&read);
             return Err(rejected);
         }

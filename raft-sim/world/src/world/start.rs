@@ -7,7 +7,7 @@ use crate::checkers::client_history::ClientHistory;
 use crate::checkers::linearizability;
 use crate::checkers::{Checkers, Violation};
 use crate::format::value::invalid_field;
-use crate::scenario::initial_state::{Beginning, Begun};
+use crate::scenario::initial_state::{Beginning, InitialWorld};
 use crate::scenario::{Scenario, ScenarioError};
 use crate::util::draw_domains;
 use crate::util::kv_store::Store;
@@ -25,14 +25,14 @@ pub(crate) struct Started {
 }
 
 /// The seed for one incarnation of a server. With a fixed seed, it would repeat its timeouts after each restart.
-pub(crate) fn seed_of_life(seed: u64, id: ServerId, incarnation: u32) -> u64 {
+pub(crate) fn incarnation_seed(seed: u64, id: ServerId, incarnation: u32) -> u64 {
     draw(&[seed, draw_domains::SERVER, id.0.into(), incarnation.into()])
 }
 
 impl Started {
     /// Builds and validates the initial state. The scenario's other fields must already be valid.
-    pub(crate) fn at_the_beginning_of(scenario: &Scenario) -> Result<Self, ScenarioError> {
-        let Begun { first, servers, messages } = scenario.begin()?;
+    pub(crate) fn from_scenario(scenario: &Scenario) -> Result<Self, ScenarioError> {
+        let InitialWorld { first, servers, messages } = scenario.begin()?;
         let mut nodes = Vec::with_capacity(servers.len());
         for beginning in &servers {
             nodes.push(node(scenario, beginning).map_err(|invalid| match invalid {
@@ -76,7 +76,7 @@ impl Started {
 
 fn node(scenario: &Scenario, beginning: &Beginning) -> Result<Node, InvalidStart> {
     let Beginning { id, first, durable, standing, .. } = beginning;
-    let options = scenario.options.for_server(seed_of_life(scenario.seed, *id, 1));
+    let options = scenario.options.for_server(incarnation_seed(scenario.seed, *id, 1));
     let server = Server::start(*id, first.clone(), options, durable.clone(), Time::ZERO)?
         .with_limits(scenario.limits())
         .with_disabled_rules(scenario.options.disabled_rules())
@@ -91,6 +91,6 @@ impl Scenario {
     /// Returns an error for the first invalid field.
     pub fn check(&self) -> Result<(), ScenarioError> {
         self.check_fields()?;
-        if self.initial.is_some() { Started::at_the_beginning_of(self).map(drop) } else { Ok(()) }
+        if self.initial.is_some() { Started::from_scenario(self).map(drop) } else { Ok(()) }
     }
 }

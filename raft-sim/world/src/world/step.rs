@@ -42,7 +42,7 @@ impl Before {
 impl World {
     /// Passes an input to a server, executes the effects, and takes a snapshot if one is due. If the server accepts the
     /// input, `record_input` is recorded before the server's decisions.
-    pub(crate) fn hand(
+    pub(crate) fn pass_to_server(
         &mut self,
         node: usize,
         input: CoreInput,
@@ -123,7 +123,7 @@ impl World {
             match effect {
                 Effect::Save(save) => self.begin_save(node, save),
                 Effect::Send { message, after: Some(save) } => {
-                    self.journal.link(|links| links.holds(message.from));
+                    self.journal.link(|links| links.hold_message(message.from));
                     self.nodes[node].held.push_back((save, message));
                 }
                 Effect::Send { message, after: None } => check = check.and(self.send(node, message)),
@@ -131,14 +131,14 @@ impl World {
                     self.setbacks.apply_entries(node);
                     for (index, payload) in (first.0..).map(Index).zip(entries.payloads()) {
                         check = check.and(self.apply_entry(node, index, entries.term(), payload));
-                        check = check.and_then(|()| self.look_at_state(node, index));
+                        check = check.and_then(|()| self.check_state_machine(node, index));
                     }
                 }
                 Effect::Restore(snapshot) => {
                     self.setbacks.install_snapshot(node);
                     self.note_lost_to_snapshot(node, snapshot.last_included);
                     self.restore(node, &snapshot);
-                    check = check.and_then(|()| self.look_at_state(node, snapshot.last_included.index));
+                    check = check.and_then(|()| self.check_state_machine(node, snapshot.last_included.index));
                 }
                 Effect::LeadershipLost { uncertain_from, last } => {
                     let server = self.nodes[node].id;
@@ -156,18 +156,18 @@ impl World {
                         self.note_lost_entries(node, first.index);
                     }
                     let (server, section) = (self.nodes[node].id, event.section());
-                    let event = self.nodes[node].clock.in_the_worlds_time(event);
+                    let event = self.nodes[node].clock.to_world_time(event);
                     self.journal.note(self.now, || EventKind::Decision { server, section, event });
                 }
             }
         }
         self.schedule_wake_up(node);
-        self.stop_unless(check);
+        self.stop_on_violation(check);
     }
 
     /// Stores the run's first violation if `check` has failed. By default, this stops the run.
     #[inline]
-    pub(crate) fn stop_unless(&mut self, check: Check) {
+    pub(crate) fn stop_on_violation(&mut self, check: Check) {
         if let Err(violation) = check
             && self.violation.is_none()
         {
@@ -181,7 +181,7 @@ impl World {
 
     /// Checks that the server's state machine equals that of every other server at the same applied index.
     #[inline]
-    pub(super) fn look_at_state(&mut self, node: usize, index: Index) -> Check {
+    pub(super) fn check_state_machine(&mut self, node: usize, index: Index) -> Check {
         let Node { id, store, .. } = &self.nodes[node];
         self.checkers.has_state(self.now, *id, index, store.digest())
     }
@@ -191,7 +191,7 @@ impl World {
         let number = self.network.next_number();
         self.trace.sent(self.now, &message, number);
         self.note_sent_traffic(&message);
-        self.watch_message(number, &message, Seen::OnItsWay);
+        self.watch_message(number, &message, Seen::InFlight);
         self.network.send(self.now, message, &self.stage, &mut self.queue, &mut self.journal);
         for copy in number + 1..self.network.next_number() {
             self.trace.duplicated(copy, number);
@@ -211,9 +211,9 @@ impl World {
         let (id, last) = (self.nodes[node].id, self.nodes[node].durable().log.last());
         self.trace.saved(self.now, id, self.nodes[node].durable());
         let check = self.checkers.saved(self.now, id, last, &self.nodes[..]);
-        self.stop_unless(check);
-        if self.is_held_up(node) {
-            self.put_off(node, Work::Saved(number));
+        self.stop_on_violation(check);
+        if self.must_queue(node) {
+            self.add_to_backlog(node, Work::Saved(number));
         } else {
             self.saved(node, number);
         }
@@ -226,13 +226,13 @@ impl World {
         let mut check = Ok(());
         while let Some((_, message)) = self.nodes[node].held.pop_front_if(|(save, _)| *save <= number) {
             let waited = self.nodes[node].held.len() + 1;
-            self.journal.link(|links| links.lets_go(id, waited));
+            self.journal.link(|links| links.release_message(id, waited));
             check = check.and(self.send(node, message));
         }
-        self.journal.link(PendingCauses::all_let_go);
-        self.stop_unless(check);
+        self.journal.link(PendingCauses::end_release);
+        self.stop_on_violation(check);
         // This cannot fail: the server requested this save in its current incarnation.
-        let _ = self.hand(node, CoreInput::Saved(number), None);
+        let _ = self.pass_to_server(node, CoreInput::Saved(number), None);
     }
 
     fn apply_entry(&mut self, node: usize, index: Index, entry_term: Term, payload: &Payload) -> Check {
@@ -259,7 +259,7 @@ impl World {
         }
         self.nodes[node].store = restored.unwrap_or_default();
         self.nodes[node].applied = last_included.index;
-        self.tell_harm_judge(|judge, now| judge.restored(now, server, last_included.index));
+        self.with_harm_judge(|judge, now| judge.restored(now, server, last_included.index));
         self.trace.restored(self.now, server, last_included.index, self.nodes[node].store.digest());
         self.fail_pending_requests(node, last_included.index);
     }
@@ -268,9 +268,9 @@ impl World {
     fn fail_pending_requests(&mut self, node: usize, upto: Index) {
         let Node { id: server, awaited, .. } = &mut self.nodes[node];
         let server = *server;
-        let (told, waiting) = std::mem::take(awaited).split_at(&upto);
+        let (failed, waiting) = std::mem::take(awaited).split_at(&upto);
         *awaited = waiting;
-        for &Awaited { client, asked, .. } in told.values() {
+        for &Awaited { client, asked, .. } in failed.values() {
             if client == DIRECT {
                 self.end_request((client, asked.sequence));
                 continue;

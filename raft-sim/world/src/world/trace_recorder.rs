@@ -165,14 +165,14 @@ impl Tracer {
         } else if was.leads && !leads && same_term {
             self.push(now, TraceEvent::StepDown(id));
         }
-        let mut look = self.wrote(now, server, effects);
+        let mut reports_configuration = self.record_log_changes(now, server, effects);
         if commit != was.commit && !by_counting {
             self.push(now, TraceEvent::Commit(id, commit));
         }
         let members = server.configuration();
         let written = self.written(id);
-        look |= written.members.as_deref() != Some(members);
-        if look {
+        reports_configuration |= written.members.as_deref() != Some(members);
+        if reports_configuration {
             if written.members.as_deref() != Some(members) {
                 written.members = Some(Arc::new(members.clone()));
             }
@@ -180,18 +180,18 @@ impl Tracer {
         }
         if let (Some((follower, before)), true, Role::Leader(leading)) =
             (was.of_follower, was.leads && same_term, server.role())
-            && let Some(knows) = leading.followers.iter().find(|progress| progress.id == follower)
-            && (knows.match_index != before || knows.next_index <= knows.match_index)
+            && let Some(progress) = leading.followers.iter().find(|progress| progress.id == follower)
+            && (progress.match_index != before || progress.next_index <= progress.match_index)
         {
-            let (matched, next) = (knows.match_index, knows.next_index);
+            let (matched, next) = (progress.match_index, progress.next_index);
             self.push(now, TraceEvent::Progress { server: id, follower, matched, next });
         }
     }
 
     /// Records a step's changes to a server's log. Returns whether they may have changed its configuration.
-    fn wrote(&mut self, now: Time, server: &Server, effects: &[Effect]) -> bool {
+    fn record_log_changes(&mut self, now: Time, server: &Server, effects: &[Effect]) -> bool {
         let id = server.id();
-        let mut of_members = false;
+        let mut may_change_members = false;
         let restored = effects.iter().any(|effect| matches!(effect, Effect::Restore(_)));
         for effect in effects {
             let Effect::Save(save) = effect else { continue };
@@ -205,17 +205,17 @@ impl Tracer {
                         self.push(now, TraceEvent::Append(id, from, listed(&entries)));
                     }
                 }
-                of_members = true;
+                may_change_members = true;
             }
             if let Some(write) = &save.log {
                 self.push(now, TraceEvent::Append(id, write.from, listed(&write.entries)));
                 let written = self.written(id);
-                of_members |= write.from <= written.log_end
+                may_change_members |= write.from <= written.log_end
                     || write.entries.payloads().iter().any(|payload| matches!(payload, Payload::Configuration(_)));
                 written.log_end = server.log().last_index();
             }
         }
-        of_members
+        may_change_members
     }
 
     /// Records that a server has applied the entry at `index`. `digest` identifies the resulting state.

@@ -85,10 +85,10 @@ impl Reception {
         }
         if let Some((node, disabled)) = node.zip(disabled) {
             copy.nodes[node].disable(disabled);
-            copy.hand_over(arrival);
+            copy.deliver_arrival(arrival);
             copy.nodes[node].disable(world.options.disabled_rules());
         } else {
-            copy.hand_over(arrival);
+            copy.deliver_arrival(arrival);
         }
 
         let receiver = node.map(|node| (world.nodes[node].clone(), copy.nodes[node].clone()));
@@ -118,13 +118,13 @@ impl Node {
 }
 
 impl World {
-    fn hand_over(&mut self, arrival: &Arrival) {
+    fn deliver_arrival(&mut self, arrival: &Arrival) {
         match arrival.clone() {
             // This cannot fail: the run accepted the input in this same state, or it delivers a message in flight.
             Arrival::Input(input) => drop(self.act(&input)),
             Arrival::ClientInFlight(number, message) => self.client_message_arrives(number, message),
             Arrival::Message(number, message) => self.receive(message.label(number), message),
-            Arrival::Client(number, message) => self.hear_client(number, message),
+            Arrival::Client(number, message) => self.handle_client_message(number, message),
         }
     }
 

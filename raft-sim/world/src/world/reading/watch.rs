@@ -29,7 +29,7 @@ impl Watch {
 /// The point at which the world reports a message to its `Watch`.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Seen {
-    OnItsWay,
+    InFlight,
     AtReceiver,
 }
 
@@ -59,7 +59,7 @@ impl World {
         // follows its arrival, but an outdated answer has none, so a later answer may replace this match.
         let id = match (message, seen) {
             _ if self.seeks(own) => own,
-            (ClientMessage::Request { .. }, Seen::OnItsWay) if self.seeks(MessageId::Event(records)) => own,
+            (ClientMessage::Request { .. }, Seen::InFlight) if self.seeks(MessageId::Event(records)) => own,
             (ClientMessage::Answer { .. }, Seen::AtReceiver) if self.seeks(MessageId::Event(records + 1)) => {
                 MessageId::Event(records + 1)
             }
