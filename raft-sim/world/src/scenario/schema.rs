@@ -1,9 +1,10 @@
 //! The JSON Schema of scenarios, for editors and other programs. Fields, shapes and descriptions come from the types;
 //! this module adds the limits. A test compares the schema with the parser at each limit.
 //!
-//! It needs the feature `schema`, and is never part of the WebAssembly.
+//! This module needs the feature `schema`, and is never part of the WebAssembly.
 
 use std::borrow::Cow;
+use std::ops::RangeInclusive;
 
 use raft_core::{Index, Rule, Term};
 use schemars::generate::SchemaSettings;
@@ -33,10 +34,10 @@ impl Scenario {
         schema.insert("title".into(), "Scenario of the Raft Playground".into());
         let mut schema = schema.to_value();
         schema["properties"]["expect"] = expect.to_value();
-        tidy(&mut schema);
-        refine("Scenario", &mut schema);
-        for (name, of) in schema["$defs"].as_object_mut().into_iter().flatten() {
-            refine(name, of);
+        remove_rust_details(&mut schema);
+        add_limits_and_defaults("Scenario", &mut schema);
+        for (type_name, definition) in schema["$defs"].as_object_mut().into_iter().flatten() {
+            add_limits_and_defaults(type_name, definition);
         }
         schema["properties"]["$schema"] =
             json!({"type": "string", "description": "Location of this schema, for editors. The run ignores it."});
@@ -44,7 +45,7 @@ impl Scenario {
     }
 }
 
-/// A server's number.
+/// The schema of a server id. Fields of the type `ServerId` select it with `#[schemars(with = ...)]`.
 pub(crate) struct Server;
 
 impl JsonSchema for Server {
@@ -61,7 +62,7 @@ impl JsonSchema for Server {
     }
 }
 
-/// A rule's name.
+/// The schema of a `Rule`: one of the rule names, each with a description.
 pub(crate) struct RuleName;
 
 impl JsonSchema for RuleName {
@@ -98,72 +99,140 @@ impl JsonSchema for InitialRun {
     }
 }
 
-/// The least and the most of numbers, by the type and the names of its fields. Those of the options are their own.
-const NUMBERS: &[(&str, &str, u64, u64)] = &[
-    ("Scenario", "version", Scenario::VERSION as u64, Scenario::VERSION_MAX as u64),
-    ("Scenario", "seed", 0, EXACT),
-    ("Scenario", "servers", 1, Scenario::SERVERS_MAX as u64),
-    ("TimedInput", "at_us", 0, EXACT),
-    ("TimedInput", "after_events", 0, u32::MAX as u64),
-    ("Expectation", "at_us", 0, EXACT),
-    ("Bookmark", "at_us", 0, EXACT),
-    ("Bookmark", "after_events", 0, u32::MAX as u64),
-    ("Input", "written wall", 0, u32::MAX as u64),
-    ("Input", "step_us us_min us_max delay_tail_us", 0, MINUTE_US),
-    ("Input", "delay_us_min delay_us_max", 1, MINUTE_US),
-    ("Input", "rate_ppm", MILLION as u64 / 2, 2 * MILLION as u64),
-    ("Input", "ahead_us", 0, HOUR_US),
-    ("Input", "up_us down_us", FLAP_US_MIN, HOUR_US),
-    ("Input", "loss_ppm duplicate_ppm", 0, MILLION as u64),
-    ("Input", "message", 1, EXACT),
-    ("Input", "us", 1, MINUTE_US),
-    ("Input", "x y ax ay bx by", 0, Stage::SIZE as u64),
-    ("Input", "term", 0, Term::LIMIT.0),
-    ("Input", "voted_for", 0, Scenario::SERVERS_MAX as u64),
-    ("Input", "keep", 0, Index::LIMIT.0),
-    ("InitialServer", "term", 0, Term::LIMIT.0),
-    ("InitialServer", "voted_for leader", 0, Scenario::SERVERS_MAX as u64),
-    ("InitialServer", "commit_index", 0, SNAPSHOT_MAX + LOG_MAX),
-    ("InitialSnapshot", "last_included_index", 1, SNAPSHOT_MAX),
-    ("InitialSnapshot", "last_included_term", 1, Term::LIMIT.0),
-    ("InitialMessage", "term", 1, Term::LIMIT.0),
-    ("InitialMessage", "prev_log_index match_index", 0, SNAPSHOT_MAX + LOG_MAX),
-    ("InitialMessage", "entries", 0, LOG_MAX),
-    ("InitialMessage", "arrives_us", 1, MINUTE_US),
-];
+/// A limit that the parser enforces, and that the Rust type of a value does not express.
+enum Limit {
+    /// An integer in this range.
+    Number(RangeInclusive<u64>),
+    /// A list whose length is in this range.
+    List(RangeInclusive<usize>),
+    /// A list without duplicates, whose length is in this range.
+    Set(RangeInclusive<usize>),
+    /// A non-empty string without control characters, and without the characters in `forbidden`.
+    Text { chars_max: usize, forbidden: &'static str },
+}
 
-/// How many items lists hold, by the type and the names of its fields, and whether each once.
-const LISTS: &[(&str, &str, usize, usize, bool)] = &[
-    ("Scenario", "inputs", 0, TimedInput::LISTED_MAX, false),
-    ("Scenario", "expect", 0, Expectation::COUNT_MAX, false),
-    ("Page", "bookmarks", 0, Page::BOOKMARKS_MAX, false),
-    ("WorldOptions", "rules_off", 0, Rule::LISTED_MAX, true),
-    ("Input", "groups", 1, Vec::<Rule>::LISTED_MAX, false),
-    ("Input", "log", 0, InitialRun::LISTED_MAX, false),
-    ("Input", "voters", 1, Scenario::SERVERS_MAX as usize, true),
-    ("Input", "learners", 0, Scenario::SERVERS_MAX as usize, true),
-    ("Initial", "servers", 0, InitialServer::LISTED_MAX, false),
-    ("Initial", "messages", 0, MESSAGES_MAX, false),
-    ("InitialMembers", "voters", 1, Scenario::SERVERS_MAX as usize, true),
-    ("InitialMembers", "old learners", 0, Scenario::SERVERS_MAX as usize, true),
-    ("InitialServer", "log", 0, InitialRun::LISTED_MAX, false),
-    ("InitialServer", "votes", 0, Scenario::SERVERS_MAX as usize, false),
-    ("InitialSnapshot", "values", 0, String::LISTED_MAX, false),
-];
+impl Limit {
+    const fn text(chars_max: usize) -> Self {
+        Self::Text { chars_max, forbidden: "" }
+    }
 
-/// How many characters texts have at most, by the type and the field, and which besides controls they have not.
-const TEXTS: &[(&str, &str, usize, &str)] = &[
-    ("Scenario", "title", TITLE_CHARS_MAX, ""),
-    ("Scenario", "text", TEXT_CHARS_MAX, ""),
-    ("Expectation", "holds", EXPRESSION_CHARS_MAX, ""),
-    ("Bookmark", "name", TITLE_CHARS_MAX, ""),
-    ("Input", "value", VALUE_CHARS_MAX, ""),
-    ("Input", "key", VALUE_CHARS_MAX, "="),
-];
+    /// Adds the limit's JSON Schema keywords to the schema of a value.
+    fn add_to(self, schema: &mut Map<String, Value>) {
+        let mut set = |keyword: &str, value: Value| schema.insert(keyword.into(), value);
+        match &self {
+            Self::Number(range) => {
+                set("minimum", json!(range.start()));
+                set("maximum", json!(range.end()));
+            }
+            Self::List(length) | Self::Set(length) => {
+                set("maxItems", json!(length.end()));
+                if *length.start() > 0 {
+                    set("minItems", json!(length.start()));
+                }
+                if matches!(self, Self::Set(_)) {
+                    set("uniqueItems", json!(true));
+                }
+            }
+            Self::Text { chars_max, forbidden } => {
+                set("minLength", json!(1));
+                set("maxLength", json!(chars_max));
+                set("pattern", json!(format!("^[^{forbidden}{CONTROL_CHARACTERS}]*$")));
+            }
+        }
+    }
+}
 
-/// What fields are when they are left out, where the types do not say.
-fn left_out(of: &str, field: &str) -> Option<Value> {
-    Some(match (of, field) {
+/// The characters that `check_text` refuses, in the syntax of an ECMA-262 character class.
+const CONTROL_CHARACTERS: &str = r"\u0000-\u001f\u007f-\u009f\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069";
+const SERVERS_MAX: usize = Scenario::SERVERS_MAX as usize;
+/// The highest index of an initial state: the longest snapshot, followed by the longest log.
+const INITIAL_INDEX_MAX: u64 = SNAPSHOT_MAX + LOG_MAX;
+
+/// The limit of a field. The fields of all variants of `Input` are listed together.
+fn field_limit(type_name: &str, field: &str) -> Option<Limit> {
+    use Limit::{List, Number, Set, Text};
+    Some(match (type_name, field) {
+        ("Scenario", "version") => Number(Scenario::VERSION.into()..=Scenario::VERSION_MAX.into()),
+        ("Scenario", "title") | ("Bookmark", "name") => Limit::text(TITLE_CHARS_MAX),
+        ("Scenario", "text") => Limit::text(TEXT_CHARS_MAX),
+        ("Scenario", "seed") => Number(0..=EXACT),
+        ("Scenario", "servers") => Number(1..=Scenario::SERVERS_MAX.into()),
+        ("Scenario", "inputs") => List(0..=TimedInput::LISTED_MAX),
+        ("Scenario", "expect") => List(0..=Expectation::COUNT_MAX),
+        ("Page", "bookmarks") => List(0..=Page::BOOKMARKS_MAX),
+        ("Expectation", "holds") => Limit::text(EXPRESSION_CHARS_MAX),
+        ("TimedInput" | "Bookmark" | "Expectation", "at_us") => Number(0..=EXACT),
+        ("TimedInput" | "Bookmark", "after_events") => Number(0..=u32::MAX.into()),
+
+        ("WorldOptions", "rules_off") => Set(0..=Rule::LISTED_MAX),
+        ("WorldOptions", option) => Number(option_range(option)?),
+
+        ("Input", "written" | "wall") => Number(0..=u32::MAX.into()),
+        ("Input", "step_us" | "us_min" | "us_max" | "delay_tail_us") => Number(0..=MINUTE_US),
+        ("Input", "delay_us_min" | "delay_us_max" | "us") => Number(1..=MINUTE_US),
+        ("Input", "rate_ppm") => Number((MILLION / 2).into()..=(2 * MILLION).into()),
+        ("Input", "ahead_us") => Number(0..=HOUR_US),
+        ("Input", "up_us" | "down_us") => Number(FLAP_US_MIN..=HOUR_US),
+        ("Input", "loss_ppm" | "duplicate_ppm") => Number(0..=MILLION.into()),
+        ("Input", "message") => Number(1..=EXACT),
+        ("Input", "x" | "y" | "ax" | "ay" | "bx" | "by") => Number(0..=Stage::SIZE.into()),
+        ("Input", "keep") => Number(0..=Index::LIMIT.0),
+        ("Input", "groups") => List(1..=SERVERS_MAX),
+        ("Input", "value") => Limit::text(VALUE_CHARS_MAX),
+        ("Input", "key") => Text { chars_max: VALUE_CHARS_MAX, forbidden: "=" },
+
+        ("Input" | "InitialMembers", "voters") => Set(1..=SERVERS_MAX),
+        ("Input" | "InitialMembers", "learners") | ("InitialMembers", "old") => Set(0..=SERVERS_MAX),
+        ("Input" | "InitialServer", "term") => Number(0..=Term::LIMIT.0),
+        ("Input" | "InitialServer", "log") => List(0..=InitialRun::LISTED_MAX),
+        // In these fields, the server id 0 means "none".
+        ("Input", "voted_for") | ("InitialServer", "voted_for" | "leader") => Number(0..=Scenario::SERVERS_MAX.into()),
+
+        ("Initial", "servers") => List(0..=InitialServer::LISTED_MAX),
+        ("Initial", "messages") => List(0..=MESSAGES_MAX),
+        ("InitialServer", "commit_index") => Number(0..=INITIAL_INDEX_MAX),
+        ("InitialServer", "votes") => List(0..=SERVERS_MAX),
+        ("InitialSnapshot", "last_included_index") => Number(1..=SNAPSHOT_MAX),
+        ("InitialSnapshot", "last_included_term") | ("InitialMessage", "term") => Number(1..=Term::LIMIT.0),
+        ("InitialSnapshot", "values") => List(0..=String::LISTED_MAX),
+        ("InitialMessage", "prev_log_index" | "match_index") => Number(0..=INITIAL_INDEX_MAX),
+        ("InitialMessage", "entries") => Number(0..=LOG_MAX),
+        ("InitialMessage", "arrives_us") => Number(1..=MINUTE_US),
+        _ => return None,
+    })
+}
+
+/// The range of a numeric option, from the table that validates the options.
+fn option_range(option: &str) -> Option<RangeInclusive<u64>> {
+    let ranges = WorldOptions::default().ranges();
+    let range_of = |wanted: &str| ranges.iter().find(|(name, ..)| *name == wanted).map(|&(_, _, min, max)| min..=max);
+    let range = range_of(option)?;
+    // `x_max` must be at least the value of `x_min`. A schema cannot compare fields, so use the lowest valid `x_min`.
+    let partner = option.strip_suffix("_max").and_then(|stem| range_of(&format!("{stem}_min")));
+    Some(*partner.as_ref().unwrap_or(&range).start()..=*range.end())
+}
+
+/// The limit of each item in a field that is a list.
+fn item_limit(type_name: &str, field: &str) -> Option<Limit> {
+    match (type_name, field) {
+        ("Input", "groups") => Some(Limit::Set(1..=SERVERS_MAX)),
+        ("InitialSnapshot", "values") => Some(Limit::text(VALUE_CHARS_MAX)),
+        _ => None,
+    }
+}
+
+/// The limit of an enum variant that is a bare value of this JSON type, and so has no fields.
+fn variant_limit(type_name: &str, json_type: &str) -> Option<Limit> {
+    match (type_name, json_type) {
+        ("InitialEntry", "integer") => Some(Limit::Number(1..=LOG_MAX)),
+        ("InitialEntry", "string") => Some(Limit::text(VALUE_CHARS_MAX)),
+        _ => None,
+    }
+}
+
+/// The default of a field, where only the parser knows it and schemars cannot derive it.
+fn field_default(type_name: &str, field: &str) -> Option<Value> {
+    Some(match (type_name, field) {
         ("TimedInput" | "Bookmark", "after_events") | ("Input", "written" | "ahead_us" | "delay_tail_us") => json!(0),
         ("InitialMessage", "entries") => json!(0),
         ("Input", "lies" | "stays_joint" | "in_order") | ("InitialServer", "down") => json!(false),
@@ -179,134 +248,100 @@ fn left_out(of: &str, field: &str) -> Option<Value> {
     })
 }
 
-/// What holds of every schema: nothing is null, widths of integers mean nothing outside, and texts are not Rust's.
-fn tidy(schema: &mut Value) {
-    match schema {
-        Value::Array(items) => items.iter_mut().for_each(tidy),
-        Value::Object(fields) => {
-            fields.remove("format");
-            if let Some(Value::Array(types)) = fields.get_mut("type") {
-                types.retain(|of| of != "null");
-                if let [only] = &mut types[..] {
-                    fields["type"] = only.take();
-                }
-            }
-            if let Some(Value::Array(forms)) = fields.get_mut("anyOf") {
-                forms.retain(|form| form["type"] != "null");
-                if let [Value::Object(only)] = &mut forms[..] {
-                    let only = std::mem::take(only);
-                    fields.remove("anyOf");
-                    fields.extend(only);
-                }
-            }
-            if let Some(Value::String(text)) = fields.get_mut("description") {
-                *text = without_rust(text);
-            }
-            fields.values_mut().for_each(tidy);
-        }
-        _ => {}
-    }
-}
-
-/// A documentation without examples in Rust and without links into it.
-fn without_rust(text: &str) -> String {
-    let text = text.split("```").next().unwrap_or_default().trim_end();
-    let mut plain = String::with_capacity(text.len());
-    for (at, piece) in text.split("[`").enumerate() {
-        let link = piece.split_once("`]").filter(|_| at > 0);
-        let (name, rest) = link.unwrap_or(("", piece));
-        let target = rest.strip_prefix('(').and_then(|rest| rest.split_once(')')).filter(|_| at > 0);
-        let rest = target.map_or(rest, |(_, rest)| rest);
-        if !name.is_empty() {
-            plain.extend(["`", name, "`"]);
-        }
-        plain += rest;
-    }
-    plain.replace("\n\n", "\r").replace('\n', " ").replace('\r', "\n\n")
-}
-
-/// A type's schema, or that of one of its forms, with the limits of its fields.
-fn refine(of: &str, schema: &mut Value) {
-    for forms in ["oneOf", "anyOf"] {
-        schema[forms].as_array_mut().into_iter().flatten().for_each(|form| refine(of, form));
-    }
+/// Adds limits and defaults to the schema of a type, and to the schemas of its variants.
+fn add_limits_and_defaults(type_name: &str, schema: &mut Value) {
     let Value::Object(schema) = schema else { return };
-    schema.retain(|_, value| !value.is_null());
-    let is = |name: &str| schema.get("type").is_some_and(|of| of == name);
-    // An entry's forms are themselves what others' fields are.
-    if of == "InitialEntry" && is("integer") {
-        number(schema, 1, LOG_MAX);
-    } else if of == "InitialEntry" && is("string") {
-        text(schema, VALUE_CHARS_MAX, "");
+    for keyword in ["oneOf", "anyOf"] {
+        for variant in schema.get_mut(keyword).and_then(Value::as_array_mut).into_iter().flatten() {
+            add_limits_and_defaults(type_name, variant);
+        }
     }
+    let json_type = schema.get("type").and_then(Value::as_str).unwrap_or_default();
+    if let Some(limit) = variant_limit(type_name, json_type) {
+        limit.add_to(schema);
+    }
+
     let Some(Value::Object(fields)) = schema.get_mut("properties") else { return };
     let mut optional = Vec::new();
-    for (name, field) in fields.iter_mut() {
+    for (name, field) in fields {
         let Value::Object(field) = field else { continue };
-        limit(of, name, field);
-        if let Some(default) = left_out(of, name) {
+        if let Some(limit) = field_limit(type_name, name) {
+            limit.add_to(field);
+        }
+        if let (Some(limit), Some(Value::Object(item))) = (item_limit(type_name, name), field.get_mut("items")) {
+            limit.add_to(item);
+        }
+        if let Some(default) = field_default(type_name, name) {
             field.insert("default".into(), default);
         }
         if field.contains_key("default") {
-            optional.push(name.clone());
+            optional.push(json!(name));
         }
     }
+
+    // A field with a default is not required.
     if let Some(Value::Array(required)) = schema.get_mut("required") {
-        required.retain(|name| !optional.iter().any(|optional| name == optional));
+        required.retain(|name| !optional.contains(name));
         if required.is_empty() {
             schema.remove("required");
         }
     }
 }
 
-/// The limits of a field.
-fn limit(of: &str, name: &str, field: &mut Map<String, Value>) {
-    let is_named = |holder: &str, names: &str| holder == of && names.split(' ').any(|one| one == name);
-    if let Some(&(_, _, least, most)) = NUMBERS.iter().find(|row| is_named(row.0, row.1)) {
-        number(field, least, most);
-    }
-    if of == "WorldOptions" {
-        let ranges = WorldOptions::default().ranges();
-        let range = |name: &str| ranges.iter().find(|row| row.0 == name);
-        if let Some(&(_, _, least, most)) = range(name) {
-            // At least the shortest, which is at least what it is.
-            let shortest = name.strip_suffix("_max").and_then(|name| range(&format!("{name}_min")));
-            number(field, shortest.map_or(least, |row| row.2), most);
+/// Removes what schemars derives from Rust but does not apply to scenario files, in the whole schema.
+fn remove_rust_details(schema: &mut Value) {
+    match schema {
+        Value::Array(items) => items.iter_mut().for_each(remove_rust_details),
+        Value::Object(keywords) => {
+            // `format` names a Rust integer type, such as `uint32`.
+            keywords.remove("format");
+            disallow_null(keywords);
+            if let Some(Value::String(text)) = keywords.get_mut("description") {
+                *text = plain_description(text);
+            }
+            keywords.values_mut().for_each(remove_rust_details);
         }
-    }
-    if let Some(&(_, _, least, most, each_once)) = LISTS.iter().find(|row| is_named(row.0, row.1)) {
-        list(field, least, most, each_once);
-    }
-    if let Some(&(_, _, chars_max, without)) = TEXTS.iter().find(|row| is_named(row.0, row.1)) {
-        text(field, chars_max, without);
-    }
-    let items = field.get_mut("items").and_then(Value::as_object_mut);
-    match ((of, name), items) {
-        (("Input", "groups"), Some(group)) => list(group, 1, Scenario::SERVERS_MAX as usize, true),
-        (("InitialSnapshot", "values"), Some(value)) => text(value, VALUE_CHARS_MAX, ""),
         _ => {}
     }
 }
 
-fn number(schema: &mut Map<String, Value>, least: u64, most: u64) {
-    schema.insert("minimum".into(), least.into());
-    schema.insert("maximum".into(), most.into());
+/// Removes the null that schemars allows for an `Option`. The parser accepts an omitted field, but no null.
+fn disallow_null(schema: &mut Map<String, Value>) {
+    // `"type": [T, "null"]` becomes `"type": T`.
+    if let Some(Value::Array(types)) = schema.get_mut("type") {
+        types.retain(|json_type| json_type != "null");
+        if let [only] = &mut types[..] {
+            schema["type"] = only.take();
+        }
+    }
+    // `"anyOf": [S, {"type": "null"}]` becomes the keywords of S.
+    if let Some(Value::Array(alternatives)) = schema.get_mut("anyOf") {
+        alternatives.retain(|alternative| alternative["type"] != "null");
+        if let [Value::Object(only)] = &mut alternatives[..] {
+            let only = std::mem::take(only);
+            schema.remove("anyOf");
+            schema.extend(only);
+        }
+    }
 }
 
-fn list(schema: &mut Map<String, Value>, least: usize, most: usize, each_once: bool) {
-    schema.insert("maxItems".into(), most.into());
-    if least > 0 {
-        schema.insert("minItems".into(), least.into());
-    }
-    if each_once {
-        schema.insert("uniqueItems".into(), true.into());
-    }
+/// Converts a doc comment to a description: without its example and its links, and with each paragraph on one line.
+fn plain_description(doc: &str) -> String {
+    let before_example = doc.split("```").next().unwrap_or_default().trim_end();
+    let unlinked = remove_links(before_example);
+    let paragraphs: Vec<String> = unlinked.split("\n\n").map(|paragraph| paragraph.replace('\n', " ")).collect();
+    paragraphs.join("\n\n")
 }
 
-/// No character that `check_text` refuses, as a regular expression of ECMA-262.
-fn text(schema: &mut Map<String, Value>, chars_max: usize, without: &str) {
-    schema.insert("minLength".into(), 1.into());
-    schema.insert("maxLength".into(), chars_max.into());
-    let controls = r"\u0000-\u001f\u007f-\u009f\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069";
-    schema.insert("pattern".into(), format!("^[^{without}{controls}]*$").into());
+/// Replaces each rustdoc link to a Rust item, with or without a target in parentheses, by the item's name in backticks.
+fn remove_links(mut text: &str) -> String {
+    let mut plain = String::new();
+    while let Some((before, link)) = text.split_once("[`")
+        && let Some((name, after)) = link.split_once("`]")
+    {
+        plain.extend([before, "`", name, "`"]);
+        let target = after.strip_prefix('(').and_then(|rest| rest.split_once(')'));
+        text = target.map_or(after, |(_, after_target)| after_target);
+    }
+    plain + text
 }
