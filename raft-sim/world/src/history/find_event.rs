@@ -40,7 +40,7 @@ impl History {
         }
         let mut later = self.marked(kind).filter(|found| found.moment > self.moment());
         let first = later.next()?;
-        // Of several marks at one moment, the last one counts.
+        // If several marks share that moment, return the last one.
         Some(later.filter(|found| found.moment == first.moment).last().unwrap_or(first))
     }
 
@@ -136,7 +136,7 @@ fn step_to_next(world: &mut World, sought: Sought<'_>, end: Moment) -> Option<Fo
         if !world.step_event() || world.moment() > end {
             return None;
         }
-        // Of several records of one event, the last one counts.
+        // If one event has several matching records, return the last one.
         if let Some(record) = world.events_since(records_before).filter(|record| (sought.matches)(record)).last() {
             return Some(Found { moment: world.moment(), record: record.number });
         }

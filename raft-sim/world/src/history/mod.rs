@@ -61,7 +61,7 @@ impl Moment {
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum HistoryError {
-    /// The moment is later than the branch has been simulated.
+    /// The branch has not been simulated up to this moment.
     NotLived {
         /// The requested moment.
         moment: Moment,

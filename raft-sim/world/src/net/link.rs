@@ -10,7 +10,7 @@ use crate::scenario::geometry::Crossing;
 pub struct Link {
     /// Minimum message delay, in microseconds.
     pub delay_us_min: u64,
-    /// Maximum message delay, in microseconds, excluding the tail.
+    /// Maximum message delay, in microseconds, without the extra delay of `delay_tail_us`.
     pub delay_us_max: u64,
     /// Lost messages per million.
     pub loss_ppm: u32,

@@ -59,26 +59,26 @@ pub struct InitialServer {
     /// The server.
     #[cfg_attr(feature = "schema", schemars(with = "Server"))]
     pub server: ServerId,
-    /// Its term. Default: the highest term in the initial state.
+    /// The server's current term. Default: the highest term in the initial state.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub term: Option<u64>,
-    /// Its vote in its term, or 0 for none. By default, leaders and candidates have voted for themselves. A follower
-    /// has voted for the candidate that lists it in `votes`, or else for the term's leader if the leader's log was
+    /// The server's vote in its term, or 0 for none. By default, leaders and candidates have voted for themselves. A
+    /// follower has voted for the candidate that lists it in `votes`, or else for the term's leader if that log was
     /// up-to-date enough. In a term without a leader, the server with most of its entries counts as its former leader.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "schema", schemars(with = "Option<Server>"))]
     pub voted_for: Option<ServerId>,
-    /// Its log after the snapshot, if any: at most 1,000 entries.
+    /// The server's log after the snapshot, if any: at most 1,000 entries.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub log: Vec<InitialRun>,
     /// The snapshot that covers the log before its first entry.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub snapshot: Option<InitialSnapshot>,
-    /// Its commit index, up to which it has applied its log. Default: the last index of its snapshot, or 0. The entries
-    /// count as committed even if the server is down.
+    /// The server's commit index, up to which it has applied its log. Default: the last index of its snapshot, or 0.
+    /// The entries count as committed even if the server is down.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub commit_index: Option<u64>,
-    /// Its role. Default: follower.
+    /// The server's role. Default: follower.
     #[serde(skip_serializing_if = "is_follower")]
     pub role: InitialRole,
     /// A follower's leader, or 0 for none. Default: the leader of its term, if there is one.
