@@ -1,4 +1,4 @@
-//! Servers of other Raft implementations, and real processes, in the simulated network.
+//! Runs other Raft implementations' servers, and real processes, in the simulated network.
 //!
 //! Depend on `raft-sim`, which re-exports this crate with its features `hosted` and `cluster`.
 #![forbid(unsafe_code)]

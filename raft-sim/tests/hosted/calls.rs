@@ -1,4 +1,4 @@
-//! A call ends with its reply or with a failure, and only in the start of the caller that made it.
+//! A call ends with its reply or with a failure. A caller that has restarted since gets neither.
 
 use raft_core::{ServerId, Time};
 use raft_sim::hosted::{Cluster, Command, Outgoing, Profile, Program, ProgramError, Replayer, Report, Schedule};
@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 #[derive(Default)]
 struct Pair {
     request: Option<u64>,
-    /// The time and the kind of each end of the call.
+    /// The time and the kind of each result that the caller got.
     ends: Vec<(u64, &'static str)>,
 }
 
@@ -31,7 +31,7 @@ impl Program for Pair {
     }
 }
 
-/// Each way takes 10 ms, and an unreachable server may take 5 s to fail a call.
+/// The call's results after these inputs. A message takes 10 ms, and a call to an unreachable server up to 5 s.
 fn ends_after(inputs: &[(u64, Value)]) -> Vec<(u64, &'static str)> {
     let inputs: Vec<_> = inputs.iter().map(|(ms, input)| json!({"at_us": ms * 1_000, "input": input})).collect();
     let link = json!({"delay_us_min": 10_000, "delay_us_max": 10_000});

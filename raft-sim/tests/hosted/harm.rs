@@ -6,7 +6,7 @@ use raft_sim::hosted::{HARM_RUNS, HarmSearch, Profile, Search};
 use super::first_failure;
 use super::lab::{Bug, Lab};
 
-/// The servers have `bug` until their first failure is found, and `later` in the search for its harm.
+/// Finds a failure in servers with `bug`, then searches for its harm in servers with the bug `later`.
 fn harm_of(bug: Bug, later: Bug, runs: u64) -> Option<HarmSearch> {
     let mut lab = Lab::new(bug);
     let search = Search::measure(&mut lab, 3, Profile::General).unwrap();

@@ -1,4 +1,4 @@
-//! Raft as Figures 2 and 13 state it, with the mistakes that people make in a lab.
+//! An implementation of Figures 2 and 13, with optional bugs that students make in a Raft lab.
 
 use std::collections::BTreeSet;
 
@@ -42,7 +42,7 @@ enum Body {
     Reply { asked_in: u64, result: Result<u64, u64> },
 }
 
-/// `log[0]` stands for the snapshot, whose index is `base`.
+/// The persistent state. `log[0]` is a placeholder for the snapshot's last entry, whose index is `base`.
 #[derive(Clone)]
 struct Disk {
     term: u64,
@@ -194,7 +194,7 @@ impl Step<'_> {
     fn replicate(&mut self) {
         self.me.timer = Some(self.now + 50_000);
         for peer in self.peers() {
-            // While it searches for the match, it also sends heartbeats that cannot be refused.
+            // While the leader searches for the match, it also sends heartbeats that cannot be rejected.
             let matched = self.me.matched[peer as usize];
             if let Some(term) = self.me.state.term_at(matched).filter(|_| matched + 1 < self.me.next[peer as usize]) {
                 self.send(

@@ -1,4 +1,4 @@
-//! Foreign servers: correct ones pass, and each planted bug is found with its cause.
+//! Tests of hosted servers: correct servers pass, and each planted bug is found with its cause.
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
 mod calls;
@@ -95,7 +95,7 @@ stalls! {
     followers_that_do_not_apply: AppliesOnlyAsLeader => Pattern::NotApplied { .. },
 }
 
-/// `RAFT_SCHEDULES=2000` makes it a long search.
+/// Set `RAFT_SCHEDULES=2000` for a long search.
 #[test]
 fn a_correct_raft_passes_at_every_size_and_gets_no_hint() {
     let schedules = std::env::var("RAFT_SCHEDULES").map_or(12, |count| count.parse().unwrap());

@@ -1,4 +1,4 @@
-//! The stages of "Build your own Raft" on a program of the general protocol.
+//! Runs the stages of "Build your own Raft" on a `Program` that does not use `Handlers`.
 
 use raft_sim::hosted::{Failure, STAGES, Schedule, Test, Workshop};
 

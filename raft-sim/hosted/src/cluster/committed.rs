@@ -1,4 +1,4 @@
-//! The parts of the committed log that a new window may need.
+//! The committed entries that the relay keeps, in order to describe the servers' logs when a new window starts.
 
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use raft_core::{Configuration, Entry, EntryId, Index, Log, Payload, Snapshot, Term};
 
-/// The most entries that a `begin` line has before its server's real snapshot.
+/// The maximum number of compacted entries that a `begin` event lists again.
 const UNCOMPACTED_MAX: usize = 6_000;
 
 struct Slot {
@@ -35,7 +35,7 @@ impl Committed {
         self.last = self.last.max(last_included.index);
     }
 
-    /// The commit index of the server with this log has risen from `before` to `commit`.
+    /// Adds the entries of `log` that a server committed by raising its commit index from `before` to `commit`.
     pub(super) fn add_entries(&mut self, log: &Log, before: Index, commit: Index) {
         for (index, term, payload) in log.iter_from(before.next()).take_while(|&(index, ..)| index <= commit) {
             let members = match (payload, self.slots.get(&index.previous())) {
@@ -59,7 +59,8 @@ impl Committed {
         shared.map_or(log.base().index, |(&index, _)| index)
     }
 
-    /// The earliest snapshot from which the kept entries lead to this one, and those entries.
+    /// Undoes a compaction as far as the kept entries allow. Returns the last entry and the configuration of an earlier
+    /// snapshot, and the entries between that snapshot and `snapshot`.
     pub(super) fn uncompact(&self, snapshot: &Snapshot) -> (EntryId, Arc<Configuration>, Vec<Entry>) {
         let (mut base, mut members) = (snapshot.last_included, &snapshot.configuration);
         let mut entries = Vec::new();

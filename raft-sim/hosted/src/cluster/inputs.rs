@@ -1,4 +1,4 @@
-//! Applies inputs to the network, and turns the others into orders for the processes.
+//! Applies network inputs directly, and turns all other inputs into orders for the server processes.
 
 use std::fmt;
 
@@ -13,7 +13,7 @@ use super::replica::Replica;
 use super::stream::ControlLine;
 use crate::hosted::LinkSetting;
 
-/// The most servers of a cluster, including removed ones.
+/// The maximum number of servers in a cluster, including removed servers.
 pub const SERVERS_MAX: u32 = 15;
 
 /// The kinds of inputs that a real cluster accepts.
@@ -50,9 +50,9 @@ pub enum Order {
     Start(ServerId),
     /// Kill a process, take its remaining reports, and call [`Relay::exited`].
     Kill(ServerId),
-    /// Stop a process.
+    /// Suspend a process.
     Pause(ServerId),
-    /// Continue a process.
+    /// Resume a suspended process.
     Resume(ServerId),
     /// Request a write.
     Put {
@@ -69,7 +69,7 @@ pub enum Order {
         leader: ServerId,
         /// The server to add or remove.
         member: ServerId,
-        /// Whether to add it.
+        /// True to add the member, false to remove it.
         adds: bool,
     },
 }
@@ -77,9 +77,9 @@ pub enum Order {
 /// The reason for refusing an input.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Refusal {
-    /// The simulator would refuse it too.
+    /// The input is invalid in the simulator too.
     Input(InputError),
-    /// A real cluster cannot do it, for this reason.
+    /// A real cluster does not support the input. The text gives the reason.
     Unsupported(String),
 }
 
@@ -101,7 +101,7 @@ impl fmt::Display for Refusal {
 impl std::error::Error for Refusal {}
 
 impl Relay {
-    /// Applies an input. Complete its order before the next input.
+    /// Applies an input. The caller must carry out the returned order before it applies the next input.
     ///
     /// # Errors
     /// If the input is invalid, unsupported or does not fit the state. It then has no effect.
@@ -160,7 +160,7 @@ impl Relay {
                 self.change(voters, learners, server, stays_joint)?
             }
             _ if self.hosts.len() >= SERVERS_MAX as usize => Err(InputError::TooManyServers { at_most: SERVERS_MAX })?,
-            // Only `new_server` is left.
+            // `new_server` is the only remaining kind of input.
             _ => Order::Start(ServerId(self.hosts.len() as u32 + 1)),
         })
     }
@@ -219,7 +219,7 @@ impl Relay {
         self.stage.add_server();
         self.look_again(&|_, _| true);
         self.record(server, TraceEvent::Join(server));
-        // The new places depend on earlier moves and walls, which a reader of a later window has not seen.
+        // Write all positions: they depend on earlier moves and walls, which a reader of a later window has not seen.
         self.moves().iter().for_each(|input| self.show_input(input));
     }
 

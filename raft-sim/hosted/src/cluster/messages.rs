@@ -1,7 +1,7 @@
-//! The way of a real server's message through the simulated network.
+//! Passes the messages of real servers through the simulated network.
 //!
-//! A message reaches the relay twice: as a report, and as a body on a connection. The report sends it, so its `send`
-//! event follows the events that caused it. The body is needed only on arrival.
+//! A message reaches the relay in two parts: a report, and the body on a connection. The report puts the message in
+//! flight, so its `send` event follows the events that caused it. The body is needed only on arrival.
 
 use std::sync::{Arc, OnceLock};
 
@@ -16,9 +16,9 @@ use super::report::Sent;
 use super::stream::TraceLine;
 use crate::hosted::ShownLine;
 
-/// The most messages that wait for a paused server.
+/// The maximum number of messages that wait for a paused server.
 const WAITING_MAX: usize = 1_000;
-/// A message is lost if its body is missing for this long after its arrival. Its sender had no connection.
+/// A message is lost if its body is still missing this long after its arrival time: the sender had no connection.
 const LATE_US_MAX: u64 = 1_000_000;
 
 pub(super) type Body = Arc<OnceLock<Message>>;
@@ -26,7 +26,7 @@ pub(super) type Body = Arc<OnceLock<Message>>;
 /// A message that has arrived.
 #[derive(Clone, Debug)]
 pub struct Delivery {
-    /// Its number in the trace, for the receiver's [`Reporter`](super::Reporter).
+    /// The message's number in the trace, for the receiver's [`Reporter`](super::Reporter).
     pub number: u64,
     /// The message.
     pub message: Message,
@@ -34,7 +34,7 @@ pub struct Delivery {
 
 #[derive(Clone, Debug)]
 pub(super) struct Parcel {
-    /// Its number in the network. A parcel inside the network has 0, because a duplicate shares it.
+    /// The message's number in the network. It is 0 while in flight, because a duplicate uses the same parcel.
     number: u64,
     from: ServerId,
     pub(super) to: ServerId,
@@ -50,7 +50,7 @@ impl Parcel {
 }
 
 impl Relay {
-    /// Takes the body of a message, with the number under which its sender reports it.
+    /// Accepts the body of a message. `number` is the sender's own number for the message, as in its report.
     pub fn take_body(&mut self, sender: ServerId, number: u64, message: Message) {
         // A second body with the same number is ignored.
         let _ = self.pair(sender, number).set(message);
@@ -59,7 +59,8 @@ impl Relay {
         }
     }
 
-    /// The place of a body. The first call for a message creates it, and the second one takes it.
+    /// Returns the cell for a message's body. This is called once for the report and once for the body, in either
+    /// order. The first call creates the cell, and the second removes it from `unpaired`.
     fn pair(&mut self, sender: ServerId, number: u64) -> Body {
         let unpaired = &mut self.hosts[index_of(sender)].unpaired;
         if let Some(body) = unpaired.remove(&number) {
@@ -74,7 +75,7 @@ impl Relay {
     pub(super) fn send(&mut self, from: ServerId, sent: Sent) {
         let TraceEvent::Send { to, term, message: Some(own_number), .. } = sent.event.0 else { return };
         let body = self.pair(from, own_number);
-        // Files from elsewhere may name other members.
+        // Data files copied from another cluster may name servers that do not exist here.
         if !(1..=self.hosts.len() as u32).contains(&to.0) {
             return;
         }
@@ -88,7 +89,7 @@ impl Relay {
         }
     }
 
-    /// The `send` event of a message, and the annotations of its arrival and hold.
+    /// The `send` event of a message, with annotations for its arrival time and for whether it is held.
     pub(super) fn announcement(&self, parcel: &Parcel) -> Vec<TraceLine> {
         let mut event = parcel.sent.event.0.clone();
         if let TraceEvent::Send { message, .. } = &mut event {
@@ -153,7 +154,7 @@ impl Relay {
         }
     }
 
-    /// Ends the wait of the messages for a server that was paused.
+    /// Delivers the messages that queued up while a server was paused, or reports them as lost if it is down.
     pub(super) fn deliver_waiting(&mut self, server: ServerId) {
         std::mem::take(&mut self.hosts[index_of(server)].waiting).into_iter().for_each(|parcel| self.arrive(parcel));
     }
@@ -212,7 +213,7 @@ impl NetworkInputs<Parcel> for Relay {
                 let arrives_us = self.in_flight(label.message).map(|released| released.arrives_at().0);
                 self.show(label.message, json!({"kind": "released", "arrives_us": arrives_us}));
             }
-            // Their inputs are refused.
+            // A real cluster refuses the inputs that cause these changes.
             Change::Duplicated { .. } | Change::LinkTurned { .. } => {}
         }
     }

@@ -2,9 +2,9 @@
 //!
 //! A [`Reporter`] runs beside each real server and writes [`Report`]s. One [`Relay`] takes the reports and messages of
 //! all servers. It passes the messages through the simulated network, checks the properties, and writes the stream that
-//! the page shows.
+//! the page shows. The stream is divided into windows, each of which starts with the cluster's whole state.
 //!
-//! The command is this module's only intended user, so its API is exempt from semantic versioning.
+//! Only `raft-sim cluster` is meant to use this module, so its API is exempt from semantic versioning.
 
 mod committed;
 mod inputs;

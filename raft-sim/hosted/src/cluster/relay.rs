@@ -1,4 +1,4 @@
-//! The state of a real cluster as its command knows it, and the handling of reports.
+//! The relay's view of a real cluster, and the handling of the servers' reports.
 
 use std::collections::{BTreeMap, VecDeque};
 
@@ -15,10 +15,10 @@ use super::start::Start;
 use super::stream::{Chunk, ControlLine, Stream, TraceLine, WINDOW_LINES};
 use crate::hosted::{LinkSetting, ShownLine};
 
-/// The number of entries between a server's snapshots. It may keep half as many behind a snapshot, for slow followers.
+/// The number of entries between a server's snapshots. A server may keep half as many for slow followers.
 pub const SNAPSHOT_ENTRIES: u64 = 500;
 
-/// A full window waits for a plain start until it has this size.
+/// A full window grows up to this size while it waits for a state in which `Start::is_plain` holds.
 const WINDOW_PERCENT_MAX: usize = 125;
 const OUTPUT_LINE_CHARS_MAX: usize = 500;
 
@@ -35,7 +35,7 @@ pub(super) enum Phase {
 pub(super) struct Host {
     pub(super) phase: Phase,
     pub(super) replica: Replica,
-    /// Its messages of which only the report or only the body has come, by its own number.
+    /// The messages of which only the report or only the body has arrived, keyed by this server's own message number.
     pub(super) unpaired: BTreeMap<u64, Body>,
     /// The messages that have arrived during a pause.
     pub(super) waiting: Vec<Parcel>,
@@ -51,7 +51,8 @@ impl Host {
 
 /// The network, the checks and the stream of a cluster of real servers.
 ///
-/// Call [`advance`](Self::advance) before other calls: they act at its time. Afterwards, take the deliveries and the chunks.
+/// Call [`advance`](Self::advance) first: the other methods act at the time that it sets. Afterwards, take the
+/// deliveries and the chunks.
 pub struct Relay {
     pub(super) now: Time,
     pub(super) hosts: Vec<Host>,
@@ -70,7 +71,7 @@ pub struct Relay {
 }
 
 impl Relay {
-    /// Starts with running servers, S1 first. The first `voters` of them founded the cluster.
+    /// Creates a relay for running servers, listed from S1 on. The first `voters` servers are the initial voters.
     ///
     /// # Errors
     /// If `voters` is 0.
@@ -108,7 +109,7 @@ impl Relay {
         LinkSetting { delay_us_min, delay_us_max, in_order: true, ..LinkSetting::default() }
     }
 
-    /// Moves the time forward, and ends the messages that are due.
+    /// Advances the time, and delivers or loses the messages that are due. Starts a new window if this one is full.
     pub fn advance(&mut self, now: Time) {
         self.end_messages(now);
         self.now = self.now.max(now);
@@ -124,10 +125,10 @@ impl Relay {
         self.queue.next().map(|(at, _)| at)
     }
 
-    /// A process that an [`Order`](super::Order) started has made its first report.
+    /// Handles the first report of a process that was started for an [`Order`](super::Order).
     pub fn started(&mut self, server: ServerId, Started { disk, .. }: Started) {
         let before = &self.hosts[index_of(server)].replica;
-        // A new server has been running in the trace since its `join`.
+        // A new server needs no `restart` event: the trace shows it as running since its `join` event.
         let is_new = !before.is_down && disk == Durable::default();
         if !is_new {
             self.record_crash(server);
@@ -136,13 +137,13 @@ impl Relay {
         let (replica, restart) = Replica::start(server, disk);
         self.hosts[index_of(server)] = Host::new(Phase::Running, replica);
         restart.into_iter().filter(|_| !is_new).for_each(|event| self.record(server, event));
-        // Somebody has replaced the server's files.
+        // A refused event means that the server's files were replaced. A new window starts from the new state.
         if self.stream.has_refused {
             self.start_window();
         }
     }
 
-    /// Takes the next report of a server.
+    /// Handles the next report of a server.
     pub fn report(&mut self, server: ServerId, Report(content): Report) {
         match content {
             Content::Step(step) => self.take_step(server, step),
@@ -155,7 +156,7 @@ impl Relay {
         }
     }
 
-    /// A process has ended, and all its reports have been taken.
+    /// Records that a process has exited. Call it after passing in all of the process's reports.
     pub fn exited(&mut self, server: ServerId) {
         let host = &mut self.hosts[index_of(server)];
         host.phase = Phase::Down;
@@ -182,7 +183,7 @@ impl Relay {
         self.stream.write(&ControlLine { slowdown: Some(slowdown), ..ControlLine::at(self.now) });
     }
 
-    /// A line of the stream that has only the time.
+    /// Returns a stream line that contains only the current time.
     #[must_use]
     pub fn tick(&self) -> String {
         format!("{{\"us\":{}}}\n", self.now.0)
@@ -204,7 +205,7 @@ impl Relay {
         &self.stream.violations
     }
 
-    /// The first errors of reports that contradict earlier ones, as after a server's files were replaced.
+    /// Describes the first few reports that contradict earlier ones, for example after a server's files were replaced.
     #[must_use]
     pub fn contradictions(&self) -> &[String] {
         &self.stream.refused
@@ -234,8 +235,8 @@ impl Relay {
 
     pub(super) fn record(&mut self, server: ServerId, event: TraceEvent) {
         self.hosts[index_of(server)].replica.follow(&event);
-        // A recording finds the configuration in the log. It would misjudge this event after a snapshot that is older than
-        // its window, because it cannot know that snapshot's members.
+        // Omit configuration events: a recording derives the configuration from the log. It would misjudge such an
+        // event after a snapshot from before its window, because it does not know that snapshot's members.
         if !matches!(event, TraceEvent::Configuration(..)) {
             self.stream.record(self.now, server, event);
         }
@@ -251,7 +252,7 @@ impl Relay {
         Start::new(self.hosts.iter().map(|host| &host.replica), &self.committed)
     }
 
-    /// Writes a `start` line, from which a new recording can take all later lines.
+    /// Starts a window with a `start` line. That line has all the state that a new recording needs for the later lines.
     pub(super) fn start_window(&mut self) {
         self.discard_committed_entries();
         let start = self.start();
@@ -269,7 +270,7 @@ impl Relay {
         self.stream.start(self.now, &header, lines, &self.present_faults(), self.slowdown);
     }
 
-    /// Keeps the entries that a server has, or may still get from a message that is already sent.
+    /// Discards committed entries, except those that a server has or may still get from a message in flight.
     fn discard_committed_entries(&mut self) {
         let undelivered = self.undelivered();
         let range = |Host { replica, delivered_index, .. }: &Host| {

@@ -11,7 +11,7 @@ pub(super) struct Replica {
     /// The disk after the last reported sync. After a kill, the real disk may also hold some of `unsaved`.
     pub(super) disk: Durable,
     pub(super) unsaved: VecDeque<Save>,
-    /// `disk` with all of `unsaved`.
+    /// The state in memory: `disk` with all of `unsaved` applied.
     pub(super) memory: Durable,
     /// Whether the trace has a `crash` without a later `restart`.
     pub(super) is_down: bool,
@@ -26,10 +26,10 @@ pub(super) struct Replica {
 }
 
 impl Replica {
-    /// A server that has just started, and its `restart` event.
+    /// Returns the replica of a server that has just started, and its `restart` event.
     pub(super) fn start(id: ServerId, disk: Durable) -> (Self, Vec<TraceEvent>) {
         let mut tracer = Tracer::switched_on();
-        // This sets the disk with which the first save is compared.
+        // Give the tracer the initial disk, so that it compares the first save with that state.
         tracer.saved(Time::ZERO, id, &disk);
         tracer.take_events();
         tracer.started(Time::ZERO, id, &disk);
@@ -57,7 +57,7 @@ impl Replica {
         self.unsaved.push_back(save);
     }
 
-    /// Returns the `save` event, if the trace can show a change.
+    /// Marks the saves up to `through` as durable. Returns a `save` event if they changed anything that a trace shows.
     pub(super) fn finish_saves(&mut self, through: SaveNumber) -> Vec<TraceEvent> {
         while let Some(save) = self.unsaved.pop_front_if(|save| save.number <= through) {
             self.disk.write(&save);
@@ -66,7 +66,7 @@ impl Replica {
         self.tracer.take_events()
     }
 
-    /// Follows the volatile state.
+    /// Updates the volatile state from a trace event.
     pub(super) fn follow(&mut self, event: &TraceEvent) {
         match *event {
             TraceEvent::Term(..) | TraceEvent::StepDown(_) => self.stop_leading(),

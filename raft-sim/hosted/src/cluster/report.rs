@@ -12,14 +12,14 @@ use serde::{Deserialize, Serialize};
 /// The first report of a process.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Started {
-    /// The address at which it accepts other servers.
+    /// The address at which the process accepts other servers.
     pub peer_address: String,
-    /// The address at which it accepts clients.
+    /// The address at which the process accepts clients.
     pub http_address: String,
     pub(super) disk: Durable,
 }
 
-/// A later report of a process.
+/// Any report of a process after the first.
 #[derive(Clone, Debug, Deserialize)]
 pub struct Report(pub(super) Content);
 
@@ -76,7 +76,7 @@ pub struct Reporter {
     id: ServerId,
     describe: fn(&Command) -> String,
     tracer: Tracer,
-    /// The sender of the message that the next step receives.
+    /// The sender of the message that the server receives in its next step.
     sender: Option<ServerId>,
     was: Option<Was>,
     is_candidate: bool,
@@ -84,19 +84,20 @@ pub struct Reporter {
 }
 
 impl Reporter {
-    /// `describe` must give short texts that differ for different commands.
+    /// Creates a reporter. `describe` must return short texts that differ for different commands.
     #[must_use]
     pub fn new(id: ServerId, describe: fn(&Command) -> String) -> Self {
         let tracer = Tracer::switched_on();
         Self { id, describe, tracer, sender: None, was: None, is_candidate: false, lines: Vec::new() }
     }
 
-    /// Takes the lines since the last call. Pass them on before any reported save, message or answer leaves the process.
+    /// Takes the lines written since the last call. Send them before any save, message or answer that they report
+    /// leaves the process.
     pub fn take_lines(&mut self) -> Vec<u8> {
         std::mem::take(&mut self.lines)
     }
 
-    /// The server has started from its disk.
+    /// Reports that the server has started from its disk.
     pub fn started(&mut self, server: &Server, peer_address: &str, http_address: &str) {
         let mut log = Log::after(server.log().base());
         log.extend(server.log().from(Index(1)).map(|entry| self.described_entry(&entry)));
@@ -108,13 +109,13 @@ impl Reporter {
         self.write(&Started { peer_address: peer_address.to_owned(), http_address: http_address.to_owned(), disk });
     }
 
-    /// The next step receives the message to which the relay gave this number.
+    /// Reports that the next step receives `message`. `number` is the relay's number for it.
     pub fn receiving(&mut self, number: u64, message: &Message) {
         self.sender = Some(message.from);
         self.event(TraceEvent::Receive(self.id, number));
     }
 
-    /// The server is about to step.
+    /// Records the server's state just before a step.
     pub fn stepping(&mut self, server: &Server) {
         let known = self.sender.take().and_then(|sender| Known::of(server, sender));
         self.was = Some(Was {
@@ -125,7 +126,7 @@ impl Reporter {
         });
     }
 
-    /// The server has stepped. The effects are those of this step alone, and are not executed yet.
+    /// Reports a step. `effects` must contain only this step's effects, and must not have been executed yet.
     pub fn stepped(&mut self, server: &Server, effects: &[Effect]) {
         let Some(was) = self.was.take() else { return };
         self.tracer.stepped(Time::ZERO, server, was, effects);
@@ -142,12 +143,12 @@ impl Reporter {
         }
     }
 
-    /// All saves up to this one are durable.
+    /// Reports that all saves up to `through` are durable.
     pub fn saved(&mut self, through: SaveNumber) {
         self.write(&Content::Saved(through));
     }
 
-    /// A message leaves. Its number is unique within this process.
+    /// Reports a sent message. `number` must be unique within this process.
     pub fn sent(&mut self, number: u64, message: &Message) {
         let (entries, last_index) = match &message.body {
             Body::AppendEntries { prev_log_index, entries, .. } if !entries.is_empty() => {
@@ -167,17 +168,17 @@ impl Reporter {
         }
     }
 
-    /// The state machine has applied an entry.
+    /// Reports that the state machine has applied an entry.
     pub fn applied(&mut self, EntryId { index, term }: EntryId) {
         self.event(TraceEvent::Apply { server: self.id, index, term: Some(term), state: None });
     }
 
-    /// A snapshot that ends at this entry has replaced the state machine.
+    /// Reports that the state machine was restored from a snapshot that ends at `last`.
     pub fn restored(&mut self, last: EntryId) {
         self.event(TraceEvent::Restore(self.id, last.index, None));
     }
 
-    /// A client is answered that its write is stored in this entry.
+    /// Reports that the write in `entry` was acknowledged to a client.
     pub fn acknowledged(&mut self, entry: EntryId) {
         self.event(TraceEvent::Acknowledge(self.id, entry));
     }

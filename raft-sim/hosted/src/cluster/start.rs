@@ -1,17 +1,17 @@
 //! The events that bring a new recording to the present state of the servers.
 //!
-//! A `begin` event can describe only a running server whose state is durable and applied. So it gets the disk, and ordinary
-//! events add the rest. The checks of the new recording must accept every later event of the real servers.
+//! A `begin` event can describe only a running server whose state is durable and applied. So it describes the disk, and
+//! ordinary events add the rest. The new recording's checks must accept every later event of the real servers.
 //!
 //! Four further problems arise:
 //!
-//! - A later annotation can name an undelivered message. So each of those gets its `send` again.
-//! - A message in flight can have entries that all snapshots cover. So logs begin before their real snapshots.
-//! - A snapshot in flight can end after every server's commit index. So one `begin` states the highest commit index.
-//!   If its server does not know that index, a crash and a restart follow.
-//! - A leader can have committed more than it has saved. It then commits as a follower, and `leader` follows.
+//! - A later annotation can refer to an undelivered message, so the `send` event of every such message is repeated.
+//! - A message in flight can carry entries that all servers have compacted, so logs begin before their real snapshots.
+//! - A snapshot in flight can end after every server's commit index, so one `begin` states the highest commit index. If
+//!   that server's real commit index is lower, a crash and a restart follow to reset it.
+//! - A leader can have committed more than it has saved. It then commits as a follower, and a `leader` event follows.
 //!
-//! The last two show events that did not happen. A full window grows by up to a quarter to find a moment without them.
+//! The last two remedies show events that did not happen. To avoid them, a full window may grow by up to a quarter.
 
 use raft_core::{EntryId, Index};
 use raft_sim_trace::trace::{Begin, OnDisk, TraceEvent};
@@ -19,12 +19,12 @@ use raft_sim_trace::trace::{Begin, OnDisk, TraceEvent};
 use super::committed::Committed;
 use super::replica::Replica;
 
-/// The plan for one server.
+/// The plan for one server's first events.
 struct Beginning<'a> {
     replica: &'a Replica,
     /// The commit index in its `begin` event. The checks take it as the applied index too.
     commit: Index,
-    /// Whether `commit` is higher than the server knows, so that a crash and a restart must follow.
+    /// Whether `commit` is higher than the server's real commit index, so that a crash and a restart must reset it.
     restarts: bool,
 }
 
@@ -72,13 +72,14 @@ impl<'a> Start<'a> {
 }
 
 impl Beginning<'_> {
-    /// Otherwise the server commits as a follower first. The checks would count copies for a leader's commit.
+    /// Whether the `begin` event shows the server as leader. A leader whose commit index must still rise begins as a
+    /// follower, because the checks would require a majority of copies for a leader's commit.
     fn begins_as_leader(&self) -> bool {
         self.replica.leads && !self.restarts && self.commit == self.replica.commit
     }
 
-    /// The log starts before the real snapshot where it can. Messages in flight may still carry those entries, and the
-    /// checks can compare two logs only if they overlap.
+    /// Builds the `begin` event. Where possible, its log starts before the real snapshot: messages in flight may still
+    /// carry those entries, and the checks can compare two logs only if they overlap.
     fn begin(&self, committed: &Committed) -> TraceEvent {
         let disk = &self.replica.disk;
         let mut begin = Begin {
@@ -97,7 +98,7 @@ impl Beginning<'_> {
         TraceEvent::Begin(self.replica.id, Box::new(begin))
     }
 
-    /// Adds the real snapshot and the unsaved changes. A crashed server may restart with any number of the latter.
+    /// Adds events for the real snapshot and the unsaved changes. After a crash, any prefix of those may be on disk.
     fn add_log(&self, committed: &Committed, events: &mut Vec<TraceEvent>) {
         let Replica { id, ref disk, ref memory, ref unsaved, .. } = *self.replica;
         let compacted = disk.snapshot.as_ref().filter(|snapshot| !committed.uncompact(snapshot).2.is_empty());

@@ -1,4 +1,4 @@
-//! Writes the lines for the page in windows, and checks the trace of the current window.
+//! Writes the stream of lines for the page, divided into windows, and checks the trace of the current window.
 //!
 //! A `start` line begins each window. The check starts again there, so its memory does not grow with time. It therefore
 //! misses a violation whose evidence lies only in an earlier window.
@@ -13,7 +13,7 @@ use crate::hosted::ShownLine;
 /// A window is full at this number of lines or bytes.
 pub(super) const WINDOW_LINES: usize = 20_000;
 const WINDOW_BYTES: usize = 4 << 20;
-/// The most refused events that are listed.
+/// The maximum number of refused events that are listed.
 const REFUSED_MAX: usize = 20;
 
 /// Whole lines of the stream.
@@ -25,13 +25,12 @@ pub struct Chunk {
     pub bytes: Vec<u8>,
 }
 
-/// A line for a recording.
 pub(super) enum TraceLine {
     Event(TraceEvent),
     Annotation(ShownLine),
 }
 
-/// A line of the stream about the whole cluster. One with only a time is a tick.
+/// A stream line about the whole cluster. A line that has only a time is a tick.
 #[derive(Serialize)]
 pub(super) struct ControlLine<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -52,7 +51,7 @@ impl ControlLine<'_> {
 /// The state of the cluster, from which a new recording can begin.
 #[derive(Serialize)]
 pub(super) struct WindowStart<'a> {
-    /// These rebuild the present faults.
+    /// The inputs that recreate the current faults.
     inputs: &'a [Input],
     /// The header of the trace, and the state of each server.
     lines: Vec<String>,
@@ -65,7 +64,7 @@ pub(super) struct Stream {
     /// The size of the current window, without its `start` line.
     lines: usize,
     bytes: usize,
-    /// It is replaced for each window, which bounds its memory.
+    /// The checker of the current window. Replacing it for each window bounds its memory.
     check: Option<OrderedCheck>,
     /// The first violation of each property.
     pub(super) violations: Vec<Violation>,
@@ -89,7 +88,7 @@ impl Stream {
         self.bytes += bytes.len() - before;
     }
 
-    /// Checks and writes an event. A refused one is left out, because a recording would refuse it too.
+    /// Checks and writes an event. An event that the check refuses is omitted, because a recording would refuse it too.
     pub(super) fn record(&mut self, now: Time, server: ServerId, event: TraceEvent) {
         if self.check(now, event.clone()) {
             self.write(&ShownLine::fact(now, server, event));
@@ -103,12 +102,11 @@ impl Stream {
         }
     }
 
-    /// The size of the current window, in percent of a full one of `lines` lines.
+    /// The size of the current window in percent of its limit. `lines` is the limit on the number of lines.
     pub(super) fn percent_full(&self, lines: usize) -> usize {
         (self.lines * 100 / lines).max(self.bytes / (WINDOW_BYTES / 100))
     }
 
-    /// Starts a window.
     pub(super) fn start(&mut self, now: Time, header: &Header, rest: Vec<TraceLine>, inputs: &[Input], slowdown: u32) {
         let mut lines = vec![header.to_json()];
         self.check = OrderedCheck::new(lines[0].as_bytes()).ok();
@@ -132,7 +130,7 @@ impl Stream {
         let mut event =
             Event { at: now, server, fact: Some(fact), source: Source { file: 0, line: 0 }, assumed: false };
         let taken = check.take(&mut event);
-        // The findings of a `begin` are provisional until the last one.
+        // The findings after a `begin` event are provisional until all servers have begun.
         if !is_begin {
             self.collect_violations(now);
         }

@@ -9,7 +9,7 @@ use super::journal::{Journal, ShownLine};
 use super::program::{Outgoing, Report, Role};
 use super::world::HostedWorld;
 
-/// What the whole report of a step says about its replies.
+/// Evidence from a step's report that its replies promise an unrecorded vote or unstored entries.
 pub(super) struct Asides {
     /// The term and votedFor of each state within the step.
     votes: Vec<(Term, Option<ServerId>)>,
@@ -17,7 +17,7 @@ pub(super) struct Asides {
 }
 
 impl Asides {
-    /// `reports_votes` is set once the program has shown that it reports votedFor, which is optional.
+    /// Reads a report. votedFor is optional in reports, so it is trusted only after a first vote sets `reports_votes`.
     pub(super) fn of(report: &Report, reports_votes: &mut bool) -> Self {
         let states = || report.earlier.iter().chain([report]);
         *reports_votes |= report.vote.is_some();
@@ -27,7 +27,7 @@ impl Asides {
         Self { votes, unstored: unstored.map(Index) }
     }
 
-    /// `own_term` is the sender's term.
+    /// Returns the false promise that `message` makes, if any. `own_term` is the sender's term.
     pub(super) fn about(&self, message: &Outgoing, own_term: Term) -> Option<Aside> {
         if message.vote == Some(message.to) {
             let term = message.term.unwrap_or(own_term);
@@ -40,15 +40,15 @@ impl Asides {
 }
 
 impl HostedWorld<'_> {
-    /// Whether a candidate's state shows that it has not voted for itself. Only the early stages ask this, in which the
-    /// vote is a task. A finished Raft may count its own vote elsewhere, and is judged by the consequences.
+    /// Whether a candidate's state shows that it has not voted for itself. Only the early workshop stages require that
+    /// vote. A finished Raft may count its own vote elsewhere, so it is judged only by the consequences.
     pub(super) fn lacks_own_vote(&self, server: ServerId) -> bool {
         let seen = &self.host(server).seen;
         let is_known = self.cluster.saves() == Saves::Memory && self.program.reports_votes();
         is_known && seen.role == Role::Candidate && seen.vote != Some(server)
     }
 
-    /// Announces to the page that the next `candidate` event does not include the vote that it implies in a trace.
+    /// Writes an annotation that the next `candidate` event lacks the self-vote that a trace otherwise implies.
     pub(super) fn show_missing_vote(&mut self) {
         if !self.state.has_ended {
             let line = json!({"aside": {"own_vote": false}});
@@ -56,7 +56,7 @@ impl HostedWorld<'_> {
         }
     }
 
-    /// Records a fact about the next event.
+    /// Attaches `aside` to the next event.
     pub(super) fn record_aside(&mut self, aside: Aside) {
         if let Journal::Judged(judge) = &mut self.journal {
             judge.asides.push((judge.events.len() + judge.rest.len(), aside));

@@ -1,4 +1,4 @@
-//! Remote procedure calls: a caller learns of a lost request or reply, as in MIT's lab.
+//! Tracks remote procedure calls. As in MIT's Raft lab, a call fails if its request or reply is lost.
 
 use std::collections::BTreeMap;
 
@@ -6,16 +6,16 @@ use raft_core::random::draw_between;
 use raft_core::{ServerId, Time};
 use raft_sim_world::internal::draw_domains;
 
-/// A call belongs to one start of its caller.
+/// Identifies a call. `start` counts the caller's starts, so that a reply cannot reach a restarted caller.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Call {
     pub(super) caller: ServerId,
     pub(super) start: u64,
-    /// The caller's own number for it.
+    /// The caller's own number for the call.
     pub(super) number: u64,
 }
 
-/// The part that a message has in a call.
+/// Whether a message is the request or the reply of a call.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Leg {
     Request(Call),
@@ -31,9 +31,9 @@ impl Leg {
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Calls {
-    /// The requests without a reply yet, by server and message.
+    /// The unanswered requests, keyed by the receiver and the request's message number.
     serving: BTreeMap<(ServerId, u64), Call>,
-    /// The calls that are going to fail, by time and in the order of their loss.
+    /// The lost calls, ordered by the time at which they will fail, and then by the order of their loss.
     failing: BTreeMap<(Time, u64), Call>,
     lost: u64,
 }
@@ -53,7 +53,7 @@ impl Calls {
         own.map(|(_, call)| call).collect()
     }
 
-    /// Lets a call fail after a random time.
+    /// Schedules a lost call to fail after a random delay of at most `us_max`.
     pub(super) fn lose(&mut self, call: Call, seed: u64, now: Time, us_max: u64) {
         let address = [seed, draw_domains::LOST_CALL, call.caller.0.into(), call.start, call.number];
         self.lost += 1;

@@ -1,9 +1,9 @@
-//! Puts all that is known of a hosted run into the list of wrong steps, and describes its symptom to that list.
+//! Chooses the likely cause of a hosted run's failure among the run's wrong steps.
 //!
-//! A step is named only if it can lead to the symptom. For a stall, it must repeat after the faults, or have left the
-//! stalled server with a wrong log or no timer.
+//! A step is chosen only if it can lead to the symptom. To explain a stall, the step must repeat after the faults have
+//! ended, or must have left the stalled server with a wrong log or no timer.
 //!
-//! If a follower's false answer of success leads to a wrong commit or a stall, that answer is the cause.
+//! If a follower falsely replies with success and a wrong commit or a stall follows, that reply is the cause.
 
 use std::mem::discriminant;
 
@@ -30,7 +30,7 @@ impl Cause {
     }
 }
 
-/// The likely cause of a run's symptom. Without a symptom, it is the first departure.
+/// The likely cause of a run's symptom. Without a symptom, this is the first departure from Raft's rules.
 pub(super) fn cause_of(judge: &Judge, lapses: &[Lapse], now: Time) -> Option<Cause> {
     let mut list = judge.wrong_steps(usize::MAX);
     let Some(symptom) = &judge.symptom else { return list.likely_cause(None).map(Cause::Departure) };
@@ -69,7 +69,7 @@ fn effect_of(judge: &Judge, list: &WrongSteps, symptom: &Symptom, now: Time) -> 
             stalled(kinds_of_stall(stall, pattern), Waiting { from: ago(waited_us), late_from: ago(waited_us / 2) })
         }
         Symptom::Error { .. } if symptom.is_limit() || symptom.refuser().is_some() => {
-            // Most events of a run at its limit belong to the exchange that never ends.
+            // In a run that hit its event limit, most events belong to the endless exchange of messages.
             let time_of = |position: usize| judge.events.get(position).map_or(now, |event| event.at);
             let count = judge.events.len();
             let waiting = Waiting { from: time_of(count / 4), late_from: time_of(count / 2) };
@@ -96,7 +96,7 @@ fn kinds_of_stall(stall: Stall, pattern: Option<Pattern>) -> Vec<Consequence> {
         Stall::NoCampaign { .. } => vec![NoCampaign, NoLeader],
         Stall::NoOwnVote { .. } => vec![NoCampaign],
         Stall::NoLeader | Stall::SameTerm { .. } | Stall::Unstable { .. } | Stall::Rival { .. } => vec![NoLeader],
-        // No wrong step is known to explain the others, such as `NoSnapshot`.
+        // No wrong step is known to explain the remaining stalls, such as `NoSnapshot`.
         _ => Vec::new(),
     };
     if matches!(pattern, Some(Pattern::TermsWithoutWinner { .. } | Pattern::LeadersReplaced { .. })) {
@@ -105,7 +105,8 @@ fn kinds_of_stall(stall: Stall, pattern: Option<Pattern>) -> Vec<Consequence> {
     kinds
 }
 
-/// A server may restore its snapshot late, so only the failure shows that this step was wrong.
+/// Blames a mishandled snapshot for an entry that was applied out of order. A server may restore its snapshot late, so
+/// the step can be judged wrong only after the failure.
 fn snapshot_lapse(judge: &Judge, list: &WrongSteps, symptom: &Symptom) -> Option<Lapse> {
     let &Symptom::Error { server, ref detail, .. } = symptom else { return None };
     let (position, clue, subject) = misapplied_snapshot(judge, server, detail)?;
@@ -121,8 +122,8 @@ fn snapshot_lapse(judge: &Judge, list: &WrongSteps, symptom: &Symptom) -> Option
     })
 }
 
-/// For an entry that is applied out of order: the start or the installation after which the server should have gone on
-/// from its snapshot, with the subject of that step.
+/// Finds the restart or snapshot installation after which the server should have continued applying from its snapshot.
+/// Returns that event's position, the clue, and the field or effect whose line should be marked.
 fn misapplied_snapshot(judge: &Judge, server: ServerId, detail: &Value) -> Option<(usize, StepClue, &'static str)> {
     let number = |name: &str| detail[name].as_u64().filter(|_| detail["kind"] == "apply").map(Index);
     let (wanted, applied) = (number("index")?, number("applied")?);
@@ -137,7 +138,7 @@ fn misapplied_snapshot(judge: &Judge, server: ServerId, detail: &Value) -> Optio
     if applied < index {
         return Some((position, StepClue::NotRestored { server, index }, "snapshotIndex"));
     }
-    // A snapshot of its own leaves the state machine alone.
+    // A snapshot that the server took itself does not restore the state machine.
     let restores = |event: &Event| matches!(event.fact, Some(TraceEvent::Restore(id, ..)) if id == server);
     let is_restored = matches!(judge.events[position].fact, Some(TraceEvent::Restart(..)))
         || judge.events[position..].iter().any(restores);

@@ -1,11 +1,11 @@
-//! Facts about a marked step that the symptom and the likely cause do not state.
+//! Clues: descriptions of a wrong step that add to a failure's symptom and likely cause.
 
 use std::fmt;
 
 use raft_core::{Index, ServerId, Term};
 use serde::{Deserialize, Serialize};
 
-/// What went wrong in a marked step. Each displays as a sentence.
+/// The mistake in a step that a failure report marks. Each variant displays as a sentence.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(tag = "kind", rename_all = "snake_case")]
 #[non_exhaustive]
@@ -53,7 +53,7 @@ pub enum StepClue {
 }
 
 impl StepClue {
-    /// Whether it states a departure from Figure 2 or 13. The others describe a step that may well be correct.
+    /// Whether the clue states a departure from Figure 2 or 13. Other clues describe a step that may be correct.
     #[must_use]
     pub const fn is_cause(&self) -> bool {
         !matches!(

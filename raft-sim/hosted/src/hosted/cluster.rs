@@ -1,9 +1,9 @@
-//! What stays the same in all runs of a program.
+//! The settings that all runs of a program share.
 
 use raft_sim_trace::trace::{Header, Observed};
 use serde::{Deserialize, Serialize};
 
-/// The most servers of a hosted cluster.
+/// The maximum number of servers in a hosted cluster.
 pub const SERVERS_MAX: u32 = 9;
 
 /// The faults and rules under which a program is tested.
@@ -14,10 +14,11 @@ pub enum Profile {
     /// All faults that Raft must tolerate. Delays scale with the program's election timeout.
     #[default]
     General,
-    /// MIT's lab: a fast network that never duplicates, calls that may take seconds to fail, and Figure 2's commit rule
-    /// to the letter. Runs are limited to what a page can show.
+    /// MIT's Raft lab: a fast network without duplicates, calls that may take seconds to fail, and the exact commit
+    /// rule of Figure 2. Runs are limited to a size that the page can show.
     Lab,
-    /// The stages of "Build your own Raft": short runs with forced timeouts. Until disks are checked, memory counts as saved.
+    /// The stages of "Build your own Raft": short runs with forced timeouts. In stages that do not check disks, the
+    /// state in memory counts as saved.
     Workshop,
 }
 
@@ -32,7 +33,7 @@ pub struct Cluster {
     pub checks_disks: bool,
 }
 
-/// The source of a trace's saves.
+/// The source of a trace's `save` events.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Saves {
     Unseen,
@@ -59,7 +60,7 @@ impl Cluster {
             servers: self.servers,
             configuration: None,
             observed: [Observed::Send, Observed::Apply].into_iter().chain(saves).collect(),
-            // To commit an old entry that all servers hold is correct (P§5.4.2), although Figure 2 does not allow it.
+            // Committing an old entry that all servers hold is safe (P§5.4.2), although Figure 2 does not allow it.
             own_term_commit: self.profile == Profile::Lab,
             about: String::new(),
         }
@@ -67,7 +68,7 @@ impl Cluster {
 }
 
 impl Profile {
-    /// The most trace events of a run. A program that needs more sends far too much.
+    /// The maximum number of trace events in a run. A program that exceeds it sends far too many messages.
     pub(super) const fn events_max(self) -> usize {
         match self {
             Self::General => 3_000_000,
@@ -76,7 +77,7 @@ impl Profile {
         }
     }
 
-    /// The most messages in flight before their sender is reported.
+    /// The maximum number of messages in flight. A server that exceeds it is reported for flooding.
     pub(super) const fn in_flight_max(self) -> u32 {
         match self {
             Self::General => u32::MAX,

@@ -1,4 +1,4 @@
-//! What went wrong in a hosted run.
+//! The failure of a hosted run, and its symptom.
 
 use std::fmt;
 use std::mem::discriminant;
@@ -22,19 +22,19 @@ const MILLISECONDS_MAX: u64 = 10_000;
 #[derive(Clone, Debug, Serialize)]
 #[non_exhaustive]
 pub struct Failure {
-    /// The schedule that reproduces it.
+    /// The schedule that reproduces the failure.
     pub schedule: Schedule,
     /// The time of the symptom.
     #[serde(rename = "time_us")]
     pub at: Time,
-    /// What was observed.
+    /// The observed symptom.
     pub symptom: Symptom,
-    /// The step that probably caused it, unless the `clue` names an earlier one.
+    /// The step that probably caused the failure, unless `clue` names an earlier step.
     pub cause: Option<Departure>,
-    /// What went wrong in the marked step, if `cause` and the symptom do not state it.
+    /// The mistake in the marked step, if `cause` and the symptom do not already state it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub clue: Option<StepClue>,
-    /// The broken rule, and what its loss can do.
+    /// The broken rule, and the damage that breaking it can do.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub risk: Option<Risk>,
     /// The result of [`Search::harm`](super::Search::harm), if the caller has stored it here.
@@ -51,7 +51,7 @@ pub struct Failure {
 }
 
 impl Failure {
-    /// The time and the sentence of the `cause`, or of a `clue` that is one.
+    /// The time and the description of `cause`, or else of a `clue` that states a cause.
     #[must_use]
     pub fn likely_cause(&self) -> Option<(Time, String)> {
         let clue = self.clue.as_ref().filter(|clue| clue.is_cause()).map(|clue| (self.clue_at, clue.to_string()));
@@ -71,20 +71,21 @@ pub enum Symptom {
     },
     /// The cluster made no progress after the faults had ended.
     Stall {
-        /// What did not happen.
+        /// The progress that is missing.
         stall: Stall,
-        /// What happened instead, again and again.
+        /// The behaviour that repeated instead of progress.
         pattern: Option<Pattern>,
         /// The time for which the cluster had no faults.
         waited_us: u64,
     },
-    /// A server's code has failed, or its report cannot be true.
+    /// A server's code has failed, or its report is impossible.
     Error {
         /// The server.
         server: ServerId,
-        /// The program's message, or what contradicts its earlier reports.
+        /// The program's error message, or a description of the contradiction in its reports.
         text: String,
-        /// The [`detail`](super::Trouble::detail) of a trouble. The world's own limits have the kinds `flood` and `limit`.
+        /// The [`detail`](super::Trouble::detail) of a `Trouble`. The simulator's limits have kinds `flood` and
+        /// `limit`.
         #[serde(skip_serializing_if = "Value::is_null")]
         detail: Value,
     },
@@ -105,7 +106,7 @@ impl Symptom {
         if let Self::Violation { violation } = self { Some(violation) } else { None }
     }
 
-    /// What repeats in a stall, or in a run that has reached a limit.
+    /// The behaviour that repeats in a stall, or in a run that has reached a limit.
     #[must_use]
     pub fn pattern(&self) -> Option<Pattern> {
         match self {
@@ -119,7 +120,7 @@ impl Symptom {
         }
     }
 
-    /// The server that falls short in a stall, or whose refusals repeat.
+    /// The server that fails to make progress in a stall, or that repeatedly rejects AppendEntries.
     pub(super) fn stalled_server(&self) -> Option<ServerId> {
         let stalled = if let Self::Stall { stall, .. } = self { stall.server() } else { None };
         stalled.or_else(|| self.refuser())
@@ -134,7 +135,7 @@ impl Symptom {
         if let Some(Pattern::Refusals { server, .. }) = self.pattern() { Some(server) } else { None }
     }
 
-    /// Whether both are the same kind of failure, whatever their servers and numbers.
+    /// Whether both symptoms are the same kind of failure, ignoring their servers and numbers.
     #[must_use]
     pub fn is_like(&self, other: &Self) -> bool {
         match (self, other) {

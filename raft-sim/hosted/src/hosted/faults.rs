@@ -16,29 +16,28 @@ use super::search::Search;
 use super::snapshot_faults::SnapshotFaults;
 use super::world::{HostedWorld, Phase};
 
-/// The longest election timeout for which the times below are meant.
+/// The reference election timeout. The times in this file are scaled by the program's timeout divided by this one.
 const USUAL_TIMEOUT_MS: u64 = 300;
 const LENGTH_MS: u64 = 6_000;
-/// A learner waits for these runs. Forced timeouts give them as many elections.
+/// Workshop runs are shorter, because a student waits for them. Forced timeouts keep the number of elections up.
 const WORKSHOP_LENGTH_MS: u64 = 2_400;
 /// In the lab, a call to a server that is cut off fails within this time.
 const LAB_LOST_CALL_US_MAX: u64 = 7_000_000;
 /// The distance of the servers' ring from the edges of the stage. Further out, a server's labels have no room.
 const MARGIN: u32 = 1_600;
 
-/// Converts milliseconds of a usual program to microseconds of this one.
+/// Scales `ms` from the reference timeout to the program's `timeout_us`, and converts it to microseconds.
 const fn scaled(ms: u64, timeout_us: u64) -> u64 {
     ms * timeout_us / USUAL_TIMEOUT_MS
 }
 
-/// A link with the shortest and longest delay and the mean of its tail, in milliseconds of a usual program.
+/// Builds a link from its shortest delay, longest delay and mean tail delay, in milliseconds before scaling.
 fn link(profile: Profile, timeout_us: u64, delays_ms: [u64; 3]) -> LinkSetting {
     let us = |ms| if profile == Profile::Lab { ms * 1_000 } else { scaled(ms, timeout_us) };
     let [delay_us_min, delay_us_max, delay_tail_us] = delays_ms.map(us);
     LinkSetting { delay_us_min, delay_us_max, delay_tail_us, ..LinkSetting::default() }
 }
 
-/// A link that is fast and reliable.
 pub(super) fn calm_link(profile: Profile, timeout_us: u64) -> LinkSetting {
     link(profile, timeout_us, if profile == Profile::Lab { [1, 2, 0] } else { [3, 8, 0] })
 }
@@ -60,7 +59,7 @@ pub(super) fn empty_schedule(seed: u64, search: &Search) -> Schedule {
     schedule
 }
 
-/// Chooses the faults of a seed while its run goes on, so that they can aim at leaders and messages.
+/// Chooses a seed's faults during the run, so that they can target the current leaders and messages.
 pub(super) struct Faults {
     seed: u64,
     link: LinkSetting,
@@ -69,7 +68,7 @@ pub(super) struct Faults {
     draws: u64,
     proposals: u64,
     crashes: bool,
-    /// Whether servers get commands, and whether they are asked for snapshots.
+    /// Whether servers get client commands, and whether they are asked to take snapshots.
     proposes: bool,
     compacts: bool,
 }
@@ -79,10 +78,10 @@ impl Faults {
         &Schedule { seed, link, .. }: &Schedule,
         &Search { cluster, timeout_us, goal, compacts, .. }: &Search,
     ) -> Self {
-        // The lab's timeouts are long compared with its delays, so less time has as many messages.
+        // The lab's timeouts are long compared with its delays, so half the usual time gives enough messages.
         let lab_us = (timeout_us / 2).max(USUAL_TIMEOUT_MS * 1_000);
         let timeout_us = if cluster.profile == Profile::Lab { lab_us } else { timeout_us };
-        // A lab's Start that accepts no command may still panic, or keep the lock.
+        // Always propose in the lab: even a `Start` function that accepts no command may panic or keep the lock.
         let proposes = goal.needs_commands() || cluster.profile == Profile::Lab;
         let mut faults = Self { seed, link, timeout_us, draws: 0, proposals: 0, crashes: false, proposes, compacts };
         faults.crashes = faults.chance(60) && cluster.checks_disks;
@@ -94,7 +93,7 @@ impl Faults {
         let times = if self.seed.is_multiple_of(8) { 3 * stretch } else { stretch };
         let is_workshop = world.cluster.profile == Profile::Workshop;
         let until_us = scaled(if is_workshop { WORKSHOP_LENGTH_MS } else { LENGTH_MS } * times, self.timeout_us);
-        // Each schedule omits some kinds of fault, so that the others can go further.
+        // Each schedule omits some kinds of fault, so that the remaining kinds reach deeper states.
         let (holds, compacts, is_storm) = (self.chance(50), self.chance(50) && self.compacts, self.chance(20));
         let mut storm = if is_storm { self.storm(world.cluster, until_us) } else { Vec::new() };
         storm.reverse();
@@ -126,7 +125,7 @@ impl Faults {
             }
             inputs.into_iter().try_for_each(|input| world.apply(input))?;
         }
-        // Progress must not wait for slow calls to a server that stays down.
+        // Crash a server, to check that progress does not wait for slow calls to a server that is down.
         let is_complete = world.running().count() == world.state.hosts.len();
         if world.lost_call_us_max != LOST_CALL_US_MAX && is_complete && world.cluster.servers > 2 {
             world.apply(Input::Crash { server: self.any(world), written: 0 })?;
@@ -134,7 +133,7 @@ impl Faults {
         Ok(())
     }
 
-    /// The blind faults that raft-core's own soak runs have.
+    /// Random faults that ignore the servers' state, as in raft-core's own soak runs.
     fn storm(&self, Cluster { servers, profile, .. }: Cluster, until_us: u64) -> Vec<TimedInput> {
         let us = |ms| scaled(ms, self.timeout_us);
         let links = self.link;
@@ -155,7 +154,7 @@ impl Faults {
             ..Intensities::default()
         };
         let mut inputs = random_inputs(self.seed, servers, until_us, &intensities);
-        // Links name the seeds of the other profiles, whose schedules must stay the same.
+        // Adjust only lab schedules. Shared URLs contain seeds of the other profiles, so those must not change.
         for timed in inputs.iter_mut().filter(|_| profile == Profile::Lab) {
             match &mut timed.input {
                 Input::SetLink { duplicate_ppm, .. } => *duplicate_ppm = 0,
@@ -187,7 +186,7 @@ impl Faults {
         if self.crashes && world.running().count() >= world.state.hosts.len().div_ceil(2) && self.chance(4) {
             let server = self.target(world);
             inputs.push(Input::Crash { server, written: 0 });
-            // A quick restart meets the messages of the same election.
+            // After a quick restart, the server still receives messages of the same election.
             inputs.extend(self.chance(30).then_some(Input::Restart { server }));
         }
         if !world.leaders().is_empty() && self.chance(4) {
@@ -213,7 +212,7 @@ impl Faults {
         }
     }
 
-    /// Mostly the leader.
+    /// Picks the server for a fault: usually the leader, otherwise a random server.
     fn target(&mut self, world: &HostedWorld<'_>) -> ServerId {
         let leader = world.leaders().first().map(|leader| leader.id);
         leader.filter(|_| self.chance(70)).unwrap_or_else(|| self.any(world))

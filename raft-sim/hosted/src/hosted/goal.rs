@@ -1,4 +1,4 @@
-//! What servers must achieve after the faults, and the check of it.
+//! The progress that servers must make after the faults have ended, and its check.
 
 use raft_core::Index;
 use raft_sim_world::format::value::FieldError;
@@ -15,14 +15,14 @@ use super::world::HostedWorld;
 /// The time allowed, in the program's election timeouts. Repairs may take one round trip or heartbeat per entry.
 const TIMEOUTS: u64 = 40;
 const TIMEOUTS_PER_ENTRY: u64 = 2;
-/// The time allowed for what a server does without the others.
+/// The election timeouts allowed for a goal that each server reaches without the other servers.
 const TIMEOUTS_ALONE: u64 = 5;
 /// A leader is stable once it has lasted this many timeouts.
 const TIMEOUTS_STABLE: u64 = 2;
 /// The first test of MIT's lab expects no new term for this long.
 const LAB_STABLE_US_MIN: u64 = 2_000_000;
 
-/// The progress that is required. A Raft that is not finished owes less.
+/// The required progress. An unfinished Raft implementation is given an easier goal.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
@@ -31,7 +31,7 @@ pub enum Goal {
     Campaigns,
     /// A server wins an election.
     Leader,
-    /// A leader lasts, and all others follow.
+    /// A leader stays in office, and all other servers follow it.
     StableLeader,
     /// A new command reaches every log.
     Logs,
@@ -40,7 +40,7 @@ pub enum Goal {
     Applied,
     /// Each server has a snapshot.
     Snapshot,
-    /// Every server applies a new command, as stated by reports that are [`unread`](super::Report::unread).
+    /// Like `Applied`, but judged from [`unread`](super::Report::unread) reports, which lack the servers' state.
     AppliedUnread,
 }
 
@@ -69,7 +69,7 @@ impl Goal {
         matches!(self, Self::Logs | Self::Applied | Self::AppliedUnread)
     }
 
-    /// The time allowed, in election timeouts, if the longest log has this many entries.
+    /// The time allowed, in election timeouts. `entries` is the length of the longest log.
     pub(super) const fn timeouts(self, entries: u64) -> u64 {
         match self {
             Self::Campaigns | Self::Snapshot => TIMEOUTS_ALONE,
@@ -86,7 +86,7 @@ impl Watch {
 }
 
 impl HostedWorld<'_> {
-    /// What is still missing.
+    /// Returns the progress that is still missing, or `None` if the goal is reached.
     pub(super) fn stall(&self, watch: &Watch) -> Option<Stall> {
         let (mut members, leader) = (self.members(&watch.among), self.leader_among(&watch.among));
         let has_committed = watch.probes.iter().any(|probe| probe.is_committed);
@@ -131,10 +131,10 @@ impl HostedWorld<'_> {
         }
     }
 
-    /// What is missing when the time is over. `latest` concerns the command of the latest leader.
+    /// Returns the progress that is missing at the deadline. `latest` is the stall for the latest leader's command.
     ///
-    /// If leaders keep changing, that command is always in flight. The cluster still works if all have applied a
-    /// recent one. An early one is not enough, because the cluster may have stopped since.
+    /// If leaders keep changing, that command is always in flight. The cluster still works if all servers have applied
+    /// a recent command. An early command is not enough, because the cluster may have stopped since.
     pub(super) fn final_stall(&self, latest: Stall, watch: &Watch) -> Option<Stall> {
         match (watch.goal, watch.recent_commit()) {
             (Goal::Applied, Some(index)) => self.behind(index, watch),
@@ -142,21 +142,20 @@ impl HostedWorld<'_> {
         }
     }
 
-    /// The first server that has not applied this index.
+    /// The stall of the first server that has not applied `index`.
     fn behind(&self, index: Index, watch: &Watch) -> Option<Stall> {
         let committed = self.members(&watch.among).map(|seen| seen.commit).max()?;
         let &Observed { id: server, applied, .. } = self.members(&watch.among).find(|seen| seen.applied < index)?;
         Some(Stall::Behind { server, applied, committed })
     }
 
-    /// The same without logs. What one server has applied is committed.
+    /// Like `behind`, for programs whose logs are unknown. An index counts as committed once any server has applied it.
     fn behind_unread(&self, index: Index, watch: &Watch) -> Option<Stall> {
         let committed = self.members(&watch.among).map(|seen| seen.applied_unread).max()?;
         let first = self.members(&watch.among).find(|seen| seen.applied_unread < index)?;
         Some(Stall::Behind { server: first.id, applied: first.applied_unread, committed })
     }
 
-    /// Whether the present leader is stable.
     fn has_lasted(&self, watch: &Watch) -> bool {
         let us_min = if self.cluster.profile == Profile::Lab { LAB_STABLE_US_MIN } else { 0 };
         let stable_us = us_min.max(TIMEOUTS_STABLE * watch.timeout_us);
@@ -168,7 +167,7 @@ impl HostedWorld<'_> {
             return Some(watch.lack_of_leader());
         };
         let follows = |seen: &Observed| match self.cluster.profile {
-            // The lab's GetState does not tell a candidate from a follower. Its tests require equal terms.
+            // The lab's `GetState` does not distinguish candidates from followers. The lab's tests require equal terms.
             Profile::Lab => seen.role != Role::Leader && seen.term == leader.term,
             Profile::General => seen.role == Role::Follower && seen.term <= leader.term,
             Profile::Workshop => seen.role == Role::Follower && seen.term == leader.term,

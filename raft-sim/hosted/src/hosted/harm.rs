@@ -22,7 +22,7 @@ use super::world::HostedWorld;
 pub const HARM_RUNS: u64 = 40;
 /// The elections that one run forces after the violation.
 const ROUNDS: u64 = 4;
-/// Separates these draws from those of the faults and of the servers.
+/// Keeps this search's random draws distinct from those of the faults and of the servers.
 const DRAWS: u64 = u64::MAX;
 
 /// The result of a search for harm.
@@ -31,7 +31,7 @@ const DRAWS: u64 = u64::MAX;
 pub struct HarmSearch {
     /// The number of runs that were tried.
     pub runs: u64,
-    /// The number of those that ended early, at an error or a limit. They may hide harm.
+    /// The number of runs that ended early, at an error or a limit. They may hide harm.
     pub cut_short: u64,
     /// The first run with the most severe harm.
     pub found: Option<HarmfulRun>,
@@ -43,7 +43,7 @@ pub struct HarmSearch {
 pub struct HarmfulRun {
     /// The harm. A write counts as acknowledged once the leader that appended it has applied it.
     pub harm: Harm,
-    /// A [`Replayer`](super::Replayer) shows it. A judged replay would end at the violation.
+    /// The run's schedule, for a [`Replayer`](super::Replayer). A replay by a search would stop at the violation.
     pub schedule: Schedule,
     /// The lines of its trace, header first.
     #[serde(skip)]
@@ -51,8 +51,8 @@ pub struct HarmfulRun {
 }
 
 impl Search {
-    /// Continues a violation in at most `runs` ways, until a client is harmed. Returns `None` for other failures.
-    /// Call it on the settings that found the failure: [`pass_over`](Self::pass_over) may turn crashes off.
+    /// Continues a violation in at most `runs` ways, until a client is harmed. Returns `None` for other failures. Use
+    /// the settings that found the failure, because [`pass_over`](Self::pass_over) may turn crashes off.
     ///
     /// # Errors
     /// If the program is broken.
@@ -84,7 +84,7 @@ impl Search {
     }
 }
 
-/// One continuation: changing majorities elect leaders, and every leader gets commands.
+/// One continuation of the failed run: different majorities elect leaders in turn, and every leader gets commands.
 struct Sequel<'a> {
     world: HostedWorld<'a>,
     timeout_us: u64,
@@ -114,7 +114,8 @@ impl Sequel<'_> {
         self.elect(everyone)
     }
 
-    /// A rival starts an election at once. Its requests wait until the voters have restarted, and may have lost their votes.
+    /// Tries to elect two leaders in one term. A rival starts an election at once, and its requests are held until the
+    /// voters have restarted and may have lost their votes.
     fn elect_twice(&mut self, everyone: &[ServerId]) -> Result<(), ProgramError> {
         let rival = everyone[self.below(everyone.len() as u64) as usize];
         let others = || everyone.iter().copied().filter(|&id| id != rival);

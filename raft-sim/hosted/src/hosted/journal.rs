@@ -1,4 +1,4 @@
-//! Where the events of a run go: into the checks of a search, or into lines for the page.
+//! The destination of a run's events: the checks of a search, or lines for the page.
 
 use raft_core::{ServerId, Time};
 use raft_sim_trace::internal::{Aside, WrongSteps};
@@ -12,9 +12,9 @@ use super::failure::Symptom;
 use super::program::ProgramError;
 
 pub(super) enum Journal {
-    /// The first symptom stops the run.
+    /// Events are checked, and the first symptom stops the run.
     Judged(Box<Judge>),
-    /// The reader of the lines checks them, and the run goes on while it can.
+    /// Events become lines, which their reader checks. The run continues as long as it can.
     Shown(Vec<ShownLine>),
 }
 
@@ -27,17 +27,17 @@ pub(super) struct Judge {
     pub(super) symptom: Option<Symptom>,
     /// The events of the failed step that follow the symptom. They may show its cause.
     pub(super) rest: Vec<Event>,
-    /// Each with the position of its event among `events` and `rest`.
+    /// The asides, each with the position of its event in `events` followed by `rest`.
     pub(super) asides: Vec<(usize, Aside)>,
 }
 
-/// One result of a run. It has a `trace`, an `output`, a `note` or a `symptom`.
+/// One output line of a run. It has a `trace`, an `output`, a `note` or a `symptom`.
 #[derive(Clone, PartialEq, Debug, Default, Serialize)]
 #[non_exhaustive]
 pub struct ShownLine {
-    /// Its time.
+    /// The time, in microseconds.
     pub us: u64,
-    /// The server that it concerns.
+    /// The server that the line concerns.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub server: Option<ServerId>,
     /// A line for a growing recording: a trace event or an annotation.
@@ -55,10 +55,10 @@ pub struct ShownLine {
     /// A failure other than a violation.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub symptom: Option<Symptom>,
-    /// What that failure can lead to.
+    /// The damage that `symptom` can lead to.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub risk: Option<Risk>,
-    /// Whether that failure ends the run.
+    /// Whether `symptom` ends the run.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub ends: bool,
 }
@@ -99,7 +99,6 @@ impl Judge {
         self.check.header()
     }
 
-    /// The properties that this run has checked.
     pub(super) fn examined(&self) -> Examined {
         let checked = self.check.verdicts().into_iter().filter(|one| one.conclusion() != Conclusion::NotChecked);
         checked.map(|one| one.property).collect()
@@ -111,7 +110,7 @@ impl Judge {
         std::iter::once(self.header().to_json()).chain(lines.map(|line| line.to_json())).collect()
     }
 
-    /// The wrong steps among the first `count` events. Those after the symptom get the symptom's position.
+    /// The wrong steps among the first `count` events. Steps after the symptom get the symptom's position.
     pub(super) fn wrong_steps(&self, count: usize) -> WrongSteps {
         let (mut list, mut asides) = (WrongSteps::new(self.header()), self.asides.iter().peekable());
         for (position, event) in self.events.iter().chain(&self.rest).take(count).enumerate() {
@@ -123,17 +122,16 @@ impl Judge {
         list
     }
 
-    /// The position of the last event that fits.
     pub(super) fn last_event(&self, fits: impl Fn(&TraceEvent) -> bool) -> Option<usize> {
         self.events.iter().rposition(|event| event.fact.as_ref().is_some_and(&fits))
     }
 
-    /// Keeps an event that comes too late to be checked.
+    /// Stores an event that follows the symptom, without checking it.
     pub(super) fn take_late(&mut self, at: Time, server: ServerId, fact: TraceEvent) {
         self.rest.push(Event { at, server: Some(server), fact: Some(fact), source: Source::default(), assumed: false });
     }
 
-    /// Checks an event, and returns what is wrong with it.
+    /// Checks and stores an event. Returns the violation or contradiction that it causes, if any.
     pub(super) fn take(&mut self, now: Time, server: ServerId, fact: TraceEvent) -> Option<Symptom> {
         let source = Source { file: 0, line: self.events.len() as u32 + 2 };
         let mut event = Event { at: now, server: Some(server), fact: Some(fact), source, assumed: false };

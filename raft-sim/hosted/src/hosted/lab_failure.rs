@@ -1,4 +1,4 @@
-//! The failures that the host of a Go lab reports. The host takes their names from the type that is generated from here.
+//! The failures that the Go host of MIT's lab reports. The host takes their names from a type generated from this file.
 
 use raft_core::Rule;
 use raft_sim_trace::trace::{Damage, Risk};
@@ -29,7 +29,7 @@ impl LabFailure {
         Self::deserialize(&detail["kind"]).ok()
     }
 
-    /// Whether the host names the line of the user's code that caused it.
+    /// Whether the Go host reports the line of the user's code that caused this failure.
     pub(super) const fn has_own_line(self) -> bool {
         match self {
             Self::Panic

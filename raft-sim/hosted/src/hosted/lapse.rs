@@ -1,11 +1,11 @@
-//! Wrong steps that only a program's own messages show. They never decide a verdict.
+//! Lapses: wrong steps that show only in a program's messages, not in its trace. They never decide a verdict.
 
 use raft_core::{Index, ServerId, Term, Time};
 use raft_sim_trace::internal::{Consequence, Span};
 
 use super::clue::StepClue;
 
-/// A step whose result differs from that of the paper's rules, as a program has seen it in its own messages.
+/// A step that departs from the paper's rules, which a [`Program`](super::Program) has detected in its own messages.
 #[derive(Clone, Debug)]
 pub struct Lapse {
     /// The number of the step, from 1.
@@ -14,18 +14,18 @@ pub struct Lapse {
     pub(super) server: ServerId,
     pub(super) clue: StepClue,
     pub(super) focus: Focus,
-    /// These three are as in a `WrongStep`.
+    /// `terms`, `indexes` and `leads_to` mean the same as in `WrongStep`.
     pub(super) terms: Span<Term>,
     pub(super) indexes: Option<Span<Index>>,
     pub(super) leads_to: &'static [Consequence],
 }
 
-/// The way to the line of a step that fits best.
+/// Hints for choosing the line of the user's code that best explains a step.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Focus {
     /// A field by its name in Figure 2, a kind of effect, or [`CONDITION`].
     pub(super) subject: &'static str,
-    /// Names that the broken rule must read, the most telling first. A line that has one is preferred to the subject.
+    /// Names that the code for the broken rule must read, best first. A line with one is preferred to `subject`.
     pub(super) names: &'static [&'static str],
 }
 

@@ -1,4 +1,4 @@
-//! The way of a hosted server's message, from its report to its receiver or its loss.
+//! Carries a hosted server's message from the sender's report to its delivery or loss.
 
 use std::sync::Arc;
 
@@ -18,7 +18,7 @@ use super::schedule::LOST_CALL_US_MAX;
 use super::shown_fields::shown_fields;
 use super::world::HostedWorld;
 
-/// The most messages of one step, and the most that wait for a paused server.
+/// The maximum number of messages that one step sends, and that wait for a paused server.
 pub(super) const MESSAGES_MAX: usize = 1_000;
 
 #[derive(Clone, Debug)]
@@ -29,7 +29,7 @@ pub(super) struct Parcel {
     pub(super) content: Arc<Outgoing>,
 }
 
-/// What reaches a server from the network.
+/// A message or a call failure that reaches a server from the network.
 #[derive(Clone, Debug)]
 pub(super) enum Arrival {
     Message(u64, Parcel),
@@ -79,7 +79,7 @@ impl HostedWorld<'_> {
         }
     }
 
-    /// Records a message with what it promises. Each duplicate is a message of its own.
+    /// Records the `send` event of a message, with its vote and acknowledged index. A duplicate gets its own event.
     fn announce(&mut self, number: u64, parcel: &Parcel, (vote, matched): (Option<ServerId>, Option<Index>)) {
         let (&Parcel { from: server, term, .. }, Outgoing { to, kind, .. }) = (parcel, &*parcel.content);
         let (kind, message) = (Some(kind.clone()), Some(number));
@@ -87,7 +87,7 @@ impl HostedWorld<'_> {
         self.show_route(number);
     }
 
-    /// Tells the page when a message will arrive, and what it holds.
+    /// Writes an annotation for the page with a message's arrival time and content.
     pub(super) fn show_route(&mut self, number: u64) {
         if !self.is_shown() {
             return;
@@ -191,7 +191,7 @@ impl NetworkInputs<Parcel> for HostedWorld<'_> {
                 self.show(|now| ShownLine::record(now, record()));
             }
             Change::Duplicated { label, .. } => {
-                // The network makes this copy later than the server's step, so it promises nothing new.
+                // The copy is made after the sender's step, so it carries no new vote or acknowledgement.
                 if let Some(parcel) = self.in_flight(label.message).map(|copy| copy.message().clone()) {
                     self.announce(label.message, &parcel, (None, None));
                 }

@@ -7,8 +7,8 @@
 //! It shortens a [`Failure`] by replaying the schedule with fewer inputs, so a program must be deterministic.
 //! A [`Replayer`] produces the lines from which the page shows a schedule, and goes back in time.
 //!
-//! A [`Workshop`] runs the staged tests of "Build your own Raft" on any program. [`Handlers`] makes a program of a class
-//! with one method per message.
+//! A [`Workshop`] runs the staged tests of "Build your own Raft" on any program. [`Handlers`] turns a class with one
+//! method per message into a program.
 
 mod asides;
 mod calls;

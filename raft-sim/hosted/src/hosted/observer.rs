@@ -18,7 +18,7 @@ pub(super) struct Observed {
     pub(super) role: Role,
     pub(super) commit: Index,
     pub(super) applied: Index,
-    /// The latest index that it has applied while its state was unknown. The trace lacks these.
+    /// The latest index that the server applied in a report with an unknown state. The trace omits such applies.
     pub(super) applied_unread: Index,
     base: EntryId,
     /// The entries after `base`.
@@ -28,7 +28,7 @@ pub(super) struct Observed {
     reports_votes: bool,
 }
 
-/// What in a report cannot be true, as a text and as the `detail` of an error.
+/// An impossible claim in a report, as a text and as the `detail` of an error.
 pub(super) struct Untrue(pub(super) String, pub(super) Value);
 
 type Result<T = ()> = std::result::Result<T, Untrue>;
@@ -59,7 +59,6 @@ impl Observed {
         self.base.index
     }
 
-    /// Whether the log holds this command.
     pub(super) fn has_command(&self, command: &str) -> bool {
         let command = Payload::Command(command_of(command));
         self.entries.iter().any(|entry| entry.payload == command)
@@ -75,7 +74,7 @@ impl Observed {
         self.entries.get(usize::try_from(index.0.checked_sub(self.base.index.0 + 1)?).ok()?)
     }
 
-    /// Takes the state with which the server has come back from a crash. The same report then goes to [`step`](Self::step).
+    /// Resets the state to that of a restarted server. Pass the same report to [`step`](Self::step) afterwards.
     pub(super) fn restart(&mut self, report: &Report) -> Result<TraceEvent> {
         let base = entry_id(report.snapshot);
         *self = Self { term: report.term, base, commit: base.index, applied: base.index, ..Self::new(self.id) };
@@ -84,7 +83,7 @@ impl Observed {
         Ok(TraceEvent::Restart(self.id, Some(base).filter(|base| base.index > Index::ZERO), restored))
     }
 
-    /// Appends the events of a step, apart from its messages. They are in the order in which they depend on each other.
+    /// Appends the events of a step, except its messages. Each event follows the events that it depends on.
     pub(super) fn step(&mut self, report: &Report, saves: Saves, events: &mut Vec<TraceEvent>) -> Result {
         let id = self.id;
         self.vote = report.vote;
@@ -117,7 +116,7 @@ impl Observed {
         report.apply.iter().try_for_each(|(index, command)| self.apply(*index, command.as_deref(), events))
     }
 
-    /// A save of the state in memory, if that has changed.
+    /// Returns a `save` event for the state in memory, if that state has changed.
     fn save_memory(&mut self, report: &Report, has_appended: bool) -> Option<TraceEvent> {
         self.reports_votes |= report.vote.is_some();
         let sent = report.send.iter().filter(|it| it.term.is_none_or(|term| term == self.term)).find_map(|it| it.vote);
@@ -149,7 +148,7 @@ impl Observed {
         self.base = base;
     }
 
-    /// Returns the event for the part that differs from the present log.
+    /// Applies a log change. Returns an `append` event for the part that differs from the current log.
     fn write(&mut self, LogChange { from, entries }: &LogChange) -> Result<Option<TraceEvent>> {
         let (first, end) = (self.base.index.plus(1), self.last().index.plus(1));
         if !(first..=end).contains(from) {

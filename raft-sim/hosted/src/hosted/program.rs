@@ -14,7 +14,7 @@ use super::schedule::TimedAction;
 ///
 /// A step is atomic and takes no time. The same commands must give the same reports.
 ///
-/// A wrapper must forward every method, or causes are lost. `#[deny(clippy::missing_trait_methods)]` checks that.
+/// Wrappers must forward every method, or causes are lost. `#[deny(clippy::missing_trait_methods)]` checks that.
 pub trait Program {
     /// Passes a command to a server whose own clock shows `now`.
     ///
@@ -22,7 +22,7 @@ pub trait Program {
     /// If the program has failed, or can no longer be reached.
     fn step(&mut self, server: ServerId, now: Time, command: Command<'_>) -> Result<Report, ProgramError>;
 
-    /// Ends a server. Its next command is [`Command::Start`], so this only lets the program free its memory.
+    /// Crashes a server. Its next command is [`Command::Start`], so this only lets the program free its memory.
     fn crash(&mut self, _server: ServerId) {}
 
     /// Returns an image of all servers and disks. Without images, a [`Replayer`](super::Replayer) starts the run anew.
@@ -30,19 +30,19 @@ pub trait Program {
         None
     }
 
-    /// Returns to an image from [`save`](Self::save).
+    /// Restores an image from [`save`](Self::save).
     fn restore(&mut self, _image: &dyn Any) {}
 
-    /// Gets the world's time and the actions so far. If the next step never returns, they reproduce that.
+    /// Receives the world's time and the actions so far, which reproduce the run if the next step hangs.
     fn before_step(&mut self, _now: Time, _actions: &[TimedAction]) {}
 
-    /// Makes a server's next [`Command::Timer`] fire the timer of this name, with this seed of its random numbers.
-    /// Returns the time on its clock at which that is due; `None` if it is not set, or timers have no names.
+    /// Makes a server's next [`Command::Timer`] fire the named timer, with the given random seed. Returns the timer's
+    /// deadline on the server's clock, or `None` if the timer is not set or timers have no names.
     fn choose_timer(&mut self, _server: ServerId, _name: &str, _random: u32) -> Option<Time> {
         None
     }
 
-    /// Makes a server crash after this many saves of the next step that has more. 0 withdraws that.
+    /// Makes a server crash after the given number of saves, in the next step that makes more saves. 0 cancels this.
     fn tear(&mut self, _server: ServerId, _saves: u32) {}
 
     /// Whether every report has votedFor. Otherwise a report without a vote proves nothing, because the field is optional.
@@ -50,7 +50,7 @@ pub trait Program {
         false
     }
 
-    /// The steps of this run that depart from the paper's rules. They only explain a failure that the checks have found.
+    /// The steps of this run that depart from the paper's rules. They explain failures, but never cause a test to fail.
     fn lapses(&self) -> &[Lapse] {
         &[]
     }
@@ -61,7 +61,7 @@ pub trait Program {
 #[serde(tag = "do", rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum Command<'a> {
-    /// Replace the server by a new one that has only its disk.
+    /// Replace the server with a new instance that keeps only the disk.
     Start {
         /// The size of the cluster, whose servers are numbered from 1.
         servers: u32,
@@ -87,7 +87,7 @@ pub enum Command<'a> {
     },
     /// The request or the reply of a [`call`](Outgoing::call) was lost. With duplicates, a call can end twice.
     CallFailed {
-        /// The caller's number for it.
+        /// The caller's number for the call.
         call: u64,
     },
     /// A client proposes a command. A server that does not lead may ignore it.
@@ -117,7 +117,7 @@ pub struct Report {
     /// The index and term of the last entry that the snapshot covers.
     #[serde(default)]
     pub snapshot: (Index, Term),
-    /// The end of the log, if it has changed. After a start or a new snapshot, the whole log.
+    /// The changed suffix of the log, if any. After a start or a new snapshot, the whole log.
     pub log: Option<LogChange>,
     /// The time on the server's clock at which it wants [`Command::Timer`].
     pub timer_us: Option<u64>,
@@ -131,11 +131,11 @@ pub struct Report {
     /// The indexes and commands that were applied. No-ops may be omitted.
     #[serde(default)]
     pub apply: Vec<(Index, Option<String>)>,
-    /// States that came first within the same step, if their order matters, such as a message before a save.
+    /// Intermediate states of the same step, where their order matters, such as a message sent before a save.
     #[serde(default)]
     pub earlier: Vec<Report>,
-    /// Set if the state is unknown, such as while the server starts. Only `timer_us`, `output` and `trouble` then count.
-    /// Its `apply` counts only as progress.
+    /// Set if the state is unknown, such as while the server starts. Only `timer_us`, `output` and `trouble` are then
+    /// read, and `apply` serves only as evidence of progress.
     #[serde(default)]
     pub unread: bool,
     /// The text that the server has printed. Only the page shows it.
@@ -148,28 +148,28 @@ pub struct Report {
     pub trouble: Option<Trouble>,
 }
 
-/// A failure such as a panic or a deadlock. It is a finding.
+/// A failure of the tested code, such as a panic or a deadlock. It fails the test.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Trouble {
-    /// What cannot go on.
+    /// The part of the run that cannot continue.
     pub ends: Ends,
-    /// A description for people.
+    /// A human-readable description.
     pub text: String,
-    /// Any data for the page. Two failures with different `kind` fields are not alike.
+    /// Any data for the page. Failures with different `kind` fields here count as different kinds of failure.
     #[serde(default)]
     pub detail: Value,
 }
 
-/// What a [`Trouble`] ends in a run on the page.
+/// The part of a run that a [`Trouble`] ends, when the run is shown on the page.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Ends {
-    /// The server goes on.
+    /// The server continues.
     Nothing,
     /// The server counts as crashed.
     Server,
-    /// The run cannot go on.
+    /// The whole run ends.
     Run,
 }
 
@@ -194,7 +194,7 @@ pub struct LogChange {
     pub entries: Vec<(Term, Option<String>)>,
 }
 
-/// What a restart would restore.
+/// The state that a restart would restore.
 #[derive(Clone, Copy, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct SavedState {
@@ -212,7 +212,7 @@ pub struct SavedState {
 pub struct Outgoing {
     /// The receiver.
     pub to: ServerId,
-    /// A name for people. That of a Pre-Vote message contains `PreVote`.
+    /// A human-readable name. The name of a Pre-Vote message must contain `PreVote`.
     pub kind: String,
     /// The sender's term in the message. The default is its current term.
     pub term: Option<Term>,
@@ -223,20 +223,20 @@ pub struct Outgoing {
     pub matched: Option<Index>,
     /// The prevLogIndex that the sender refuses.
     pub refuses: Option<Index>,
-    /// Whatever the receiver needs. The world only carries it.
+    /// The payload for the receiver. The world passes it on unchanged.
     pub data: Value,
-    /// Makes it the request of a call with this number. The sender then gets a reply or [`Command::CallFailed`].
+    /// Marks the message as the request of a call with this number. The sender gets a reply or [`Command::CallFailed`].
     pub call: Option<u64>,
-    /// Makes it the reply to the `request` of a [`Command::Receive`].
+    /// Marks the message as the reply to the `request` of a [`Command::Receive`].
     pub replies_to: Option<u64>,
-    /// The number of its entries, for the picture.
+    /// The number of entries in the message, for display.
     pub entries: Option<u32>,
-    /// Whether it grants or accepts a request, for the picture.
+    /// Whether the message grants or accepts a request, for display.
     pub accepts: Option<bool>,
 }
 
 impl Outgoing {
-    /// A message that is no part of a call, and promises nothing.
+    /// A message that belongs to no call, and carries no vote or acknowledgement.
     #[must_use]
     pub fn new(to: ServerId, kind: impl Into<String>, data: Value) -> Self {
         let (term, vote, matched, refuses, call, replies_to, entries, accepts) = Default::default();
@@ -244,11 +244,11 @@ impl Outgoing {
     }
 }
 
-/// Why a step has no report.
+/// The reason why a step has no report.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum ProgramError {
-    /// The server's code has failed, such as by an exception. That is a finding, and the program can start another run.
+    /// The server's code has failed, such as by an exception. The test fails, but the program can start another run.
     Failed(String),
     /// The program has ended, hangs or breaks the protocol. There is no verdict.
     Broken(String),

@@ -1,4 +1,4 @@
-//! Ends the faults of a run, watches for progress (P§5.6), and finds what repeats without it.
+//! Ends the faults of a run, watches for progress (P§5.6), and finds the behaviour that repeats in a stall.
 //!
 //! The end of the faults is an action of the schedule, and the watch runs inside the event loop. A stall can therefore
 //! be saved, replayed and branched like any run. A later action ends the watch.
@@ -20,9 +20,9 @@ use super::observer::Observed;
 use super::program::{Ends, Report, Role};
 use super::world::{HostedWorld, Phase, input_line};
 
-/// This many equal refusals explain a run that has reached a limit.
+/// The number of rejections at the same index from which they count as the reason why a run reached a limit.
 const EXCESS_REFUSALS_MIN: u64 = 100;
-/// The beginning of each command that the watch proposes.
+/// The prefix of each command that the progress check proposes.
 const PROBE: &str = "y=";
 
 /// The check of progress, from the end of the faults until it has a result.
@@ -36,37 +36,37 @@ pub(super) struct Watch {
     /// The servers that must reach the goal; all if it is empty.
     pub(super) among: Vec<ServerId>,
     pub(super) probes: Vec<Probe>,
-    /// Without logs, the first index at which a server has applied one of them.
+    /// For programs whose logs are unknown: the first index at which a server has applied a probe.
     pub(super) applied_probe: Option<Index>,
     /// The term of the present leader, and the time at which it was first seen.
     pub(super) reign: Option<(Term, Time)>,
     pub(super) rounds: BTreeMap<ServerId, Rounds>,
-    /// What has happened since the beginning: elections won, the lowest and highest new term, and messages.
+    /// Since the watch began: the number of elections won, the range of new terms, and each link's last send time.
     pub(super) leaders: u64,
     terms: Option<(Term, Term)>,
     latest: BTreeMap<(ServerId, ServerId), Time>,
-    /// The number of a server's refusals at an index, and the time of the latest.
+    /// For each server and prevLogIndex: the number of rejections, and the time of the latest.
     refusals: BTreeMap<(ServerId, Index), (u64, Time)>,
 }
 
-/// A command that the watch has proposed.
+/// A command that the progress check has proposed.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Probe {
-    /// Its term, and the lowest index that it can get.
+    /// The command's term, and the lowest index that it can get.
     pub(super) entry: EntryId,
     at: Time,
     pub(super) is_committed: bool,
 }
 
-/// The moments at which a server has sent.
+/// The rounds of messages that a server has sent. All messages sent at the same time are one round.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Rounds {
     pub(super) count: u64,
     latest: Option<Time>,
-    /// The term of its latest request for votes, and whether it has asked again without a new one.
+    /// The term of the server's latest vote request, and whether it has asked for votes twice in one term.
     term: Term,
     pub(super) repeats_term: bool,
-    /// Whether it has asked for votes without its own.
+    /// Whether the server has asked for votes without voting for itself.
     pub(super) lacks_own_vote: bool,
 }
 
@@ -78,18 +78,17 @@ pub(super) struct Election {
 }
 
 impl Watch {
-    /// The middle of the time allowed.
     const fn half_time(&self) -> Time {
         self.began.plus(self.allowed_us / 2)
     }
 
-    /// The index of the first committed command from the second half of the time.
+    /// The index of the first committed probe that was proposed in the second half of the allowed time.
     pub(super) fn recent_commit(&self) -> Option<Index> {
         let probe = self.probes.iter().find(|probe| probe.is_committed && probe.at >= self.half_time())?;
         Some(probe.entry.index)
     }
 
-    /// A Pre-Vote and a leader's message have no `election`.
+    /// Records a sent message. `election` is `None` for a Pre-Vote and for a leader's message.
     pub(super) fn sent(
         &mut self,
         now: Time,
@@ -125,12 +124,13 @@ impl Watch {
     }
 }
 
-/// Whether a server belongs to a group. The empty group stands for all servers.
+/// Whether a server belongs to a group. An empty group means all servers.
 fn is_among(among: &[ServerId], server: ServerId) -> bool {
     among.is_empty() || among.contains(&server)
 }
 
-/// The inputs that end all faults except crashes. With a group, cuts, walls and the others' clocks stay.
+/// The inputs that end all faults except crashes. If `among` is not empty, cuts and walls stay, and so do the clock
+/// settings of the servers outside it.
 pub(super) fn calming_inputs(cluster: Cluster, timeout_us: u64, among: &[ServerId]) -> Vec<Input> {
     let ids = || (1..=cluster.servers).map(ServerId);
     let link = calm_link(cluster.profile, timeout_us);
@@ -144,7 +144,7 @@ pub(super) fn calming_inputs(cluster: Cluster, timeout_us: u64, among: &[ServerI
 }
 
 impl HostedWorld<'_> {
-    /// Ends all faults, and begins to watch.
+    /// Ends the faults, and starts the progress check.
     pub(super) fn require_progress(
         &mut self,
         timeout_us: u64,
@@ -154,7 +154,7 @@ impl HostedWorld<'_> {
     ) {
         for input in calming_inputs(self.cluster, timeout_us, &among) {
             match input {
-                // The page's diagram shows a pause until it sees this input.
+                // Show this input, because the page's diagram draws a pause until it sees the `resume`.
                 Input::Resume { server } if self.host(server).paused.is_some() => self.act_openly(&input),
                 _ => _ = self.act(&input),
             }
@@ -178,7 +178,7 @@ impl HostedWorld<'_> {
         self.state.watch = Some(watch);
     }
 
-    /// Notes what a server with an unknown state has applied.
+    /// Records the applied commands from reports whose state is unknown.
     pub(super) fn take_unread_commands(&mut self, server: ServerId, report: &Report) {
         let unread = report.earlier.iter().chain([report]).filter(|state| state.unread);
         for (index, command) in unread.flat_map(|state| &state.apply) {
@@ -195,7 +195,7 @@ impl HostedWorld<'_> {
         self.running().filter(move |seen| is_among(among, seen.id))
     }
 
-    /// The leader of the highest term among them.
+    /// The leader with the highest term in the group `among`.
     pub(super) fn leader_among<'a>(&'a self, among: &'a [ServerId]) -> Option<&'a Observed> {
         self.members(among).filter(|seen| seen.role == Role::Leader).min_by_key(|seen| std::cmp::Reverse(seen.term))
     }
@@ -208,7 +208,7 @@ impl HostedWorld<'_> {
         if term != watch.reign.map(|(term, _)| term) {
             watch.reign = term.map(|term| (term, self.state.now));
         }
-        // A snapshot may later hide an entry, so each look checks for it.
+        // A snapshot may later hide a probe's entry, so check every time whether it is committed.
         for Probe { entry, is_committed, .. } in &mut watch.probes {
             *is_committed |= self.members(&watch.among).any(|seen| seen.commit >= entry.index && seen.has(*entry));
         }
@@ -222,14 +222,14 @@ impl HostedWorld<'_> {
         self.state.watch = Some(watch);
     }
 
-    /// Gives each term's leader one command.
+    /// Proposes a probe to each new leader, and again if the leader seems to have dropped it.
     fn propose_to_new_leader(&mut self) {
         let watch = self.state.watch.as_ref().filter(|watch| watch.goal.needs_commands());
         let Some(&Watch { ref probes, timeout_us, ref among, .. }) = watch else { return };
         let leader = self.leader_among(among).map(|leader| (leader.id, leader.term, leader.last().index));
         let Some((id, term, last)) = leader else { return };
         let now = self.state.now;
-        // A leader may append a command later than it gets it, or drop it.
+        // A leader may append a command some time after receiving it, or drop it.
         let is_dropped = |probe: &Probe| last < probe.entry.index && now.since(probe.at) >= timeout_us;
         if probes.last().is_none_or(|probe| probe.entry.term < term || is_dropped(probe)) {
             self.act_openly(&Input::Propose { value: format!("{PROBE}{term}"), server: Some(id) });
@@ -246,7 +246,7 @@ impl HostedWorld<'_> {
         self.act(input);
     }
 
-    /// The detail of an error of too many messages, with the refusal that repeats if there is one.
+    /// The `detail` of an error about too many messages or events. It includes a repeated rejection, if there is one.
     pub(super) fn excess(&self, kind: &str) -> Value {
         let most = self.state.hosts.iter().max_by_key(|host| host.refused.1);
         let Some(host) = most.filter(|host| host.refused.1 >= EXCESS_REFUSALS_MIN) else {
@@ -261,9 +261,9 @@ impl HostedWorld<'_> {
         let late = watch.half_time();
         let terms = watch.terms.map_or(0, |(lowest, highest)| highest.0 + 1 - lowest.0).saturating_sub(leaders);
         let is_about = |refuser| stall.server().is_none_or(|server| server == refuser);
-        // Until it has a log, a server may never set the success of its replies.
+        // In the lab's election tests, a server may never set `success` in its replies, so rejections mean nothing.
         let has_log = self.cluster.profile != Profile::Lab || watch.goal.needs_commands();
-        // Refusals that have ended belong to a repair, and would hide what repeats.
+        // Count only rejections that still go on. Earlier ones belong to a normal log repair.
         let lasting = refusals.iter().filter(|&(&(server, _), &(_, at))| has_log && is_about(server) && at >= late);
         let most_refused = lasting.map(|(&refused, &(count, _))| (refused, count)).max_by_key(|&(_, count)| count);
 

@@ -11,7 +11,7 @@ use super::schedule::Schedule;
 use super::world::{HostedWorld, State};
 
 const CHECKPOINT_US: u64 = 2_000_000;
-/// An input is often followed by more, as in a drag. It gets a checkpoint unless there is one this recent.
+/// Inputs often come in bursts, as in a mouse drag. An input gets a checkpoint unless one is younger than this.
 const INPUT_CHECKPOINT_US: u64 = 300_000;
 const CHECKPOINTS_MAX: usize = 9;
 
@@ -23,21 +23,21 @@ struct Checkpoint {
 /// Runs one program for a viewer who can go back and branch. A program without images is replayed from its start.
 pub struct Replayer {
     cluster: Cluster,
-    /// The state that the program is in.
+    /// The world state that matches the program's current state.
     present: Option<State>,
-    /// Those of the present branch, in order.
+    /// The checkpoints of the current branch, oldest first.
     checkpoints: Vec<Checkpoint>,
 }
 
 impl Replayer {
-    /// Nothing runs yet.
+    /// Creates a replayer. No server is started yet.
     #[must_use]
     pub const fn new(cluster: Cluster) -> Self {
         Self { cluster, present: None, checkpoints: Vec::new() }
     }
 
-    /// The lines of a schedule up to its `time_us`, without the first `known`. All calls must pass the same program, and
-    /// schedules that differ only in their inputs and their end.
+    /// Returns the lines of a schedule up to its `time_us`, skipping the first `known` lines. All calls must pass the
+    /// same program, and schedules that differ only in their inputs and their end.
     ///
     /// # Errors
     /// If the program is broken.
@@ -87,7 +87,7 @@ impl Replayer {
         }
     }
 
-    /// Above the limit, checkpoints are dropped so that their spacing grows with age. The first and the last stay.
+    /// Stores a checkpoint. Above the limit, drops one so that the spacing grows with age. The first and last stay.
     fn keep(&mut self, checkpoint: Checkpoint) {
         let now = checkpoint.state.now;
         self.checkpoints.push(checkpoint);

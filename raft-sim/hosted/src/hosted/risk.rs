@@ -1,4 +1,4 @@
-//! The [`Risk`] of a hosted run's failure, which has more kinds of causes and symptoms than a trace.
+//! The [`Risk`] of a hosted run's failure. Hosted runs have more kinds of causes and symptoms than traces do.
 
 use raft_core::Rule;
 use raft_sim_trace::trace::{Damage, Departure, Risk};
@@ -8,7 +8,7 @@ use super::failure::Symptom;
 use super::lab_failure::LabFailure;
 
 impl Symptom {
-    /// `None` for a stall or an error of the code that no rule explains.
+    /// The risk of this symptom. `None` for a stall, or for an error in the code that no rule explains.
     pub(super) fn risk(&self, cause: Option<Departure>, clue: Option<&StepClue>) -> Option<Risk> {
         if self.is_own_fault() {
             return self.own_risk();
@@ -19,7 +19,8 @@ impl Symptom {
         of_safety.or_else(|| self.own_risk()).or(of_rule)
     }
 
-    /// A Go lab shows these at their own lines. An earlier wrong step may be another bug, so its rule would mislead.
+    /// Whether the Go host has traced this failure to a line of its own. An earlier wrong step may then be a different
+    /// bug, so naming that step's rule would mislead.
     fn is_own_fault(&self) -> bool {
         self.lab_failure().is_some_and(LabFailure::has_own_line)
     }
@@ -33,7 +34,7 @@ impl Symptom {
         match self {
             Self::Violation { violation } => Risk::of(violation, None),
             Self::Stall { .. } => None,
-            // The course's checks of the state machine, and then the failures of a Go lab.
+            // First the workshop's checks of the state machine, then the failures of a Go lab.
             Self::Error { detail, .. } => match detail["kind"].as_str()? {
                 "restore_back" => Some(Risk::without(Rule::OlderSnapshotIgnored)),
                 "apply" | "restore_data" => Some(Risk::of_unknown_rule(Damage::WrongState)),

@@ -11,7 +11,7 @@ use serde::Serialize;
 use super::goal::Goal;
 use super::steering::{RANDOM_MAX, SAVES_MAX, check_timer_name};
 
-/// The time in which a lost call fails, unless the schedule sets another for unreachable servers.
+/// The longest time until a lost call fails. A schedule can set another limit for unreachable servers.
 pub(super) const LOST_CALL_US_MAX: u64 = 100_000;
 const TIME_US_MAX: u64 = 3_600_000_000;
 const END_FAULTS: &str = "end_faults";
@@ -55,15 +55,15 @@ pub struct Schedule {
     pub seed: u64,
     /// The initial setting of all links.
     pub link: LinkSetting,
-    /// A call to a server that is crashed or cut off fails after a random time up to this.
+    /// A call to a server that is crashed or cut off fails after a random time of at most this length.
     pub lost_call_us_max: u64,
     /// The inputs, in order.
     pub inputs: Vec<TimedAction>,
-    /// The end of the run. It goes on while progress is being checked.
+    /// The end of the run. A run continues past it while progress is being checked.
     pub time_us: u64,
 }
 
-/// What a link does to messages. The fields are those of [`Input::SetLink`].
+/// A link's delay, loss, duplication and ordering. The fields are those of [`Input::SetLink`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize)]
 #[allow(missing_docs)]
 pub struct LinkSetting {
@@ -78,33 +78,34 @@ pub struct LinkSetting {
 /// An action that applies after all events of its microsecond.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 pub struct TimedAction {
-    /// Its time.
+    /// The time of the action.
     pub at_us: u64,
-    /// What is done.
+    /// The action.
     pub input: Action,
 }
 
-/// What a person or a search does to hosted servers. One that does not fit the state has no effect, so any part of a
-/// schedule is a schedule.
+/// An action of a user or a search on hosted servers. An action that does not fit the state has no effect, so every
+/// subset of a schedule is a valid schedule.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[serde(tag = "kind", rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum Action {
     /// Ends all faults and requires progress, until the next action.
     EndFaults {
-        /// The program's longest election timeout, with which the bound scales.
+        /// The program's longest election timeout. The time allowed scales with it.
         timeout_us: u64,
-        /// Whether only as many crashed servers restart as a majority needs.
+        /// Whether to restart only as many crashed servers as a majority needs.
         leaves_minority_down: bool,
-        /// What the servers must achieve.
+        /// The goal that the servers must reach.
         #[serde(skip_serializing_if = "Goal::is_default")]
         goal: Goal,
-        /// The servers that must achieve it while the cuts and the others' clocks stay.
-        /// If it is empty, the network heals, and all servers must.
+        /// The servers that must reach the goal, while cuts and the other servers' clock settings stay in place. If
+        /// this is empty, the network heals, and all servers must reach the goal.
         #[serde(skip_serializing_if = "Vec::is_empty")]
         among: Vec<ServerId>,
     },
-    /// Moves a server's clock to one of its timers, and fires only that. See [`Program::choose_timer`](super::Program::choose_timer).
+    /// Advances a server's clock to a named timer, and fires only that timer. See
+    /// [`Program::choose_timer`](super::Program::choose_timer).
     FireTimer {
         /// The server.
         server: ServerId,
@@ -113,7 +114,7 @@ pub enum Action {
         /// The seed of the step's random numbers, from 1 to 2^31 - 2.
         random: u32,
     },
-    /// Lets a server crash between two saves. See [`Program::tear`](super::Program::tear).
+    /// Makes a server crash between two saves. See [`Program::tear`](super::Program::tear).
     Tear {
         /// The server.
         server: ServerId,
@@ -127,7 +128,7 @@ pub enum Action {
 }
 
 impl Schedule {
-    /// Reads and validates plain data for a cluster of this size.
+    /// Reads and validates a schedule for a cluster of `servers` servers.
     ///
     /// # Errors
     /// The first invalid field.
@@ -170,7 +171,7 @@ impl LinkSetting {
         Input::SetLink { from, to, delay_us_min, delay_us_max, loss_ppm, duplicate_ppm, delay_tail_us, in_order }
     }
 
-    /// The default options with these links.
+    /// The default world options, with this setting for all links.
     #[must_use]
     pub fn options(self) -> WorldOptions {
         let Self { delay_us_min, delay_us_max, delay_tail_us, loss_ppm, duplicate_ppm, in_order } = self;
@@ -180,7 +181,7 @@ impl LinkSetting {
 }
 
 impl Action {
-    /// Reads and validates plain data for a cluster of this size.
+    /// Reads and validates an action for a cluster of `servers` servers.
     ///
     /// # Errors
     /// The first invalid field.
@@ -189,12 +190,12 @@ impl Action {
         action.check(servers).map(|()| action)
     }
 
-    /// Heals the network, restarts all servers and requires a goal of them.
+    /// The action that heals the network, restarts all servers and requires them to reach `goal`.
     pub(super) const fn end_faults(timeout_us: u64, goal: Goal) -> Self {
         Self::EndFaults { timeout_us, leaves_minority_down: false, goal, among: Vec::new() }
     }
 
-    /// Its `kind` in JSON.
+    /// The action's `kind` in JSON.
     #[must_use]
     pub const fn kind(&self) -> &'static str {
         match self {

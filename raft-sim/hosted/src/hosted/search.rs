@@ -20,19 +20,19 @@ use super::schedule::{Action, Schedule, TimedAction};
 use super::suspects::suspects;
 use super::world::HostedWorld;
 
-/// The time for which isolated servers are watched, and the bounds of a measured timeout.
+/// The longest time for which isolated servers are observed, and the lower bound of a measured election timeout.
 const WATCH_US: u64 = 60_000_000;
 const TIMEOUT_US_MIN: u64 = 30_000;
 /// The timeout that is assumed for servers that never start an election.
 const TIMEOUT_US_DEFAULT: u64 = 300_000;
-/// The watch ends when it has lasted this many of the longest silences.
+/// The measurement ends after this multiple of the longest silence seen so far.
 const SILENCES: u64 = 5;
-/// While a server has not acted yet, the watch lasts this long, so that one fast server does not end it.
+/// The measurement waits up to this long for every server's first action, so that one fast server cannot end it.
 const FIRST_ACT_US_MAX: u64 = 5_000_000;
-/// A run goes on for this many timeouts after a failure's time, in which a shorter schedule may fail instead.
+/// When shortening, a replay runs this number of timeouts past the failure, since a shorter schedule may fail later.
 const SLACK_TIMEOUTS: u64 = 2;
 const REPLAYS_MAX: u32 = 400;
-/// A failure rarely needs all kinds of input. To remove each group at once saves many replays.
+/// A failure rarely needs all kinds of input. Removing a whole group at once saves many replays.
 const INPUT_GROUPS: [&[&str]; 7] = [
     &["hold_latest", "release", "release_all"],
     &["compact"],
@@ -43,16 +43,16 @@ const INPUT_GROUPS: [&[&str]; 7] = [
     &["propose"],
 ];
 
-/// The settings of a search in one program.
+/// The settings of a search for bugs in one program.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Search {
     /// The size of the cluster, and what is checked in it.
     #[serde(flatten)]
     pub cluster: Cluster,
-    /// The longest silence of an isolated server. All delays and bounds scale with it.
+    /// The measured election timeout: the longest silence of an isolated server. Delays and bounds scale with it.
     pub timeout_us: u64,
-    /// The properties whose violations are passed over.
+    /// The properties whose violations are ignored.
     pub ignored: Vec<Property>,
     /// Whether each run must make progress after its faults.
     pub checks_progress: bool,
@@ -62,10 +62,10 @@ pub struct Search {
     /// Whether servers are asked to take snapshots. JSON states it only if it is false.
     #[serde(default = "yes", skip_serializing_if = "Clone::clone")]
     pub compacts: bool,
-    /// For another lab than MIT's, the time in which a call to a server that is cut off fails.
+    /// The longest time until a call to a cut-off server fails, for labs that differ from MIT's in this.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub lost_call_us_max: Option<u64>,
-    /// A multiplier of the time with faults.
+    /// A factor on the duration of the faults.
     pub stretch: u64,
     /// Whether runs that pass are searched for departures from Raft's rules too.
     #[serde(skip)]
@@ -76,7 +76,7 @@ const fn yes() -> bool {
     true
 }
 
-/// How much happened in one or more runs.
+/// Counts of the activity in one or more runs.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize)]
 #[non_exhaustive]
 pub struct Coverage {
@@ -97,20 +97,20 @@ pub struct Coverage {
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Outcome {
-    /// What happened in it.
+    /// The activity in the run.
     pub coverage: Coverage,
-    /// The schedule that repeats it.
+    /// The schedule that reproduces the run.
     pub schedule: Schedule,
-    /// The number of its inputs that had an effect.
+    /// The number of the schedule's inputs that had an effect.
     pub took_effect: usize,
-    /// The likely cause of its failure. With [`Search::explains_passes`], also a departure that did no harm.
+    /// The likely cause of the failure. With [`Search::explains_passes`], also a departure that did no harm.
     pub departure: Option<Departure>,
-    /// Set if it failed.
+    /// The failure, if the run failed.
     pub failure: Option<Box<Failure>>,
 }
 
 impl Search {
-    /// Watches isolated servers, to find the program's election timeout and whether it saves.
+    /// Runs the servers in isolation, to measure the program's election timeout and to see whether it saves.
     ///
     /// # Errors
     /// If the program is broken. The same holds for all other methods.
@@ -184,8 +184,8 @@ impl Search {
         self.finish(world, schedule.clone())
     }
 
-    /// Removes inputs while the same kind of failure occurs, and passes each shorter failure to `improved`. Returns `None`
-    /// if the schedule does not fail again, which means that the program is not deterministic.
+    /// Removes inputs as long as the same kind of failure occurs, and passes each shorter failure to `improved`.
+    /// Returns `None` if the schedule does not fail again, which means that the program is not deterministic.
     pub fn shorten(
         &self,
         program: &mut dyn Program,
@@ -227,12 +227,12 @@ impl Search {
         result.map(|()| best)
     }
 
-    /// Makes later runs pass over this kind of failure. Returns false if that is not possible.
+    /// Makes later runs ignore this kind of failure. Returns false if that is not possible.
     pub fn pass_over(&mut self, failure: &Failure) -> bool {
         let is_about_saving = failure.cause.is_some_and(|cause| cause.kind.is_about_saving())
             || matches!(failure.symptom.lab_failure(), Some(LabFailure::VoteReset));
         if self.cluster.checks_disks && is_about_saving {
-            // A missing save would also show as the violation of every other property.
+            // Stop crashing servers: a missing save would also show as violations of all other properties.
             self.cluster.checks_disks = false;
         } else if let Some(property) = failure.symptom.property() {
             self.ignored.push(property);
@@ -281,7 +281,7 @@ fn events_of<'a>(world: &'a HostedWorld<'_>) -> &'a [Event] {
     if let Journal::Judged(judge) = &world.journal { &judge.events } else { &[] }
 }
 
-/// Runs on until the check of progress has its result.
+/// Continues the run until the progress check has a result.
 pub(super) fn await_progress(world: &mut HostedWorld<'_>) -> Result<(), ProgramError> {
     while let Some(watch) = world.state.watch.as_ref().filter(|_| !world.state.has_ended) {
         world.run_until(watch.looks_at)?;
@@ -289,11 +289,11 @@ pub(super) fn await_progress(world: &mut HostedWorld<'_>) -> Result<(), ProgramE
     Ok(())
 }
 
-/// The longest time in which a server neither sends nor wins; 0 if none ever does.
+/// The longest time for which a server neither sends a message nor wins an election; 0 if no server ever does.
 fn longest_silence_us(world: &mut HostedWorld<'_>) -> Result<u64, ProgramError> {
     let (mut acted, mut longest_us, mut read) = (vec![Time::ZERO; world.state.hosts.len()], 0, 0);
     let end_us = |longest_us| if longest_us == 0 { WATCH_US } else { WATCH_US.min(SILENCES * longest_us) };
-    // In a lab, the first timer is often left at 0. Only the silence after that election is a timeout.
+    // Lab solutions often leave the first timer at 0. Only the silence after that first election is a real timeout.
     let start = Time(if world.cluster.profile == Profile::Lab { TIMEOUT_US_DEFAULT } else { 0 });
     let awaits_first = |now: Time, acted: &[Time]| now.0 < FIRST_ACT_US_MAX && acted.iter().any(|&at| at <= start);
     while !world.state.has_ended && (world.state.now.0 < end_us(longest_us) || awaits_first(world.state.now, &acted)) {

@@ -1,19 +1,19 @@
-//! The fields of a hosted server's message, for the page. Long values are cut, because every message of a run has them.
+//! The fields of a hosted server's message, for the page. Long values are cut, because a run stores this per message.
 
 use serde_json::{Map, Value, json};
 
 use super::program::Outgoing;
 
-/// The most items of a list or object, characters of a text, and levels of nesting.
+/// The limits on items of a list or object, on characters of a text, and on levels of nesting.
 const ITEMS_MAX: usize = 12;
 const CHARS_MAX: usize = 60;
 const DEPTH_MAX: u32 = 3;
-/// Stands for what is left out.
+/// Replaces the omitted part.
 const REST: &str = "…";
 
-/// The sender's own fields if its data is an object. Otherwise, what it has reported about the message.
+/// The message's own fields if its data is an object. Otherwise, the `entries` and `accepts` of its report.
 pub(super) fn shown_fields(content: &Outgoing) -> Value {
-    // The envelope of handlers ends with the request, or with the reply to it.
+    // `Handlers` wraps a message in an array, whose last item is the request or the reply.
     let body = content.data.as_array().and_then(|envelope| envelope.last()).unwrap_or(&content.data);
     if body.is_object() {
         return shortened(body, DEPTH_MAX);

@@ -10,9 +10,9 @@ use super::cluster::Profile;
 use super::program::ProgramError;
 use super::world::HostedWorld;
 
-/// Links to the course name its schedules up to this seed, so those never change.
+/// Shared URLs refer to workshop schedules up to this seed, so those schedules must never change.
 const LINKED_SEED_MAX: u64 = 500;
-/// Separates these draws from those of the other faults and of the servers.
+/// Keeps these random draws distinct from those of the other faults and of the servers.
 const STREAM: u64 = u64::MAX;
 
 /// The parts of a round, in order.
@@ -21,28 +21,27 @@ enum Part {
     Rest,
     /// The follower is cut off, or its replies are held.
     FallBehind,
-    /// The leader has mostly taken a snapshot, and some of its requests are held.
+    /// Some requests to the follower are held. A snapshot is taken first, usually by the leader.
     HoldRequests,
-    /// Only the requests stay held.
+    /// The follower's replies are released, and the requests stay held.
     CatchUp,
 }
 
-/// It has draws of its own, so the schedules without it are unaffected.
+/// Uses its own random draws, so that schedules without these faults are unaffected.
 pub(super) struct SnapshotFaults {
     seed: u64,
     draws: u64,
     proposals: u64,
     follower: ServerId,
     part: Part,
-    /// The number of moments that remain of this part.
+    /// The number of calls of `aim` that remain in this part.
     moments: u64,
     is_cut_off: bool,
-    /// The highest number of a message that could have been held.
+    /// The highest message number that was already considered for holding.
     seen: u64,
 }
 
 impl SnapshotFaults {
-    /// `None` if this seed has no such faults.
     pub(super) fn of(seed: u64, profile: Profile) -> Option<Self> {
         let (draws, proposals, moments, is_cut_off, seen) = Default::default();
         let mut faults =
@@ -51,7 +50,7 @@ impl SnapshotFaults {
         (!is_linked && faults.chance(60)).then_some(faults)
     }
 
-    /// Runs up to a time, and reacts to each step.
+    /// Runs until `until`. After each step, holds new messages and may restart the follower.
     pub(super) fn run_until(&mut self, world: &mut HostedWorld<'_>, until: Time) -> Result<(), ProgramError> {
         let server = self.follower;
         while !world.state.has_ended && world.state.now < until {
@@ -66,10 +65,10 @@ impl SnapshotFaults {
         world.result()
     }
 
-    /// Adds the inputs of one moment.
+    /// Adds this round's next inputs. Called each time that the general faults are chosen.
     pub(super) fn aim(&mut self, world: &HostedWorld<'_>, inputs: &mut Vec<Input>) {
         let Some(leader) = world.leaders().first().map(|leader| leader.id) else { return };
-        // Outside the course, snapshots are optional.
+        // Outside the workshop, a program need not support snapshots.
         let has_snapshots =
             world.cluster.profile == Profile::Workshop || world.running().any(|seen| seen.snapshot_index().0 > 0);
         if !has_snapshots || world.cluster.servers < 3 {

@@ -1,4 +1,4 @@
-//! The actions that reach into a program: a timer by its name, and a crash between two saves.
+//! The actions that need support from the program: firing a named timer, and crashing between two saves.
 
 use raft_core::ServerId;
 use raft_sim_world::format::value::FieldError;
@@ -10,7 +10,7 @@ use super::world::HostedWorld;
 /// The largest seed of a Lehmer generator with the modulus 2^31 - 1.
 pub(super) const RANDOM_MAX: u64 = (1 << 31) - 2;
 pub(super) const SAVES_MAX: u64 = 1_000;
-/// The `kind` of a trouble that is no failure of the code, but the crash that was asked for.
+/// The `kind` of a `Trouble` that reports the requested crash between two saves. It is not a failure of the code.
 pub(super) const TORN: &str = "torn";
 const TIMER_NAME_BYTES_MAX: u64 = 100;
 
@@ -19,7 +19,7 @@ pub(super) fn check_timer_name(name: &str) -> Result<(), Box<FieldError>> {
 }
 
 impl HostedWorld<'_> {
-    /// Moves a server's clock to one of its timers, and fires only that. Earlier ones are then overdue.
+    /// Advances a server's clock to the named timer, and fires only that timer. Earlier timers become overdue.
     pub(super) fn fire_timer(&mut self, server: ServerId, name: &str, random: u32) -> bool {
         let (host, now) = (&mut self.state.hosts[index_of(server)], self.state.now);
         if !host.is_running() || host.paused.is_some() {

@@ -1,4 +1,4 @@
-//! The steps of a failed run that a person should look at: that of the likely cause, and that of the failure.
+//! Finds the suspects of a failed run: the step of the likely cause, and the step of the failure.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -16,10 +16,10 @@ use super::journal::Judge;
 use super::lapse::{CONDITION, Focus, Lapse};
 use super::world::State;
 
-/// The repetition of an event that stands for a stall.
+/// The number of occurrences of a repeating event to consider when picking one that is typical of a stall.
 const REPEATS: usize = 12;
 
-/// The two moments of a failure.
+/// The two kinds of marked step in a failed run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum MarkKind {
@@ -34,26 +34,26 @@ pub(super) struct Suspect {
     pub(super) kind: MarkKind,
     pub(super) at: Time,
     pub(super) server: ServerId,
-    /// Its number, from 1. A stall happens in no step.
+    /// The step's number, from 1. `None` for a stall, which happens in no single step.
     pub(super) step: Option<u64>,
     pub(super) focus: Focus,
     pub(super) clue: Option<StepClue>,
     pub(super) miscount: Option<Miscount>,
-    /// Set for an error without a cause. It may have read a wrong value from an earlier step.
+    /// Set for an error without a known cause. The step may have read a wrong value that an earlier step wrote.
     pub(super) is_unexplained: bool,
 }
 
-/// A leader that acts as if servers had an entry: it commits the entry, or never sends it.
+/// A leader that wrongly acts as if some servers had an entry: it commits the entry, or never sends it to them.
 #[derive(Clone, Debug)]
 pub(super) struct Miscount {
     pub(super) index: Index,
-    /// The step in which it became leader.
+    /// The step in which the server became leader.
     pub(super) elected_in: u64,
     /// The servers without the entry.
     pub(super) lacking: Vec<ServerId>,
 }
 
-/// The sending of a repeated refusal, if the follower's log matches its leader's at the refused index.
+/// Finds the sending of a repeated rejection that is wrong, because both logs match at the rejected index.
 fn wrong_refusal(state: &State, judge: &Judge, pattern: Option<Pattern>) -> Option<(usize, StepClue)> {
     let Some(Pattern::Refusals { server, index, .. }) = pattern else { return None };
     let refusal = arrivals(judge).into_iter().rfind(|it| it.from == server && !it.is_old)?;
@@ -63,9 +63,9 @@ fn wrong_refusal(state: &State, judge: &Judge, pattern: Option<Pattern>) -> Opti
     is_wrong.then_some((refusal.sent_at, StepClue::MatchRefused { server, index }))
 }
 
-/// The clue of an event, if it is the arrival of a request for a vote that Figure 2 grants, and none was sent.
+/// Returns a clue if the event at `position` delivers a vote request that Figure 2 grants, but no vote was sent.
 fn refused_vote(judge: &Judge, position: usize) -> Option<StepClue> {
-    // Logs are known from saves. In the lab, an answer may come in a later step.
+    // Logs are known only from saves. In the lab (`own_term_commit`), the reply may come in a later step.
     let is_certain = judge.header().observed.contains(&Observed::Save) && !judge.header().own_term_commit;
     let request = arrivals(judge).into_iter().find(|it| it.position == position && it.is_refused && is_certain)?;
     Some(StepClue::VoteRefused { server: request.to, candidate: request.from })
@@ -82,7 +82,7 @@ fn miscount(judge: &Judge, Departure { position, server, kind, .. }: Departure) 
     Some(Miscount { index, elected_in: *judge.steps.get(elected?)?, lacking: departures.lacking(server, index) })
 }
 
-/// The arrival of the vote that gave a candidate its majority, if no server ever won after the faults.
+/// Finds the arrival of the vote that gave a candidate its majority, if no server won an election after `began`.
 fn uncounted_votes(judge: &Judge, began: Time) -> Option<(usize, StepClue)> {
     let (mut messages, mut elections) = (BTreeMap::new(), BTreeMap::<ServerId, (Term, BTreeSet<ServerId>)>::new());
     let (mut terms, mut found) = (BTreeMap::new(), None);
@@ -117,7 +117,7 @@ impl Suspect {
         Self { kind, at, server, step, focus, clue: None, miscount: None, is_unexplained: false }
     }
 
-    /// Whether its mark depends on all earlier steps of its server.
+    /// Whether marking this suspect needs the traced lines of all earlier steps of its server.
     pub(super) const fn looks_back(&self) -> bool {
         self.miscount.is_some() || self.is_unexplained
     }
@@ -159,7 +159,7 @@ pub(super) fn suspects(
         Symptom::Violation { ref violation } => {
             let last = judge.events.len().saturating_sub(1);
             let subject = judge.events.last().and_then(|event| event.fact.as_ref()).map_or("", subject_of_event);
-            // The assignment itself is what lets an index fall.
+            // If commitIndex decreased, the faulty line is the assignment itself.
             let falls = violation.property == Property::IndexesNeverFall && subject == "commitIndex";
             let focus = Focus::on(subject).reading(if falls { &["commitIndex"] } else { &[] });
             (departure, Suspect::of_event(judge, MarkKind::Failure, last, focus))
@@ -194,7 +194,7 @@ pub(super) fn suspects(
         }
     };
     let cause = cause.map(|cause| match symptom.pattern() {
-        // Without a wrong step, a leader that never goes further back may believe that the follower has the entry.
+        // A leader that never lowers nextIndex further may have a matchIndex that is too high.
         Some(Pattern::Refusals { server, index, .. }) if cause.focus.subject == "nextIndex" => {
             let elected = judge.last_event(|fact| matches!(*fact, TraceEvent::Leader(id, _) if id == cause.server));
             let elected_in = elected.and_then(|position| judge.steps.get(position).copied());
@@ -207,7 +207,7 @@ pub(super) fn suspects(
     cause.into_iter().chain(failure).collect()
 }
 
-/// The clue of an event, if it is the arrival of a heartbeat after which its receiver soon starts an election.
+/// Returns a clue if the event at `position` delivers a heartbeat, and the receiver starts an election soon after.
 fn hurried_election(judge: &Judge, position: usize, timeout_us: u64) -> Option<StepClue> {
     let heartbeat =
         arrivals(judge).into_iter().find(|it| it.position == position && it.is_from_leader && !it.is_old)?;
@@ -217,7 +217,7 @@ fn hurried_election(judge: &Judge, position: usize, timeout_us: u64) -> Option<S
     Some(StepClue::TimerNotReset { server, ms: campaign.at.since(arrived) / 1_000 })
 }
 
-/// The position of a departure. For entries that were not saved, that is where they were appended or installed.
+/// The position of the event to mark for a departure. For unsaved entries, that is their append or installation.
 fn origin(judge: &Judge, Departure { position, server, kind, .. }: Departure) -> usize {
     let appends = |event: &Event| matches!(event.fact, Some(TraceEvent::Append(id, ..) | TraceEvent::Snapshot(id, _)) if id == server);
     let appended = judge.events.iter().take(position + 1).rposition(appends);
@@ -258,7 +258,7 @@ const fn subject_of(kind: DepartureKind) -> &'static str {
         | Kind::OldTermCommitted { .. }
         | Kind::CommitBeyondMatch { .. } => "commitIndex",
         Kind::SnapshotWentBack { .. } => "snapshotIndex",
-        // The others, such as an ignored term, concern no single variable.
+        // The remaining kinds, such as an ignored term, concern no single variable.
         _ => "",
     }
 }
@@ -280,17 +280,18 @@ const fn subject_of_event(fact: &TraceEvent) -> &'static str {
 /// The arrival of a message, with the terms and roles at that time.
 struct Arrival {
     position: usize,
-    /// The position of its sending.
+    /// The position of the message's `send` event.
     sent_at: usize,
     from: ServerId,
     to: ServerId,
     is_old: bool,
     is_from_leader: bool,
-    /// It asks for a vote that Figure 2 grants, and none was sent.
+    /// Whether the message asks for a vote that Figure 2 grants, and no vote was sent in reply.
     is_refused: bool,
 }
 
-/// One of some positions: an early one after the faults, when a stall has already set in. Without any, the last before.
+/// Picks the `REPEATS`th position after the faults have ended, by when a stall has set in. If there are fewer, picks
+/// the last position, even if it precedes the end of the faults.
 fn early(positions: impl Iterator<Item = usize>, calm_from: usize) -> Option<usize> {
     let mut after_faults = 0;
     let is_early = |position: &usize| {
@@ -300,7 +301,8 @@ fn early(positions: impl Iterator<Item = usize>, calm_from: usize) -> Option<usi
     positions.take_while(is_early).last()
 }
 
-/// A stall has no wrong step. This is the position of an event that repeats from `began` on, with its subject.
+/// For a stall without a wrong step: finds an event that repeats from `began` on. Returns its position and the field or
+/// effect whose line should be marked.
 fn typical_event(
     judge: &Judge,
     began: Time,
@@ -345,7 +347,8 @@ fn typical_event(
     Some((position?, subject))
 }
 
-/// Why a leader is replaced: a heartbeat after which its receiver soon timed out, or else the sending of a last heartbeat.
+/// Finds the event that explains why a leader is replaced: a heartbeat whose receiver timed out soon after, or else the
+/// sending of the last heartbeat before an election.
 fn before_new_election(judge: &Judge, arrivals: &[Arrival], calm_from: usize, timeout_us: u64) -> Option<usize> {
     let campaigns = judge.events.iter().enumerate().skip(calm_from).filter_map(|(position, event)| {
         let Some(TraceEvent::Candidate(server)) = event.fact else { return None };
@@ -357,12 +360,12 @@ fn before_new_election(judge: &Judge, arrivals: &[Arrival], calm_from: usize, ti
     Some(if gap_us < timeout_us / 4 { heartbeat.position } else { heartbeat.sent_at })
 }
 
-/// A server, as far as arrivals depend on it.
+/// The part of a server's state that is needed to classify arrivals.
 #[derive(Clone, Copy, Default)]
 struct Known {
     term: Term,
     leads: bool,
-    /// The end of its log, in the order in which voters compare it.
+    /// The term and index of the last entry, in the order in which voters compare them.
     last: (Term, Index),
 }
 
@@ -378,7 +381,7 @@ fn arrivals(judge: &Judge) -> Vec<Arrival> {
             TraceEvent::StepDown(_) | TraceEvent::Crash(..) => own.leads = false,
             TraceEvent::Save(_, disk) => own.last = disk.last.map_or(own.last, |last| (last.term, last.index)),
             TraceEvent::Send { to, term, vote, ref kind, message: Some(message), .. } => {
-                // A leader's answer to a candidate is no heartbeat.
+                // A leader's reply to a vote request is not a heartbeat.
                 let leads = own.leads && !kind.as_ref().is_some_and(|kind| kind.contains("Vote"));
                 messages.insert(message, (id, Known { term, leads, ..*own }, vote == Some(id), position));
                 if let Some(request) = arrivals.last_mut().filter(|it| it.to == id && vote == Some(to)) {

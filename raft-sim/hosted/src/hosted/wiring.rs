@@ -1,4 +1,5 @@
-//! Links, walls, positions, pauses and clocks after some actions. They need no program, so a viewer has them at once.
+//! Tracks the links, walls, positions, pauses and clocks that result from a run's actions. This needs no program, so
+//! the page can show them immediately.
 
 use raft_core::{ServerId, Time};
 use raft_sim_world::internal::{Change, MILLION, Net, Network, NetworkInputs, Queue, index_of};
@@ -22,7 +23,7 @@ pub struct Wiring {
 }
 
 impl Wiring {
-    /// The beginning of a run.
+    /// The state at the beginning of a run.
     #[must_use]
     pub fn new(cluster: Cluster, link: LinkSetting) -> Self {
         let (network, stage) =
@@ -37,7 +38,7 @@ impl Wiring {
         }
     }
 
-    /// Takes the next action. An invalid one has no effect.
+    /// Applies the next action. An invalid action has no effect.
     pub fn apply(&mut self, action: &Action) {
         match *action {
             _ if action.check(self.cluster.servers).is_err() => {}
@@ -71,7 +72,7 @@ impl Wiring {
         ids().flat_map(move |from| ids().map(move |to| (from, to, self.network.link(index_of(from), index_of(to)))))
     }
 
-    /// The setting of a link that has no fault of its own. The end of the faults replaces the run's initial one.
+    /// The setting of a link without a fault. This is the run's initial setting until the faults end.
     #[must_use]
     pub const fn usual_link(&self) -> LinkSetting {
         self.usual_link
@@ -94,7 +95,7 @@ impl Wiring {
     }
 }
 
-/// This network has no messages.
+/// This network only stores settings and carries no messages, so the callbacks are empty.
 impl NetworkInputs<Parcel> for Wiring {
     fn net(&mut self) -> Net<'_, Parcel> {
         Net { now: Time::ZERO, network: &mut self.network, stage: &mut self.stage, queue: &mut self.queue }

@@ -1,8 +1,8 @@
 //! The event loop of a cluster of hosted servers.
 //!
-//! Unlike the world of raft-core's servers, it has no clients, membership changes, disk faults or flapping links. Its
-//! checks see only the trace events that reports give. A search and the page get the same events. A program cannot be
-//! cloned, so going back needs its images, or a replay from the start.
+//! Unlike the world of raft-core's servers, this world has no clients, membership changes, disk faults or flapping
+//! links. Its checks see only the trace events derived from reports. A search and the page get the same events. A
+//! program cannot be cloned, so going back in time needs its saved images, or a replay from the start.
 
 use std::collections::VecDeque;
 
@@ -27,9 +27,9 @@ use super::steering::TORN;
 
 /// A timer that is already due fires after this time, so that a program cannot stop the clock.
 const TIMER_US_MIN: u64 = 100;
-/// The most timers that fire for one forced timeout. A server that polls needs many.
+/// The maximum number of timers that fire for one forced timeout. A server that polls needs many.
 const TIME_OUT_STEPS_MAX: u32 = 10_000;
-/// The length of a shown run.
+/// The maximum length of a run that is shown on the page.
 const SHOWN_US_MAX: u64 = 600_000_000;
 const UNSEEN_STEPS_MAX: u64 = 500_000;
 const OUTPUT_LINES_PER_STEP_MAX: usize = 200;
@@ -38,7 +38,7 @@ const OUTPUT_LINE_CHARS_MAX: usize = 500;
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Phase {
     Down,
-    /// It has been started, and has not reported its state yet. In the trace it is still down.
+    /// The server has been started, but has not reported its state yet. In the trace it is still down.
     Starting,
     Running,
 }
@@ -47,21 +47,21 @@ pub(super) enum Phase {
 pub(super) struct Host {
     pub(super) seen: Observed,
     pub(super) phase: Phase,
-    /// What waits while the server is paused.
+    /// The arrivals that are queued during a pause. `None` if the server is not paused.
     pub(super) paused: Option<VecDeque<Arrival>>,
     pub(super) starts: u64,
-    /// The number of its messages.
+    /// The number of messages that the server has sent.
     pub(super) sent: u64,
-    /// The prevLogIndex of its latest refusals, and their number since it last acknowledged entries.
+    /// The prevLogIndex that the server last rejected, and how often it has since it last acknowledged entries.
     pub(super) refused: (Index, u64),
     is_down_in_trace: bool,
     pub(super) clock: Clock,
-    /// The time on its own clock at which it wants to be woken, and the number of the latest such wish.
+    /// The next wake-up time on the server's own clock. `generation` distinguishes it from outdated queued wake-ups.
     timer: Option<Time>,
     generation: u32,
 }
 
-/// Everything except the program and the journal. With the program's image, it is a checkpoint.
+/// A world's state, without the program and the journal. Together with the program's image, it is a checkpoint.
 #[derive(Clone)]
 pub(super) struct State {
     pub(super) now: Time,
@@ -71,11 +71,11 @@ pub(super) struct State {
     pub(super) queue: Queue,
     pub(super) calls: Calls,
     pub(super) watch: Option<Watch>,
-    /// In a judged run, only those that had an effect.
+    /// The actions so far. A judged run keeps only those that had an effect.
     pub(super) actions: Vec<TimedAction>,
     /// The number of events or lines in the journal so far.
     pub(super) written: usize,
-    /// The number of commands that the program has got.
+    /// The number of commands that were passed to the program.
     pub(super) steps: u64,
     pub(super) has_saved: bool,
     reports_votes: bool,
@@ -110,7 +110,7 @@ impl<'a> HostedWorld<'a> {
         world.result().map(|()| world)
     }
 
-    /// Continues from a state, which the program must be in too.
+    /// Continues from `state`. The program must be in the matching state.
     pub(super) fn resume(
         program: &'a mut dyn Program,
         cluster: Cluster,
@@ -121,7 +121,7 @@ impl<'a> HostedWorld<'a> {
         Self { program, cluster, seed, lost_call_us_max, state, journal, broken: None }
     }
 
-    /// Applies the inputs up to `until` that follow the first `done`, and runs up to that time.
+    /// Skips the first `done` inputs, applies the remaining inputs up to `until`, and runs up to that time.
     pub(super) fn follow(&mut self, inputs: &[TimedAction], done: usize, until: Time) -> Result<(), ProgramError> {
         for timed in inputs.iter().skip(done).take_while(|timed| timed.at_us <= until.0) {
             self.run_until(Time(timed.at_us))?;
@@ -163,7 +163,7 @@ impl<'a> HostedWorld<'a> {
         self.end_unseen_watch();
         let action = action.into();
         self.state.actions.push(TimedAction { at_us: self.state.now.0, input: action.clone() });
-        // The end of the faults is shown as its first effect.
+        // The page shows only inputs, so represent other actions by their closest input.
         let shown = match &action {
             Action::Input(input) => Some(input),
             Action::EndFaults { among, .. } if among.is_empty() => Some(&Input::Heal {}),
@@ -260,7 +260,7 @@ impl<'a> HostedWorld<'a> {
         }
     }
 
-    /// `ends` applies to a shown run. A judged run ends at any symptom.
+    /// Reports a symptom. `ends` applies only to a shown run, because a judged run ends at any symptom.
     pub(super) fn report(&mut self, symptom: Symptom, ends: Ends) {
         if self.state.has_ended {
             return;
@@ -281,14 +281,14 @@ impl<'a> HostedWorld<'a> {
         self.state.written > self.cluster.profile.events_max() || self.is_shown() && self.state.now.0 > SHOWN_US_MAX
     }
 
-    /// A shown run has more lines than a search has events. To reach a stall that a search has found, it goes on
-    /// without lines until the watch ends.
+    /// Whether a shown lab run has exceeded its limit while checking progress. A shown run has more lines than a search
+    /// has events, so to reach a stall that a search found, it continues without writing lines until the check ends.
     fn awaits_stall_unseen(&self) -> bool {
         let is_watched = self.cluster.profile == Profile::Lab && self.is_shown() && self.state.watch.is_some();
         is_watched && self.is_at_limit() && self.state.steps < UNSEEN_STEPS_MAX
     }
 
-    /// An action and a symptom need their lines.
+    /// Ends a progress check that runs without writing lines, because an action or a symptom must be written.
     fn end_unseen_watch(&mut self) {
         if self.awaits_stall_unseen() {
             self.state.watch = None;
@@ -333,7 +333,7 @@ impl<'a> HostedWorld<'a> {
         true
     }
 
-    /// Moves a clock from timer to timer until its server sends. No timer's name or length is assumed.
+    /// Advances a clock from timer to timer until its server sends a message. No timer's name or length is assumed.
     fn time_out(&mut self, server: ServerId) {
         let (now, sent) = (self.state.now, self.host(server).sent);
         for _ in 0..TIME_OUT_STEPS_MAX {
@@ -498,7 +498,7 @@ impl Host {
 }
 
 impl Report {
-    /// Refuses numbers that would be unsafe to compute with.
+    /// Rejects a report with too many messages, an invalid receiver, or numbers that could overflow.
     fn check(&self, sender: ServerId, servers: u32) -> Result<(), String> {
         if self.send.len() > MESSAGES_MAX {
             return Err(format!("it sent {} messages in one step; expected at most {MESSAGES_MAX}", self.send.len()));

@@ -1,4 +1,4 @@
-//! The relay with servers in memory. Set `RAFT_CLUSTER_SEEDS=0..1000` for a longer search.
+//! Tests the relay with in-memory servers. Set `RAFT_CLUSTER_SEEDS=0..1000` for a longer search.
 
 mod process;
 mod run;
@@ -14,7 +14,7 @@ use serde_json::{Value, json};
 use super::{Order, Relay};
 use run::Run;
 
-/// Together, they have each of the problems that `start.rs` lists.
+/// Together, these seeds produce each of the problems that `start.rs` lists.
 const SEEDS: [u64; 4] = [5, 15, 33, 37];
 
 /// Starts a recording at every `start` line, and keeps the latest few.
@@ -59,7 +59,7 @@ fn new_run(seed: u64, founders: u32, window_lines: usize) -> Run {
     Run::new(seed, founders, vec![Durable::default(); founders as usize], window_lines)
 }
 
-/// Runs with a proposal in each turn, until this many more entries are committed.
+/// Proposes a command in each turn, until `entries` more entries are committed.
 fn commit(run: &mut Run, entries: u64) {
     let goal = run.relay.committed.last.plus(entries);
     for _ in 0..10_000 {
@@ -72,7 +72,7 @@ fn commit(run: &mut Run, entries: u64) {
     panic!("only {} entries are committed", run.relay.committed.last);
 }
 
-/// Runs two commands on one folder with random faults. Returns the numbers of windows and of committed entries.
+/// Simulates two successive cluster runs on the same disks, with faults. Returns the window and commit counts.
 fn run_randomly(seed: u64) -> Result<(u64, u64), String> {
     let founders = 3 + seed as u32 % 3;
     let mut disks = vec![Durable::default(); founders as usize];

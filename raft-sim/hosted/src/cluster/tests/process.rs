@@ -17,7 +17,7 @@ pub(super) struct Process {
     pub(super) unsynced: VecDeque<Save>,
     held: Vec<(SaveNumber, Message)>,
     sent: u64,
-    /// The reports and messages that the relay has not read yet, and the messages that the server has not read yet.
+    /// `pipe` and `outbox` hold reports and messages for the relay to read. `inbox` holds messages for the server.
     pub(super) pipe: VecDeque<Vec<u8>>,
     pub(super) outbox: VecDeque<(u64, Message)>,
     pub(super) inbox: VecDeque<Delivery>,

@@ -1,4 +1,4 @@
-//! Drives a relay as the command does, with seeded delays and faults.
+//! Drives a relay as `raft-sim cluster` does, with seeded delays and faults.
 
 use raft_core::random::draw_between;
 use raft_core::{Change, Durable, Input as CoreInput, ServerId, Time};
@@ -33,13 +33,13 @@ impl Run {
         draw_between(0, limit as u64 - 1, &[self.seed, self.draws]) as usize
     }
 
-    /// Each process makes a turn, and the relay reads a part of its output.
+    /// Runs one turn of each process, and lets the relay read a random part of its output.
     pub(super) fn turn(&mut self) {
         let now = self.relay.now.plus(TURN_US);
         self.relay.advance(now);
         for id in (1..=self.processes.len() as u32).map(ServerId) {
             self.pass_deliveries();
-            // One disk is slow enough that the others commit without it.
+            // S1's disk is slow enough that the other servers commit without S1.
             let pace = if id.0 == 1 { 12 } else { 2 };
             let saves = if self.below(pace) == 0 { 1 + self.below(4 * pace) } else { 0 };
             let (reports, bodies) = (self.below(40), self.below(20));
@@ -105,7 +105,7 @@ impl Run {
         self.relay.started(id, started);
     }
 
-    /// Some unsynced saves reach the disk, and the relay is not told which.
+    /// Kills a process. A random prefix of its unsynced saves reaches the disk, without a report to the relay.
     fn kill(&mut self, id: ServerId) {
         self.read(id, usize::MAX, 0);
         let process = self.processes[index_of(id)].take().unwrap();
@@ -114,7 +114,7 @@ impl Run {
         self.relay.exited(id);
     }
 
-    /// Proposes in most turns, and sometimes applies a fault or ends one.
+    /// Returns a random input: usually a proposal, and sometimes the start or the end of a fault.
     pub(super) fn random_input(&mut self) -> Input {
         let count = self.processes.len();
         let [server, to] = [(); 2].map(|()| ServerId(1 + self.below(count) as u32));

@@ -1,4 +1,4 @@
-//! Reads a guest's answer. All of it comes from the user's code, so every value is checked.
+//! Parses the answer of a `Guest`. The answer comes from the user's code, so every value is checked.
 
 use raft_core::{Index, ServerId, Term};
 use serde::Deserialize;
@@ -19,7 +19,7 @@ pub(super) struct Fault {
 }
 
 pub(super) type Checked<T = ()> = Result<T, Fault>;
-/// The term and the command of each entry, beginning with the placeholder.
+/// The term and the command of each entry. The first item is the placeholder at the snapshot's last index.
 pub(super) type Log = Vec<(Term, Option<String>)>;
 
 #[derive(Deserialize)]
@@ -41,7 +41,7 @@ struct GuestError {
     /// The name of an [`Unsupported`]. Any other value is ignored.
     #[serde(default)]
     unsupported: Value,
-    /// The lines of the calls that led there, outermost first.
+    /// The lines of the calls that led to the error, outermost first.
     #[serde(default)]
     callers: Vec<u32>,
 }
@@ -52,17 +52,17 @@ pub(super) struct State {
     pub(super) role: Role,
     pub(super) commit: Index,
     pub(super) base: Index,
-    /// `None` if it has not changed.
+    /// `None` if the log has not changed.
     pub(super) log: Option<Log>,
 }
 
 impl Fault {
-    /// `subject` is the field or the effect whose line should be shown.
+    /// A misuse of the interface by the user's code. `subject` is the field or effect whose line should be shown.
     pub(super) fn misuse(subject: &str, misuse: Misuse) -> Self {
         Self { text: misuse.to_string(), detail: ErrorDetail::Interface { subject, misuse: Some(misuse) }.into() }
     }
 
-    /// An answer that breaks the protocol.
+    /// A fault of the language adapter: an answer that breaks the protocol.
     pub(super) fn of_adapter(text: String) -> Self {
         Self { text, detail: ErrorDetail::Interface { subject: "", misuse: None }.into() }
     }
@@ -79,7 +79,7 @@ impl Answer {
             .map_err(|why| Fault::of_adapter(format!("the answer {} is invalid: {why}", shortened(text, QUOTED_CHARS))))
     }
 
-    /// The chain of calls that ends in the line of an error.
+    /// The line numbers of the call chain that ends at the error's line.
     pub(super) fn failed_calls(&self) -> Vec<u32> {
         self.error.as_ref().and_then(|error| Some(chain(&error.callers, error.line?))).unwrap_or_default()
     }
@@ -111,7 +111,7 @@ impl Answer {
     }
 }
 
-/// Some languages write 3 as 3.0.
+/// Reads a whole number. Accepts floats too, because some languages write 3 as 3.0.
 #[allow(clippy::cast_possible_truncation, clippy::cast_sign_loss, clippy::float_cmp)]
 pub(super) fn as_whole(value: &Value) -> Option<u64> {
     let from_float = || value.as_f64().filter(|&it| it >= 0.0 && it == it.trunc()).map(|it| it as u64);
@@ -122,7 +122,7 @@ pub(super) fn whole_number(subject: &str, value: &Value, misuse: impl FnOnce(Str
     as_whole(value).ok_or_else(|| Fault::misuse(subject, misuse(quoted(value))))
 }
 
-/// Ports of MIT's lab write "no vote" as -1.
+/// Reads votedFor. Null, 0 and -1 all mean no vote; ports of MIT's lab use -1.
 pub(super) fn vote(value: &Value, servers: u32) -> Checked<Option<ServerId>> {
     match as_whole(value) {
         Some(id) if (1..=servers.into()).contains(&id) => Ok(Some(ServerId(id as u32))),
@@ -131,7 +131,7 @@ pub(super) fn vote(value: &Value, servers: u32) -> Checked<Option<ServerId>> {
     }
 }
 
-/// An entry is `[term, command]` in a state, and an object on a disk.
+/// Reads a log. An entry is `[term, command]` in a reported state, and an object on a disk.
 pub(super) fn read_log(subject: &str, value: &Value) -> Checked<Log> {
     let entries = value.as_array().filter(|entries| !entries.is_empty());
     let entries = entries.ok_or_else(|| Fault::misuse(subject, Misuse::Log { found: quoted(value) }))?;
@@ -144,7 +144,7 @@ pub(super) fn read_log(subject: &str, value: &Value) -> Checked<Log> {
     entries.iter().enumerate().map(entry).collect()
 }
 
-/// A no-op has none.
+/// Reads an entry's command. Returns `None` for a no-op.
 pub(super) fn command_of(value: &Value) -> Option<String> {
     match value {
         Value::Null => None,

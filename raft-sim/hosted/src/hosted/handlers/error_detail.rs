@@ -1,4 +1,4 @@
-//! The data of an error in the user's code, from which the page words it.
+//! The structured details of an error in the user's code. The page builds its error text from them.
 
 use std::fmt;
 
@@ -13,21 +13,21 @@ pub(in crate::hosted) enum ErrorDetail<'a> {
     /// A field or an argument has a value that the interface does not allow.
     Interface {
         subject: &'a str,
-        /// Missing if the fault is the adapter's.
+        /// `None` if the language adapter caused the error.
         #[serde(skip_serializing_if = "Option::is_none")]
         misuse: Option<Misuse>,
     },
-    /// The command passed to `apply` is not that of the log's entry.
+    /// The command passed to `apply` differs from the command in the log.
     Impossible { index: Index, found: &'a str, logged: &'a str },
-    /// The run has reached its limit of work.
+    /// The run has reached its limit of steps.
     Limit,
     /// `commitIndex` rose beyond the last entry.
     Commit { subject: &'a str, index: Index, last: Index },
-    /// An entry was applied, although the state machine was at `applied`.
+    /// Entry `index` was applied out of order: the state machine was at `applied`.
     Apply { subject: &'a str, index: u64, applied: u64 },
     /// The state machine went back from `applied` to a snapshot.
     RestoreBack { subject: &'a str, index: Index, applied: Index },
-    /// The data is not that of the snapshot up to `index`.
+    /// The restored data differs from the snapshot up to `index`.
     RestoreData { subject: &'a str, index: Index, applied: Index },
     /// The code was stopped. The interpreter does not always know the line.
     #[serde(untagged)]
@@ -59,7 +59,7 @@ pub(in crate::hosted) enum Misuse {
     SavedSnapshotIndex { saved: u64, own: u64 },
 }
 
-/// Code that the page's interpreters refuse themselves.
+/// A construct in the user's code that the page's interpreters reject.
 #[derive(Clone, Copy, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(in crate::hosted) enum Unsupported {
@@ -83,7 +83,7 @@ pub(in crate::hosted) enum StopKind {
 }
 
 impl StopKind {
-    /// The user's code can send any name. An unknown one counts as an exception.
+    /// Parses a kind's name. The user's code can send any name, and an unknown name counts as an exception.
     pub(super) fn named(name: &str) -> Self {
         match name {
             "syntax" => Self::Syntax,

@@ -1,4 +1,4 @@
-//! The lines of the user's code that ran in a step, and the one that fits a failure best.
+//! Records which lines of the user's code ran in a step, and picks the line that best explains a failure.
 //!
 //! `docs/any-language.md` describes the `lines` of an answer. Break Raft reads two more optional lists there. `values`
 //! has `[line, expression, value]` for the operands of a changed line. `trail` has these items in the order in which
@@ -27,7 +27,7 @@ const TRAIL_ITEMS_MAX: usize = 4_000;
 const TEXT_CHARS_MAX: usize = 60;
 const CALLERS_MAX: usize = 12;
 
-/// `lines` of an answer.
+/// The `lines` field of an answer.
 #[derive(Default, Deserialize)]
 #[serde(default)]
 pub(super) struct Lines {
@@ -39,31 +39,31 @@ pub(super) struct Lines {
     /// For each item of `set` and of `effects`, the lines of the calls that led to it, outermost first.
     set_callers: Vec<Vec<u32>>,
     effect_callers: Vec<Vec<u32>>,
-    /// All of these in their order. Only `whatif` reads it.
+    /// The items of all these lists in chronological order. Only `whatif` reads it.
     pub(super) trail: Vec<Value>,
     /// Whether the class lacks the step's method.
     pub(super) missing: bool,
 }
 
-/// A name or a value as a note shows it.
+/// Shortens a name or a value for a `StepNote`.
 pub(in crate::hosted) fn short_text(text: &str) -> String {
     shortened(text, TEXT_CHARS_MAX)
 }
 
-/// The lines from the handler to a line, without repetitions.
+/// The call chain from the handler to `line`, as line numbers without consecutive duplicates.
 pub(super) fn chain(callers: &[u32], line: u32) -> Vec<u32> {
     let mut calls = Vec::from_iter(callers.iter().copied().take(CALLERS_MAX).chain([line]));
     calls.dedup();
     calls
 }
 
-/// One call of a handler.
+/// A record of one handler call: the lines that ran, and what they did.
 #[derive(Clone, Debug, Serialize)]
 #[non_exhaustive]
 pub struct StepNote {
-    /// Such as `onAppendEntries`.
+    /// The handler's name, such as `onAppendEntries`.
     pub handler: String,
-    /// The sender of the message that it handled.
+    /// The sender of the handled message.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub from: Option<ServerId>,
     /// The lines that ran, in order.
@@ -77,7 +77,7 @@ pub struct StepNote {
     pub values: Vec<(u32, String, String)>,
     #[serde(skip)]
     pub(super) at: Time,
-    /// The end of the server's log before the step.
+    /// The last index of the server's log before the step.
     #[serde(skip)]
     pub(super) last: Index,
     #[serde(skip)]
@@ -86,11 +86,11 @@ pub struct StepNote {
     failed_calls: Vec<u32>,
 }
 
-/// What a line did.
+/// A change of a field or an effect, with the line that caused it.
 #[derive(Clone, Debug, Serialize)]
 #[non_exhaustive]
 pub struct Change {
-    /// From 1.
+    /// The line number, from 1.
     pub line: u32,
     /// `set`, or the kind of an effect.
     pub what: &'static str,
@@ -109,24 +109,24 @@ pub struct Change {
     pub(super) calls: Vec<u32>,
 }
 
-/// One of the two moments of a failure.
+/// A marked step of a failed run: either the likely cause or the failure itself.
 #[derive(Clone, Debug, Serialize)]
 #[non_exhaustive]
 pub struct Mark {
-    /// Which of them.
+    /// Whether this marks the cause or the failure.
     pub kind: MarkKind,
-    /// Its time.
+    /// The time of the step.
     #[serde(rename = "time_us")]
     pub at: Time,
     /// The server.
     pub server: ServerId,
-    /// The line of the step that fits best. It need not be the line with the bug.
+    /// The line of the step that best explains the mark. It need not be the line with the bug.
     pub line: Option<u32>,
-    /// The step. The end of a stall has none.
+    /// The step. `None` for the end of a stall.
     pub step: Option<StepNote>,
     /// The lines of the calls from the handler to the change or the error. `line` is one of them.
     pub calls: Vec<u32>,
-    /// What went wrong in this step.
+    /// The mistake in this step.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub clue: Option<StepClue>,
 }
@@ -166,7 +166,7 @@ impl StepNote {
         }
     }
 
-    /// The note of a report, with the guest's trail if there is one.
+    /// Serialises the note for a report, adding the guest's `trail` if it is not empty.
     pub(super) fn to_json(&self, mut trail: Vec<Value>) -> Option<Value> {
         let mut json = serde_json::to_value(self).ok()?;
         if !trail.is_empty() {
@@ -176,8 +176,8 @@ impl StepNote {
         Some(json)
     }
 
-    /// The calls up to the line that changed a field or had an effect. Otherwise those of the reply, or the handler's
-    /// line with the last effect, or the last condition.
+    /// The call chain to the line that changed the field `subject`, or had that effect. Falls back on the reply's call
+    /// chain, the handler's line that sent the last message, the last condition, and the last line, in that order.
     fn calls_of(&self, subject: &str) -> Vec<u32> {
         let about = |subject: &str| {
             self.did.iter().rfind(|it| {
@@ -222,13 +222,13 @@ impl Change {
 }
 
 impl Mark {
-    /// `detail` is that of an error, which knows its own line or subject.
+    /// Builds the mark for a suspect. `detail` is the error's detail, which may name its own line or subject.
     pub(super) fn new(suspect: &Suspect, step: Option<StepNote>, detail: &Value) -> Self {
         let &Suspect { kind, at, server, focus, ref clue, .. } = suspect;
         let detail = if kind == MarkKind::Failure { detail } else { &Value::Null };
         let subject = detail["subject"].as_str().unwrap_or(focus.subject);
         let calls = match (detail["line"].as_u64(), &step) {
-            // The hooks may move the end of a loop, so only an exception has the same calls in both runs.
+            // Line tracing can change where an endless loop is stopped, so trust the calls only for an exception.
             (Some(_), Some(step)) if detail["kind"] == "exception" && !step.failed_calls.is_empty() => {
                 step.failed_calls.clone()
             }
@@ -238,7 +238,8 @@ impl Mark {
         Self { kind, at, server, line: None, step, calls: Vec::new(), clue: clue.clone() }.with_calls(calls)
     }
 
-    /// Moves the mark to a line of its step that has the first of these names that any has. Its own calls come first.
+    /// Moves the mark to a line of its step that contains one of `names`. Earlier names are preferred, and for each
+    /// name the mark's own call chain is searched first.
     pub(super) fn at_name(self, names: &[&str], source: &[String]) -> Self {
         let has = |line: &u32, name: &str| {
             let text = source.get((*line as usize).wrapping_sub(1)).map_or("", String::as_str);

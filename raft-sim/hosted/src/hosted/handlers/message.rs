@@ -1,4 +1,4 @@
-//! Requests and replies as messages of the hosted world, with the facts that the checks read from Figure 2's fields.
+//! Converts requests and replies to messages of the hosted world. The facts for the checks come from Figure 2's fields.
 
 use raft_core::{Index, ServerId, Term};
 use serde_json::{Value, json};
@@ -9,7 +9,8 @@ use crate::hosted::program::{Outgoing, Report, Role};
 
 const TYPE_CHARS_MAX: usize = 40;
 
-/// What a message carries. A reply brings its request back, and names the start of the server that sent that.
+/// The content of a message. A reply includes its request. `start` is the requester's number of starts when it sent the
+/// request, so that replies from before a restart can be dropped.
 pub(super) struct Envelope<'a> {
     pub(super) start: u64,
     pub(super) request: &'a Value,
@@ -68,7 +69,7 @@ impl Sender<'_> {
         let previous = as_whole(&request["prevLogIndex"]).filter(|_| is_current).map(Index);
         let entries = request["entries"].as_array().map_or(0, Vec::len) as u64;
         let matched = previous.filter(|_| success == Some(true) && entries > 0);
-        // The reply to a snapshot that the sender now has acknowledges its entries.
+        // A reply to InstallSnapshot acknowledges the snapshot's entries if the replying server has that snapshot.
         let installed = as_whole(&request["lastIncludedIndex"]).map(Index);
         let installed = installed.filter(|&it| is_current && it == self.report.snapshot.0 && success != Some(false));
         Outgoing {
@@ -81,7 +82,7 @@ impl Sender<'_> {
         }
     }
 
-    /// A term that the sender has not reached promises nothing.
+    /// The term in `body`, capped at the sender's term: a message promises nothing for a term that was not reached.
     fn term_in(&self, body: &Value) -> Option<Term> {
         term_of(body).map(|term| term.min(self.report.term))
     }
@@ -91,7 +92,7 @@ fn term_of(body: &Value) -> Option<Term> {
     as_whole(&body["term"]).map(Term)
 }
 
-/// Some send a Pre-Vote as a RequestVote with a flag.
+/// The type of a request. Some programs send a Pre-Vote as a RequestVote with a flag.
 pub(super) fn kind_of(request: &Value) -> &str {
     if request["preVote"] == true { "PreVote" } else { type_of(request) }
 }

@@ -1,7 +1,7 @@
-//! Makes a [`Program`] of a class with one method per message (docs/any-language.md).
+//! Turns a class with one method per message into a [`Program`] (docs/any-language.md).
 //!
-//! The guest only calls methods. Timers, disks, the pairing of replies and every check of its answers are here, once for
-//! all languages.
+//! The [`Guest`] only calls the methods. This module implements timers, disks, the pairing of replies with requests,
+//! and all checks of the guest's answers, once for all languages.
 
 mod answer;
 mod audit;
@@ -32,23 +32,24 @@ use answer::{Answer, Fault};
 use audit::Audit;
 use server::{Call, Server};
 
-/// The most steps of a run. Timers that do nothing write no events, so the world's own limit would not end them.
+/// The maximum number of steps in a run. Timers that do nothing write no events, so the event limit would not end them.
 const STEPS_MAX: u64 = 300_000;
 
 /// An interpreter or a process with the user's class.
 pub trait Guest {
-    /// Returns the answer to one line of JSON.
+    /// Sends one line of JSON to the guest, and returns its answer.
     ///
     /// # Errors
     /// If the guest can no longer be reached.
     fn exchange(&mut self, line: &str) -> Result<String, ProgramError>;
 }
 
-/// The steps whose lines the guest is asked for.
+/// The steps for which the guest must report the lines that ran.
 enum Watch {
     None,
     All,
-    /// Those of the suspects, and all earlier steps of those that look back. The notes are by step and server.
+    /// The suspects' steps, and the server's earlier steps where `Suspect::looks_back` holds. The second field collects
+    /// the notes, each with its step number and server.
     Steps(Vec<Suspect>, Vec<(u64, ServerId, StepNote)>),
 }
 
@@ -68,7 +69,7 @@ pub struct Handlers<G> {
 }
 
 impl<G: Guest> Handlers<G> {
-    /// No server runs yet.
+    /// Wraps a guest. No server is started yet.
     pub const fn new(guest: G) -> Self {
         Self::with(guest, Watch::None)
     }
@@ -92,17 +93,17 @@ impl<G: Guest> Handlers<G> {
         }
     }
 
-    /// Takes the text of the user's code. A mark can then be at the line that reads the field of a broken rule.
+    /// Stores the user's source code, so that a mark can point to the line that reads a broken rule's field.
     pub fn set_source(&mut self, source: &str) {
         self.source = source.lines().map(str::to_owned).collect();
     }
 
-    /// Whether the next reports have a [`StepNote`] as their note.
+    /// Sets whether the following reports have a [`StepNote`] as their note.
     pub(super) fn watch_all(&mut self, watches: bool) {
         self.watch = if watches { Watch::All } else { Watch::None };
     }
 
-    /// Repeats a failure, to get the lines of its cause and of its last step.
+    /// Replays a failure with line tracing, and marks the lines of its cause and of its last step.
     ///
     /// # Errors
     /// If the guest is broken.
@@ -225,7 +226,7 @@ impl<G: Guest> Program for Handlers<G> {
     }
 }
 
-/// The state after a failure is unknown, so the server counts as crashed.
+/// The report of a failed step. The server's state is unknown after a failure, so the server counts as crashed.
 fn failed(Fault { text, detail }: Fault, output: String) -> Report {
     Report { unread: true, output, trouble: Some(Trouble { ends: Ends::Server, text, detail }), ..Report::default() }
 }

@@ -8,10 +8,10 @@ use super::server::Call;
 use crate::hosted::clue::StepClue;
 
 const FIELD_CHARS_MAX: usize = 40;
-/// The usual length of a method. A step reports lines, and no methods.
+/// The assumed length of a method. A step reports line numbers, but not which method they belong to.
 const METHOD_LINES: u32 = 15;
 
-/// A missing method, or a reply that has another field in place of its result.
+/// Detects a missing handler, or a reply that has another boolean field in place of `voteGranted` or `success`.
 pub(super) fn misnamed(call: &Call<'_>, answer: &Answer) -> Option<StepClue> {
     if answer.lines.missing {
         return Some(StepClue::MissingHandler { handler: call.handler() });
@@ -32,7 +32,8 @@ pub(super) fn misnamed(call: &Call<'_>, answer: &Answer) -> Option<StepClue> {
     Some(StepClue::UnknownField { found: shortened(found, FIELD_CHARS_MAX), expected })
 }
 
-/// The line of a chain of calls that made the decision. A method whose first line has the effect only follows its caller.
+/// Picks the line of a call chain that made the decision. A method that acts in its first line, such as a setter,
+/// decides nothing, so its caller's line is picked.
 pub(super) fn deciding_line(calls: &[u32], ran: &[u32]) -> Option<u32> {
     let is_first_line = |call: &[u32]| {
         let &[caller, line] = call else { return false };

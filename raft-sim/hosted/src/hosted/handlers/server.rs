@@ -1,4 +1,4 @@
-//! What surrounds one instance of the user's class: its timers, its disk and its state machine.
+//! The environment of one instance of the user's class: its timers, its disk and its state machine.
 
 use std::collections::BTreeMap;
 
@@ -76,16 +76,16 @@ pub(super) struct Server {
     disk: Map<String, Value>,
     starts: u64,
     seed: u64,
-    /// The time of its latest step, and the number of earlier steps at that time.
+    /// The time of the server's latest step, and the number of its earlier steps at that time.
     turn: (Time, u64),
     timers: BTreeMap<String, Time>,
-    /// The latest report, without what was done in that step.
+    /// The state part of the latest report, without the step's actions.
     state: Report,
     log: Log,
     applied: Index,
-    /// The timer that fires next, with the seed of that step.
+    /// The timer that was chosen to fire next, and the random seed for that step.
     pub(super) chosen: Option<(String, u32)>,
-    /// It crashes after this many saves of a step that has more; 0 if it does not.
+    /// If not 0, the server crashes after this number of saves, in the first step that makes more saves.
     pub(super) tears_after: usize,
 }
 
@@ -113,13 +113,14 @@ impl Server {
         due
     }
 
-    /// The address of a step's random numbers. It has the moment, so an edit does not change the draws of other steps.
+    /// The key from which a step's random numbers are derived. It uses the time instead of a step counter, so that an
+    /// edit of the code does not change the random numbers of other steps.
     pub(super) fn address(&mut self, now: Time) -> [u64; 4] {
         self.turn = (now, if self.turn.0 == now { self.turn.1 + 1 } else { 0 });
         [self.seed, draw_domains::HOSTED, now.0, self.turn.1]
     }
 
-    /// `None` if no method is called.
+    /// Converts a command to a method call. Returns `None` if the command calls no method.
     pub(super) fn call_for<'a>(&mut self, command: Command<'a>) -> Option<Call<'a>> {
         Some(match command {
             Command::Start { servers, seed, .. } => {
@@ -153,7 +154,7 @@ impl Server {
         let mut report = self.take_state(&answer, servers)?;
         let saves = || answer.effects.iter().filter(|effect| effect.first().is_some_and(|kind| kind == "save"));
         if self.tears_after > 0 && saves().count() > self.tears_after {
-            // The step's other effects are lost with the server.
+            // The crash discards the step's other effects.
             saves().take(self.tears_after).try_for_each(|save| self.save(save.get(1).cloned().unwrap_or_default()))?;
             let trouble = Trouble { ends: Ends::Server, text: String::new(), detail: json!({ "kind": TORN }) };
             return Ok(Report { unread: true, trouble: Some(trouble), ..Report::default() });
@@ -195,7 +196,7 @@ impl Server {
         let (term, vote, role, commit) = (state.term, state.vote, state.role, state.commit);
         let before =
             std::mem::replace(&mut self.state, Report { term, vote, role, commit, snapshot, ..Report::default() });
-        // If the log has lost committed entries instead, the checks name that deletion.
+        // Blame only a rising commit index. If the log has lost committed entries, the checks report that deletion.
         if commit > self.last() && commit > before.commit {
             let (text, last) =
                 (format!("it committed entry {commit}, but its log ends at {}", self.last()), self.last());
@@ -240,7 +241,7 @@ impl Server {
         Ok(())
     }
 
-    /// What a restart would restore. Of the log on the disk, only the part that is in memory too counts.
+    /// The state that a restart would restore. The saved log counts only as far as it matches the log in memory.
     fn saved(&self, servers: u32) -> Checked<SavedState> {
         let number = |name: &str| {
             let misuse = |found| Misuse::SavedNumber { field: name.into(), found };
@@ -259,7 +260,7 @@ impl Server {
         Ok(SavedState { term, vote, last: last.unwrap_or_default() })
     }
 
-    /// Only no-ops may be passed over.
+    /// Checks that entries are applied in order. Only no-ops may be skipped.
     fn apply(&mut self, index: &Value) -> Checked<Index> {
         let (index, applied) = (index_of_call("apply", index)?, self.applied.0);
         let is_noop = |index| index > self.state.snapshot.0.0 && self.entry(index).is_some_and(|it| it.1.is_none());
@@ -292,7 +293,7 @@ fn index_of_call(call: &str, index: &Value) -> Checked<u64> {
     whole_number(call, index, |found| Misuse::Index { call: call.into(), found })
 }
 
-/// The checks compare the entries, so the index identifies a state.
+/// The snapshot's data depends only on the index. That is enough, because the checks compare the entries themselves.
 fn snapshot_data(index: Index) -> String {
     format!("the state after entry {index}")
 }

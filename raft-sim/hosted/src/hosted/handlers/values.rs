@@ -1,6 +1,6 @@
 //! Follows a wrong value back to the line that wrote it.
 //!
-//! No report has nextIndex, matchIndex or lastApplied. Only the lines of a repeated run show these fields of Figure 2.
+//! Reports do not include nextIndex, matchIndex or lastApplied. Only a replay with line tracing shows these fields.
 
 use raft_core::{Index, ServerId};
 use serde_json::Value;
@@ -13,10 +13,10 @@ use crate::hosted::suspects::{MarkKind, Miscount, Suspect};
 
 const NEXT_INDEX: &str = "nextIndex";
 const MATCH_INDEX: &str = "matchIndex";
-/// A field can explain an exception if one of this many last lines names it.
+/// A field can explain an exception only if it appears in this number of lines that ran last.
 const READING_LINES: usize = 8;
 
-/// The steps of a suspect's server up to the suspect, with their numbers.
+/// The numbered steps of a suspect's server, from its latest start up to the suspect step.
 struct History<'a> {
     suspect: &'a Suspect,
     steps: Vec<(u64, &'a StepNote)>,
@@ -30,7 +30,7 @@ struct Write<'a> {
     value: Index,
 }
 
-/// The mark of a commit without a majority or of an endless refusal, at the step that made the leader miscount.
+/// Marks the step that set a wrong matchIndex, which led to a commit without a majority or to endless rejections.
 pub(super) fn miscounted(suspect: &Suspect, notes: &[(u64, ServerId, StepNote)]) -> Option<Mark> {
     let &Miscount { index, elected_in, ref lacking } = suspect.miscount.as_ref()?;
     let (history, server) = (History::of(suspect, notes), suspect.server);
@@ -38,7 +38,7 @@ pub(super) fn miscounted(suspect: &Suspect, notes: &[(u64, ServerId, StepNote)])
         let write = history.last_write(MATCH_INDEX, follower, elected_in)?;
         let value = Some(write.value).filter(|&value| value >= index && value > Index::ZERO)?;
         if write.step < elected_in {
-            // Where matchIndex was not reset, nextIndex was.
+            // The missing reset of matchIndex has no line, so mark the line that resets nextIndex.
             return history.mark(elected_in, NEXT_INDEX, StepClue::MatchIndexKept { follower, value, index });
         }
         let clue = if write.step == elected_in {
@@ -50,7 +50,7 @@ pub(super) fn miscounted(suspect: &Suspect, notes: &[(u64, ServerId, StepNote)])
     })
 }
 
-/// The mark of the write whose wrong value a failed step has read. `detail` is that of the error.
+/// Marks the write of a wrong value that a failed step has read. `detail` is the error's detail.
 pub(super) fn misread(
     suspect: &Suspect,
     notes: &[(u64, ServerId, StepNote)],
@@ -78,7 +78,7 @@ impl<'a> History<'a> {
         Self { suspect, steps: steps.split_off(start) }
     }
 
-    /// The changes that `read` finds a value in, oldest first.
+    /// The changes from which `read` extracts a value, oldest first.
     fn writes(&self, read: &dyn Fn(&Change) -> Option<Index>) -> Vec<Write<'a>> {
         let mut writes = Vec::new();
         for &(step, note) in &self.steps {
@@ -88,7 +88,8 @@ impl<'a> History<'a> {
         writes
     }
 
-    /// To assign the same value again, as a maximum does, decides nothing. An election starts anew.
+    /// The last write that changed a follower's item in `table`. Writing the same value again, as `max` does, is
+    /// ignored, except in the step of the election.
     fn last_write(&self, table: &str, follower: ServerId, elected_in: u64) -> Option<Write<'a>> {
         let writes = self.writes(&|change| item_of(change, table, follower));
         writes.into_iter().reduce(|old, new| if new.value == old.value && new.step != elected_in { old } else { new })
@@ -99,7 +100,7 @@ impl<'a> History<'a> {
         let leads = |it: &Change| it.name == "role" && it.after.as_ref().is_some_and(|role| role.contains("leader"));
         let &(elected_in, election) = self.steps.iter().rfind(|(_, note)| note.did.iter().any(leads))?;
         let next = self.last_write(NEXT_INDEX, follower, elected_in)?;
-        // If the log has grown since, the value does no harm any more.
+        // Compare with the latest log: if the log has grown since the write, the value is harmless.
         let last = unchanged_end(self.steps.last()?.1).or_else(|| unchanged_end(next.note))?;
         if next.value <= last.plus(1) {
             return None;
@@ -116,11 +117,11 @@ impl<'a> History<'a> {
         self.mark_write(write, StepClue::IndexBeyondLog { server, field, follower, value: write.value, last })
     }
 
-    /// The earlier write after which a server went on with entry `wanted`, although its state machine is at `index`.
+    /// Marks the write of lastApplied that made a server apply entry `wanted` while its state machine was at `index`.
     fn wrong_last_applied(&self, wanted: Index, index: Index) -> Option<Mark> {
         let writes = self.writes(&|it| it.after.as_ref().filter(|_| it.name == "lastApplied")?.parse().ok().map(Index));
         let write = writes.into_iter().rfind(|write| Some(write.step) < self.suspect.step)?;
-        // If entries were applied since, the value may have been right, and an update is missing.
+        // If entries were applied after the write, its value may have been right, and the bug is a missing update.
         let applies = |it: &Change| it.what == "apply" && it.name == index.to_string();
         let has_moved = self.steps.iter().any(|(step, note)| *step > write.step && note.did.iter().any(applies));
         if has_moved || write.value.0.checked_add(1) != Some(wanted.0) {
@@ -141,12 +142,12 @@ impl<'a> History<'a> {
     }
 }
 
-/// The end of the log throughout a step; `None` if the step changes the log.
+/// The last log index during a step; `None` if the step changes the log.
 fn unchanged_end(note: &StepNote) -> Option<Index> {
     note.did.iter().all(|it| it.what != "set" || !it.name.starts_with("log")).then_some(note.last)
 }
 
-/// The value that a change gives to a follower's item of a table. A whole table is a text such as `{2: 0, 3: 4}`.
+/// The value that `change` assigns to `table[follower]`. A whole table is written as a text such as `{2: 0, 3: 4}`.
 fn item_of(change: &Change, table: &str, follower: ServerId) -> Option<Index> {
     let (item, after) = (change.name.strip_prefix(table)?, change.after.as_deref()?);
     let number = |text: &str| text.trim_matches(|it: char| !it.is_ascii_digit() && it != '-').parse::<u64>().ok();

@@ -12,10 +12,10 @@ use raft_sim_world::explore::Consequence;
 use super::recorder::{Call, Trigger};
 use super::wording::rounded_ms;
 
-/// `y` is left out, because a quiet period writes it. `search/model.ts` has the same keys.
+/// The keys of writes. `y` is left out, because a quiet period writes it. `search/model.ts` has the same keys.
 const KEYS: [char; 8] = ['x', 'z', 'w', 'v', 'u', 't', 's', 'r'];
 
-/// The write with this number, from 1. Each has its own key, so no later write explains a missing value.
+/// The command of write `number`, from 1. Each write has its own key, so it cannot hide the loss of another write.
 pub(super) fn write_command(number: usize) -> String {
     let key = KEYS.get(number - 1).map_or_else(|| format!("k{number}"), char::to_string);
     format!("{key}={number}")
@@ -29,17 +29,17 @@ pub(super) fn is_read(command: &str) -> bool {
     command.ends_with('?')
 }
 
-/// One key of a state machine.
+/// The state of one key in a server's state machine.
 #[derive(Clone, Copy, Default)]
 struct Machine<'a> {
     applied: Index,
     value: Option<&'a str>,
-    /// It has restored a snapshot whose content the run does not determine.
+    /// Whether the server has restored a snapshot whose content cannot be derived from the run.
     is_unknown: bool,
 }
 
 impl Machine<'_> {
-    /// A snapshot's data names only its index. So its content is known if all snapshots of that index agree.
+    /// The state after restoring a snapshot. Its content is known only if all snapshots at that index agree.
     fn restored(index: Index, snapshots: &[Self]) -> Self {
         let mut sources = snapshots.iter().filter(|snapshot| snapshot.applied == index);
         match sources.next() {
@@ -49,7 +49,7 @@ impl Machine<'_> {
     }
 }
 
-/// The answer to the read of a key, from what the answering leader has applied. `history` begins with the run.
+/// The answer to the read of `key`, derived from what the answering leader has applied. `history` is the whole run.
 pub(super) fn answer(history: &[Call], key: &str) -> Option<Consequence> {
     let read = read_command(key);
     let mut machines: BTreeMap<ServerId, Machine<'_>> = BTreeMap::new();
@@ -78,7 +78,7 @@ pub(super) fn answer(history: &[Call], key: &str) -> Option<Consequence> {
     None
 }
 
-/// What became of the latest write among `calls`, in the sentence that follows `start` and lasts until `end`.
+/// Whether the latest write in `calls` is answered or still waiting, for the sentence from `start` to `end`.
 pub(super) fn wait(calls: &[Call], start: Time, end: Time) -> Option<Consequence> {
     let (sent_at, command) = calls.iter().rev().find_map(|call| match &call.trigger {
         Trigger::Propose(command) => Some((call.at, command.clone())),

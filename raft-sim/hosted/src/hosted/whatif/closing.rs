@@ -1,7 +1,7 @@
 //! Continues a harmful story until the client can see the loss: one leader is left, and it finds no value for a key.
 //!
-//! The changed code decides what works. So a few plans are played, and the first that shows the loss is kept.
-//! The verdict and the endings remain those of the story itself.
+//! Which steps work depends on the changed code. So several plans are tried, and the first that shows the loss is kept.
+//! These closing steps change neither the verdict nor the endings.
 //!
 //! Two kinds of story get no closing steps. In one, a write of the quiet period replaces another: both have the key
 //! `y`. In the other, a server applies a command that its log lacks after the same call, which ends the run.
@@ -33,7 +33,7 @@ pub(super) enum Move<'a> {
     Crash(ServerId),
     /// The server sends a heartbeat if it leads, and otherwise starts an election.
     Lead(ServerId),
-    /// Like `Lead`, but for one round trip. So a winner's first heartbeats are lost.
+    /// Like `Lead`, but with only one round trip, so a winner's first heartbeats are lost.
     Elect(ServerId),
     /// The client sends the server the write with this number.
     Write(ServerId, usize),
@@ -48,10 +48,10 @@ struct Plan<'a> {
     moves: Vec<Move<'a>>,
 }
 
-/// A plan on one Raft.
+/// The result of running a plan on one Raft.
 struct Closing<'a> {
     run: Run,
-    /// With the servers that made them.
+    /// The plan's moves, with the servers that were actually chosen for them.
     moves: Vec<Move<'a>>,
     running: Vec<ServerId>,
     leaders: Vec<ServerId>,
@@ -92,7 +92,7 @@ fn damaged_writes(ending: &Ending) -> Vec<String> {
     }
 }
 
-/// The plans, beginning with those that keep the latest leader.
+/// Lists the possible plans. Those that keep the latest leader come first.
 fn plans<'a>(story: &Story, record: &Record, writes: &'a [String]) -> Vec<Plan<'a>> {
     let mut servers: Vec<ServerId> = (1..=story.servers).map(ServerId).collect();
     servers.sort_by_key(|&server| {
@@ -117,7 +117,7 @@ fn plans<'a>(story: &Story, record: &Record, writes: &'a [String]) -> Vec<Plan<'
     plans
 }
 
-/// Whether a write was acknowledged, and a server's state machine has not applied it.
+/// Whether `write` was acknowledged, but `server` has not applied it since its latest start.
 fn misses(calls: &[Call], server: ServerId, write: &str) -> bool {
     let own = calls.iter().rev().filter(|call| call.server == server);
     let mut since_start = own.take_while(|call| !call.starts()).flat_map(|call| &call.applied);
@@ -125,9 +125,9 @@ fn misses(calls: &[Call], server: ServerId, write: &str) -> bool {
     !has_applied && calls.iter().any(|call| call.answers(write))
 }
 
-/// What may have to happen before a server can lead alone. `rivals` are the other leaders, the latest first.
+/// The alternative moves that may let a server lead alone. `rivals` are the other leaders, the latest first.
 fn preparations(rivals: &[ServerId]) -> Vec<Vec<Move<'static>>> {
-    // A rival that stays up shows the most: it steps down and replaces the entry.
+    // Try no move first. A rival that stays up makes the clearest story: it steps down and replaces the entry.
     let mut all = vec![Vec::new()];
     if let Some(&latest) = rivals.first() {
         all.push(rivals.iter().copied().map(Move::Crash).collect());
@@ -141,7 +141,7 @@ fn preparations(rivals: &[ServerId]) -> Vec<Vec<Move<'static>>> {
 fn repairs(story: &Story, record: &Record, reader: ServerId, rivals: &[ServerId]) -> Vec<Vec<Move<'static>>> {
     let number = story.steps.iter().filter(|step| step.kind == StepKind::Propose).count() + 1;
     let by_leader = rivals.first().map(|&leader| vec![Move::Write(leader, number)]);
-    // A leader that wrongly believes in a match never goes back before it. Its successor starts afresh.
+    // A leader with a wrong matchIndex never resends earlier entries. A new leader starts with fresh indexes.
     let followers = (1..=story.servers).map(ServerId).filter(|server| *server != reader && !rivals.contains(server));
     let successor = followers.max_by_key(|&server| {
         let view = record.view(server);
@@ -151,7 +151,8 @@ fn repairs(story: &Story, record: &Record, reader: ServerId, rivals: &[ServerId]
     by_leader.into_iter().chain(by_successor).collect()
 }
 
-/// The server that can lead in a correct Raft: the leader of the highest term, or else one with the newest log (P§5.4.1).
+/// Picks a server that can lead in a correct Raft: the leader of the highest term, or else a server with the most
+/// up-to-date log (P§5.4.1).
 fn able_to_lead(player: &Player<'_>, planned: ServerId) -> ServerId {
     let highest_term = player.running().map(|seen| seen.term).max();
     let leader = player.running().find(|seen| seen.role == Role::Leader && Some(seen.term) == highest_term);
@@ -208,7 +209,7 @@ impl Closing<'_> {
         let Some(Consequence::Answers { server, value: None, .. }) = answer(&self.run.record.calls, key) else {
             return false;
         };
-        // A failure of the code would be a second story.
+        // Reject a plan in which the code fails, because that would distract from the lost write.
         let has_failed = self.run.lines.iter().any(|line| line.us > began.0 && line.symptom.is_some());
         self.leaders == [server] && !has_failed
     }

@@ -1,4 +1,4 @@
-//! What follows within a sentence, as read from the calls of handlers.
+//! Derives the consequences that one sentence of a story lists, from the recorded handler calls.
 
 use raft_core::{EntryId, Index, ServerId, Term, VoteRefusal};
 use raft_sim_world::explore::{Consequence, EntryName};
@@ -7,10 +7,10 @@ use serde_json::Value;
 use super::client::is_read;
 use super::recorder::{Break, Call, Entry, Record, Trigger, View};
 
-/// A longer sentence keeps its beginning, its end, and what is essential.
+/// A sentence with more consequences keeps only its first, its last and its essential ones.
 const CONSEQUENCES_MAX: usize = 8;
 
-/// `calls` are those of the sentence, and the end of `history`.
+/// The consequences of `calls`, which are the sentence's calls and the last part of `history`.
 pub(super) fn consequences(history: &[Call], calls: &[Call]) -> Vec<Consequence> {
     let mut all = Vec::new();
     for (at, call) in calls.iter().enumerate() {
@@ -31,7 +31,7 @@ pub(super) fn consequences(history: &[Call], calls: &[Call]) -> Vec<Consequence>
     kept.map(|(_, it)| it).collect()
 }
 
-/// Whether it is a win, a promise to the client, the reason for one, or a loss.
+/// Whether a consequence is a won election, an acknowledgement to the client, a reason for that, or a lost entry.
 fn is_essential(consequence: &Consequence) -> bool {
     match consequence {
         Consequence::Stores { lost, .. } => !lost.is_empty(),
@@ -43,7 +43,7 @@ fn is_essential(consequence: &Consequence) -> bool {
     }
 }
 
-/// Joins a consequence with an earlier one of its kind, where that reads better.
+/// Adds a consequence, merging it with an earlier one of the same kind where that reads better.
 fn add(all: &mut Vec<Consequence>, next: Consequence) {
     use Consequence::{Acknowledges, Commits, RefusesVote, Stores};
     for earlier in all.iter_mut().rev() {
@@ -73,7 +73,7 @@ fn add(all: &mut Vec<Consequence>, next: Consequence) {
     all.push(next);
 }
 
-/// The senders of the replies that say `granted`, and that a candidate has received during a term.
+/// The servers whose vote replies with `voteGranted == granted` reached `candidate` while it was in `term`.
 fn repliers<'a>(
     history: impl IntoIterator<Item = &'a Call>,
     candidate: ServerId,
@@ -94,7 +94,7 @@ fn repliers<'a>(
     servers
 }
 
-/// The calls since a server last entered a term. One that loses its term in a crash can enter it twice.
+/// The calls since a server last entered `term`. A server that loses its term in a crash can enter it twice.
 fn since_entering(history: &[Call], server: ServerId, term: Term) -> &[Call] {
     let enters = |call: &Call| call.server == server && call.before.term != term && call.after.term == term;
     &history[history.iter().rposition(enters).unwrap_or(0)..]
@@ -116,7 +116,7 @@ fn counted_votes(win: &Call, history: &[Call]) -> Vec<ServerId> {
     // Votes of earlier terms are named only if the server has no majority without them.
     let has_majority = of_term.len() + 1 > cluster_size / 2;
     let mut counted = if has_majority { of_term } else { repliers(history, server, term, true) };
-    // If a copy of a vote decides the election, then copies count.
+    // If a duplicated vote decided the election, the server counts duplicates, so list them.
     if let Trigger::Reply { from, .. } = &win.trigger
         && counted.contains(from)
     {
@@ -148,7 +148,7 @@ fn role(call: &Call, history: &[Call]) -> Option<Consequence> {
     }
 }
 
-/// Of several requests of one kind from one server, only the answer to the last counts.
+/// Describes a rejected request. Of several requests of one kind from one server, only the last is described.
 fn refusal(call: &Call, later: &[Call]) -> Option<Consequence> {
     let Trigger::Request { from, request } = &call.trigger else { return None };
     let is_repeated = later.iter().filter(|it| it.server == call.server).any(|it| {
@@ -163,7 +163,7 @@ fn refusal(call: &Call, later: &[Call]) -> Option<Consequence> {
     if request["type"] == "AppendEntries" {
         let previous = EntryId { index: Index(number("prevLogIndex")), term: Term(number("prevLogTerm")) };
         let outdated = term < own.term;
-        // The sentence states one of Figure 2's reasons, and a changed Raft may have another.
+        // The sentence can state only Figure 2's reasons. Omit it if the changed Raft rejected for another reason.
         let has_reason = outdated || !call.before.matches(previous);
         return has_reason.then_some(Consequence::RefusesAppend { server, outdated });
     } else if request["type"] != "RequestVote" && request["type"] != "PreVote" {
@@ -183,7 +183,7 @@ fn refusal(call: &Call, later: &[Call]) -> Option<Consequence> {
     Some(Consequence::RefusesVote { server, candidate, reason })
 }
 
-/// If several servers campaign in a sentence, only the refusals to the first are told.
+/// Whether `refusal` answers a candidate other than the sentence's first. Such refusals are omitted.
 fn is_of_later_candidate(refusal: &Consequence, calls: &[Call]) -> bool {
     let (Consequence::RefusesVote { candidate, .. } | Consequence::DeniesVote { candidate, .. }) = refusal else {
         return false;
@@ -205,7 +205,7 @@ fn name_of((term, command): &Entry) -> EntryName {
     command.clone().map_or(EntryName::Noop { term: *term }, |text| EntryName::Command { text })
 }
 
-/// A leader's own append goes without saying, and so does the entry of a read.
+/// The entries that a call stored or lost. Omits a leader's append of a client's command, and entries for reads.
 fn stores(Call { server, trigger, before, after, .. }: &Call) -> Option<Consequence> {
     let only_in = |one: &View, other: &View| -> Vec<EntryName> {
         let named = one.entries().filter(|(_, (_, command))| !command.as_deref().is_some_and(is_read));
@@ -221,7 +221,8 @@ fn stores_command(call: &Call) -> bool {
     entries.iter().any(|entry| matches!(entry, EntryName::Command { .. }))
 }
 
-/// A follower compares only indexes and terms (P§5.3). So it acknowledges an entry of a second leader of the same term.
+/// Detects a follower that acknowledges an entry but keeps a different one with the same index and term. That happens
+/// with two leaders in one term, because followers compare only indexes and terms (P§5.3).
 fn keeps_own(call: &Call) -> Option<Consequence> {
     let Trigger::Request { request, .. } = &call.trigger else { return None };
     if !call.send.iter().any(|reply| reply.accepts == Some(true)) {
@@ -251,7 +252,7 @@ fn confirmation(calls: &[Call], at: usize) -> Option<Consequence> {
     }
     let leader = commit.server;
     let is_told = |call: &Call| stores_command(call) || snapshot(call).or_else(|| keeps_own(call)).is_some();
-    // The first call is the sentence's opening.
+    // Skip the first call, which the sentence's opening already describes.
     let received = calls[1..=at].iter().filter(|call| call.server == leader);
     let mut servers: Vec<ServerId> = received.filter_map(acknowledger).collect();
     servers.retain(|&server| !calls.iter().any(|call| call.server == server && is_told(call)));
@@ -260,7 +261,7 @@ fn confirmation(calls: &[Call], at: usize) -> Option<Consequence> {
     (!servers.is_empty()).then_some(Consequence::Confirms { servers, leader })
 }
 
-/// The servers that end a run with a write at an index at which the leader has another entry.
+/// Describes the servers that end the run with `write` at an index where the leader has a different command.
 pub(super) fn fork(record: &Record, running: &[ServerId], leader: ServerId, write: &str) -> Option<Consequence> {
     let leading = record.view(leader);
     let is_forked = |(index, entry): (Index, &Entry)| {
@@ -271,7 +272,7 @@ pub(super) fn fork(record: &Record, running: &[ServerId], leader: ServerId, writ
     (!servers.is_empty()).then(|| Consequence::StaysForked { servers, leader, command: write.to_owned() })
 }
 
-/// What a follower applies is told only if it differs from what another server has applied.
+/// Describes what a call applied. A follower's entry is mentioned only if another server applied a different one.
 fn applications(&Call { server, ref after, ref applied, .. }: &Call) -> Vec<Consequence> {
     let mut all = Vec::new();
     for application in applied.iter().filter(|it| !it.command.as_deref().is_some_and(is_read)) {

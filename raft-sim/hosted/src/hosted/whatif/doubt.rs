@@ -1,4 +1,4 @@
-//! The reasons for which a search without a find is undecided.
+//! The reasons why a search that found nothing is still undecided.
 
 use std::fmt;
 
@@ -10,13 +10,13 @@ use serde::{Deserialize, Serialize};
 #[non_exhaustive]
 #[expect(missing_docs, reason = "each variant explains its field")]
 pub enum Doubt {
-    /// The search saw harm in this many `runs`, and their replays showed none.
+    /// The search reported harm in `runs` runs, but their replays showed none.
     RefutedHarm { runs: u64 },
-    /// This many `runs` reached the limit of calls before their last step.
+    /// `runs` runs reached the limit of handler calls before their last step.
     CutShort { runs: u64 },
-    /// Stalls are no longer searched for.
+    /// The search stopped looking for stalls, because replays did not confirm them.
     StallsAbandoned,
-    /// Errors are no longer searched for.
+    /// The search stopped looking for errors, because replays did not confirm them.
     ErrorsAbandoned,
 }
 

@@ -18,19 +18,19 @@ const DAMAGE_KINDS: [&str; 3] = ["apply", "restore_back", "restore_data"];
 /// The errors after which further runs would only waste time.
 const FATAL_KINDS: [&str; 3] = ["loop", "memory", "flood"];
 
-/// What a change does. A later variant outranks an earlier one.
+/// The effect of a change to Raft. Later variants are more severe.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default, Serialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum Verdict {
-    /// No run has shown anything. That is no proof of safety.
+    /// No run has shown a problem. That does not prove safety.
     #[default]
     NoHarmFound,
     /// A wait is more than 1.5 times that of the unchanged Raft.
     Slower,
     /// The code has failed.
     Throws,
-    /// A quiet period has no progress, although it has on the unchanged Raft.
+    /// The changed Raft makes no progress in a quiet period, although the unchanged Raft does.
     Stalls,
     /// A run does harm.
     Unsafe,
@@ -42,7 +42,7 @@ pub enum Verdict {
 #[non_exhaustive]
 #[expect(missing_docs, reason = "each variant explains its fields")]
 pub enum Ending {
-    /// The judge has found `harm`.
+    /// The run has caused `harm`.
     Harm { harm: Harm },
     /// The quiet period has no progress. The fields are those of [`Symptom::Stall`].
     Stall { stall: Stall, pattern: Option<Pattern>, waited_us: u64 },
@@ -54,16 +54,16 @@ pub enum Ending {
     NoHarm,
 }
 
-/// An ending with its moment.
+/// An ending, and the time at which it was reached.
 #[derive(Clone)]
 pub(super) struct Reached {
     pub(super) ending: Ending,
-    /// The time that the sentences must reach. A stall and a harmless story have none.
+    /// The time up to which the story must be told. `None` for a stall and for a harmless story.
     pub(super) at: Option<Time>,
 }
 
 impl Reached {
-    /// The gravest thing that a run shows.
+    /// The most severe ending that a run shows.
     pub(super) fn of(story: &Story, run: &Run) -> Self {
         if let Some(harm) = run.record.judge.harm() {
             return Self { ending: Ending::Harm { harm: harm.clone() }, at: Some(harm.at) };
@@ -74,18 +74,18 @@ impl Reached {
         Self::progress(story, run).unwrap_or(Self { ending: Ending::NoHarm, at: None })
     }
 
-    /// The gravest error or stall.
+    /// The most severe error or stall.
     fn failure(run: &Run) -> Option<Self> {
         let errors: Vec<Self> = run.lines.iter().filter_map(Self::error).collect();
-        // A damaged state machine is unsafe, which outranks all else.
+        // A damaged state machine is unsafe, which is more severe than any other error.
         if let Some(damage) = errors.iter().find(|error| error.ending.is_damage()) {
             return Some(damage.clone());
         }
-        // The search must learn of these, because further runs would end alike.
+        // Prefer fatal errors and exceeded limits: the search must see them, as further runs would end the same way.
         if let Some(excess) = errors.iter().find(|error| error.ending.is_fatal() || error.ending.is_at_limit()) {
             return Some(excess.clone());
         }
-        // A server that fails in the quiet period stays down, so a stall may be due to that.
+        // A server that fails in the quiet period stays down, so the failure may be the reason for a stall.
         let fails_when_quiet = errors.iter().any(|error| error.at >= run.quiet_from);
         if !fails_when_quiet && let Some(stall) = run.lines.iter().find_map(Self::stall) {
             return Some(stall);
@@ -103,7 +103,7 @@ impl Reached {
         Some(Self { ending: Ending::Stall { stall, pattern, waited_us }, at: None })
     }
 
-    /// `None` if the story has no quiet period.
+    /// The ending of a quiet period with progress. `None` if the story has no quiet period.
     fn progress(story: &Story, run: &Run) -> Option<Self> {
         let began = run.quiet_from?;
         let measure = story.quiet.as_ref()?.measure.unwrap_or(Measure::CatchUp);

@@ -1,4 +1,4 @@
-//! What becomes of the messages that one server sends to another in a step.
+//! Tracks whether the messages from one server to another arrive within a step of a story.
 
 use raft_core::{EntryId, Index, ServerId, Term};
 use raft_sim_world::explore::Undelivered;
@@ -6,7 +6,7 @@ use serde_json::Value;
 
 use crate::hosted::observer::Observed;
 
-/// What becomes of a message in the step that sends it.
+/// The fate of a message within the step that sends it.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Fate {
     Lost,
@@ -14,17 +14,17 @@ pub(super) enum Fate {
     Arrives,
 }
 
-/// The messages of a step after the last one that arrives.
+/// A summary of one link's undelivered messages in a step, since the last message that arrived.
 #[derive(Default)]
 pub(super) struct Link {
     follows_arrival: bool,
     is_delayed: bool,
-    /// The entries with commands that they carry.
+    /// The entries with client commands that the undelivered messages carry.
     commands: Vec<EntryId>,
 }
 
 impl Link {
-    /// `request` is `None` for a reply.
+    /// Records a message. `request` is `None` for a reply.
     pub(super) fn add(&mut self, fate: Fate, request: Option<&Value>) {
         if fate == Fate::Arrives {
             *self = Self { follows_arrival: true, ..Self::default() };
@@ -34,7 +34,8 @@ impl Link {
         }
     }
 
-    /// After an arrival, a loss is told only if it explains a log. `receiver` is `None` if it is down.
+    /// Describes the undelivered messages. If an earlier message arrived, they are mentioned only if the receiver lacks
+    /// one of their entries. `receiver` is `None` if it is down.
     pub(super) fn undelivered(&self, from: ServerId, to: ServerId, receiver: Option<&Observed>) -> Option<Undelivered> {
         let is_lacking = |&id: &EntryId| receiver.is_some_and(|seen| id.index > seen.snapshot_index() && !seen.has(id));
         let is_told = !self.follows_arrival || self.commands.iter().any(is_lacking);
@@ -42,7 +43,7 @@ impl Link {
     }
 }
 
-/// `None` unless the request is a well-formed append.
+/// The entries with commands in a request. `None` unless the request is a well-formed AppendEntries.
 fn commands_in(request: &Value) -> Option<Vec<EntryId>> {
     let mut index = request["prevLogIndex"].as_u64()?;
     let mut commands = Vec::new();

@@ -43,9 +43,9 @@ use ending::Reached;
 use player::{Pace, Run};
 use recorder::Call;
 
-/// The calls whose lines are recorded. Each takes about as long as ten others.
+/// The number of calls whose lines are traced. A traced call takes about as long as ten untraced calls.
 const WATCHED_CALLS_MAX: usize = 200;
-/// A changed Raft gets at least about ten of its own election timeouts, up to this multiple of the usual time.
+/// A changed Raft with long timeouts gets more time: about ten of its own timeouts, up to this multiple of the usual.
 const STRETCH_MAX: u64 = 10;
 const TIMEOUTS_PER_STRETCH: u64 = 4;
 
@@ -53,53 +53,53 @@ const TIMEOUTS_PER_STRETCH: u64 = 4;
 pub struct WhatIf<G> {
     changed: Handlers<G>,
     unchanged: Handlers<G>,
-    /// Those of the changed and of the unchanged source.
+    /// The edited lines of the changed and of the unchanged source.
     edited: [EditedLines; 2],
     pace: Pace,
 }
 
-/// A story on both Rafts.
+/// The result of running a story on both Rafts.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
 pub struct Comparison {
-    /// What this story shows.
+    /// The verdict on the change, as far as this story shows.
     pub verdict: Verdict,
     /// The story.
     pub story: Story,
-    /// With a side's schedule, this shows its run.
+    /// The cluster settings that are needed to replay either side's schedule.
     pub cluster: Cluster,
     /// The story on the changed Raft.
     pub changed: Side,
     /// The story on the unchanged Raft.
     pub unchanged: Side,
-    /// `None` if both do the same.
+    /// The first difference. `None` if both Rafts behave the same.
     pub difference: Option<Difference>,
 }
 
-/// A story on one Raft.
+/// The result of running a story on one Raft.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
 pub struct Side {
-    /// It repeats the run, and ends with the last sentence.
+    /// The schedule that reproduces the run, up to the last sentence.
     pub schedule: Schedule,
     /// The sentences. Both sides have the same number.
     pub steps: Vec<StoryStep>,
     /// The result.
     pub ending: Ending,
-    /// What repeats in a quiet period that still makes progress.
+    /// A problem that repeats in the quiet period although the cluster makes progress.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub pattern: Option<Pattern>,
 }
 
 impl<G: Guest> WhatIf<G> {
-    /// Each Raft is a guest with its source. A guest that reports its lines lets a [`Difference`] name them.
+    /// Takes each Raft as a guest and its source. A [`Difference`] names lines only if the guests report them.
     ///
     /// # Errors
     /// If a guest is broken. The same holds for [`compare`](Self::compare).
     pub fn new(changed: (G, &str), unchanged: (G, &str)) -> Result<Self, ProgramError> {
         let edited = EditedLines::of([changed.1, unchanged.1]);
         let (mut changed, mut unchanged) = (Handlers::new(changed.0), Handlers::new(unchanged.0));
-        // The changed Raft's own timeout would scale the delays, and so could hide what the change does.
+        // Scale delays by the unchanged Raft's timeout. Scaling by the changed one could hide the change's effect.
         let timeout_us = Workshop::measure(&mut unchanged)?.timeout_us;
         let stretch = Workshop::measure(&mut changed)?.timeout_us.div_ceil(TIMEOUTS_PER_STRETCH * timeout_us);
         Ok(Self { changed, unchanged, edited, pace: Pace { timeout_us, stretch: stretch.clamp(1, STRETCH_MAX) } })
@@ -111,7 +111,7 @@ impl<G: Guest> WhatIf<G> {
         self.explain(comparison)
     }
 
-    /// A comparison without its difference and its closing steps.
+    /// Compares both Rafts on a story, without finding the first difference or adding closing steps.
     fn judge(&mut self, story: &Story) -> Result<Comparison, ProgramError> {
         let run = player::play(&mut self.changed, story, self.pace, 0)?;
         let reached = Reached::of(story, &run);
@@ -126,7 +126,8 @@ impl<G: Guest> WhatIf<G> {
         Ok(Comparison { verdict, story: story.clone(), cluster, changed, unchanged, difference: None })
     }
 
-    /// Repeats both runs with their lines, for the first difference and for the line of a flood. Chooses the last steps.
+    /// Replays both runs with line tracing, to find the first difference and the line that causes a message flood. Then
+    /// adds closing steps, or cuts a slower story short.
     fn explain(&mut self, mut comparison: Comparison) -> Result<Comparison, ProgramError> {
         let Comparison { story, changed, unchanged, .. } = &mut comparison;
         let own = player::watch(&mut self.changed, story, &changed.schedule, WATCHED_CALLS_MAX)?.calls;
@@ -149,7 +150,7 @@ impl<G: Guest> WhatIf<G> {
 }
 
 impl Comparison {
-    /// Adds how the servers differ to the step of the first difference. It takes the calls of both sides.
+    /// Adds the variable in which the Rafts differ to the step of the first difference.
     fn state_contrast(&mut self, changed: &[Call], unchanged: &[Call]) -> Option<()> {
         let step = self.difference.as_ref()?.step;
         let past = |calls, Side { steps, .. }: &Side| {

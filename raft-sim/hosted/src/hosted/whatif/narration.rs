@@ -1,4 +1,4 @@
-//! Divides a run into sentences, and finds what starts each.
+//! Divides a run into the sentences of a story, and finds the event that opens each sentence.
 
 use raft_core::{ServerId, Time};
 use raft_sim_trace::trace::OrderedCheck;
@@ -12,9 +12,9 @@ use super::player::{Played, Run, cluster_of};
 use super::recorder::{Call, Trigger};
 use super::story::{Step, StepKind, Story};
 
-/// The most sentences about a quiet period.
+/// The maximum number of sentences about a quiet period.
 const EPISODES_MAX: usize = 4;
-/// After this many elections without a winner, the next would say nothing new.
+/// The story describes at most this number of consecutive elections without a winner.
 const FAILED_ELECTIONS_MAX: usize = 2;
 /// Elections that start within this time share a sentence.
 const ELECTION_US: u64 = 20_000;
@@ -51,7 +51,7 @@ pub(super) fn episode_ends(run: &Run, ended: Option<Time>, timeout_us: u64) -> V
     ends
 }
 
-/// The sentences of a run. The last one about a quiet period lasts until `ended`, unless an earlier one has passed that.
+/// The sentences of a run. The quiet period's last sentence lasts until `ended`, unless that time has already passed.
 pub(super) fn narrate(story: &Story, run: &Run, episode_ends: &[u64], ended: Option<Time>) -> Vec<StoryStep> {
     let mut narrator = Narrator { calls: &run.record.calls, told: Vec::new() };
     let (steps, rest) = run.steps.split_at(story.steps.len());
@@ -103,9 +103,9 @@ pub(super) fn violations(story: &Story, run: &Run, until: Time) -> Vec<(Time, Pr
     first
 }
 
-/// Whether a violation rests on a candidate's vote for itself that the run does not show.
+/// Whether a violation depends on a candidate's vote for itself that the candidate never cast.
 ///
-/// The checks take a request for votes as such a vote, as in Figure 2. A changed Raft may cast none.
+/// The checks assume that a candidate votes for itself, as in Figure 2. A changed Raft may omit that vote.
 fn assumes_own_vote(violation: &Violation, calls: &[Call], servers: u32) -> bool {
     let (server, term) = match violation.kind() {
         Some(ViolationKind::VoteNotSaved { server, candidate, term }) if candidate == server => (server, term),
@@ -188,7 +188,7 @@ impl<'a> Narrator<'a> {
         let end = played.end.max(self.now().plus(1));
         let (history, calls) = self.calls_until(end);
         let mut following = consequences(history, calls);
-        // The story has told that the state machines differ. Each follower would repeat it.
+        // The story has already said that the state machines differ. Do not repeat that for each follower.
         following.retain(|it| !matches!(it, Consequence::Diverges { .. }));
         let opening = match next {
             Move::Crash(server) => Some(Opening::Crash { server }),
@@ -216,7 +216,7 @@ impl<'a> Narrator<'a> {
         Opening::Wait { ms: end.since(self.now()).div_ceil(1_000) }
     }
 
-    /// A sentence about the quiet period that `began` at this time.
+    /// Adds a sentence, up to `end`, about the quiet period that started at `began`.
     fn episode(&mut self, began: Time, end: Time) {
         let (history, calls) = self.calls_until(end);
         let first = calls.iter().position(|call| call.campaigns() || matches!(call.trigger, Trigger::Propose(_)));
@@ -238,7 +238,8 @@ impl<'a> Narrator<'a> {
     }
 }
 
-/// `None` if the server's win comes first, because that says it all. A later win names the voters itself.
+/// The opening of a sentence about an election. `None` if the first consequence is the server's win, which needs no
+/// opening. The voters are omitted if the server wins later, because the win names them.
 fn election(server: ServerId, history: &[Call], calls: &[Call], following: &[Consequence]) -> Option<Opening> {
     let own = || calls.iter().filter(|call| call.server == server);
     let term = own().rfind(|call| call.campaigns())?.after.term;
@@ -255,7 +256,7 @@ fn receivers(sender: ServerId, calls: &[Call]) -> Vec<ServerId> {
     servers
 }
 
-/// A command or a late message arrives.
+/// The opening of a sentence in which a client's command or a late message arrives.
 fn arrival(&Call { server, ref trigger, ref before, .. }: &Call, is_duplicate: bool) -> Option<Opening> {
     let (from, request, reply) = match trigger {
         Trigger::Propose(command) => return Some(Opening::Write { server, command: command.clone() }),

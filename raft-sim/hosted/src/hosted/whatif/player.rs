@@ -1,4 +1,4 @@
-//! Turns the steps of a story into plain inputs of a hosted world, so that the run's schedule repeats it.
+//! Turns the steps of a story into ordinary inputs of a hosted world, so that the run's schedule can reproduce it.
 //!
 //! All clocks stand still. Each message takes one hop, and is held or dropped halfway unless the step lets it pass.
 
@@ -25,19 +25,21 @@ use crate::hosted::world::{HostedWorld, Phase};
 const HALF_HOP_US: u64 = 5_000;
 /// The time between two steps.
 const GAP_US: u64 = 1_000;
-/// A timer that is set again without a message fires again, as that of a server that polls must. These are the bounds.
+/// A timer that is set again without sending a message is fired again, as a polling server needs. These constants limit
+/// the number of firings and their total time.
 const FIRINGS_MAX: u32 = 100;
 const FIRINGS_US_MAX: u64 = 600_000;
-/// The timeouts of a closing step. A server may need one to step down, one to learn the term, and one to win.
+/// The timeout limit of a closing step. A server may need one to step down, one to learn the term, and one to win.
 const CLOSING_TIMEOUTS: u32 = 3;
-/// A quiet period with this many events has a verdict after fewer timeouts, before the world's limit ends it.
+/// A quiet period with more events than this is judged after `BUSY_TIMEOUTS`, before the event limit ends the run.
 const BUSY_EVENTS: usize = 15_000;
 const BUSY_TIMEOUTS: u64 = 10;
-/// So has one in which a server refuses the same index this often under one leader. Each heartbeat adds to such a loop.
+/// A quiet period is also judged early if a server rejects the same index this often, and the leader has lasted
+/// `LOOP_TIMEOUTS`. Each heartbeat adds more messages to such a loop.
 const LOOP_REFUSALS: u64 = 500;
 const LOOP_TIMEOUTS: u64 = 4;
 
-/// The clock of a quiet period.
+/// The time scale of a quiet period.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Pace {
     /// The election timeout of the unchanged Raft, with which delays and bounds scale.
@@ -57,14 +59,14 @@ pub(super) struct Played {
     pub(super) is_duplicate: bool,
 }
 
-/// A message that waits for a later step.
+/// A message that is held for a later step.
 struct Held {
     key: MessageKey,
     message: u64,
     is_duplicate: bool,
 }
 
-/// A story on one Raft.
+/// The run of a story on one Raft.
 pub(super) struct Run {
     pub(super) schedule: Schedule,
     pub(super) record: Record,
@@ -78,7 +80,7 @@ pub(super) struct Player<'a> {
     story: &'a Story,
     /// The number of the present step, from 1.
     number: u32,
-    /// The highest number of a message that has been looked at.
+    /// The highest message number that was already handled.
     seen: u64,
     /// The messages of the present step.
     sent: Vec<MessageKey>,
@@ -115,7 +117,7 @@ pub(super) fn play<G: Guest>(
     Ok(Run { quiet_from, ..player.finish(schedule, record.take()) })
 }
 
-/// Repeats a run, and adds the steps of `more`. Only these are in the result's `steps`.
+/// Replays a run, and then adds the steps of `more`. The result's `steps` has only the added steps.
 pub(super) fn play_on<G: Guest>(
     handlers: &mut Handlers<G>,
     story: &Story,
@@ -131,7 +133,7 @@ pub(super) fn play_on<G: Guest>(
     Ok(player.finish(schedule.clone(), record.take()))
 }
 
-/// Repeats a run up to a time, with the lines of its first calls.
+/// Replays a schedule, and traces the lines of the first `calls` handler calls.
 pub(super) fn watch<G: Guest>(
     handlers: &mut Handlers<G>,
     story: &Story,
@@ -193,7 +195,7 @@ impl<'a> Player<'a> {
         self.exchange(&Step::new(StepKind::Restart, ServerId(1), Vec::new()))
     }
 
-    /// Goes to the end of the story, from which further steps can follow.
+    /// Replays the story to its end, so that further steps can follow.
     fn resume(&mut self, schedule: &Schedule) -> Done {
         self.world.follow(&schedule.inputs, 0, Time(schedule.time_us))?;
         self.number = self.story.steps.len() as u32;
@@ -201,7 +203,7 @@ impl<'a> Player<'a> {
         if self.story.quiet.is_none() {
             return Ok(());
         }
-        // A quiet period has started the clocks, and has changed the delays.
+        // Undo the quiet period, which started the clocks and changed the delays.
         self.stop_clocks()?;
         for from in self.servers() {
             self.servers().filter(|&to| to != from).try_for_each(|to| self.world.apply(schedule.link.on(from, to)))?;
@@ -217,7 +219,7 @@ impl<'a> Player<'a> {
         self.end_step()
     }
 
-    /// A step in which a server times out until it leads, and reaches all others for some round trips.
+    /// A step in which a server times out until it leads. Its messages reach all servers for `rounds` round trips.
     pub(super) fn lead(&mut self, server: ServerId, rounds: u32) -> Done {
         self.perform(&Step {
             times: CLOSING_TIMEOUTS,
@@ -226,7 +228,7 @@ impl<'a> Player<'a> {
         })
     }
 
-    /// A step in which a leader gets a command, and reaches all others until it has applied its log.
+    /// A step in which a leader gets a command, and exchanges messages with all servers until it has applied its log.
     pub(super) fn commit(&mut self, server: ServerId, command: &str) -> Done {
         let step = Step::new(StepKind::Timer, server, self.servers().collect());
         self.wait(GAP_US)?;
@@ -272,7 +274,7 @@ impl<'a> Player<'a> {
 
     fn end_step(&mut self) -> Done {
         self.wait(GAP_US)?;
-        // A run that has ended has no more time.
+        // Time stops when a run ends, but each step needs a later end than the step before.
         let earliest = self.steps.last().map_or(Time::ZERO, |last| last.end).plus(1);
         let links = std::mem::take(&mut self.links);
         let receiver = |to: ServerId| self.running().find(|seen| seen.id == to);
@@ -329,7 +331,7 @@ impl<'a> Player<'a> {
         self.wait(HALF_HOP_US)
     }
 
-    /// Returns the number of the copy. The world makes none while the sender is down.
+    /// Duplicates a message and returns the copy's number. Returns `None` while the sender is down.
     fn duplicate(&mut self, message: u64) -> Result<Option<u64>, ProgramError> {
         let copy = self.world.state.network.next_number();
         self.world.apply(Input::Duplicate { message })?;
@@ -367,7 +369,7 @@ impl<'a> Player<'a> {
         Ok(())
     }
 
-    /// Holds a message or its copy if a later step wants it, and otherwise drops it unless it passes.
+    /// Holds a message, or a copy of it, if a later step needs it. Otherwise drops the message unless `passes` is true.
     fn route(&mut self, key: MessageKey, message: u64, passes: bool) -> Done {
         let is_wanted = self.is_wanted(&key);
         let fate = match (passes, is_wanted) {
@@ -415,7 +417,7 @@ impl<'a> Player<'a> {
         keys
     }
 
-    /// Returns the time at which the quiet period began.
+    /// Runs the quiet period, and returns the time at which it began.
     fn be_quiet(
         &mut self,
         quiet: &Quiet,
@@ -423,7 +425,7 @@ impl<'a> Player<'a> {
         us_min: u64,
     ) -> Result<Time, ProgramError> {
         quiet.down.iter().try_for_each(|&server| self.crash(server))?;
-        // The sentence that announces it.
+        // This empty step becomes the sentence that announces the quiet period.
         self.end_step()?;
         self.wait(GAP_US)?;
         let (began, goal) = (self.world.state.now, Goal::Applied);

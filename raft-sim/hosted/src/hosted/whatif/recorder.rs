@@ -1,4 +1,4 @@
-//! Records each call of a handler, and passes what servers apply to the judge of harm.
+//! Records each handler call, and passes the applied commands to the `HarmJudge`.
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -15,14 +15,14 @@ use crate::hosted::program::{Command, Outgoing, Program, ProgramError, Report, R
 use crate::hosted::schedule::TimedAction;
 use crate::hosted::steering::TORN;
 
-/// Later calls are judged, and not kept. No sentence is about them.
+/// Calls beyond this number are checked for harm but not stored, so the story does not describe them.
 const CALLS_KEPT: usize = 2_000;
-/// The check of progress proposes such commands.
+/// The prefix of the commands that the progress check proposes.
 const PROBE_PREFIX: &str = "y=";
 
 pub(super) type Entry = (Term, Option<String>);
 
-/// A server between two calls.
+/// A server's state between two calls.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub(super) struct View {
     pub(super) term: Term,
@@ -55,9 +55,9 @@ pub(super) enum Break {
 pub(super) struct Application {
     pub(super) index: Index,
     pub(super) command: Option<String>,
-    /// Whether the server got the command from a client in this term. To apply it is then its answer.
+    /// Whether this leader got the command from a client in this term. Applying it then counts as the acknowledgement.
     pub(super) answers: bool,
-    /// The server that has applied something else at this index, and what.
+    /// The server that applied a different command at this index, and that command.
     pub(super) rival: Option<(ServerId, Option<String>)>,
 }
 
@@ -81,7 +81,7 @@ pub(super) struct Call {
 #[derive(Default)]
 struct Server {
     view: View,
-    /// The commands from clients since its start, with its term then.
+    /// The commands that the server got as leader since its start, each with its term at that time.
     asked: Vec<(Term, String)>,
 }
 
@@ -119,7 +119,7 @@ impl View {
         index <= self.base.0 || self.entry(index) == Some(entry)
     }
 
-    /// Whether an append may follow this entry (P§5.3). What a snapshot covers is committed, and so matches.
+    /// Whether an append may follow this entry (P§5.3). Entries within the snapshot are committed, so they match.
     pub(super) fn matches(&self, EntryId { index, term }: EntryId) -> bool {
         index < self.base.0 || (index, term) == self.base || self.entry(index).is_some_and(|own| own.0 == term)
     }
@@ -133,7 +133,7 @@ impl View {
         self.role == Role::Leader
     }
 
-    /// Each with whether it is the value on the disk.
+    /// The server's variables, each with a flag that is true for a value on disk.
     pub(super) fn variables(&self) -> [(bool, Variable); 8] {
         let role = match self.role {
             Role::Follower => RoleName::Follower,
@@ -153,7 +153,7 @@ impl View {
         ]
     }
 
-    /// Handlers report the whole log, or none of it.
+    /// The view after `report`. `Handlers` reports either the whole log or, if it is unchanged, no log.
     fn after(&self, report: &Report) -> Self {
         let &Report { term, vote, role, commit, snapshot: base, .. } = report;
         let log = report.log.as_ref().map_or_else(|| Rc::clone(&self.log), |log| log.entries.as_slice().into());
@@ -183,7 +183,7 @@ impl Call {
         self.trigger == Trigger::Start
     }
 
-    /// Whether the client gets its answer to a command.
+    /// Whether this call acknowledges `command` to the client.
     pub(super) fn answers(&self, command: &str) -> bool {
         self.applied.iter().any(|it| it.answers && it.command.as_deref() == Some(command))
     }
@@ -200,7 +200,7 @@ impl Call {
 }
 
 impl Record {
-    /// A server after its latest call.
+    /// A server's state after its latest call.
     pub(super) fn view(&self, server: ServerId) -> View {
         self.servers.get(&index_of(server)).map(|own| own.view.clone()).unwrap_or_default()
     }
@@ -254,7 +254,7 @@ impl Record {
         index: Index,
         command: Option<String>,
     ) -> Application {
-        // The judge names commands by the text of their operations.
+        // The `HarmJudge` expects commands that are encoded as client operations.
         let encoded = command.as_deref().map(|text| Operation { client: 0, sequence: 0, text }.encode());
         self.judge.applied(at, server, index, encoded.as_ref());
         let mut asked = self.servers.get(&index_of(server)).into_iter().flat_map(|own| &own.asked);

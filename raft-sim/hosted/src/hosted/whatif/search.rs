@@ -1,6 +1,6 @@
-//! Asks a search beside the user's code for stories, replays them, and keeps the gravest.
+//! Requests stories from a search that runs in the user's interpreter, replays them, and keeps the most severe.
 //!
-//! The other side of this exchange is `web/src/programs/whatif/search/`.
+//! The search itself is in `web/src/programs/whatif/search/`.
 
 use raft_core::{ServerId, Time};
 use raft_sim_world::Conclusion;
@@ -15,26 +15,26 @@ use super::{Comparison, Doubt, Ending, Verdict, WhatIf, narration, player};
 use crate::hosted::handlers::Guest;
 use crate::hosted::program::ProgramError;
 
-/// The course has only clusters of this size, so a correct solution may count to three for a majority.
+/// The workshop uses only clusters of this size, so a correct solution may hard-code a majority of three.
 const COURSE_SERVERS: u32 = 5;
 const SIZES_MAX: u64 = 8;
-/// The speed is measured after this run, when most harm has been found.
+/// The speed is measured after this number of runs, by when most harm has been found.
 const SPEED_RUN: u64 = 300;
-/// From this run on, every so many runs are checked for violations that do no harm.
+/// From this run on, one run in `RUNS_PER_SAMPLE` is checked for violations that do no harm.
 const SAMPLES_FROM_RUN: u64 = 2_000;
 const RUNS_PER_SAMPLE: u64 = 25;
-/// A quiet period depends on delays that the search does not share with the replay.
+/// A story is replayed with several seeds, because its quiet period has other random delays than in the search.
 const SEEDS_PER_STORY: u32 = 3;
-/// Stalls or errors are no longer asked for once the replay has refuted this many.
+/// The search stops looking for stalls, or for errors, once replays have refuted this number of them.
 const REFUTED_MAX: u32 = 20;
-/// The most answers for one run. The search shrinks a story with one answer per attempt.
+/// The maximum number of answers for one run. Shrinking a story takes one answer per attempt.
 const ANSWERS_PER_RUN_MAX: u32 = 200_000;
 
-/// What a search has found so far.
+/// The results of a search so far.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
 #[non_exhaustive]
 pub struct Findings {
-    /// The gravest verdict.
+    /// The most severe verdict.
     pub verdict: Verdict,
     /// The number of random runs.
     pub runs: u64,
@@ -44,10 +44,10 @@ pub struct Findings {
     pub comparison: Option<Comparison>,
     /// Whether the search has ended.
     pub is_final: bool,
-    /// The `kind`, `text` and `line` of a failure that has ended the search, and that no replay shows.
+    /// The `kind`, `text` and `line` of a failure that ended the search, but that no replay reproduces.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub problem: Option<Value>,
-    /// What could not be checked, and may hide a graver verdict.
+    /// The gaps in the search, which may hide a more severe verdict.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub doubts: Vec<Doubt>,
 }
@@ -71,7 +71,7 @@ impl Findings {
 /// The numbers of runs that gave no result.
 #[derive(Default)]
 struct Unconfirmed {
-    /// The claims that the replay has refuted.
+    /// The numbers of claimed harms, stalls and errors that replays have refuted.
     harms: u64,
     stalls: u32,
     errors: u32,
@@ -79,8 +79,8 @@ struct Unconfirmed {
 }
 
 impl Unconfirmed {
-    /// Only what could outrank the verdict is a doubt. A few refuted stalls and errors are none: the search waits less
-    /// than the replay, and has other delays.
+    /// Lists the gaps that could hide a verdict more severe than `verdict`. A few refuted stalls and errors are normal:
+    /// the search waits less than the replay, and has other delays.
     fn doubts(&self, verdict: Verdict) -> Vec<Doubt> {
         let may_be_unsafe = verdict < Verdict::Unsafe;
         let doubts = [
@@ -93,7 +93,7 @@ impl Unconfirmed {
     }
 }
 
-/// A search for the gravest thing that a change does. The same seed gives the same findings.
+/// A search for the most severe effect of a change. The same seed gives the same findings.
 pub struct WhatIfSearch<G> {
     proposer: G,
     servers: Vec<u32>,
@@ -102,12 +102,12 @@ pub struct WhatIfSearch<G> {
     /// The number of times that the evidence was replaced.
     revision: u32,
     unconfirmed: Unconfirmed,
-    /// The number of answers since the last run.
+    /// The number of the search's answers since its last complete run.
     answers: u32,
     has_timed: bool,
 }
 
-/// What the search believes a story to show.
+/// The result that the search claims for a story. A replay must confirm it.
 #[derive(Clone, Copy, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case")]
 enum Claim {
@@ -126,12 +126,12 @@ struct Answer {
     cut_short: bool,
     claim: Option<Claim>,
     story: Value,
-    /// The interpreter has stopped the search.
+    /// The error with which the interpreter stopped the search, if any.
     error: Option<Value>,
 }
 
 impl<G: Guest> WhatIfSearch<G> {
-    /// `proposer` has the changed source with the search. `servers` are the sizes of the clusters.
+    /// Creates a search. `proposer` runs the changed source and the search code. `servers` lists the cluster sizes.
     ///
     /// # Errors
     /// If there is no size, or one is not from 2 to 9.
@@ -188,7 +188,7 @@ impl<G: Guest> WhatIfSearch<G> {
         } else if let Some(claim) = answer.claim {
             match story_in(&answer.story) {
                 Some(story) => self.check(rafts, claim, story)?,
-                // It exceeds a limit of stories, such as the length of a timer's name.
+                // The story is invalid, for example because a timer's name is too long.
                 None => self.refute(claim),
             }
         }
@@ -224,7 +224,7 @@ impl<G: Guest> WhatIfSearch<G> {
             let is_at_limit = comparison.changed.ending.is_at_limit();
             self.keep(rafts, comparison)?;
             if is_at_limit {
-                // Each further quiet period would take seconds to end alike.
+                // Stop looking for stalls: each further quiet period would take seconds to hit the same limit.
                 self.unconfirmed.stalls = REFUTED_MAX;
             }
             if self.findings.verdict >= claimed || !self.servers.contains(&story.servers) {
@@ -247,7 +247,7 @@ impl<G: Guest> WhatIfSearch<G> {
         }
     }
 
-    /// Keeps a comparison if it is graver than the findings.
+    /// Keeps a comparison if it is more severe than the findings so far.
     fn keep(&mut self, rafts: &mut WhatIf<G>, comparison: Comparison) -> Result<(), ProgramError> {
         let is_fatal = comparison.changed.ending.is_fatal();
         let (size, is_news) = (comparison.story.servers, comparison.verdict > self.findings.verdict);
@@ -273,7 +273,7 @@ impl<G: Guest> WhatIfSearch<G> {
         self.revision += 1;
     }
 
-    /// If a run violates a property, keeps the fewest of its steps that still do.
+    /// If the story violates a property, removes the steps that the violation does not need, and keeps the result.
     fn check_sample(&mut self, rafts: &mut WhatIf<G>, mut story: Story) -> Result<(), ProgramError> {
         let mut violates = |story: &Story| {
             let run = player::play(&mut rafts.changed, story, rafts.pace, 0)?;
@@ -297,7 +297,7 @@ impl<G: Guest> WhatIfSearch<G> {
         self.keep(rafts, comparison)
     }
 
-    /// The run in which the search was stopped should fail in the replay too, and then has a story.
+    /// Ends the search after an error. Replays the interrupted run first, which should fail too and so give a story.
     fn end_with(&mut self, rafts: &mut WhatIf<G>, problem: Value) -> Result<(), ProgramError> {
         if let Some(story) = story_in(&self.ask(&json!({"do": "current"}))?.story) {
             let comparison = rafts.judge(&story)?;
@@ -314,7 +314,7 @@ impl<G: Guest> WhatIfSearch<G> {
 }
 
 impl<G: Guest> WhatIf<G> {
-    /// Whether the changed Raft works with a bare majority of five servers, and not with one of this size.
+    /// Whether the changed Raft works with a bare majority of five servers, but not with a bare majority of `size`.
     fn assumes_five(&mut self, size: u32) -> Result<bool, ProgramError> {
         let mut works = |servers: u32| {
             let quiet = Quiet { down: (servers / 2 + 2..=servers).map(ServerId).collect(), measure: None };
@@ -322,7 +322,7 @@ impl<G: Guest> WhatIf<G> {
             let run = player::play(&mut self.changed, &story, self.pace, 0)?;
             Ok::<_, ProgramError>(matches!(Reached::of(&story, &run).ending, Ending::Progress { .. }))
         };
-        // A run without progress takes long, and a change that stalls at every size needs only one.
+        // Try five first: a run without progress is slow, and a change that stalls at every size then needs only one.
         Ok(works(COURSE_SERVERS)? && !works(size)?)
     }
 }

@@ -8,15 +8,15 @@ use super::{Comparison, Ending, Side, Verdict, WhatIf, narration, player};
 use crate::hosted::handlers::Guest;
 use crate::hosted::program::ProgramError;
 
-/// The last server of nine is the first to time out with about one seed in eight.
+/// Enough seeds for nine servers, of which the last is the first to time out with about one seed in eight.
 const SEEDS_MAX: u32 = 100;
 
 /// A wait that is timed after S1 has won an election.
 struct Trial {
     measure: Measure,
-    /// The commands that the last server misses.
+    /// The number of commands that the last server misses.
     missed_commands: usize,
-    /// Timeouts are random. So a change is slower only if this many of `seeds` say so.
+    /// Timeouts are random, so a change counts as slower only if this number of the `seeds` runs are slower.
     slower_seeds: usize,
     seeds: usize,
 }
@@ -46,7 +46,7 @@ impl Trial {
     }
 }
 
-/// The changed Raft's wait, in thousandths of the unchanged one's.
+/// The changed Raft's wait, in thousandths of the unchanged Raft's wait.
 fn ratio(comparison: &Comparison) -> u64 {
     match (&comparison.changed.ending, &comparison.unchanged.ending) {
         (Ending::Progress { waited_us: own, .. }, Ending::Progress { waited_us: usual, .. }) => {
@@ -57,9 +57,9 @@ fn ratio(comparison: &Comparison) -> u64 {
 }
 
 impl<G: Guest> WhatIf<G> {
-    /// A typical run that is slower, or any run with a graver verdict.
+    /// Returns a typical run in which the changed Raft is slower, or any run with a more severe verdict.
     pub(super) fn find_slower(&mut self, servers: u32) -> Result<Option<Comparison>, ProgramError> {
-        // Two servers survive no failure.
+        // Two servers cannot fail over.
         for trial in TRIALS.iter().filter(|trial| servers > 2 || trial.measure != Measure::Failover) {
             if let Some(comparison) = self.time(trial, servers)? {
                 return Ok(Some(comparison));
@@ -68,7 +68,7 @@ impl<G: Guest> WhatIf<G> {
         Ok(None)
     }
 
-    /// Ends a slower story when the unchanged Raft has finished. Later, both sides would look alike.
+    /// Cuts a slower story off when the unchanged Raft has reached its goal. Later, both sides would look alike.
     pub(super) fn stop_while_behind(&mut self, comparison: &mut Comparison) -> Result<(), ProgramError> {
         let Comparison { verdict, story, changed, unchanged, difference, .. } = comparison;
         let (Verdict::Slower, &Ending::Progress { waited_us, .. }) = (*verdict, &unchanged.ending) else {

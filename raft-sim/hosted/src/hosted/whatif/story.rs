@@ -15,7 +15,7 @@ pub(super) const ROUNDS_MAX: u32 = 12;
 
 type Checked<T = ()> = Result<T, Box<FieldError>>;
 
-/// What is done to a cluster. It holds no result. `docs/break-raft.md` describes its JSON.
+/// The steps that are applied to a cluster, without their results. `docs/break-raft.md` describes the JSON.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Story {
@@ -35,10 +35,10 @@ pub(super) struct Step {
     #[serde(rename = "do")]
     pub(super) kind: StepKind,
     pub(super) server: ServerId,
-    /// Without a name, timers fire in their order until the server sends.
+    /// The timer to fire. Without a name, timers fire in order until the server sends a message.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) name: Option<String>,
-    /// The timer fires at most this often, until its server leads.
+    /// The maximum number of times to fire the timer. Firing stops once the server leads.
     #[serde(default = "one", skip_serializing_if = "is_one")]
     pub(super) times: u32,
     #[serde(default = "one", skip_serializing_if = "is_one")]
@@ -51,7 +51,7 @@ pub(super) struct Step {
     /// The servers that get the requests, and whose replies do not return in this step.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(super) deaf: Vec<ServerId>,
-    /// The most round trips.
+    /// The maximum number of round trips.
     #[serde(default = "one", skip_serializing_if = "is_one")]
     pub(super) rounds: u32,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -76,7 +76,7 @@ pub(super) struct MessageKey {
     pub(super) step: u32,
     pub(super) from: ServerId,
     pub(super) to: ServerId,
-    /// That of the request.
+    /// The type of the request, also if the message is a reply.
     #[serde(rename = "type")]
     pub(super) kind: String,
     #[serde(default)]
@@ -85,7 +85,7 @@ pub(super) struct MessageKey {
     pub(super) nth: u32,
 }
 
-/// The server crashes after this many saves of a handler that has more, and restarts.
+/// A crash between saves: the server crashes after `saves` saves of a handler that makes more, and restarts.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(super) struct Tear {
@@ -99,7 +99,7 @@ pub(super) struct Tear {
 pub(super) struct Quiet {
     #[serde(default)]
     pub(super) down: Vec<ServerId>,
-    /// Only a story with a measure can be slower.
+    /// The wait to time. Only a story with a measure can get the verdict `Slower`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) measure: Option<Measure>,
 }
@@ -111,7 +111,7 @@ pub(super) struct Quiet {
 pub enum Measure {
     /// Until a server applies a new command.
     Commit,
-    /// Until every running server has applied it.
+    /// Until every running server has applied a new command.
     CatchUp,
     /// Until a server wins an election.
     Failover,
@@ -173,7 +173,7 @@ impl Step {
         Self { kind, server, name, times: 1, random: 1, message, reach, deaf, rounds: ROUNDS_MAX, tear }
     }
 
-    /// Whether a message arrives in this step. The messages of the trigger are hop 1.
+    /// Whether a message arrives in this step. The messages that the step's trigger sends are hop 1.
     pub(super) fn passes(&self, key: &MessageKey, hop: u32) -> bool {
         if key.reply {
             hop <= 2 * self.rounds && self.reach.contains(&key.from)

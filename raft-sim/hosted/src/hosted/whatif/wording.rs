@@ -1,11 +1,11 @@
-//! A comparison in English.
+//! Formats a comparison as English text.
 
 use std::fmt::{self, Display};
 
 use super::{Comparison, Ending, Measure, RanLine, Side};
 use crate::hosted::failure::Symptom;
 
-/// A sentence and the ending may state the same wait, so both round alike.
+/// Rounds to milliseconds. A sentence and the ending may state the same wait, so both must round the same way.
 pub(super) const fn rounded_ms(us: u64) -> u64 {
     (us + 500) / 1_000
 }

@@ -1,9 +1,10 @@
-//! The verbs in which situations are written. Each becomes plain inputs, so that the run's schedule repeats it.
+//! The operations from which the scripted tests (situations) are built. Each operation becomes ordinary inputs, so that
+//! the run's schedule can reproduce it.
 //!
 //! The page can thus go back and branch without the script, which runs again only after an edit.
 //!
-//! No timer's name or length is assumed. To elect a server, a script stops the other clocks, and moves this one from
-//! timer to timer until the server sends.
+//! Scripts assume no timer's name or length. To elect a server, a script stops the other clocks, and advances that
+//! server's clock from timer to timer until the server sends a message.
 
 use std::collections::BTreeMap;
 
@@ -22,14 +23,14 @@ use crate::hosted::search::{Outcome, Search, await_progress};
 use crate::hosted::world::HostedWorld;
 
 pub(super) const ALL: &[u32] = &[1, 2, 3, 4, 5];
-/// The time for which a situation waits for something that a correct Raft need not do, in timeouts.
+/// The number of election timeouts for which a situation waits for something that a correct Raft need not do.
 const HOPE_TIMEOUTS: u64 = 6;
 const ELECTION_ATTEMPTS: u32 = 7;
 
 /// Selects messages by their sender and their content.
 type Fits = fn(u32, &Outgoing) -> bool;
 
-/// What happens to new messages.
+/// The treatment of new messages that match a filter.
 #[derive(Clone, Copy)]
 pub(super) enum Rule {
     Hold(Fits),
@@ -37,7 +38,7 @@ pub(super) enum Rule {
     Drop(Fits),
 }
 
-/// After a failure or an error, every verb returns at once.
+/// Runs a situation's script. After a failure or an error, every operation returns at once.
 pub(super) struct Director<'a> {
     world: HostedWorld<'a>,
     timeout_us: u64,
@@ -66,7 +67,7 @@ impl Director<'_> {
         search.finish(director.world, schedule)
     }
 
-    /// Runs a script that observes something. `None` if the run fails.
+    /// Runs a script and returns its observation, or `None` if the run fails.
     pub(super) fn probe<T>(
         program: &mut dyn Program,
         search: &Search,
@@ -111,7 +112,7 @@ impl Director<'_> {
         self.require(self.goal, group);
     }
 
-    /// Without a group, the network heals too.
+    /// Ends the faults, and requires `group` to reach `goal`. With an empty group, the network heals too.
     pub(super) fn require(&mut self, goal: Goal, group: &[u32]) {
         self.rule = None;
         self.act(Action::EndFaults {
@@ -120,7 +121,7 @@ impl Director<'_> {
             goal,
             among: ids(group),
         });
-        // The world keeps its error, which `run` returns.
+        // The world stores any error, and `run` returns it.
         let _ = await_progress(&mut self.world);
     }
 
@@ -136,7 +137,7 @@ impl Director<'_> {
         self.act(if groups.len() == 1 { Input::Heal {} } else { Input::Partition { groups } });
     }
 
-    /// Restores the links from one server to others, but not those back.
+    /// Restores the links from one server to a group, but not the reverse links.
     pub(super) fn connect_one_way(&mut self, from: u32, group: &[u32]) {
         ids(group).into_iter().for_each(|to| self.act(Input::Uncut { from: ServerId(from), to }));
     }
@@ -155,7 +156,7 @@ impl Director<'_> {
         self.act(Input::TimeOut { server: ServerId(id) });
     }
 
-    /// Lets a server time out with its requests lost, so that it no longer expects a leader.
+    /// Makes a server time out and drops its requests, so that it no longer follows a leader.
     pub(super) fn time_out_unheard(&mut self, id: u32) {
         let rule = self.rule.replace(Rule::Drop(|_, _| true));
         self.time_out(id);
@@ -171,7 +172,7 @@ impl Director<'_> {
         ids(group).into_iter().for_each(|server| self.act(Input::Compact { server }));
     }
 
-    /// Lets the held messages go, and waits for their effect. The rule stays.
+    /// Releases the held messages, and waits for their effect. `rule` stays in force.
     pub(super) fn release(&mut self) {
         self.act(Input::ReleaseAll {});
         self.round();
@@ -186,7 +187,7 @@ impl Director<'_> {
         self.round();
     }
 
-    /// Returns the last command.
+    /// Proposes `count` commands to a server, and returns the last command.
     pub(super) fn propose(&mut self, id: u32, count: u64) -> String {
         for _ in 0..count {
             self.proposals += 1;
@@ -203,8 +204,8 @@ impl Director<'_> {
         command
     }
 
-    /// Gives one server every chance to win within a group, and returns at the step in which it does.
-    /// Afterwards only its clock runs.
+    /// Tries repeatedly to elect `id` within a group, and returns at the step in which it wins. Afterwards, only that
+    /// server's clock runs.
     pub(super) fn elect(&mut self, id: u32, group: &[u32]) {
         self.split(&[group]);
         self.clocks(&[]);
@@ -242,7 +243,7 @@ impl Director<'_> {
         self.wait(self.timeout_us / 2, |_| false);
     }
 
-    /// Waits until every election timer that runs has ended.
+    /// Waits until every running election timer has expired.
     pub(super) fn outlast_timeouts(&mut self) {
         self.wait(self.timeout_us * 3 / 2, |_| false);
     }

@@ -1,9 +1,9 @@
 //! The staged tests of "Build your own Raft" (docs/build-your-own-raft.md).
 //!
-//! A situation only schedules events. It never says what a server must answer, so every correct Raft passes. Verdicts come
-//! from the safety checks and from the stage's [`Goal`](super::Goal).
+//! A situation only schedules events. It never prescribes a server's answer, so every correct Raft passes. Verdicts
+//! come from the safety checks and from the stage's [`Goal`](super::Goal).
 //!
-//! A departure from Figure 2 is otherwise only a hint. So the stage "Figure 8" fails for a wrong commit rule only if an
+//! A departure from Figure 2 alone is only a hint. So the stage "Figure 8" fails for a wrong commit rule only if an
 //! entry is really lost.
 //!
 //! The page and `raft-sim test` run the same tests. The screen is in `web/src/features/workshop/`, and the interpreters
@@ -29,7 +29,7 @@ use director::Director;
 use notes::PROBES;
 
 const SERVERS: u32 = 5;
-/// A measured timeout is rounded up to this, so that most edits leave all schedules as they were.
+/// A measured timeout is rounded up to a multiple of this, so that most code edits leave the schedules unchanged.
 const TIMEOUT_STEP_US: u64 = 100_000;
 
 /// One run of a stage.
@@ -47,7 +47,7 @@ pub enum Test {
 #[derive(Clone, Copy, Debug, Serialize)]
 #[non_exhaustive]
 pub struct Workshop {
-    /// The longest silence of an isolated server. All waiting is measured in it.
+    /// The measured election timeout: the longest silence of an isolated server. All waits are multiples of it.
     pub timeout_us: u64,
 }
 
@@ -78,7 +78,7 @@ impl Workshop {
         }
     }
 
-    /// The notes on a program that passes the stage with this number, from 1.
+    /// Returns notes on harmless departures from Figure 2, for a program that passes `stage` (numbered from 1).
     pub fn notes(self, program: &mut dyn Program, stage: usize) -> Result<Vec<PassNote>, ProgramError> {
         let (search, mut notes) = (Search::new(cluster(false), self.timeout_us), Vec::new());
         for (_, probe) in PROBES.iter().filter(|&&(taught_in, _)| taught_in <= stage) {
@@ -88,7 +88,7 @@ impl Workshop {
         Ok(notes)
     }
 
-    /// Removes inputs of a random schedule, as [`Search::shorten`] does. A situation is short already.
+    /// Removes inputs of a random schedule, as [`Search::shorten`] does. Situations are short already.
     pub fn shorten(
         self,
         program: &mut dyn Program,

@@ -1,7 +1,7 @@
-//! Rules that the stages teach, but whose omission only slows a cluster down. They give a note on a pass.
+//! Checks the rules that the stages teach but whose omission only slows a cluster down. A passing test gets a note.
 //!
-//! No timer's name or length is assumed. To see whether a request restarts one, two runs with the same seed differ in that
-//! request, and their next elections are compared.
+//! No timer's name or length is assumed. To see whether a request restarts the election timer, the same seed is run
+//! with and without the request, and the times of the next election are compared.
 
 use std::fmt;
 
@@ -16,7 +16,7 @@ use crate::hosted::search::Search;
 const SEED: u64 = 1;
 const CANDIDATE: u32 = 1;
 const VOTER: u32 = 2;
-/// The request is sent a quarter of the voter's timeout before its end.
+/// The request is sent when a quarter of the voter's timeout remains.
 const EARLY_DIVISOR: u64 = 4;
 /// A server that polls may start its election a tenth of its timeout later, without having restarted the timer.
 const DRIFT_DIVISOR: u64 = 10;
@@ -45,7 +45,7 @@ pub enum PassNote {
 type Probed = Result<Option<PassNote>, ProgramError>;
 type Probe = fn(&mut dyn Program, &Search) -> Probed;
 
-/// Each probe, after the number of the stage that teaches its rules.
+/// Each probe, with the number of the stage that teaches its rules.
 pub(super) const PROBES: [(usize, Probe); 6] = [
     (2, timer_on_grant),
     (2, timer_on_refusal),
@@ -70,15 +70,15 @@ fn timer_on_refusal(program: &mut dyn Program, search: &Search) -> Probed {
     Ok(is_delayed.then_some(PassNote::ResetOnRefusal))
 }
 
-/// The times of the voter's election without a request, and with one shortly before it. `None` if the voter did not
-/// answer as wanted.
+/// The times at which the voter starts an election: undisturbed, and after a vote request shortly before its timeout.
+/// `None` if the voter's answer did not match `grants`.
 fn elections(program: &mut dyn Program, search: &Search, grants: bool) -> Result<Option<(Time, Time)>, ProgramError> {
     let prepare = |d: &mut Director<'_>| {
         d.split(&[&[CANDIDATE, VOTER]]);
         d.clocks(&[VOTER]);
         d.rule = Some(Rule::Drop(|from, _| from == VOTER));
         if !grants {
-            // It has voted for itself in the candidate's term.
+            // The voter votes for itself in the candidate's term, so it must refuse the request.
             d.time_out(VOTER);
         }
     };
@@ -101,7 +101,7 @@ fn elections(program: &mut dyn Program, search: &Search, grants: bool) -> Result
     Ok(disturbed.flatten())
 }
 
-/// S1 asks S2, which is in a higher term. Then S1 has that term without a vote, and S3 asks it.
+/// S1 requests a vote from S2, which is in a higher term. S1 adopts that term, and the outdated S3 requests its vote.
 fn old_candidates(d: &mut Director<'_>) -> Option<PassNote> {
     d.clocks(&[]);
     d.split(&[&[1, 2]]);
@@ -138,15 +138,15 @@ fn old_snapshot(d: &mut Director<'_>) -> Option<PassNote> {
     after_old_request(d, Role::Leader, PassNote::ReplyTermIgnored)
 }
 
-/// Waits for S2's reply to a request that S1 sends in this role and an older term. Returns `ignored` if S1 keeps both.
+/// Waits for S2's reply to S1's request of an older term. Returns `ignored` if S1 then keeps `role` and its term.
 fn after_old_request(d: &mut Director<'_>, role: Role, ignored: PassNote) -> Option<PassNote> {
     let is_outdated = |d: &Director<'_>| d.server(1).role == role && d.server(1).term < d.server(2).term;
-    // With Pre-Vote, S2 has not left its term.
+    // With Pre-Vote, S2's term has not risen, so there is nothing to test.
     if !is_outdated(d) {
         return None;
     }
     let Some((_, answer)) = d.next_message(2) else { return Some(PassNote::OldRequestUnanswered) };
-    // The reply to S1's next request must not do the work of this one.
+    // Stop the clocks, so that S1 cannot learn the term from the reply to a later request instead.
     d.clocks(&[]);
     d.round();
     (answer.to.0 == 1 && is_outdated(d)).then_some(ignored)

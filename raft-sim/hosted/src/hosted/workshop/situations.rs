@@ -16,7 +16,7 @@ fn begin(d: &mut Director<'_>) {
     d.copy(1, ALL, 1);
 }
 
-/// S1 still believes that it leads, and the others follow S2.
+/// S1 is cut off and remains leader of its old term, while the others follow S2.
 fn replace_leader(d: &mut Director<'_>) {
     d.elect(1, ALL);
     d.settle();
@@ -83,7 +83,7 @@ pub(super) fn three_elections(d: &mut Director<'_>) {
     d.elect(4, ALL);
 }
 
-/// Only S1's clock runs, so it lasts without heartbeats.
+/// Only S1's clock runs, so S1 stays leader even without heartbeats.
 pub(super) fn winner_stays(d: &mut Director<'_>) {
     d.elect(1, &[1, 2, 3]);
     d.require(Goal::StableLeader, &[1]);
@@ -104,7 +104,7 @@ pub(super) fn late_candidate(d: &mut Director<'_>) {
     d.round();
 }
 
-/// S1 must end its heartbeats, and S5 learns the new term only from those of S2.
+/// S1 must stop its heartbeats, and S5 learns the new term only from S2's heartbeats.
 pub(super) fn new_leader(d: &mut Director<'_>) {
     d.elect(1, ALL);
     d.settle();
@@ -146,7 +146,7 @@ pub(super) fn ask_follower(d: &mut Director<'_>) {
     d.propose(2, 1);
 }
 
-/// A leader that wins again with this vote sets S5's nextIndex beyond an entry that S5 lacks.
+/// S5's vote arrives late. A leader that wins again on it sets S5's nextIndex beyond an entry that S5 lacks.
 pub(super) fn vote_after_win(d: &mut Director<'_>) {
     d.rule = Some(Rule::Hold(|from, message| from == 5 && message.vote == Some(message.to)));
     d.elect(1, ALL);
@@ -164,7 +164,7 @@ pub(super) fn two_away(d: &mut Director<'_>) {
     d.require_among(&[1, 2, 3]);
 }
 
-/// The servers' last indexes have one and two digits, in case they are sorted as texts.
+/// The servers' last indexes have one and two digits, to catch code that sorts them as strings.
 pub(super) fn three_away(d: &mut Director<'_>) {
     d.elect(1, ALL);
     d.copy(1, ALL, 2);
@@ -202,7 +202,7 @@ pub(super) fn behind(d: &mut Director<'_>) {
     d.settle();
 }
 
-/// S5's replies are lost, so it rejects every request of S2.
+/// S5's replies are lost, so S2 never lowers nextIndex, and S5 rejects every request.
 pub(super) fn rejections_lost(d: &mut Director<'_>) {
     behind(d);
     d.connect_one_way(2, &[5]);
@@ -357,7 +357,7 @@ pub(super) fn needs_snapshot(d: &mut Director<'_>) {
 
 pub(super) fn restart_from_snapshot(d: &mut Director<'_>) {
     three_commands(d);
-    // Only a second snapshot has an offset.
+    // Compact twice: only the second compaction starts from a log with an index offset.
     for _ in 0..2 {
         d.compact(ALL);
         d.copy(1, ALL, 1);
@@ -382,11 +382,11 @@ pub(super) fn late_snapshot(d: &mut Director<'_>) {
     d.release();
 }
 
-/// After the restart, only S5's own snapshot shows how far it is.
+/// After the restart, only S5's own snapshot shows that the late snapshot is outdated.
 pub(super) fn snapshot_behind_own(d: &mut Director<'_>) {
     hold_snapshot(d);
     d.compact(&[5]);
-    // Some save a snapshot only with their next entry.
+    // Some solutions save a snapshot only together with their next entry.
     d.copy(1, ALL, 1);
     d.clocks(&[]);
     d.round();
@@ -406,7 +406,7 @@ pub(super) fn only_snapshots(d: &mut Director<'_>) {
     d.require(Goal::StableLeader, ALL);
 }
 
-/// S1 has missed S5's replies and its election, and keeps sending it a snapshot.
+/// S1 has missed S5's replies and S5's election, and keeps sending S5 a snapshot.
 pub(super) fn old_leader_snapshot(d: &mut Director<'_>) {
     d.elect(1, ALL);
     d.settle();

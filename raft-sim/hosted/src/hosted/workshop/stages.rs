@@ -1,4 +1,4 @@
-//! The twelve stages. The page has their texts, by these names.
+//! The twelve stages. The page looks up their texts by these names.
 
 use super::Test;
 use super::director::Director;
@@ -9,9 +9,9 @@ use crate::hosted::goal::Goal;
 #[derive(Debug)]
 #[non_exhaustive]
 pub struct Stage {
-    /// Such as `figure_8`.
+    /// The stage's name, such as `figure_8`.
     pub name: &'static str,
-    /// Its scripted tests.
+    /// The stage's scripted tests.
     pub situations: &'static [Situation],
     /// The number of its random schedules.
     pub schedules: u64,
@@ -26,7 +26,7 @@ pub struct Stage {
 /// A script of faults and commands.
 #[derive(Debug)]
 pub struct Situation {
-    /// Such as `late_votes`.
+    /// The situation's name, such as `late_votes`.
     pub name: &'static str,
     pub(super) script: fn(&mut Director<'_>),
     /// Whether every message arrives twice.
@@ -46,7 +46,7 @@ const fn stage(name: &'static str, goal: Goal, schedules: u64, situations: &'sta
     Stage { name, situations, schedules, goal, has_crashes: false, has_snapshots: false }
 }
 
-/// Stage 1 comes first.
+/// All stages, in order.
 #[rustfmt::skip]
 pub static STAGES: [Stage; 12] = [
     stage("time_out", Goal::Campaigns, 0, &[situation!(alone)]),
@@ -127,14 +127,14 @@ impl Stage {
         STAGES.get((number as usize).checked_sub(1)?)
     }
 
-    /// Its situation with this name.
+    /// The stage's situation with this name.
     #[must_use]
     pub fn situation(&self, name: &str) -> Option<&'static Situation> {
         self.situations.iter().find(|situation| situation.name == name)
     }
 
-    /// Its situations with `seed`, and then its random schedules from `seed` on. `schedules` replaces their number,
-    /// if the stage has any.
+    /// The stage's tests: its situations with `seed`, then its random schedules from `seed` on. `schedules` overrides
+    /// the number of random schedules, if the stage has any.
     pub fn tests(&self, seed: u64, schedules: Option<u64>) -> impl Iterator<Item = Test> + use<> {
         let count = schedules.filter(|_| self.schedules > 0).unwrap_or(self.schedules);
         let situations = self.situations.iter().map(move |situation| Test::Situation(situation, seed));

@@ -15,7 +15,7 @@ use crate::hosted::program::Role;
 
 const DAMAGE: &[Consequence] = &[WrongLog, StuckServer];
 
-/// A request of the server's leader.
+/// Checks how a server handled an AppendEntries or InstallSnapshot request that is not from an older term.
 pub(super) fn request(step: &Step<'_>, request: Request<'_>) -> Option<Broken> {
     if request.kind == REQUEST_VOTE || request.term < step.before.term {
         return None;
@@ -33,7 +33,7 @@ pub(super) fn request(step: &Step<'_>, request: Request<'_>) -> Option<Broken> {
     }
 }
 
-/// An AppendEntries that was answered with success.
+/// Checks an AppendEntries request that the server answered with success.
 fn append(step: &Step<'_>, request: Request<'_>) -> Option<Broken> {
     let &Step { server, before, after, old_log, log, .. } = step;
     let previous = request.previous_index()?;
@@ -47,7 +47,7 @@ fn append(step: &Step<'_>, request: Request<'_>) -> Option<Broken> {
         old_log.term_at(*at).zip(as_whole(&entry["term"])).is_some_and(|(own, sent)| own.0 != sent)
     });
     if log.last() < index {
-        // Entries that it has deleted in this step are the trace's to explain.
+        // If this step shortened the log, the trace's checks explain the failure instead.
         let is_false = !states_its_match(step.reply()?) && log.last() >= old_log.last();
         is_false.then_some((
             Clue::NotStored { server, index },
@@ -67,7 +67,7 @@ fn append(step: &Step<'_>, request: Request<'_>) -> Option<Broken> {
     }
 }
 
-/// A reply with a number of its own may acknowledge less than its request has.
+/// Whether a reply has a number besides `term`. Such a reply may acknowledge fewer entries than the request had.
 fn states_its_match(reply: &Value) -> bool {
     reply.as_object().is_some_and(|fields| fields.iter().any(|(name, value)| name != "term" && value.is_number()))
 }
@@ -88,7 +88,7 @@ fn install(step: &Step<'_>, request: Request<'_>) -> Option<Broken> {
     (is_needed && !is_declined).then_some((Clue::SnapshotIgnored { server, index }, Focus::on(CONDITION), DAMAGE))
 }
 
-/// A snapshot leaves every later entry at its index.
+/// Checks that a compaction kept the later entries at their indexes, and gave the snapshot the right term.
 pub(super) fn compaction(step: &Step<'_>) -> Option<Broken> {
     let &Step { server, old_log, log, .. } = step;
     let (index, found) = log.base;
@@ -101,7 +101,7 @@ pub(super) fn compaction(step: &Step<'_>) -> Option<Broken> {
     Some((clue, Focus::on("log"), &[WrongLog, NoReplication, StuckServer]))
 }
 
-/// Counts a follower's reply. The leader commits an entry of its term when a majority has acknowledged it.
+/// Counts a follower's reply, and checks that the leader commits an entry of its term once a majority has it.
 pub(super) fn reply(
     step: &Step<'_>,
     request: Request<'_>,

@@ -1,4 +1,4 @@
-//! Compares each call of a handler with Figures 2 and 13, by the fields of its messages and the state around it.
+//! Checks each handler call against Figures 2 and 13, using its messages and the state before and after the call.
 //!
 //! A rule here must allow the designs of production libraries, such as Pre-Vote, sticky leaders and late commits.
 
@@ -23,10 +23,10 @@ const REQUEST_VOTE: &str = "RequestVote";
 const APPEND_ENTRIES: &str = "AppendEntries";
 const INSTALL_SNAPSHOT: &str = "InstallSnapshot";
 
-/// A broken rule: its sentence, its line and what it can lead to.
+/// A broken rule: its description, a hint for finding its line of code, and its possible consequences.
 type Broken = (StepClue, Focus, &'static [Consequence]);
 
-/// One server, as of its latest step.
+/// The state of one server after its latest step.
 #[derive(Default)]
 pub(super) struct Audit {
     standing: Standing,
@@ -51,7 +51,7 @@ struct Entries {
     after: Log,
 }
 
-/// One call, with the state before and after it.
+/// One handler call, with the state before and after it.
 struct Step<'a> {
     server: ServerId,
     before: Standing,
@@ -65,19 +65,18 @@ struct Step<'a> {
 #[derive(Clone, Copy)]
 struct Request<'a> {
     kind: &'static str,
-    /// The other server.
+    /// The sender of a received request, or the receiver of a sent request.
     peer: ServerId,
     term: Term,
     fields: &'a Value,
 }
 
 impl Audit {
-    /// The end of the server's log.
     pub(super) fn last(&self) -> Index {
         self.log.last()
     }
 
-    /// Follows a step in a cluster of so many servers, and returns the first rule that it breaks.
+    /// Records a step and returns the first rule that it breaks. `servers` is the size of the cluster.
     pub(super) fn take(
         &mut self,
         (number, at): (u64, Time),
@@ -128,14 +127,14 @@ impl Entries {
         if index == self.base.0 { Some(self.base.1) } else { self.get(index).map(|entry| entry.0) }
     }
 
-    /// Whether it has this entry, or a snapshot beyond it.
+    /// Whether the log has this entry, or a snapshot that ends after its index.
     fn covers(&self, index: Index, term: Term) -> bool {
         index < self.base.0 || self.term_at(index) == Some(term)
     }
 }
 
 impl Step<'_> {
-    /// The terms that its fault concerns.
+    /// The terms that the mistake in `clue` concerns.
     fn terms(&self, clue: &StepClue) -> Span<Term> {
         match *clue {
             StepClue::TermIgnored { term, seen: other, .. }
@@ -144,7 +143,7 @@ impl Step<'_> {
         }
     }
 
-    /// The entries that its fault affects, if they are known.
+    /// The indexes that the mistake in `clue` affects, if they are known.
     fn indexes(&self, clue: &StepClue) -> Option<Span<Index>> {
         match *clue {
             StepClue::NotStored { index, .. } => Some(Span::between(self.log.last().plus(1), index)),
@@ -156,7 +155,6 @@ impl Step<'_> {
         }
     }
 
-    /// The reply that it returned.
     fn reply(&self) -> Option<&Value> {
         self.sent.iter().find_map(|message| Envelope::open(&message.data).reply)
     }
@@ -173,12 +171,12 @@ impl<'a> Request<'a> {
         Some(Self { kind, peer, term: Term(as_whole(&fields["term"])?), fields })
     }
 
-    /// The index and the term in two of its fields.
+    /// Reads an index and a term from the two named fields of the request.
     fn entry(&self, index: &str, term: &str) -> Option<(Index, Term)> {
         Some((Index(as_whole(&self.fields[index])?), Term(as_whole(&self.fields[term])?)))
     }
 
-    /// The stages teach prevLogTerm later than prevLogIndex.
+    /// Reads prevLogIndex alone, because the workshop introduces prevLogTerm in a later stage.
     fn previous_index(&self) -> Option<Index> {
         as_whole(&self.fields["prevLogIndex"]).map(Index)
     }

@@ -1,4 +1,4 @@
-//! The rules for the requests that a server sends: their fields describe its state.
+//! Checks that the fields of the requests that a server sends agree with its state.
 
 use raft_core::{Index, Term};
 use raft_sim_trace::internal::Consequence;
@@ -21,7 +21,7 @@ pub(super) fn sent(step: &Step<'_>) -> Option<Broken> {
     })
 }
 
-/// The field that `names` has must have the `expected` value.
+/// Reports the request's field `names[0]` if its value differs from `expected`.
 fn wrong_field(
     step: &Step<'_>,
     request: Request<'_>,
@@ -32,7 +32,7 @@ fn wrong_field(
     let (server, message, [field]) = (step.server, request.kind, *names);
     let found = as_whole(&request.fields[field]).filter(|&found| found != expected)?;
     let clue = Clue::WrongField { server, message: message.to_owned(), field, found, expected };
-    // Almost every line has the word "term".
+    // Do not search the user's code for the name "term": almost every line contains it.
     let focus = if field == "term" { Focus::on("send") } else { Focus::on("send").reading(names) };
     Some((clue, focus, explains))
 }
@@ -91,7 +91,7 @@ fn of_leader(step: &Step<'_>, request: Request<'_>) -> Option<Broken> {
         .or_else(|| wrong_field(step, request, &["leaderCommit"], after.commit.0, &[WrongLog]).filter(|_| commits_more))
 }
 
-/// The first entry of a request is the leader's entry at `index`.
+/// Checks that the first entry of a request is the leader's entry at `index`.
 fn shifted_entries(step: &Step<'_>, request: Request<'_>, index: Index) -> Option<Broken> {
     let first = request.entries().first()?;
     let sent = (Term(as_whole(&first["term"])?), command_of(first.get("command")?));

@@ -11,7 +11,7 @@ use crate::hosted::handlers::answer::as_whole;
 use crate::hosted::lapse::{CONDITION, Focus};
 use crate::hosted::program::Role;
 
-/// All other rules rely on a server's term and role.
+/// A wrong term or role can cause any failure, because all other rules rely on both.
 const ANY_FAILURE: &[Consequence] = &[TwoLeaders, WrongLog, WrongTerm, NoLeader, NoReplication];
 
 pub(super) fn request(step: &Step<'_>, request: Request<'_>) -> Option<Broken> {
@@ -20,12 +20,12 @@ pub(super) fn request(step: &Step<'_>, request: Request<'_>) -> Option<Broken> {
     if request.term < before.term {
         return old_request(step, request);
     }
-    // A server that hears a leader may ignore a candidate (D§4.2.3).
+    // A server that has recently heard from a leader may ignore a candidate (D§4.2.3).
     let may_ignore = request.kind == REQUEST_VOTE && !grants && before.role != Role::Candidate;
     if after.term < request.term {
         let clue = Clue::TermIgnored { server, term: after.term, seen: request.term };
         let focus = Focus::on(CONDITION).reading(&["currentTerm"]);
-        // Until a class has the handler, it sends nothing.
+        // A class that does not have this handler yet sends nothing. Do not blame it for ignoring the term.
         return (!may_ignore && !step.sent.is_empty()).then_some((clue, focus, ANY_FAILURE));
     }
     if let Some(broken) = new_term(step, request, request.term) {
@@ -48,7 +48,7 @@ fn old_request(step: &Step<'_>, request: Request<'_>) -> Option<Broken> {
     let accepted = Clue::OldRequestAccepted { server, term, sender_term };
     let check = Focus::on("timer").reading(&["currentTerm"]);
     if after.term != term {
-        // The trace shows a term that falls.
+        // The trace's checks already report a decreasing term.
         None
     } else if step.answers("voteGranted", true) {
         Some((accepted, check, &[TwoLeaders]))
@@ -75,7 +75,7 @@ pub(super) fn reply(step: &Step<'_>, request: Request<'_>, reply: &Value) -> Opt
     new_term(step, request, seen)
 }
 
-/// A server that has taken the term of a message is a follower without a vote of its own.
+/// Checks that a server that adopts a message's term becomes a follower and clears its earlier vote.
 fn new_term(step: &Step<'_>, request: Request<'_>, term: Term) -> Option<Broken> {
     let &Step { server, before, after, .. } = step;
     if before.term >= term || after.term != term {

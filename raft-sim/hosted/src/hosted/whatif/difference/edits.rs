@@ -1,20 +1,20 @@
 //! The lines in which two sources differ, grouped into edits.
 
-/// Above this product of the numbers of lines, all lines between the first and the last edit count as edited.
+/// If the product of both line counts exceeds this, all lines between the first and the last edit count as edited.
 const TABLE_CELLS_MAX: usize = 4_000_000;
 const LINE_CHARS_MAX: usize = 300;
 
 /// A line that the other source lacks.
 #[derive(Debug)]
 pub(super) struct EditedLine {
-    /// From 1.
+    /// The line number, from 1.
     pub(super) number: u32,
     pub(super) text: String,
-    /// The lines between the same two common lines form one edit. It has this number in both sources.
+    /// The number of the line's edit, equal in both sources. An edit is all lines between the same two common lines.
     pub(super) edit: usize,
 }
 
-/// Those of one source, in their order.
+/// The edited lines of one source, in order.
 #[derive(Debug)]
 pub(in crate::hosted::whatif) struct EditedLines(Vec<EditedLine>);
 
@@ -46,7 +46,7 @@ impl EditedLines {
 
     fn outside(lines: &[(u32, &str)], common: &[u32]) -> Self {
         let edited = |&(number, text): &(u32, &str)| {
-            // A search that fails returns the number of common lines above.
+            // A failed binary search returns the number of common lines above this one, which numbers the edit.
             let edit = common.binary_search(&number).err()?;
             Some(EditedLine { number, text: text.chars().take(LINE_CHARS_MAX).collect(), edit })
         };
@@ -58,12 +58,12 @@ impl EditedLines {
     }
 }
 
-/// A line without its indentation and its trailing comment, which change nothing.
+/// A line without its indentation and its trailing comment, which do not affect behaviour.
 fn code_of(line: &str) -> &str {
     line.split_once(" //").map_or(line, |(code, _)| code).trim()
 }
 
-/// The numbers of the lines of a longest common subsequence.
+/// The pairs of line numbers of a longest common subsequence.
 fn common_lines(one: &[(u32, &str)], other: &[(u32, &str)]) -> Vec<(u32, u32)> {
     let width = other.len() + 1;
     if (one.len() + 1).saturating_mul(width) > TABLE_CELLS_MAX {

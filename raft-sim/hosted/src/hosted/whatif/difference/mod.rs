@@ -24,35 +24,35 @@ pub(super) use variables::Past;
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
 pub struct Difference {
-    /// The position of its sentence, from 0.
+    /// The position of the story's sentence that contains the call, from 0.
     pub step: usize,
     /// The server.
     pub server: ServerId,
-    /// The new line. `None` if lines were only removed, or none of them ran.
+    /// The line of the changed source. `None` if lines were only removed, or no edited line ran.
     pub changed: Option<RanLine>,
-    /// The old line of the same edit, in the same pass.
+    /// The corresponding line of the unchanged source, in the corresponding execution.
     pub unchanged: Option<RanLine>,
     /// The [`StepNote`](crate::hosted::StepNote) of the call in the changed Raft, or null.
     pub note: Value,
 }
 
-/// A line as it ran once. If a call runs it several times, this is the first pass that differs.
+/// One execution of a line. If the call runs the line several times, this is the first execution that differs.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
 pub struct RanLine {
-    /// From 1.
+    /// The line number, from 1.
     pub line: u32,
-    /// Without its indentation and its trailing comment.
+    /// The line's text, without its indentation and its trailing comment.
     pub text: String,
     /// The operands of its comparisons and the arguments of its calls, each with its value.
     pub values: Vec<(String, String)>,
     /// The result of its condition.
     pub result: Option<bool>,
-    /// The fields besides the log that it has changed, each with its value before and after.
+    /// The fields that the line has changed, except the log, each as name, old value and new value.
     pub changes: Vec<[String; 3]>,
 }
 
-/// The calls of one side, with its edited lines.
+/// The calls of one Raft, and the edited lines of its source.
 pub(super) type Watched<'a> = (&'a [Call], &'a EditedLines);
 
 /// The fields that a call has changed, such as `matchIndex[2]`, with their last values.
@@ -61,7 +61,8 @@ fn fields_set(call: &Call) -> BTreeMap<&str, &Value> {
     sets.map(|change| (change["name"].as_str().unwrap_or_default(), &change["after"])).collect()
 }
 
-/// A number in place of a set always has another value. It matters only when one Raft changes it and the other does not.
+/// Whether two calls set the same fields to the same values. A number and a collection count as equal, because an edit
+/// may replace a set by a counter.
 fn set_same_fields(one: &Call, other: &Call) -> bool {
     let is_collection = |value: &Value| value.as_str().is_some_and(|text| text.starts_with(['[', '{']));
     let is_number = |value: &Value| value.as_str().is_some_and(|text| text.parse::<u64>().is_ok());
@@ -90,7 +91,8 @@ fn sends_same(one: &Call, other: &Call) -> bool {
     one.send.iter().map(|it| (it.to, &it.data)).eq(other.send.iter().map(|it| (it.to, &it.data)))
 }
 
-/// The position of the first call that differs. A lost message changes no state, so it counts only if nothing else does.
+/// The position of the first call that differs. A difference in a lost message changes no state, so it counts only if
+/// nothing else differs.
 fn first_differing(changed: &[Call], unchanged: &[Call]) -> Option<usize> {
     let pairs = || changed.iter().zip(unchanged);
     let has_effect = |at: usize| {
@@ -101,11 +103,11 @@ fn first_differing(changed: &[Call], unchanged: &[Call]) -> Option<usize> {
     (0..changed.len())
         .find(|&at| has_effect(at))
         .or_else(|| pairs().position(|(call, other)| !sends_same(call, other)))
-        // Another timer may only delay the same calls.
+        // A different timer length may merely delay the same calls.
         .or_else(|| pairs().position(|(call, other)| call.at != other.at))
 }
 
-/// Timers are left out: one that differs shows when it fires.
+/// Whether two calls have the same trigger and result. Timers are ignored: a different timer shows when it fires.
 fn ends_same(one: &Call, other: &Call) -> bool {
     is_same_trigger(one, other)
         && (&one.after, &one.applied, one.broke) == (&other.after, &other.applied, other.broke)
@@ -113,7 +115,7 @@ fn ends_same(one: &Call, other: &Call) -> bool {
 }
 
 impl Difference {
-    /// `steps` are the sentences of the changed side.
+    /// Finds the first difference. `steps` are the sentences about the changed Raft.
     pub(super) fn find(
         (changed, new_lines): Watched<'_>,
         (unchanged, old_lines): Watched<'_>,
@@ -124,13 +126,13 @@ impl Difference {
         let mut latest_with_lines = None;
         let other_at = |at: usize| unchanged.get(at).filter(|other| is_same_trigger(&changed[at], other));
         let describe = |at: usize| Self::in_call(&changed[at], other_at(at), [new_lines, old_lines], steps);
-        // The call in which the difference shows may run no edited line. An earlier one is then its cause.
+        // The first differing call may have run no edited line. Search backwards for the call that caused it.
         for (at, call) in changed[..=first].iter().enumerate().rev() {
             let difference = describe(at);
             if difference.changed.is_none() && difference.unchanged.is_none() {
                 continue;
             }
-            // In a quiet period, another call comes first only because an earlier one has set another timer.
+            // In a quiet period, calls come in a different order only because an earlier call set a different timer.
             let is_cause = match other_at(at) {
                 Some(other) => at == first || call.timer_us != other.timer_us || call.broke.is_some(),
                 None => quiet_from.is_none_or(|began| call.at < began),
@@ -143,7 +145,7 @@ impl Difference {
         Some(latest_with_lines.unwrap_or_else(|| describe(first)))
     }
 
-    /// `other` is the same call on the unchanged Raft, if that has it.
+    /// Describes the difference in `call`. `other` is the corresponding call of the unchanged Raft, if there is one.
     fn in_call(
         call: &Call,
         other: Option<&Call>,

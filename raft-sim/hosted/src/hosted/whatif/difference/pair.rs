@@ -1,8 +1,8 @@
-//! Chooses the pass at which a call on two Rafts first differs, with its counterpart in the same edit.
+//! Finds the first execution of an edited line (a `Pass`) in which a call differs between the two Rafts.
 
 use super::passes::{Pass, Passes};
 
-/// The same pass through one edit on both Rafts. A side is `None` if it runs no line there.
+/// Corresponding executions of one edit in the changed and the unchanged Raft. `None` if that Raft ran no line there.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Pair<'a> {
     pub(super) new: Option<&'a Pass<'a>>,
@@ -12,13 +12,13 @@ pub(super) struct Pair<'a> {
 /// A pass of either Raft that may have caused the difference.
 struct Candidate<'a> {
     pair: Pair<'a>,
-    /// The numbers of outcomes and of passes before it. Up to the difference, they order the passes of both Rafts.
+    /// The numbers of outcomes and of passes before this pass. Up to the difference, they order both Rafts' passes.
     moment: (usize, usize),
     differs: bool,
 }
 
 impl<'a> Pair<'a> {
-    /// For a call that only the changed Raft has.
+    /// Picks the pass to show for a call that only the changed Raft makes.
     pub(super) fn alone(new: &'a Passes<'a>) -> Self {
         let with_outcome = new.all.iter().find(|pass| !pass.outcomes.is_empty());
         let acting = new.all.iter().find(|pass| acts(pass));
@@ -29,14 +29,14 @@ impl<'a> Pair<'a> {
         let of_new = candidates(new, old, |new, old| Self { new: Some(new), old });
         let of_old = candidates(old, new, |old, new| Self { new, old: Some(old) });
         let differing = of_new.iter().chain(&of_old).filter(|it| it.differs).min_by_key(|it| it.moment);
-        // A line that sets a local variable has no outcome. It shows in the next one, so its latest pass is the cause.
-        // If one Raft leaves a loop earlier, the other's later passes are only a consequence.
+        // A line that sets a local variable has no outcome but affects the next one, so fall back on the latest pass.
+        // Take the earlier of the two Rafts' latest passes: if one leaves a loop early, the other's are a consequence.
         let latest = of_new.last().into_iter().chain(of_old.last()).min_by_key(|it| it.moment);
         let pair = differing.or(latest).map(|it| it.pair).unwrap_or_default();
         pair.moved_to(new).map_or(pair, |moved| Self { new: Some(moved), old: counterpart(moved, old) })
     }
 
-    /// A line that was only moved does still run, so it is shown at its new place.
+    /// If the old line was only moved, returns its pass at the new place.
     fn moved_to(self, new: &'a Passes<'a>) -> Option<&'a Pass<'a>> {
         let removed = self.old.filter(|_| self.new.is_none())?;
         new.all.iter().find(|pass| pass.line.text == removed.line.text && pass.visit == removed.visit)
@@ -60,18 +60,18 @@ fn candidates<'a>(
     early.enumerate().map(candidate).collect()
 }
 
-/// A condition that holds may act without an outcome, such as by a `return`.
+/// Whether a pass did something. A true condition counts, because it may act without an outcome, as by `return`.
 fn acts(pass: &Pass<'_>) -> bool {
     pass.result() == Some(true) || !pass.outcomes.is_empty()
 }
 
-/// Without outcomes, only the conditions can differ. A line without one runs like a line whose condition holds.
+/// Whether two passes have the same outcomes. Without outcomes, only a false condition in `twin` is a difference.
 fn acts_alike(acting: &Pass<'_>, twin: &Pass<'_>) -> bool {
     acting.outcomes == twin.outcomes && (!twin.outcomes.is_empty() || twin.result() != Some(false))
 }
 
-/// With the same values and assignments, and as many outcomes, a line may only call the edited line that differs.
-/// The latest pass decides.
+/// Whether a line may merely call the edited line that really differs: both passes have the same values, condition,
+/// assignments and number of outcomes.
 fn may_pass_on(pass: &Pass<'_>, twin: &Pass<'_>) -> bool {
     let (own, other) = (pass.shown(), twin.shown());
     pass.outcomes.len() == twin.outcomes.len()
@@ -80,7 +80,7 @@ fn may_pass_on(pass: &Pass<'_>, twin: &Pass<'_>) -> bool {
         && pass.assignments().eq(twin.assignments())
 }
 
-/// Whether a pass has no outcome, although another one of its line has. It has set a field to its old value, say.
+/// Whether a pass has no outcome although another pass of its line has, as when it sets a field to its old value.
 fn is_idle(pass: &Pass<'_>, call: &Passes<'_>) -> bool {
     pass.outcomes.is_empty() && call.all.iter().any(|it| it.line.number == pass.line.number && !it.outcomes.is_empty())
 }

@@ -1,4 +1,4 @@
-//! Splits a call into passes. A pass is one execution of an edited line, so its values belong together.
+//! Splits a handler call into passes. A pass is one execution of an edited line, with the values that it saw.
 
 use super::RanLine;
 use super::edits::{EditedLine, EditedLines};
@@ -9,25 +9,25 @@ const VALUES_MAX: usize = 8;
 
 pub(super) struct Pass<'a> {
     pub(super) line: &'a EditedLine,
-    /// How often the call had entered the line's edit before.
+    /// The number of times that the call had entered this line's edit before.
     pub(super) visit: usize,
-    /// How often a loop that begins inside the edit had repeated in this visit.
+    /// The iteration, from 0, of a loop that begins inside the edit, counted within this visit.
     pub(super) round: usize,
-    /// The number of outcomes that the call had before.
+    /// The number of the call's outcomes before this pass.
     pub(super) outcomes_before: usize,
-    /// Those of the line and of the methods that it calls. `None` stands for that of another edited line among those.
+    /// The outcomes of the line and of the methods that it calls. `None` is an outcome of a nested edited line.
     pub(super) outcomes: Vec<Option<Outcome<'a>>>,
     events: Vec<&'a Kind<'a>>,
     /// Whether further events of the line belong to this pass.
     is_open: bool,
 }
 
-/// One call on one Raft.
+/// The passes and outcomes of one handler call in one Raft.
 #[derive(Default)]
 pub(super) struct Passes<'a> {
-    /// In the order in which they began.
+    /// The passes, in the order in which they began.
     pub(super) all: Vec<Pass<'a>>,
-    /// Those of all lines, edited or not.
+    /// The outcomes of all lines, edited or not.
     pub(super) outcomes: Vec<Outcome<'a>>,
 }
 
@@ -81,26 +81,26 @@ impl<'a> Passes<'a> {
         }
         let (visit, round) = match self.latest_in(line.edit) {
             Some(latest) if latest.is_open => (latest.visit, latest.round),
-            // A function or a loop around the edit has begun anew.
+            // The function or loop that contains the edit has started again, so this is a new visit.
             Some(latest) => (latest.visit + 1, 0),
             None => (0, 0),
         };
         self.begin(line, visit, round, vec![event]);
     }
 
-    /// From its second iteration on, a loop gives its first line a new pass.
+    /// Starts a new pass for a loop's first line in each iteration after the first.
     fn repeat_head(&mut self, line: u32, turn: &Kind<'a>) {
         let Some(pass) = self.open(line) else { return };
         let Some(loop_start) = pass.events.iter().position(|event| *event == turn) else { return };
         pass.is_open = false;
-        // In `if (a) for (…) b;`, the condition has led to every iteration.
+        // Copy the events from before the loop: in `if (a) for (…) b;`, the condition belongs to every iteration.
         let mut kept = pass.events[..loop_start].to_vec();
         kept.retain(|event| !matches!(event, Kind::Did { .. }));
         let Pass { line, visit, round, .. } = *pass;
         self.begin(line, visit, round + 1, kept);
     }
 
-    /// The innermost edited line determines an outcome. Its callers only determine that there is one.
+    /// Attributes an outcome to the innermost edited line. Edited lines that called it record only a `None`.
     fn attribute(&mut self, outcome: Outcome<'a>, line: u32, callers: &[u32]) {
         let mut lines = [callers, &[line]].concat();
         // A callback can be on the line of its caller.
@@ -116,7 +116,7 @@ impl<'a> Passes<'a> {
 }
 
 impl Pass<'_> {
-    /// `None` if the line has no condition, or several that disagree.
+    /// The result of the line's condition. `None` if the line has no condition, or several that disagree.
     pub(super) fn result(&self) -> Option<bool> {
         let [holds, fails] = [true, false].map(|result| self.events.contains(&&Kind::Test(result)));
         (holds != fails).then_some(holds)
@@ -130,7 +130,7 @@ impl Pass<'_> {
         })
     }
 
-    /// An expression in a callback can have several values in one pass. Any one of them would mislead.
+    /// Whether the expression `text` takes several values in this pass, as in a callback. Showing one would mislead.
     fn varies(&self, text: &str, first: &str) -> bool {
         let differs = |event: &Kind<'_>| matches!(*event, Kind::Value { expression, value } if expression == text && value != first);
         self.events.iter().copied().any(differs)
@@ -147,7 +147,7 @@ impl Pass<'_> {
                         values.push(shown);
                     }
                 }
-                // The sentences describe the log, and the line says all about a new field.
+                // Omit the log, which the story describes, and new fields, which the line itself makes obvious.
                 Kind::Did { outcome: Outcome::Set { name, before, after }, .. }
                     if name != "log" && before != "undefined" =>
                 {

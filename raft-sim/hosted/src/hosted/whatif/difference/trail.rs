@@ -1,8 +1,7 @@
-//! What the lines of a call did, in order: the `trail` of `handlers/lines.rs`.
+//! Parses the ordered record of what a call's lines did: the `trail` that `handlers/lines.rs` documents.
 
 use serde_json::Value;
 
-/// One item of a trail.
 #[derive(PartialEq, Debug)]
 pub(super) struct Event<'a> {
     pub(super) line: u32,
@@ -15,7 +14,7 @@ pub(super) enum Kind<'a> {
     Enter {
         last: u32,
     },
-    /// A loop begins an iteration. `id` tells the loops of one line apart.
+    /// A loop begins an iteration. `id` distinguishes several loops on one line.
     Turn {
         last: u32,
         id: u32,
@@ -33,7 +32,7 @@ pub(super) enum Kind<'a> {
     },
 }
 
-/// Something that outlasts a call.
+/// A lasting result of a line: a changed field or an effect.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(super) enum Outcome<'a> {
     Set {
@@ -41,7 +40,7 @@ pub(super) enum Outcome<'a> {
         before: &'a str,
         after: &'a str,
     },
-    /// Equal effects have equal texts.
+    /// An effect. Equal effects have equal texts.
     Effect(&'a str),
 }
 
@@ -68,7 +67,8 @@ fn event_of(item: &Value) -> Option<Event<'_>> {
     Some(Event { line: number(&item[1]), kind })
 }
 
-/// A guest need not report a trail. All passes of a line then count as one, which shows only the values that never vary.
+/// The events of a note without a trail, which is optional. All executions of a line then count as one pass, which
+/// shows only the values that never vary.
 fn unordered_events_of(note: &Value) -> Vec<Event<'_>> {
     let mut events = Vec::new();
     let mut add = |line: &Value, kind| events.push(Event { line: number(line), kind });
@@ -97,7 +97,7 @@ fn text(value: &Value) -> &str {
     value.as_str().unwrap_or_default()
 }
 
-/// Anything else becomes 0, which is no line's number.
+/// Reads a line number. An invalid value becomes 0, which matches no line.
 fn number(value: &Value) -> u32 {
     value.as_u64().and_then(|number| u32::try_from(number).ok()).unwrap_or_default()
 }

@@ -19,7 +19,7 @@ impl<'a> Past<'a> {
         Self { all, in_step: &all[all.partition_point(|call| Some(call.at) <= step_began)..] }
     }
 
-    /// The plainest difference from the same step of the other Raft.
+    /// The variable that shows most simply how this Raft differs from `other` after the same step.
     pub(in crate::hosted::whatif) fn contrast(&self, other: &Self) -> Option<Contrast> {
         let others = other.variables(self);
         Contrast::plainest(self.variables(other).into_iter().filter_map(|((server, saved, name), own)| {
@@ -28,17 +28,18 @@ impl<'a> Past<'a> {
         }))
     }
 
-    /// By server, whether they are on its disk, and name.
+    /// All known variables, keyed by server, whether the value is on disk, and name.
     fn variables(&self, other: &Self) -> BTreeMap<(ServerId, bool, String), Variable> {
         let mut all = BTreeMap::new();
         let views: BTreeMap<_, _> = self.all.iter().map(|call| (call.server, &call.after)).collect();
         for (server, view) in views {
-            // A call that breaks off reports nothing, although some of its saves may have completed.
+            // A call that crashed or failed reports nothing, although some of its saves may have completed.
             let is_disk_known = self.all.iter().all(|call| call.server != server || call.broke.is_none());
             let known = view.variables().into_iter().filter(|(saved, _)| is_disk_known || !saved);
             all.extend(known.enumerate().map(|(at, (saved, value))| ((server, saved, at.to_string()), value)));
         }
-        // No report has matchIndex or nextIndex. One that only the other Raft sets still has its old value here.
+        // Reports lack matchIndex and nextIndex, so use the traced writes. If only the other Raft wrote a variable in
+        // this step, this Raft still has the value from before that write.
         let old = sets(other.in_step, "before").rev();
         for (server, name, value) in old.chain(sets(self.in_step, "after")) {
             match progress(name, value) {
@@ -50,7 +51,7 @@ impl<'a> Past<'a> {
     }
 }
 
-/// The fields that these calls set, each with its value `"before"` or `"after"`.
+/// The fields that `calls` set, each with its old or new value. `moment` is `"before"` or `"after"`.
 fn sets<'a>(calls: &'a [Call], moment: &'a str) -> impl DoubleEndedIterator<Item = (ServerId, &'a str, &'a str)> {
     calls.iter().flat_map(move |call| {
         let changes = call.note["did"].as_array().into_iter().flatten().filter(|change| change["what"] == "set");
