@@ -17,7 +17,7 @@ use crate::store::Store;
 const MAGIC: &[u8; 8] = b"raftback";
 const VERSION: u32 = 1;
 
-/// Creates one backup at a time, because each is a copy of the store that stays in memory until its client has read it.
+/// Allows one backup at a time, because each is a copy of the store that stays in memory until its client has read it.
 #[derive(Default)]
 pub(crate) struct Backups(Arc<()>);
 
@@ -33,7 +33,7 @@ impl AsRef<[u8]> for Backup {
 }
 
 impl Backups {
-    /// Returns nothing while the previous backup is in use.
+    /// Creates a backup file. Returns `None` while the previous backup is still being sent.
     pub(crate) fn take(&self, store: &Store, applied: Index) -> Result<Option<Bytes>, Error> {
         if Arc::strong_count(&self.0) > 1 {
             return Ok(None);

@@ -36,7 +36,7 @@ impl Clock {
         self.pace().time_at(Instant::now())
     }
 
-    /// From now on, time passes this many times more slowly than real time.
+    /// Makes the clock run `slowdown` times slower than real time from this moment on.
     pub fn set_slowdown(&self, slowdown: u32) {
         let (mut pace, instant) = (self.pace(), Instant::now());
         *pace = Pace { since: (instant, pace.time_at(instant)), slowdown: slowdown.max(1) };

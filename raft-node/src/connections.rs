@@ -1,4 +1,4 @@
-//! Limits the incoming connections, so that the log can always open its next file, and closes those that are silent.
+//! Limits incoming connections, so that a file descriptor is always left for the log, and closes idle connections.
 
 use std::io::{self, ErrorKind, IoSlice};
 use std::net::SocketAddr;
@@ -17,18 +17,18 @@ use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 use tokio::task::JoinHandle;
 use tokio::time::{Instant, Interval, MissedTickBehavior, interval_at};
 
-/// For the log, the listeners, the runtime and name lookups.
+/// The file descriptors that are reserved for the log, the listeners, the runtime and name lookups.
 const RESERVED_FILES: u64 = 32;
 const CLIENTS_MAX: usize = 4_096;
 const PEERS_MAX: usize = 256;
 /// A client's connection is closed after this long without a byte in either direction.
 const SILENCE_MAX: Duration = Duration::from_secs(30);
-/// The same limit while another client waits for a place.
+/// The shorter idle limit that applies while another client waits for a free connection slot.
 const CROWDED_SILENCE_MAX: Duration = Duration::from_secs(1);
-/// Silence is counted in these steps, so a pause of this process counts as one step.
+/// Idle time is counted in ticks of this length, so a long pause of this process counts as only one tick.
 const TICK: Duration = Duration::from_millis(500);
 
-/// Clients get half of these files, and the connections from and to peers a quarter each.
+/// The file descriptors available for connections. Clients get half, and incoming and outgoing peers a quarter each.
 fn spare_files() -> usize {
     #[cfg(unix)]
     let limit = rustix::process::getrlimit(rustix::process::Resource::Nofile).current;
@@ -38,7 +38,6 @@ fn spare_files() -> usize {
     spare.unwrap_or(usize::MAX).max(16)
 }
 
-/// A condition that one task sets and another reads.
 #[derive(Clone, Default)]
 pub(crate) struct Flag(Arc<AtomicBool>);
 
@@ -52,11 +51,11 @@ impl Flag {
     }
 }
 
-/// Accepts clients. While all places are taken, the next client waits, and the others stay in the system's queue.
+/// Accepts clients. While all connection slots are taken, one accepted client waits, and the rest stay in the backlog.
 pub(crate) struct ClientListener {
     listener: TcpListener,
     places: Arc<Semaphore>,
-    /// Set while a client waits for a place.
+    /// Set while a client waits for a connection slot.
     pub(crate) crowded: Flag,
 }
 
@@ -73,7 +72,7 @@ impl Listener for ClientListener {
 
     async fn accept(&mut self) -> (ClientStream, SocketAddr) {
         let (stream, address) = Listener::accept(&mut self.listener).await;
-        // A connection also works without this option.
+        // Ignore a failure: the connection also works without `TCP_NODELAY`.
         let _ = stream.set_nodelay(true);
         self.crowded.set(self.places.available_permits() == 0);
         let _place = self.places.clone().acquire_owned().await.ok();
@@ -90,7 +89,7 @@ impl Listener for ClientListener {
     }
 }
 
-/// A request sets this flag of its connection while the event loop works on it. That time is not the client's silence.
+/// A connection's flag that is set while the event loop handles its request. That time does not count as idle time.
 #[derive(Clone)]
 pub(crate) struct AwaitsAnswer(pub(crate) Flag);
 
@@ -100,7 +99,7 @@ impl Connected<IncomingStream<'_, ClientListener>> for AwaitsAnswer {
     }
 }
 
-/// A connection that fails when the client is silent: between requests, within one, or while it should read an answer.
+/// A connection that times out when the client is idle: between requests, within a request, or while an answer is sent.
 pub(crate) struct ClientStream {
     stream: TcpStream,
     ticks: Interval,
@@ -147,7 +146,7 @@ impl AsyncWrite for ClientStream {
         self.timed(context, transfer)
     }
 
-    /// Otherwise hyper copies each answer into its own buffer.
+    /// Without vectored writes, hyper would copy each answer into its own buffer.
     fn is_write_vectored(&self) -> bool {
         true
     }
@@ -161,14 +160,14 @@ impl AsyncWrite for ClientStream {
     }
 }
 
-/// The tasks that read from peers, oldest first, each with the flag that it sets after the handshake.
+/// The tasks that read from peers, oldest first, each with a flag that the task sets after its handshake.
 ///
-/// Two followers exchange nothing for a whole term, so silence does not close these connections.
+/// Idle peer connections stay open, because two followers may exchange nothing for a whole term.
 #[derive(Default)]
 pub(crate) struct PeerTasks(Vec<(JoinHandle<()>, Flag)>);
 
 impl PeerTasks {
-    /// At the limit, this ends the oldest task without a handshake, or else the oldest. A running peer connects again.
+    /// Spawns a task. At the limit, aborts the oldest task without a handshake, or else the oldest. Peers reconnect.
     pub(crate) async fn spawn(&mut self, greeted: Flag, task: impl Future<Output = ()> + Send + 'static) {
         self.0.retain(|(task, _)| !task.is_finished());
         if self.0.len() >= PEERS_MAX.min(spare_files() / 4) {
@@ -176,7 +175,7 @@ impl PeerTasks {
             self.0.remove(oldest).0.abort();
         }
         self.0.push((tokio::spawn(task), greeted));
-        // Before the next connection is accepted, the ended task closes its socket and the new one reads its handshake.
+        // Yield before the next accept, so the aborted task closes its socket and the new one reads its handshake.
         tokio::task::yield_now().await;
     }
 }

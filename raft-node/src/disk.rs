@@ -1,4 +1,4 @@
-//! The log file, and the thread that writes it. Saves that arrive during a sync share the next one.
+//! The log file, and the thread that writes it. Saves that arrive during a sync are batched into the next sync.
 //!
 //! At each snapshot and each start, a new file replaces the old one atomically.
 
@@ -16,15 +16,15 @@ use crate::records::{self, Content, Owner, Salt};
 
 const LOG: &str = "raft.log";
 const LOCK: &str = "lock";
-/// With a number, the subfolder that has the files from before a recovery.
+/// The prefix of the numbered subfolders that keep the files from before a recovery.
 const OLD_FILES: &str = "before-recovery-";
 const NEW_LOG: &str = "raft.log.new";
-/// The bytes of the latest torn record. The server never reads them.
+/// A copy of the latest torn record, for the operator. The server never reads it.
 const TORN_RECORD: &str = "raft.log.torn";
-/// The file grows by this many zeros at a time. A sync that only overwrites them has no file size to update.
+/// The file grows by this number of zero bytes at a time. A sync that only overwrites zeros need not update the size.
 const ZEROS_BYTES: usize = 256 << 10;
-/// With this many saves in the queue, or this many bytes of commands, the event loop waits for the disk. A leader commits
-/// with its followers' disks alone, so nothing else bounds the queue.
+/// The event loop waits for the disk once the queue has this number of saves, or of command bytes. A leader can commit
+/// with its followers' disks alone, so nothing else would bound the queue.
 const UNSYNCED_MAX: usize = 1_024;
 const UNSYNCED_BYTES_MAX: usize = 16 << 20;
 
@@ -41,7 +41,7 @@ pub(crate) fn lock(dir: &Path) -> Result<LockedDir, Error> {
     locked(dir, lock.try_lock(), Some(lock))
 }
 
-/// Creates and writes nothing. No server uses a folder that has no lock file.
+/// Takes a shared lock without creating or writing any file. A folder without a lock file is not in use.
 pub(crate) fn lock_for_reading(dir: &Path) -> Result<LockedDir, Error> {
     match File::open(dir.join(LOCK)) {
         Ok(lock) => locked(dir, lock.try_lock_shared(), Some(lock)),
@@ -75,7 +75,7 @@ impl LockedDir {
         read(&path, owner).with_context(|| format!("cannot open {}", path.display()))
     }
 
-    /// Reads the log, and leaves a torn record where it is.
+    /// Reads the log without changing any file. A torn last record is reported and ignored.
     pub(crate) fn peek_log(&self, owner: Owner) -> Result<Content, Error> {
         let (content, torn) = self.read_log(owner)?;
         if let Some(TornRecord { offset, .. }) = torn {
@@ -85,7 +85,7 @@ impl LockedDir {
         Ok(content)
     }
 
-    /// Copies the server's files to a new subfolder, which gets its name once it is complete.
+    /// Copies the server's files to a new subfolder, which gets its final name only once it is complete.
     pub(crate) fn keep_old_files(&self) -> Result<(), Error> {
         let (unfinished, finished) = (self.old_files("new"), self.old_files(self.last_old_number()?.saturating_add(1)));
         let copy = || {
@@ -117,7 +117,7 @@ impl LockedDir {
         Ok(entries.flatten().filter_map(number).max().unwrap_or(0))
     }
 
-    /// After a recovery, a refusal concerns only the old files, which have a copy of it.
+    /// Deletes the refusal file. After a recovery it concerns only the old files, whose subfolder has a copy of it.
     pub(crate) fn discard_refusal(&self) -> Result<(), Error> {
         let path = self.path.join(identity::REFUSAL_FILE);
         match fs::remove_file(&path) {
@@ -159,12 +159,13 @@ fn create_dir(dir: &Path) -> std::io::Result<()> {
     dir.ancestors().skip(1).take(missing).try_for_each(sync_dir)
 }
 
-/// Windows cannot open a folder as a file.
+/// Syncs a folder. Does nothing on Windows, which cannot open a folder as a file.
 fn sync_dir(dir: &Path) -> std::io::Result<()> {
     if cfg!(unix) { File::open(dir)?.sync_all().map_err(explain_sync_error) } else { Ok(()) }
 }
 
-/// A full sync is not supported everywhere, for example on an SMB share under macOS. A weaker one could lose a vote.
+/// Adds advice to the error of a file system without a full sync, such as an SMB share under macOS. There is no
+/// fallback, because a weaker sync could lose a vote.
 fn explain_sync_error(error: std::io::Error) -> std::io::Error {
     #[cfg(unix)]
     if rustix::io::Errno::from_io_error(&error) == Some(rustix::io::Errno::NOTSUP) {
@@ -175,16 +176,15 @@ fn explain_sync_error(error: std::io::Error) -> std::io::Error {
 
 pub(crate) struct LogFile {
     dir: LockedDir,
-    /// What the file holds. It shares its entries and its snapshot with the server.
+    /// The file's content. It shares its entries and its snapshot with the server, so it is not a second copy.
     content: Content,
     tail: Tail,
 }
 
-/// The open file.
 struct Tail {
     file: File,
     salt: Salt,
-    /// Where the records end, and where the zeros after them end.
+    /// The offsets of the end of the records, and of the end of the zeros after them.
     records_end: u64,
     file_end: u64,
 }
@@ -196,7 +196,7 @@ impl LogFile {
         if let Some(torn) = torn {
             torn.keep_beside(&dir.path.join(LOG))?;
         }
-        // A new file has no torn record, and what it holds is synced, even if the last process could not sync it.
+        // Rewrite the log: that removes a torn record, and syncs data that the previous process may not have synced.
         let tail = dir.new_log(&content)?;
         Ok(Self { dir, content, tail })
     }
@@ -223,7 +223,7 @@ impl LogFile {
         Ok(Disk { saves, reports, unsynced: VecDeque::new() })
     }
 
-    /// Makes these saves durable, and returns the number of the last.
+    /// Makes these saves durable, and returns the number of the last save.
     fn write(&mut self, saves: &[Save]) -> Result<SaveNumber, Error> {
         saves.iter().for_each(|save| self.content.durable.write(save));
         let written =
@@ -233,7 +233,7 @@ impl LogFile {
     }
 
     fn rewrite(&mut self) -> Result<(), Error> {
-        // This closes the old file. On Windows, not every file system can replace an open one.
+        // The assignment closes the old file first. On Windows, not every file system can replace an open file.
         self.tail = Tail::create(&self.dir.path, &self.content)?;
         self.tail.replace_log(&self.dir.path)
     }
@@ -242,7 +242,7 @@ impl LogFile {
 fn read(path: &Path, expected: Owner) -> Result<(Content, Option<TornRecord>), Error> {
     let file = match fs::read(path) {
         Err(error) if error.kind() == ErrorKind::NotFound => {
-            // Its peers would accept this folder, although its votes and entries are gone.
+            // With its identity intact, peers would accept this folder, although its votes and entries are gone.
             ensure!(
                 !path.with_file_name(identity::FILE).try_exists()?,
                 "it is missing, but the folder was in use. Replace this server by one with a new id and an empty \
@@ -314,7 +314,7 @@ impl Tail {
 pub(crate) struct Disk {
     saves: std::sync::mpsc::Sender<Vec<Save>>,
     reports: UnboundedReceiver<Result<SaveNumber, Error>>,
-    /// The saves in the queue, each with the length of its commands.
+    /// The saves in the queue, each with the size of its commands in bytes.
     unsynced: VecDeque<(SaveNumber, usize)>,
 }
 

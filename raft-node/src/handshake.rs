@@ -1,7 +1,7 @@
-//! The start of each connection: both servers present their identities, and save what they learn before any message.
+//! The peer handshake: both servers present their identities, and save what they learn before any Raft message.
 //!
-//! A server that has learned something connects again before it sends more. So a server that has a leader's entry
-//! also knows every folder that the leader knew when it sent that entry.
+//! A server whose identity has gained information reconnects before it sends more. So a server that has a leader's
+//! entry also knows every folder that the leader knew when it sent that entry.
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;
@@ -15,16 +15,16 @@ use tokio::sync::watch;
 use crate::identity::{Identity, Mismatch};
 use crate::wire::{self, Connection, Hello};
 
-/// What a handshake carries besides the [`Hello`]. Version 0.1.0 sends none, and ignores it.
+/// The part of a handshake that follows the [`Hello`]. Version 0.1.0 neither sends nor reads it.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(crate) struct Introduction {
     pub(crate) identity: Identity,
     members: Option<Members>,
-    /// Version 0.1.3 sends none, and ignores it.
+    /// Version 0.1.3 neither sends nor reads this field.
     standing: Option<Standing>,
 }
 
-/// The state of a server that decides which of two clusters stops.
+/// The facts about a server that decide which cluster stops if a recovery has left two (`node/forks.rs`).
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(crate) struct Standing {
     pub(crate) voters: Vec<ServerId>,
@@ -39,14 +39,14 @@ impl Introduction {
         Self { identity, members: None, standing: None }
     }
 
-    /// A server of version 0.1.3 never stops for another cluster, so it counts as one that is in use.
+    /// The sender's standing. Version 0.1.3 sends none and never stops for another cluster, so it counts as in use.
     pub(crate) fn standing(&self) -> Option<Standing> {
         let in_use = |members: Members| Standing { voters: members.ids, has_changes: true, has_had_leader: true };
         self.standing.clone().or_else(|| self.members.clone().map(in_use))
     }
 }
 
-/// The members as of a committed index. A leader sends no entries to a removed server, so that one reads it here.
+/// The members as of a committed index. A removed server gets no more entries, so it learns of its removal from this.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(crate) struct Members {
     pub(crate) index: Index,
@@ -70,7 +70,7 @@ impl Handshakes {
         self.introduction.borrow().identity.clone()
     }
 
-    /// Members do not read it, so it needs no new handshake.
+    /// Updates the standing without triggering new handshakes, because members of the same cluster do not read it.
     pub(crate) fn set_standing(&self, standing: Standing) {
         self.introduction.send_if_modified(|own| {
             own.standing = Some(standing);
@@ -78,17 +78,17 @@ impl Handshakes {
         });
     }
 
-    /// The addresses that earlier handshakes have stated.
+    /// The peer addresses that were learned in earlier handshakes.
     pub(crate) fn addresses(&self) -> BTreeMap<ServerId, String> {
         self.introduction.borrow().identity.addresses.clone()
     }
 
-    /// Reports each change that needs a new handshake.
+    /// A receiver that is notified of each change that needs a new handshake.
     pub(crate) fn changes(&self) -> watch::Receiver<Introduction> {
         self.introduction.subscribe()
     }
 
-    /// Sets the members, or none while a change is not committed.
+    /// Sets the members to announce in handshakes. Pass `None` while a change of members is not committed.
     pub(crate) fn announce(&self, members: Option<Members>) {
         self.introduction.send_if_modified(|own| {
             own.members = members;
@@ -111,7 +111,7 @@ impl Handshakes {
         let own = self.introduction.borrow().clone();
         match &admitted {
             Ok(_) => connection.send_json(&has_identity.then_some(own)).await?,
-            // The peer finds the mismatch itself, and so learns whether its own folder is the cause.
+            // Send this identity, so that the peer detects the mismatch and learns whether its own folder is the cause.
             Err(error) if has_identity && error.is::<Mismatch>() => connection.send_json(&own).await?,
             Err(error) => connection.send_json(&format!("{error:#}")).await?,
         }

@@ -25,7 +25,7 @@ use crate::request::{Answer, Failure, Query, Request};
 use crate::settings::{Peer, parse_id};
 use crate::store::{KEY_BYTES_MAX, Operation, Refusal, STORE_BYTES_MAX, Serial, VALUE_BYTES_MAX};
 
-/// An oversized value is read up to this size. Many clients read no answer until they have sent everything.
+/// An oversized value is still read up to this size: many clients read no answer until they have sent everything.
 const DISCARDED_BYTES_MAX: usize = 16 << 20;
 const ROUTES: &str =
     "expected /kv/KEY (GET, PUT, DELETE), /status or /backup (GET), /sessions (POST) or /members/ID (PUT, DELETE)";
@@ -63,7 +63,7 @@ async fn wrong_method(method: Method) -> Problem {
     Problem(StatusCode::METHOD_NOT_ALLOWED, format!("{method} is not allowed at this path; {ROUTES}"))
 }
 
-/// If there are more clients than places, they take turns.
+/// Closes the connection after this response while other clients wait for a slot, so that clients take turns.
 async fn close_if_crowded(State(crowded): State<Flag>, mut response: Response) -> Response {
     if crowded.is_set() {
         response.headers_mut().insert(CONNECTION, HeaderValue::from_static("close"));
@@ -138,12 +138,12 @@ fn serial(headers: &HeaderMap) -> Result<Option<Serial>, Problem> {
     }
 }
 
-/// Ignoring a query or a condition would change or return another value than the client means.
+/// Rejects query strings and conditional headers. Ignoring them could write or return an unintended value.
 fn check_supported(request: &Parts) -> Result<(), Problem> {
     if let Some(name) = CONDITIONS.into_iter().find(|&name| request.headers.contains_key(name)) {
         return Err(bad_request(format!("conditions are not supported; found the header {name}")));
     }
-    // A monitor may add a query to bypass caches, and there is only one status.
+    // Allow a query on `/status`: a monitor may add one to bypass caches, and it cannot change the meaning.
     if let Some(query) = request.uri.query().filter(|_| request.uri.path() != "/status") {
         return Err(bad_request(format!("expected no query, found `?{query:.80}`; in a key, write `?` as %3F")));
     }
@@ -154,7 +154,7 @@ fn bad_request(text: String) -> Problem {
     Problem(StatusCode::BAD_REQUEST, text)
 }
 
-/// A request's access to the event loop. A web page gets none, so that a site that the user visits cannot use the store.
+/// A request's handle to the event loop. Requests from web pages are refused, so that websites cannot use the store.
 struct Client {
     events: mpsc::Sender<Event>,
     uri: Uri,
@@ -171,7 +171,7 @@ impl FromRequestParts<Service> for Client {
                 format!("web pages have no access; found the origin {origin:?}"),
             ));
         }
-        // A site can point its own name at 127.0.0.1, and browsers send no Origin with its reads.
+        // DNS rebinding: a site can point its own name at 127.0.0.1, and browsers then send no Origin with a GET.
         if let Some(host) = parts.headers.get(HOST).filter(|host| service.is_loopback && !is_loopback(host)) {
             return Err(Problem(
                 StatusCode::FORBIDDEN,
@@ -199,7 +199,7 @@ impl Client {
     async fn ask(self, request: Request) -> Handled {
         let (reply, answer) = oneshot::channel();
         self.awaits_answer.set(true);
-        // If the event loop has ended, `reply` is dropped.
+        // If the event loop has ended, `reply` is dropped, and the outcome is reported as unknown.
         let _ = self.events.send(Event::Requested(request, reply)).await;
         let answer = answer.await.unwrap_or(Err(Failure::OutcomeUnknown));
         self.awaits_answer.set(false);

@@ -1,12 +1,12 @@
-//! Which servers belong to one cluster. Raft assumes that all of them share one history and keep their disks.
+//! Decides which servers belong to one cluster. Raft assumes that they all share one history and keep their disks.
 //!
-//! Each folder gets a random id. A server stores the ids of all folders that it has met or heard of, and how its
-//! cluster began. Two servers exchange messages only if they agree on both.
+//! Each data folder gets a random id. A server stores the ids of all folders that it has met or heard of, and its
+//! cluster's origin. Two servers exchange messages only if they agree on both.
 //!
 //! A folder of version 0.1.0 gets its id at its first start with a later version. The log's format is the same.
 //!
-//! The ids cannot stop empty folders that form a majority before they meet a server that knows the old ones. Such a
-//! server later refuses that majority, and keeps its own data. An old copy of a folder has the right id, and passes.
+//! The ids cannot stop empty folders from forming a majority before they meet a server that knows the old folders. That
+//! server later refuses the majority, and keeps its own data. An old copy of a folder has the right id, and passes.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -22,7 +22,7 @@ use crate::records::Content;
 use crate::recovery::Recovery;
 
 pub(crate) const FILE: &str = "identity.json";
-/// The reason why this folder must not start.
+/// The file that prevents this folder's server from starting. It contains the reason.
 pub(crate) const REFUSAL_FILE: &str = "refused.txt";
 const VERSION: u32 = 1;
 
@@ -31,28 +31,28 @@ const VERSION: u32 = 1;
 pub(crate) struct Identity {
     #[serde(rename = "raft_identity")]
     version: u32,
-    /// A joining server has none until its first handshake.
+    /// How the cluster began. A joining server has no origin until its first handshake.
     origin: Option<Origin>,
     /// The id of each known server's folder, including this server's. An entry never changes.
     folders: BTreeMap<ServerId, String>,
-    /// Their addresses for peers. The log lacks those of the founders, whose empty folders must be reached too.
+    /// The known servers' peer addresses. They are stored here because the log lacks those of the founders.
     #[serde(default)]
     pub(crate) addresses: BTreeMap<ServerId, String>,
-    /// Only the folder from which a cluster was recovered has it.
+    /// The record of a recovery. Only the folder on which the recovery ran has one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) recovery: Option<Recovery>,
 }
 
-/// How a cluster began.
+/// The way in which a cluster began.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 enum Origin {
-    /// With these founders.
+    /// Founded by these servers.
     Founded(Vec<ServerId>),
-    /// From a backup or a surviving folder. The id is random.
+    /// Recovered from a backup or a surviving folder. The id is random.
     Recovered(String),
-    /// Under version 0.1.0, which stored no identity. A server that joined then has no `founders`, and is compared by
-    /// the `voters` at its upgrade.
+    /// Founded under version 0.1.0, which stored no identity. A server that joined under that version has no
+    /// `founders`, so it is compared by the `voters` at the time of its upgrade.
     Upgraded { founders: Vec<ServerId>, voters: Vec<ServerId> },
 }
 
@@ -62,11 +62,12 @@ pub(crate) struct Mismatch {
     pub(crate) peer: ServerId,
     pub(crate) theirs: Box<Identity>,
     text: String,
-    /// Whether the other server knows this one by another folder.
+    /// Whether the peer has a different folder id on record for this server.
     pub(crate) concerns_own_folder: bool,
 }
 
-/// Prevents further starts, and returns the file that does so. At one of them, the peer that objects might be down.
+/// Writes the file that prevents further starts, and returns its path. The refusal must be stored because the objecting
+/// peer might be down at the next start.
 pub(crate) fn save_refusal(dir: &Path, reason: &str) -> Result<PathBuf, Error> {
     let path = dir.join(REFUSAL_FILE);
     let saved = disk::replace_file(dir, REFUSAL_FILE, reason.as_bytes());
@@ -121,7 +122,7 @@ impl Identity {
         Self { recovery: Some(recovery), ..identity }.save(dir)
     }
 
-    /// An identity that fits every other, and adds nothing to it.
+    /// An identity that is compatible with every other identity, and adds nothing to it.
     pub(crate) fn blank() -> Self {
         Self::new(None, BTreeMap::new())
     }
@@ -158,7 +159,7 @@ impl Identity {
         matches!(self.origin, Some(Origin::Recovered(_)))
     }
 
-    /// Whether the two belong to different clusters, of which at least one began with a recovery.
+    /// Whether the two identities belong to different clusters, of which at least one began with a recovery.
     pub(crate) fn is_parted_by_recovery_from(&self, other: &Self) -> bool {
         let differ = matches!((&self.origin, &other.origin), (Some(ours), Some(theirs)) if ours != theirs);
         differ && (self.is_recovered() || other.is_recovered())
@@ -168,13 +169,13 @@ impl Identity {
         self.folders.contains_key(&server)
     }
 
-    /// How the cluster began, as the end of a sentence.
+    /// The cluster's origin as the end of a sentence, such as "was founded by [S1, S2]".
     pub(crate) fn describe_origin(&self) -> Option<String> {
         self.origin.as_ref().map(Origin::to_string)
     }
 
-    /// Compares the identities of two servers, and returns this one with what the other adds. A peer of version 0.1.0
-    /// presents none. Both servers reach the same verdict.
+    /// Compares this identity with a peer's, and returns both merged. `other` is `None` for a peer of version 0.1.0.
+    /// Both servers reach the same verdict.
     pub(crate) fn meet(&self, own: ServerId, peer: ServerId, other: Option<&Self>) -> Result<Self, Mismatch> {
         let origin = Some(Origin::Upgraded { founders: Vec::new(), voters: vec![own, peer] });
         let unstated = Self::new(origin, BTreeMap::new());
@@ -197,7 +198,7 @@ impl Identity {
         merged.origin = merged.origin.or_else(|| other.origin.clone());
         merged.folders.extend(other.folders.clone());
         for (&server, address) in &other.addresses {
-            // Only a server itself corrects its address, so two outdated ones cannot replace each other forever.
+            // Take a new address only from its own server, so that two outdated addresses cannot alternate forever.
             if server == peer || !merged.addresses.contains_key(&server) {
                 merged.addresses.insert(server, address.clone());
             }
@@ -221,7 +222,7 @@ impl Identity {
                 "{own} and {peer} know each other by other folders, so they belong to different clusters. \
                  Check --dir and --peers of both"
             ),
-            // Each of the two folders may have completed a majority, for different entries.
+            // Each of the third server's two folders may have completed a majority, for different entries.
             (false, false) => format!(
                 "{own} and {peer} know {third} by different folders, so their histories may differ. \
                  Keep the servers that have your data, and replace the others by servers with new ids"

@@ -71,7 +71,7 @@ use identity::Identity;
 use node::Node;
 use peers::Peers;
 
-/// Messages and requests that wait for the event loop. While the queue is full, their connections are not read.
+/// The capacity of the event loop's queue of messages and requests. While it is full, connections are not read.
 const EVENTS_MAX: usize = 1024;
 
 /// Runs one server on this thread.

@@ -19,7 +19,7 @@ struct Arguments {
     /// Make this empty folder the only member of a new cluster with the data of a backup from `GET /backup`, and exit
     #[arg(long, value_name = "FILE", conflicts_with = "recover")]
     restore: Option<PathBuf>,
-    /// Print how far this stopped server's log goes, to compare folders before --recover, and exit. It changes nothing
+    /// Print the position of this stopped server's log, to compare folders before --recover, and exit. Changes nothing
     #[arg(long, conflicts_with_all = ["recover", "restore"])]
     inspect: bool,
 }
@@ -37,7 +37,7 @@ fn main() -> ExitCode {
     ExitCode::FAILURE
 }
 
-/// A removal is no failure, so a supervisor should not start the server again.
+/// Runs the server. Its removal from the cluster counts as success, so that a supervisor does not restart it.
 fn serve(settings: Settings) -> Result<(), Error> {
     let Err(error) = raft_node::run(settings, Clock::start(), ());
     eprintln!("{}", error.downcast::<Removed>()?);

@@ -1,4 +1,4 @@
-//! The connections to other servers. Sending never blocks: a message is dropped instead, and Raft repeats it.
+//! The connections to other servers. Sending never blocks: a message is dropped instead, and Raft sends it again.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -19,10 +19,10 @@ use crate::report;
 use crate::settings::Settings;
 use crate::wire::{self, Connection, Envelope, Hello};
 
-/// The messages that wait for one peer. They share their entries with the log.
+/// The maximum number of queued messages for one peer. They share their entries with the log.
 const QUEUE_MAX: usize = 1_024;
 const RECONNECT_PAUSE: Duration = Duration::from_millis(50);
-/// A refusal is a mistake in the settings, and each attempt adds a line to the other server's output.
+/// The pause after a refused handshake. It is long because the settings are wrong, and each attempt logs a line.
 const REFUSAL_PAUSE: Duration = Duration::from_secs(2);
 
 /// The addresses of other servers, and a queue for each server that this one connects to.
@@ -72,7 +72,7 @@ impl Peers {
         let before = self.addresses(server);
         change(self);
         if self.addresses(server) != before {
-            // This ends the task that connects to the old addresses.
+            // Dropping the queue ends the task that connects to the old addresses.
             self.queues.remove(&server);
             self.open_kept();
         }
@@ -104,8 +104,8 @@ impl Peers {
         results.into_iter().filter_map(|result| result.err()?.downcast().ok()).collect()
     }
 
-    /// Stays connected to these servers even without messages, so that an empty folder is refused before its first
-    /// election. A relay would accept such a connection in any case.
+    /// Keeps connections to these servers open even without messages, so that an empty folder is refused before its
+    /// first election. This is skipped with a relay, which would accept every connection anyway.
     pub(crate) fn set_members(&mut self, members: &[ServerId]) {
         let kept = members.iter().copied().filter(|&id| id != self.own && self.relay.is_none()).collect();
         let before = std::mem::replace(&mut self.kept, kept);
@@ -136,12 +136,11 @@ impl Peers {
     }
 }
 
-/// The task that sends to one server.
 struct Link {
     to: ServerId,
-    /// Whether it also connects without a message.
+    /// Whether to connect even without a message to send.
     is_kept: bool,
-    /// The one that worked last is the first.
+    /// The addresses to try. The address that worked last comes first.
     routes: Vec<Route>,
     handshakes: Arc<Handshakes>,
     events: Sender<Event>,
@@ -149,18 +148,18 @@ struct Link {
 
 struct Route {
     address: String,
-    /// The last reported problem, or nothing.
+    /// The last reported problem; empty if there is none.
     problem: String,
     retry_at: Instant,
 }
 
 impl Link {
-    /// Connects whenever there is a message and no connection, and whenever the own introduction changes.
+    /// Connects whenever there is a message and no connection, and whenever this server's introduction changes.
     async fn keep_connected(mut self, mut queue: Receiver<Envelope>) {
         let (mut changes, mut connection, mut batch) = (self.handshakes.changes(), None, Vec::new());
         loop {
             tokio::select! {
-                // In this order, a removed server gets the new members before its queue ends.
+                // Poll in this order, so that a removed server gets the new members before its queue is closed.
                 biased;
                 _ = changes.changed() => connection = None,
                 count = queue.recv_many(&mut batch, QUEUE_MAX) => if count == 0 { return },
@@ -235,7 +234,8 @@ impl Route {
     }
 }
 
-/// The peer sends nothing here. Reading shows its end at once, and not only after the next message is lost.
+/// Completes when the peer closes the connection. The peer sends nothing on it, but reading detects the close at once,
+/// instead of after the next message is lost.
 async fn closed(connection: &mut Option<Connection>) {
     match connection {
         Some(open) => drop(open.receive().await),

@@ -8,8 +8,8 @@
 //! Numbers are 32 bits, little-endian. Payloads are postcard. All saves of one sync share a record, so a crash can
 //! tear only the last record, in whichever order the disk writes its sectors. The part that was not written is zeros.
 //!
-//! Two kinds of damage pass as a torn record. One is an end of the file that was cut off or became zeros. The other is
-//! damage to a last record that has such zeros anyway.
+//! Two kinds of damage are mistaken for a torn record. One is an end of the file that was cut off or zeroed. The other
+//! is damage to a last record that contains a sector of zeros, or ends in zeros, anyway.
 
 use std::ops::Range;
 
@@ -21,10 +21,10 @@ const MAGIC: &[u8; 8] = b"raftnode";
 const VERSION: u32 = 1;
 const FILE_HEADER_BYTES: usize = 16;
 const RECORD_HEADER_BYTES: usize = 12;
-/// A disk writes this many bytes, or a multiple, completely or not at all.
+/// A disk writes each sector of this size, or of a multiple of it, completely or not at all.
 const SECTOR_BYTES: usize = 512;
 
-/// Whose log this is. It is fixed at the first start.
+/// The cluster and the server that a log belongs to. They are fixed at the first start.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub(crate) struct Owner {
     pub(crate) cluster: String,
@@ -32,7 +32,7 @@ pub(crate) struct Owner {
     pub(crate) first_configuration: Configuration,
 }
 
-/// The content of a file. Its base record holds this as it was when the file was created.
+/// The content of a log file. The base record holds the content at the time when the file was created.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub(crate) struct Content {
     pub(crate) owner: Owner,
@@ -66,7 +66,7 @@ fn append_record(mut bytes: Vec<u8>, salt: Salt, payload: &impl Serialize) -> Re
     Ok(bytes)
 }
 
-/// Replays a file. Also returns the place of a torn last record, which is left out.
+/// Replays a file's records. Also returns the byte range of a torn last record, which is left out.
 pub(crate) fn decode_file(file: &[u8]) -> Result<(Content, Option<Range<usize>>), Error> {
     ensure!(file.starts_with(MAGIC), "expected `raftnode` at offset 0; this is not a log of raft-node");
     let (version, salt) =
@@ -99,7 +99,7 @@ fn is_torn(file: &[u8], rest: Range<usize>, salt: Salt) -> bool {
         Some(_) => rest.end > record_end,
         None => rest.clone().any(|later| record_at(file, later, salt).is_some()),
     };
-    // The part whose checksum fails, which is the header or else the payload, must lack its end or a sector.
+    // The part whose checksum fails (the header, or else the payload) must lack its end or a whole sector.
     let is_blank = |sector: usize| {
         let (start, end) = (sector * SECTOR_BYTES, (sector + 1) * SECTOR_BYTES);
         file[start.max(rest.start)..end.min(rest.end)].iter().all(|&byte| byte == 0)

@@ -21,7 +21,7 @@ use crate::rivals::Search;
 use crate::store::{Operation, Store};
 use crate::{Settings, backup, report};
 
-/// The new cluster's indexes start this much later than its source ends. `node/session_ids.rs` skips further ones.
+/// The gap between the source's last index and the new cluster's first. `node/session_ids.rs` skips more later.
 const SKIPPED_INDEXES: u64 = 1_000_000_000;
 
 /// The record of a recovery, in the identity of the folder on which it ran.
@@ -34,7 +34,7 @@ pub(crate) struct Recovery {
 }
 
 impl Recovery {
-    /// Version 0.1.3 kept no record. Until its first election, the log that it wrote shows the source.
+    /// Reconstructs the record, which version 0.1.3 did not store, from a recovered log before its first election.
     pub(crate) fn from_unstarted_log(Content { owner, durable }: &Content) -> Option<Self> {
         let snapshot = durable.snapshot.as_ref()?;
         let EntryId { index, term } = snapshot.last_included;
@@ -64,14 +64,14 @@ pub(crate) fn has_changes(log: &Log, start: Index) -> bool {
 struct Survivor {
     identity: Option<Identity>,
     log: Log,
-    /// With all entries applied, because any of them may have been acknowledged.
+    /// The store with all entries applied, even uncommitted ones, because any of them may have been acknowledged.
     store: Store,
 }
 
 impl Survivor {
     fn read(settings: &Settings, dir: &LockedDir) -> Result<Self, Error> {
         let content = dir.peek_log(settings.owner()?)?;
-        // A recovery replaces a damaged identity too.
+        // Ignore a damaged identity, because a recovery replaces it.
         let identity = Identity::read(&settings.dir).ok().flatten().map(|identity| identity.completed_by(&content));
         let Durable { snapshot, log, .. } = content.durable;
         let folder = settings.dir.display();
@@ -89,12 +89,12 @@ impl Survivor {
         self.identity.as_ref()?.recovery.as_ref()
     }
 
-    /// The recovery whose data the folder still has, without any change.
+    /// The folder's recovery, if no client has changed anything since.
     fn unchanged_recovery(&self) -> Option<&Recovery> {
         self.recovery().filter(|recovery| !has_changes(&self.log, recovery.start()))
     }
 
-    /// Whether a recovery of this log has stopped before its last step.
+    /// Whether a recovery of this log was interrupted before its last step.
     fn is_half_recovered(&self) -> bool {
         self.recovery().is_some_and(|recovery| recovery.source == self.log.last())
     }
@@ -104,7 +104,7 @@ impl Survivor {
         self.unchanged_recovery().map_or(self.log.last(), |recovery| recovery.source)
     }
 
-    /// Names the cluster in which the position counts.
+    /// A sentence that says to which cluster the position refers.
     fn explain_position(&self) -> String {
         if self.unchanged_recovery().is_some() || self.is_half_recovered() {
             return "This position is from before the folder's recovery".to_owned();
@@ -115,7 +115,7 @@ impl Survivor {
     }
 }
 
-/// Locking would create a mistyped folder.
+/// Checks that the folder exists. Call it before locking, which would create a mistyped folder.
 fn require_folder(settings: &Settings) -> Result<(), Error> {
     ensure!(
         settings.dir.is_dir(),
@@ -148,7 +148,7 @@ pub fn restore(settings: &Settings, backup: &Path) -> Result<(), Error> {
     let (store, index) = decoded.with_context(|| format!("cannot restore {}", backup.display()))?;
     let (dir, folder) = (disk::lock(&settings.dir)?, settings.dir.display());
     ensure!(!dir.has_log()?, "{folder} has a log already; expected an empty folder");
-    // An interrupted restore leaves an identity. Any other file of that name must stay.
+    // An interrupted restore leaves an identity, which may be replaced. Never overwrite another file of that name.
     let is_replaceable = Identity::read(&settings.dir).is_ok();
     ensure!(is_replaceable, "{folder} has an identity.json of another kind; expected an empty folder");
     let keys = store.len();
@@ -159,7 +159,7 @@ pub fn restore(settings: &Settings, backup: &Path) -> Result<(), Error> {
 }
 
 /// Makes a stopped server's folder the only member of a new cluster, which refuses the former peers. The old files stay
-/// in a subfolder. Until a client changes the new cluster, a repetition changes nothing.
+/// in a subfolder. Until a client changes the new cluster, running this again changes nothing.
 ///
 /// # Errors
 /// Fails if the folder is in use, has no entries, is damaged or cannot be written.
@@ -205,7 +205,7 @@ fn found(settings: &Settings, dir: &LockedDir, mut store: Store, source: EntryId
     let durable = Durable { current_term: source.term, voted_for: None, snapshot, log };
     let mut content = Content { owner: settings.owner()?, durable };
     content.owner.first_configuration = members;
-    // In this order, a crash in between leaves no folder that leads itself and is accepted by its former peers.
+    // Write the identity before the log, so that a crash cannot leave a sole leader that its former peers accept.
     Identity::renew(&settings.dir, server, recovery)?;
     if dir.has_log()? {
         dir.discard_refusal()?;
@@ -217,7 +217,7 @@ fn report_new_cluster(settings: &Settings, keys: usize) {
     report(format_args!("{} is the only member of a new cluster. Number of keys: {keys}", ServerId(settings.id)));
 }
 
-/// A cluster that runs is no error yet, because the operator may stop it before this server starts.
+/// Warns if the old cluster still runs. That is not an error: the operator may stop it before this server starts.
 fn warn_of_peers(settings: &Settings) -> Result<(), Error> {
     let (server, peers) = (ServerId(settings.id), settings.other_peers());
     if peers.is_empty() {

@@ -1,4 +1,4 @@
-//! What clients ask of the event loop, and its answers.
+//! Clients' requests to the event loop, and its answers.
 
 use bytes::Bytes;
 use raft_core::{Index, Rejected, ServerId, Term};
@@ -17,7 +17,7 @@ pub(crate) enum Request {
     Status,
 }
 
-/// What a linearizable read returns.
+/// The subject of a linearizable read.
 pub(crate) enum Query {
     Key(String),
     Backup,
@@ -45,16 +45,16 @@ pub(crate) enum Failure {
     DidNotCatchUp(ServerId),
     /// Another change began while this new member had not caught up.
     Superseded(ServerId),
-    /// The new member has another identity.
+    /// The new member's identity conflicts with this cluster's.
     Mismatched(Mismatch),
-    /// Without these voters, those that would remain after a removal have no majority.
+    /// These voters did not answer, so the voters that would remain after a removal have no majority.
     NoMajority(Vec<ServerId>),
     BackupInProgress,
 }
 
 pub(crate) type Reply = oneshot::Sender<Result<Answer, Failure>>;
 
-/// A server's own view. It can be outdated.
+/// A server's own view of the cluster. It can be outdated.
 #[derive(Serialize)]
 pub(crate) struct Status {
     pub(crate) id: ServerId,

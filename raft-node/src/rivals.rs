@@ -19,12 +19,12 @@ use crate::handshake::{Introduction, Standing};
 use crate::identity::Identity;
 use crate::wire::{self, Hello};
 
-/// The sender of a question. No server has this id, so the question replaces no member's address.
+/// The sender id in the search's handshakes. No server has this id, so they replace no member's address.
 const NOBODY: ServerId = ServerId(0);
-/// The questions in flight that a stranger's handshake can add to.
+/// No new searches start while this number are running, because any stranger's handshake can trigger one.
 const QUESTIONS_MAX: usize = 64;
 
-/// Another cluster, of whose voters a majority has answered.
+/// Another cluster in which a majority of the voters has answered.
 pub(crate) struct Rival {
     /// The server that was asked first.
     pub(crate) peer: ServerId,
@@ -41,7 +41,7 @@ impl fmt::Display for Rival {
     }
 }
 
-/// Asks peers in the background, so that a silent one delays neither the others nor the event loop.
+/// Asks peers in the background, so that a silent peer delays neither the other peers nor the event loop.
 pub(crate) struct Search {
     asker: Asker,
     questions: JoinSet<Option<Rival>>,
@@ -62,7 +62,7 @@ impl Search {
         }
     }
 
-    /// Returns nothing once all questions have ended. It can be cancelled without losing an answer.
+    /// Waits for the next rival. Returns `None` once all searches have ended. Cancelling it loses no answer.
     pub(crate) async fn next_rival(&mut self) -> Option<Rival> {
         loop {
             if let Ok(Some(rival)) = self.questions.join_next().await? {
@@ -71,7 +71,7 @@ impl Search {
         }
     }
 
-    /// Uses a thread of its own, because the caller's may have a runtime already.
+    /// Searches for a rival and blocks. It uses its own thread, because the caller's thread may already run a runtime.
     pub(crate) fn find_blocking(
         mut self,
         own: &Identity,
@@ -94,7 +94,7 @@ struct Asker {
 }
 
 impl Asker {
-    /// A minority of another cluster is no rival: it only answers 503.
+    /// Asks `peer`, and then its cluster's voters. A minority of another cluster is not a rival: it only answers 503.
     async fn find_rival(self, own: Identity, peer: ServerId, address: String) -> Option<Rival> {
         let first = self.introduction_of(peer, &address).await?;
         if !own.is_parted_by_recovery_from(&first.identity) {
@@ -104,7 +104,7 @@ impl Asker {
 
         let mut answers = JoinSet::new();
         for &voter in standing.voters.iter().filter(|&&voter| voter != peer) {
-            // Its old folder may run elsewhere under this server's id, so that id is asked too.
+            // The recovered server's old folder may run elsewhere under the same id, so that id is asked too.
             let addresses = [self.given.get(&voter), first.identity.addresses.get(&voter)];
             for address in addresses.into_iter().flatten() {
                 let (asker, address) = (self.clone(), address.clone());
@@ -127,7 +127,7 @@ impl Asker {
         Some(Rival { peer, address, origin, is_recovered, standing })
     }
 
-    /// A handshake from which the other server learns nothing. Version 0.1.3 answers it too.
+    /// Gets a server's introduction by a handshake that changes nothing there. Version 0.1.3 answers it too.
     async fn introduction_of(&self, to: ServerId, address: &str) -> Option<Introduction> {
         let hello = Hello {
             version: wire::VERSION,

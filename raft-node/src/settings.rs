@@ -1,4 +1,4 @@
-//! The command line, and what follows from it.
+//! The command-line settings, and the values derived from them.
 
 use std::collections::BTreeMap;
 use std::net::SocketAddr;
@@ -12,7 +12,7 @@ use crate::records::Owner;
 use crate::wire::{self, Hello};
 
 const NAME_BYTES_MAX: usize = 255;
-/// Half of raft-core's longest timeout.
+/// Half of raft-core's longest timeout, because the longest election timeout is twice the configured value.
 const TIME_MS_MAX: u64 = Options::TIME_US_MAX / 2_000;
 
 /// The settings of one server.
@@ -56,12 +56,12 @@ pub struct Settings {
     pub log_entries_max: Option<u64>,
 }
 
-/// A server, and where it listens for peers.
+/// A server, and the address at which it listens for peers.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Peer {
-    /// Its number.
+    /// The server's number.
     pub id: ServerId,
-    /// Its address, as `HOST:PORT`.
+    /// The server's address, as `HOST:PORT`.
     pub address: String,
 }
 
@@ -121,7 +121,7 @@ impl Settings {
         self.listen.as_deref().map_or_else(|| self.own_address(), Ok)
     }
 
-    /// How this server introduces itself, given the addresses that it is bound to.
+    /// This server's [`Hello`], given the addresses that it is bound to.
     pub(crate) fn hello(&self, peer: SocketAddr, http: SocketAddr) -> Result<Hello, Error> {
         let own = self.own_address()?;
         let (host, port) = own.rsplit_once(':').with_context(|| format!("expected HOST:PORT, found `{own}`"))?;
@@ -152,7 +152,7 @@ impl Settings {
             entries_in_flight_max: 4_096,
             ..Options::default()
         };
-        // With the seed of an earlier start, a delayed reply could cause a stale read.
+        // Draw a new seed at every start: with the seed of an earlier start, a delayed reply could cause a stale read.
         let seed = getrandom::u64().map_err(Error::msg)?;
         Ok(Server::start_service(ServerId(self.id), first, options, durable, now, seed)?.with_limits(self.limits()))
     }
@@ -160,7 +160,7 @@ impl Settings {
     fn limits(&self) -> Limits {
         let mut limits = Limits::RECOMMENDED;
         limits.tail_entries = limits.tail_entries.min(self.snapshot_entries / 2);
-        // `raft-sim cluster` sets this bound, because its checks must hold every entry that a leader can still send.
+        // `raft-sim cluster` sets `log_entries_max`: its checks must hold every entry that a leader can still send.
         limits.adaptive_tail = self.log_entries_max.is_none();
         limits
     }

@@ -9,9 +9,10 @@ use serde::{Deserialize, Serialize};
 
 pub(crate) const KEY_BYTES_MAX: usize = 1 << 10;
 pub(crate) const VALUE_BYTES_MAX: usize = 256 << 10;
-/// The event loop serializes the whole store for a snapshot, which must take much less than an election timeout.
+/// The store's size limit. Serializing it for a snapshot blocks the event loop, and must take far less than an election
+/// timeout.
 pub(crate) const STORE_BYTES_MAX: usize = 64 << 20;
-/// What a key counts towards [`STORE_BYTES_MAX`] besides its bytes and its value's.
+/// The bytes that each key adds to the store's size, besides the lengths of the key and the value.
 const KEY_OVERHEAD_BYTES: usize = 64;
 const SESSIONS_MAX: usize = 10_000;
 
@@ -41,12 +42,12 @@ pub(crate) enum Refusal {
     StoreFull,
 }
 
-/// The index at which an operation took effect. For a retry, that of the first attempt.
+/// The index at which an operation took effect. A retry gets the index of the first attempt.
 pub(crate) type Outcome = Result<Index, Refusal>;
 
 #[derive(Serialize, Deserialize)]
 struct Session {
-    /// The sequence number and outcome of its latest write.
+    /// The sequence number and outcome of the session's latest write.
     latest: Option<(u64, Outcome)>,
     used_at: Index,
 }
@@ -135,7 +136,7 @@ impl Store {
         outcome
     }
 
-    /// Sessions expire by their order in the log and not by time, so that all servers discard the same one.
+    /// Opens a session. At the limit, the session least recently used in log order expires, so all servers agree on it.
     fn open_session(&mut self, index: Index) {
         if self.sessions.len() >= SESSIONS_MAX
             && let Some((&oldest, _)) = self.sessions.iter().min_by_key(|(_, session)| session.used_at)
@@ -146,7 +147,7 @@ impl Store {
     }
 }
 
-/// A short text for a log entry's command, such as `color=blue`. A long or binary one ends with a checksum.
+/// A short text for a log entry's command, such as `color=blue`. A long or binary command ends with a checksum.
 #[must_use]
 pub fn describe(command: &Command) -> String {
     const CHARACTERS_MAX: usize = 40;

@@ -24,9 +24,9 @@ use crate::handshake::Introduction;
 
 /// The version of the protocol. Servers with different versions refuse each other.
 pub const VERSION: u32 = 1;
-/// An append has at most 1 MiB of commands, and a snapshot chunk has less.
+/// The size limit of a frame. An append has at most 1 MiB of commands, and a snapshot chunk has less.
 pub const FRAME_BYTES_MAX: usize = 2 << 20;
-/// The limit for a handshake, and for a peer's machine to acknowledge data.
+/// The time limit for a handshake, and for a peer's machine to acknowledge data.
 const SILENCE_MAX: Duration = Duration::from_secs(5);
 
 /// The first frame of a connection.
@@ -38,7 +38,7 @@ pub struct Hello {
     pub cluster: String,
     /// The sender.
     pub from: ServerId,
-    /// The server that it expects at this address.
+    /// The server that the sender expects at this address.
     pub to: ServerId,
     /// Where the sender listens for peers. A joining server learns its leader's address from this.
     pub peer_address: String,
@@ -46,7 +46,6 @@ pub struct Hello {
     pub http_address: String,
 }
 
-/// The whole first frame.
 #[derive(Serialize, Deserialize)]
 struct Greeting {
     #[serde(flatten)]
@@ -114,7 +113,7 @@ pub async fn accept(stream: TcpStream, cluster: &str, to: Option<ServerId>) -> R
     Ok((hello, connection))
 }
 
-/// The first half of [`accept`]. It answers only to refuse.
+/// The first half of [`accept`]: reads and checks the hello. It sends an answer only if it refuses the connection.
 pub(crate) async fn read_hello(
     stream: TcpStream,
     cluster: &str,
@@ -148,7 +147,7 @@ fn check_hello(frame: &[u8], cluster: &str, to: Option<ServerId>) -> Result<Gree
 impl Connection {
     fn new(stream: TcpStream) -> Result<Self, Error> {
         stream.set_nodelay(true)?;
-        // Without these, a connection to a machine that has lost power or its network would stay open for many minutes.
+        // Without these options, a connection to a machine that has lost power or network stays open for many minutes.
         let socket = SockRef::from(&stream);
         socket.set_tcp_keepalive(&TcpKeepalive::new().with_time(SILENCE_MAX))?;
         #[cfg(target_os = "linux")]

@@ -1,4 +1,4 @@
-//! More connections than a server may have files, and connections that fall silent.
+//! Tests with more connections than the server's file limit allows, and with idle connections.
 
 use std::io::{ErrorKind, Read, Write};
 use std::net::TcpStream;
@@ -7,7 +7,7 @@ use std::process::Command;
 use crate::support::{Cluster, PATIENCE, wait_for};
 
 const FILES_MAX: usize = 64;
-/// The clients that a server with this file limit serves at a time.
+/// The number of clients that a server with this file limit serves at a time.
 const PLACES: usize = 16;
 const HALF_A_HEAD: &str = "PUT /kv/x HTTP/1.1\r\nHost: local";
 const HALF_A_BODY: &str = "PUT /kv/x HTTP/1.1\r\nHost: localhost\r\nContent-Length: 9\r\n\r\nhalf";
@@ -35,7 +35,7 @@ fn connect(address: &str, text: &str) -> TcpStream {
     stream
 }
 
-/// Returns all that the server has sent.
+/// Waits until the server closes the connection, and returns all that it has sent.
 #[track_caller]
 fn wait_until_closed(mut stream: TcpStream) -> String {
     let mut text = String::new();
@@ -58,7 +58,7 @@ fn read_answer(stream: &mut TcpStream) -> String {
 fn a_snapshot_opens_its_file_while_both_ports_are_crowded() {
     let cluster = single_server("crowded");
     let write = format!("PUT /kv/y HTTP/1.1\r\nHost: localhost\r\nContent-Length: 99\r\n\r\n{:99}", "");
-    // With these, the next write makes a snapshot due.
+    // After this write, the next one makes a snapshot due.
     cluster.put("x", "whole");
     let mut writer = connect(&cluster.http_address(1), "");
     let addresses = [cluster.http_address(1), cluster.peer_address(1)];

@@ -55,7 +55,7 @@ fn a_member_stops_the_empty_folder_of_the_restored_server() {
 fn a_recovered_server_serves_beside_an_old_minority_and_a_joining_server() {
     let (mut cluster, _) = settled("old-minority");
     cluster.kill(1);
-    // The majority still runs, and is stopped in time.
+    // The old majority still runs during the recovery, but is stopped before the recovered server starts.
     prepare_folder(&cluster, 1, &["--recover"]);
     cluster.kill(2);
     fs::remove_dir_all(cluster.folder(2)).unwrap();

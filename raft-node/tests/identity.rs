@@ -8,7 +8,7 @@ use crate::support::{Cluster, NO_ELECTIONS, assert_refuses, wait_for};
 
 const REPLACED: &str = "by another folder, so the folder of";
 
-/// Three running servers that all have the key `first`, with the leader first.
+/// Starts three servers that all have the key `first`. Returns their ids, the leader's first.
 pub(crate) fn settled(name: &str) -> (Cluster, [u32; 3]) {
     let cluster = Cluster::started(name, 3);
     let leader = cluster.put("first", "1");
@@ -90,7 +90,7 @@ fn an_empty_folder_cannot_elect_a_server_that_lacks_a_write() {
 fn an_empty_folder_asks_the_founders_before_its_first_election() {
     let (mut cluster, _) = settled("asks");
     cluster.kill(1);
-    // With a relay and without elections, the survivor connects to nobody, and S2 only to ask.
+    // With a relay and no elections, the survivor connects to nobody, and S2 connects only for its first handshakes.
     let relay = cluster.peer_address(1);
     let start =
         |cluster: &mut Cluster, id| cluster.start_with(id, cluster.command(id, &[NO_ELECTIONS, ("--via", &relay)]));
@@ -123,7 +123,7 @@ fn a_survivor_keeps_its_log_from_a_cluster_that_was_founded_without_it() {
     cluster.put("first", "other");
     cluster.start(1);
     (1..=3).for_each(|id| cluster.wait_for_output(id, REPLACED));
-    // A single foreign folder looks the same to the other two, and must not stop them.
+    // To S2 and S3, the survivor looks like a single foreign folder, so it must not stop them.
     cluster.put("second", "other");
 
     (1..=3).for_each(|id| cluster.kill(id));
@@ -136,7 +136,7 @@ fn a_survivor_keeps_its_log_from_a_cluster_that_was_founded_without_it() {
 fn a_follower_learns_a_new_members_folder_from_the_leader() {
     let mut cluster = Cluster::started("hearsay", 1);
     let third = cluster.prepare_another();
-    // Both connect only to the leader.
+    // Both followers connect only to the leader.
     for id in [2, third] {
         cluster.start_with(id, cluster.command(id, &[NO_ELECTIONS, ("--via", &cluster.peer_address(1))]));
         cluster.announce(id);
@@ -181,7 +181,7 @@ fn folders_of_version_0_1_0_get_identities() {
     (1..=3).for_each(|id| assert_eq!(cluster.get(id, "x").as_deref(), Some("1")));
     for id in 1..=3 {
         cluster.kill(id);
-        // That version wrote the same log, and no other file.
+        // Version 0.1.0 wrote the same log, and no identity file.
         fs::remove_file(cluster.folder(id).join("identity.json")).unwrap();
     }
     (1..=3).for_each(|id| cluster.start(id));
@@ -197,7 +197,7 @@ fn folders_of_version_0_1_0_get_identities() {
 #[ignore = "slow"]
 fn the_leader_warns_of_an_older_copy_of_a_folder() {
     let mut cluster = Cluster::prepare("older-copy", 1);
-    // Only the leader that got the acknowledgement can notice, so it must outlast the restart.
+    // Only the leader that got the acknowledgement can notice the loss, so it must stay leader during S2's restart.
     cluster.start_with(1, cluster.command(1, &[("--election-timeout-ms", "3000")]));
     cluster.start_with(2, cluster.command(2, &[NO_ELECTIONS]));
     cluster.announce(2);

@@ -9,10 +9,10 @@ use serde_json::Value;
 
 use crate::support::{Cluster, PATIENCE};
 
-/// More than a snapshot chunk.
+/// Larger than a snapshot chunk.
 const VALUE_BYTES: usize = 100 << 10;
 
-/// Plays a server that never replies, and reports the length of each frame that it gets.
+/// Simulates a server that never replies, and reports the length of each frame that it gets.
 fn silent_peer(address: &str) -> Receiver<u64> {
     let listener = TcpListener::bind(address).unwrap();
     let (lengths, received) = channel();
@@ -36,7 +36,8 @@ fn discard_frames(mut stream: TcpStream, lengths: &Sender<u64>) -> io::Result<()
     }
 }
 
-/// Writes a large value, then more entries, and then reads, all without an answer from S3. Returns the leader's status.
+/// Writes a large value and more entries, then reads, while S3 never answers. Asserts that the reads do not make the
+/// leader resend the large value. Returns the leader's status.
 fn assert_reads_repeat_nothing(name: &str, later_entries: usize) -> Value {
     let mut cluster = Cluster::prepare(name, 3);
     let frames = silent_peer(&cluster.peer_address(3));
@@ -51,7 +52,7 @@ fn assert_reads_repeat_nothing(name: &str, later_entries: usize) -> Value {
         assert_eq!(cluster.get(leader, "absent"), None);
         large += usize::from(is_large(&frames.recv_timeout(PATIENCE).unwrap()));
     }
-    // Each leader sends one probe and one chunk.
+    // Each leader may send the large value twice: in one probe, and in one snapshot chunk.
     let status = cluster.status(leader);
     assert!(large as u64 <= 2 * status["term"].as_u64().unwrap(), "{large} large frames; {status}");
     status

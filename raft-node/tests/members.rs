@@ -73,7 +73,7 @@ fn a_peer_that_missed_an_addition_does_not_end_the_new_member() {
     cluster.get(4, "first");
     [leader, follower, 4].iter().for_each(|&id| cluster.kill(id));
     cluster.start(behind);
-    // Its command line gives S4 the address of the server whose members are still the founders.
+    // Give S4 the address of the lagging server, which still has the founders as its members.
     let peers = format!("4={},{behind}={}", cluster.peer_address(4), cluster.peer_address(behind));
     cluster.start_with(4, cluster.command(4, &[("--peers", &peers)]));
     wait_for("an election at S4", || (cluster.status(4)["role"] == "pre_candidate").then_some(()));
@@ -105,7 +105,7 @@ fn a_founder_is_reached_at_its_new_address_although_the_others_list_the_old_one(
     assert_eq!(cluster.get(moved, "x").as_deref(), Some("1"));
 }
 
-/// Runs `change` while the addition of S2, which does not run, is waiting. That addition must not end by its deadline.
+/// Runs `change` while the addition of the stopped S2 is pending. `change` must cancel it before its deadline.
 fn supersede_an_addition(name: &str, change: impl FnOnce(&Cluster)) {
     let mut cluster = Cluster::prepare(name, 1);
     cluster.start_with(1, cluster.command(1, &[("--election-timeout-ms", "600")]));

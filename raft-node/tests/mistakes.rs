@@ -18,13 +18,13 @@ const STEPS: usize = 4;
 const SEEDS_AT_ONCE: usize = 4;
 const WRITERS: usize = 3;
 
-/// What the operator shares with the clients.
+/// The state that the operator shares with the clients.
 #[derive(Default)]
 struct Load {
-    /// Where the members listen for clients. The clients end when it is empty.
+    /// The members' HTTP addresses. The clients stop when the list is empty.
     addresses: Mutex<Vec<String>>,
     acknowledged: Mutex<Vec<String>>,
-    /// Each client holds it for reading during a write, so the operator can pause them all.
+    /// Each client holds a read lock during a write, so the operator can pause them all with the write lock.
     pause: RwLock<()>,
 }
 
@@ -117,7 +117,7 @@ impl Operator<'_> {
         killed.iter().for_each(|&id| self.cluster.start(id));
     }
 
-    /// With the vote of the empty folder, `behind` would be elected without the latest writes.
+    /// Wipes one folder. If the empty folder could vote, `behind` would be elected without the latest writes.
     fn wipe_one(&mut self, wiped: u32, behind: u32, holder: u32) {
         self.cluster.kill(behind);
         self.await_writes();
@@ -189,7 +189,7 @@ impl Operator<'_> {
     }
 }
 
-/// Returns whether a mistake in a recovery was refused.
+/// Runs `steps` while clients write, and checks all writes. Returns whether a mistake in a recovery was refused.
 fn run(name: &str, seed: u64, steps: impl FnOnce(&mut Operator<'_>)) -> bool {
     let load = Load::default();
     let cluster = Cluster::started(&format!("{name}-{seed}"), 3);
@@ -218,7 +218,7 @@ fn run(name: &str, seed: u64, steps: impl FnOnce(&mut Operator<'_>)) -> bool {
     was_refused
 }
 
-/// Every seed has a recovery, and its other steps can be further ones.
+/// Runs one recovery and `STEPS` random steps, which can be further recoveries.
 fn run_seed(seed: u64) -> bool {
     run("mistakes", seed, |operator| {
         let before = operator.below(STEPS + 1);

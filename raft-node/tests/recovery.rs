@@ -142,7 +142,7 @@ fn a_wrong_file_or_folder_is_refused_and_nothing_changes() {
 #[test]
 fn a_backup_of_format_version_1_is_restored() {
     let mut cluster = Cluster::prepare("backup-format", 1);
-    // It has a session, and a key that was written with it.
+    // The backup has a session, and a key that was written in that session.
     fs::write(cluster.dir.join("backup"), include_bytes!("fixtures/version-1.backup")).unwrap();
     prepare_folder(&cluster, 1, &["--restore", "backup"]);
     cluster.start(1);
@@ -151,13 +151,13 @@ fn a_backup_of_format_version_1_is_restored() {
     assert_eq!(cluster.get(1, "color").as_deref(), Some("blue"));
 }
 
-/// The backup has the key `color`.
+/// Restores the fixture backup, which has the key `color`.
 pub(crate) fn restore_fixture(cluster: &Cluster, id: u32) {
     fs::write(cluster.dir.join("backup"), include_bytes!("fixtures/version-1.backup")).unwrap();
     prepare_folder(cluster, id, &["--restore", "backup"]);
 }
 
-/// A subfolder has no content here.
+/// The files in a folder, with their contents. A subfolder maps to `None`.
 fn files_in(folder: &Path) -> BTreeMap<PathBuf, Option<Vec<u8>>> {
     let paths = fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path());
     paths.map(|path| (path.clone(), fs::read(path).ok())).collect()
@@ -211,7 +211,7 @@ fn a_repeated_recovery_changes_nothing_until_a_client_writes() {
     assert!(prepare_folder(&cluster, 1, &["--recover"]).contains("refused.txt still prevents a start"));
     fs::remove_file(refusal).unwrap();
 
-    // Version 0.1.3 wrote the same files without this field.
+    // Version 0.1.3 wrote the same files, but without the field `recovery`.
     let path = cluster.folder(1).join("identity.json");
     let mut identity: BTreeMap<String, Value> = serde_json::from_slice(&fs::read(&path).unwrap()).unwrap();
     identity.remove("recovery").unwrap();
@@ -288,6 +288,6 @@ fn a_session_of_one_restore_is_unknown_to_another() {
         assert_eq!(cluster.call_leader("PUT /kv/x", &headers, "1").1.status, status);
     }
     assert_eq!(cluster.get(2, "early").as_deref(), Some("1"));
-    // A no-op and the two writes lie between them, and no second skip.
+    // Only a no-op and the two writes lie between the two sessions: there is no second skip.
     assert_eq!(open_session(&cluster), (second + 4).to_string());
 }

@@ -1,5 +1,5 @@
-//! The logs, identities, backups, HTTP requests and peers of each release still work with this server.
-//! See tests/releases/README.md.
+//! Checks that the logs, identities, backups, HTTP requests and peers of each release still work with this server. See
+//! tests/releases/README.md.
 
 mod peers;
 
@@ -15,7 +15,7 @@ use serde_json::Value;
 use crate::support::{Answer, Cluster, wait_for};
 use peers::{Frame, Peers};
 
-// The programs stay as they were written.
+// These programs were written against past releases and must not be edited, so lints are off.
 #[allow(deprecated, clippy::all)]
 #[path = "../../tests/releases/257bca80/rust/node.rs"]
 mod library_257bca80;
@@ -26,7 +26,7 @@ mod library_3b037032;
 #[path = "../../tests/releases/b0c44a38/rust/node.rs"]
 mod library_b0c44a38;
 
-/// What a released server got and gave, in order.
+/// A recording of what a released server received and sent, in order.
 #[derive(Deserialize)]
 struct Conversation {
     server: u32,
@@ -45,7 +45,7 @@ struct Conversation {
 enum Step {
     Gets(Frame),
     Sends(Frame),
-    /// The server's status comes to have these fields.
+    /// Wait until the server's status has these fields.
     Status(Value),
     Http(Exchange),
 }
@@ -64,11 +64,11 @@ struct Exchange {
     meanwhile: Vec<Step>,
     status: u16,
     location: Option<String>,
-    /// Absent with other statuses than 200, whose sentences may be reworded.
+    /// The expected body. Absent unless the status is 200, because error texts may be reworded.
     answer: Option<String>,
 }
 
-/// This file of each release that has it.
+/// The paths of the file `name` in all releases that have it.
 fn released(name: &str) -> Vec<PathBuf> {
     let releases = Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/releases").read_dir().unwrap();
     let files: Vec<_> = releases.map(|entry| entry.unwrap().path().join(name)).filter(|path| path.exists()).collect();
@@ -111,7 +111,7 @@ impl Replay<'_> {
     }
 }
 
-/// With `--via`, the server connects only to this test, whichever addresses the fixtures contain.
+/// Replays a recording. With `--via`, the server connects only to this test, whatever addresses the fixtures contain.
 fn replay(name: &str) {
     for file in released(&format!("node/{name}.json")) {
         let Conversation { server, flags, folder, prepare, handshakes, steps } =

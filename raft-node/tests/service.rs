@@ -102,7 +102,7 @@ fn an_added_server_replaces_the_leader_and_is_found_after_a_restart() {
 fn a_log_of_format_version_1_opens() {
     let mut cluster = Cluster::prepare("format", 1);
     std::fs::create_dir_all(cluster.dir.join("1")).unwrap();
-    // It has a snapshot with a session, and later entries that put and delete.
+    // The log has a snapshot with a session, and later entries that put and delete.
     std::fs::write(cluster.log_path(1), include_bytes!("fixtures/version-1.log")).unwrap();
     cluster.start(1);
     let values = ["in-snapshot", "in-log", "deleted"].map(|key| cluster.get(1, key));

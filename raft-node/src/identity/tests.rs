@@ -23,7 +23,7 @@ fn identity(origin: Option<Origin>, folders: &[(u32, &str)]) -> Identity {
     Identity::new(origin, folders)
 }
 
-/// S1 meets S2.
+/// Lets S1, with identity `own`, meet S2.
 fn meet(own: &Identity, other: Option<&Identity>) -> Result<Identity, Mismatch> {
     own.meet(ServerId(1), ServerId(2), other)
 }
@@ -48,7 +48,7 @@ fn origins_fit_in_both_directions_or_in_neither() {
         (upgraded(&[1, 2, 3], &[1, 2, 3, 4]), upgraded(&[1, 2, 3, 4], &[1, 2, 3, 4, 5]), true),
         // S3 would be a majority alone.
         (upgraded(&[1, 2, 3], &[1, 2, 3]), upgraded(&[3], &[3]), false),
-        // S9 leads itself.
+        // S9 is a cluster of its own.
         (upgraded(&[1, 2, 3], &[1, 2, 3]), founded(&[9]), false),
         (upgraded(&[1, 2, 3], &[1, 2, 3]), upgraded(&[9], &[9]), false),
         (upgraded(&[], &[4, 5, 6]), founded(&[9]), false),
@@ -86,7 +86,7 @@ fn only_a_recovered_cluster_refuses_a_peer_without_an_identity() {
     let survivor = identity(Some(recovered("r")), &[(2, "a")]);
     assert!(meet(&survivor, None).is_err());
 
-    // A server that has joined such a peer has the old cluster's entries.
+    // A server that has joined a peer without an identity has the old cluster's entries.
     let joined = meet(&identity(None, &[(1, "a")]), None).unwrap();
     assert!(meet(&joined, Some(&survivor)).is_err());
 }

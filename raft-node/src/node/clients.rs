@@ -1,4 +1,4 @@
-//! Clients' requests: how each one starts, and which effect ends it.
+//! Starts clients' requests, and answers them when the matching effect arrives.
 
 use std::collections::BTreeMap;
 
@@ -55,7 +55,7 @@ impl<O: Observer> Node<O> {
     fn start_read(&mut self, query: Query, reply: Reply) -> Result<(), Error> {
         self.waiting.read_count += 1;
         let read = ReadId(self.waiting.read_count);
-        // A single server answers within this step.
+        // Register the read first, because a single-server cluster answers it within this step.
         self.waiting.reads.insert(read, (query, reply));
         if let Err(rejected) = self.step(Input::Read(read))?
             && let Some((_, reply)) = self.waiting.reads.remove(&read)
@@ -100,7 +100,8 @@ impl<O: Observer> Node<O> {
 }
 
 impl Waiting {
-    /// Returns whether a client waited for this entry. Another leader's entry at the same index has another term.
+    /// Answers the client that waits for this entry, and returns whether there was one. The key includes the term, so
+    /// another leader's entry at the same index does not match.
     pub(super) fn answer_proposal(&mut self, entry: EntryId, outcome: Outcome) -> bool {
         let reply = self.proposals.remove(&(entry.index, entry.term));
         reply.map(|reply| answer(reply, outcome.map(Answer::Applied).map_err(Failure::Refused))).is_some()
@@ -129,7 +130,7 @@ impl Waiting {
     }
 }
 
-/// The client may have disconnected.
+/// Sends an answer. Ignores a failure, because the client may have disconnected.
 pub(super) fn answer(reply: Reply, result: Result<Answer, Failure>) {
     let _ = reply.send(result);
 }

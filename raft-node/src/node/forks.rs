@@ -1,9 +1,9 @@
-//! Which server stops when a recovery has left two clusters. One that is serving its clients' changes never does: the
-//! other side may be the mistake.
+//! Decides which server stops when a recovery has left two clusters. A server that is already serving its clients'
+//! changes never stops, because the other cluster may be the mistake.
 //!
-//! A change is a write, a session or a change of members. A cluster with changes never stops for one without.
+//! A change is a write, a session or a change of members. A cluster with changes never stops for a cluster without.
 //!
-//! - Of several recovered servers, each that starts after the first stops. If they start together, all may stop.
+//! - Of several recovered servers, all but the first to start stop. If they start together, all may stop.
 //! - A recovered server stops if it finds a majority of the old cluster before its own first change. After that change,
 //!   it stops only at a start, and not for former peers that are still starting too.
 //! - A founder with an empty folder stops, unless its own cluster has a change already.
@@ -54,7 +54,8 @@ impl<O: Observer> Node<O> {
         self.server.configuration().voters() == [self.server.id()] && self.peers.handshakes.identity().is_recovered()
     }
 
-    /// The server answers questions meanwhile. So of two that start together, at least one finds the other.
+    /// Looks for a rival cluster before serving. The server answers handshakes meanwhile, so if two recovered servers
+    /// start together, at least one finds the other.
     pub(super) async fn ask_before_serving(&mut self) -> Result<(), Error> {
         self.ask_given_peers();
         while let Some(rival) = self.forks.search.next_rival().await {
@@ -69,7 +70,8 @@ impl<O: Observer> Node<O> {
         }
     }
 
-    /// Asks the servers in `--peers`. Until the first change, also those that `--recover` or `--restore` was given.
+    /// If this server is alone after a recovery, looks for a rival among the servers in `--peers`. Until the first
+    /// change, also asks the peers that were passed to `--recover` or `--restore`.
     fn ask_given_peers(&mut self) {
         self.forks.asked_at = Instant::now();
         if !self.is_alone_after_recovery() {
@@ -121,12 +123,12 @@ impl<O: Observer> Node<O> {
         match (ours.has_changes, theirs.has_changes) {
             (true, false) => false,
             (false, true) => is_alone,
-            // Empty founders stop by themselves. Of two recoveries, one that leads goes before one that is starting.
+            // Empty founders stop by themselves. A recovered server that has led wins over one that is starting.
             (false, false) => is_alone && rival.is_recovered && (theirs.has_had_leader || !ours.has_had_leader),
             (true, true) if ours.has_had_leader => false,
-            // Former peers that are starting too stop by the next rule.
+            // Former peers that are starting too will stop themselves, by the next match arm.
             (true, true) if is_alone => theirs.has_had_leader || !theirs.voters.contains(&self.server.id()),
-            // This is a returning member of the old cluster, one of whose voters was recovered.
+            // Yield if this server is a returning member of the old cluster, one of whose voters was recovered.
             (true, true) => rival.is_recovered && ours.voters.contains(&rival.peer),
         }
     }

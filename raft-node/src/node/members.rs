@@ -1,4 +1,4 @@
-//! Changes of members. raft-core keeps each change safe; this file starts one only if the cluster can work after it.
+//! Membership changes. raft-core keeps each change safe; this file starts one only if the cluster can work after it.
 //!
 //! A removal is refused unless a majority of the remaining voters answers within two election timeouts. While an
 //! addition waits for a silent server, that server's removal is accepted at once, and other changes after one election
@@ -36,7 +36,7 @@ impl fmt::Display for Removed {
 pub(super) struct Membership {
     is_founder: bool,
     request: Option<Requested>,
-    /// When each follower last answered this leader.
+    /// The time at which each follower last answered this leader.
     answered_at: BTreeMap<ServerId, Time>,
     /// The members that handshakes announce.
     announced: Option<Vec<ServerId>>,
@@ -44,12 +44,12 @@ pub(super) struct Membership {
 
 /// A client's change that has no answer yet.
 struct Requested {
-    /// The voters afterwards, in order.
+    /// The voters after the change, sorted.
     voters: Vec<ServerId>,
     stage: Stage,
     since: Time,
     reply: Reply,
-    /// The answer to a refused addition. It waits until the learner is removed.
+    /// The error for an addition whose handshake was refused. The client gets it once the learner has been removed.
     refusal: Option<Mismatch>,
 }
 
@@ -57,7 +57,7 @@ struct Requested {
 enum Stage {
     /// A removal waits for answers from a majority of the remaining voters.
     Confirming,
-    /// A refused learner is removed once the change that added it is committed.
+    /// The learner's handshake was refused. It is removed once the change that added it is committed.
     Withdrawing,
     /// raft-core has accepted the change.
     Started,
@@ -103,14 +103,14 @@ impl Membership {
     }
 }
 
-/// The leader's side.
+/// Membership changes on the leader.
 impl<O: Observer> Node<O> {
-    /// The address precedes the configuration in the log, so every later leader can reach the new member.
+    /// Adds a voter. Its address precedes the configuration in the log, so every later leader can reach it.
     pub(super) fn add_member(&mut self, Peer { id: server, address }: Peer, reply: Reply) -> Result<(), Error> {
         let command = Operation::SetAddress { server, address }.encode()?;
         let mut voters = self.server.configuration().voters().to_vec();
         let Err(position) = voters.binary_search(&server) else {
-            // Only the address changes.
+            // The server is a voter already, so only its address changes.
             self.waiting.batch.push((command, reply));
             return Ok(());
         };
@@ -133,7 +133,7 @@ impl<O: Observer> Node<O> {
         let configuration = self.server.configuration();
         let is_settled = self.server.is_leader() && self.server.configuration_index() <= self.server.commit_index();
         if self.server.is_leader() && !configuration.is_member(server) {
-            // An uncommitted removal can still be undone.
+            // Answer "not a member" only once that is committed, because an uncommitted removal can be undone.
             let under_way = Rejected::ChangeUnderWay { index: self.server.configuration_index() };
             return if is_settled {
                 answer(reply, Err(Failure::NotAMember(server)))
@@ -151,8 +151,8 @@ impl<O: Observer> Node<O> {
         }
     }
 
-    /// Checks that a change of this server can start, before anything is logged. Then ends the request that waits for a
-    /// learner, if that learner is silent or is to be removed.
+    /// Checks that adding or removing `server` can start, before anything is logged. Cancels a pending addition if its
+    /// learner is silent or is the server to remove.
     fn make_way(&mut self, server: ServerId, voters: &[ServerId]) -> Result<(), Rejected> {
         let (now, change) = (self.clock.now(), Change::to_voters(voters.to_vec()));
         if !self.server.is_leader() {
@@ -162,7 +162,7 @@ impl<O: Observer> Node<O> {
         let superseded = self.awaited_learner().filter(|&learner| {
             (learner == server && !voters.contains(&server)) || self.membership.silence_us(learner, now) >= timeout_us
         });
-        // The copy shares the entries, and its effects are discarded.
+        // Try the change on a clone of the server. The clone shares the entries, and its effects are discarded.
         let mut trial = self.server.clone();
         if superseded.is_some() {
             trial.abandon_catch_up();
@@ -191,11 +191,11 @@ impl<O: Observer> Node<O> {
         let (is_ready, is_late, failure) = match *stage {
             Stage::Started => return Ok(()),
             Stage::Withdrawing => {
-                // It needs no deadline: a leader that cannot commit steps down.
+                // This stage needs no deadline: a leader that cannot commit steps down.
                 (self.server.configuration_index() <= self.server.last_applied(), false, Failure::OutcomeUnknown)
             }
             Stage::Confirming => {
-                // Only an answer from about the time of the request shows that a server has not just stopped.
+                // Count only answers from about the time of the request or later: a server may have just stopped.
                 let is_fresh = |at: &Time| at.plus(options.heartbeat_us / 10) >= *since;
                 let is_live = |id| id == self.server.id() || self.membership.answered_at.get(&id).is_some_and(is_fresh);
                 let silent: Vec<_> = voters.iter().copied().filter(|&id| !is_live(id)).collect();
@@ -222,7 +222,8 @@ impl<O: Observer> Node<O> {
         Some((follower.match_index, follower.round))
     }
 
-    /// Compares a follower's progress with that before its message.
+    /// Compares a follower's progress with `before`, its value before the follower's message. Records that the follower
+    /// has answered, and warns if it has lost entries.
     pub(super) fn note_progress(&mut self, server: ServerId, before: Option<(Index, Round)>) {
         let Some((before, after)) = before.zip(self.progress(server)) else { return };
         if after != before {
@@ -238,10 +239,10 @@ impl<O: Observer> Node<O> {
     }
 }
 
-/// The consequences of handshakes, on every server.
+/// Reactions to handshakes, on every server.
 impl<O: Observer> Node<O> {
     pub(super) fn mismatched(&mut self, mismatch: Mismatch) -> Result<(), Error> {
-        // A server with entries continues: the peer may be the one with the wrong folder, and must not stop a cluster.
+        // Only an empty server stops. Otherwise the peer may have the wrong folder, and must not stop a cluster.
         if mismatch.concerns_own_folder && self.server.log().last_index() == Index::ZERO {
             identity::save_refusal(&self.settings.dir, &mismatch.to_string())?;
             bail!(mismatch);
@@ -272,7 +273,8 @@ impl<O: Observer> Node<O> {
         }
     }
 
-    /// A peer that is behind lacks this server too, but at an earlier index than the one that made it a voter.
+    /// Fails with `Removed` if a peer's committed members omit this server. A lagging peer omits it too, but only at an
+    /// index before the one that made it a voter.
     pub(super) fn check_still_member(&self, witness: ServerId, members: &Members) -> Result<(), Error> {
         let server = self.server.id();
         if !members.ids.contains(&server) && self.last_index_as_voter().is_some_and(|index| index < members.index) {
@@ -281,7 +283,7 @@ impl<O: Observer> Node<O> {
         Ok(())
     }
 
-    /// The index of the latest configuration in which this server votes, or that of the snapshot if it covers it.
+    /// The index of the latest configuration in which this server votes, or the snapshot's index if that covers it.
     fn last_index_as_voter(&self) -> Option<Index> {
         let (own, log) = (self.server.id(), self.server.log());
         let in_log = log.iter_from(Index::ZERO).filter_map(|(index, _, payload)| {

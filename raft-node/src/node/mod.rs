@@ -33,10 +33,10 @@ pub use members::Removed;
 
 /// The loop reads the clock at least this often, because the clock's pace can change.
 const SLEEP_MAX: Duration = Duration::from_millis(100);
-/// This many bytes of commands justify a snapshot, however few the entries are. The log is in memory.
+/// This number of command bytes justifies a snapshot even with few entries, because the log is kept in memory.
 const LOG_BYTES_DUE: usize = 16 << 20;
 
-/// What the connections pass to the event loop.
+/// An event that a connection passes to the event loop.
 pub(crate) enum Event {
     Greeted(Box<Hello>),
     Announced(ServerId, Members),
@@ -100,18 +100,18 @@ impl<O: Observer> Node<O> {
         if let Some(snapshot) = snapshot {
             node.restore(&snapshot)?;
         }
-        // A server needs its members' addresses for an election, before it can know that these entries are committed.
+        // Read addresses from uncommitted entries too: an election needs them before the commit index is known.
         for (_, _, payload) in node.server.log().iter_from(Index::ZERO) {
             learn_address(&mut node.peers, payload);
         }
         Ok(node)
     }
 
-    /// Each turn takes all events that have arrived, so the busier the server is, the more writes share a save.
+    /// Runs the event loop. Each turn takes all queued events, so under load more writes share a save.
     pub(crate) async fn run(mut self, mut inbox: Receiver<Event>) -> Result<Infallible, Error> {
         self.peers.set_members(&self.server.configuration().members());
         self.peers.handshakes.set_standing(self.standing());
-        // An empty log may be a lost one. Before this server votes, every running peer can object.
+        // An empty log may be a lost one. Give every running peer the chance to object before this server votes.
         if self.server.log().last_index() == Index::ZERO {
             self.peers.greet_all().await.into_iter().try_for_each(|mismatch| self.mismatched(mismatch))?;
         }
@@ -147,7 +147,7 @@ impl<O: Observer> Node<O> {
     }
 
     fn write_saves(&mut self) {
-        // The connections' tasks share this thread, so no message or answer has left yet.
+        // The connections' tasks share this thread, so no message or answer has been sent before this flush.
         self.observer.flush();
         self.disk.write(std::mem::take(&mut self.saves));
     }
@@ -173,7 +173,7 @@ impl<O: Observer> Node<O> {
         Ok(())
     }
 
-    /// Runs one step and executes its effects. The outer error stops the server; the inner one concerns the input.
+    /// Runs one step and executes its effects. The outer error stops the server; the inner one rejects the input.
     fn step(&mut self, input: Input) -> Result<Result<Option<EntryId>, Rejected>, Error> {
         let mut effects = std::mem::take(&mut self.effects);
         self.observer.stepping(&self.server);
@@ -257,7 +257,8 @@ impl<O: Observer> Node<O> {
         Ok(())
     }
 
-    /// A snapshot waits until the log is as large as the last snapshot, so its cost per write is constant (D§5.1.2).
+    /// Takes a snapshot if one is due. It waits until the log is as large as the last snapshot, which keeps the cost
+    /// per write constant (D§5.1.2).
     fn compact_if_due(&mut self) -> Result<(), Error> {
         let upto = self.server.last_applied();
         let entries = upto.0 - self.server.log().base().index.0;

@@ -1,8 +1,8 @@
-//! Keeps the session ids of a recovered cluster apart from those of every other recovery of the same data.
+//! Keeps the session ids of a recovered cluster distinct from those of every other recovery of the same data.
 //!
 //! A session's id is the index of its entry, and two restores of one backup begin at the same index. So the recovered
-//! server skips a random number of indexes before its first session or member. Until then, its indexes are those that
-//! version 0.1.3 gives. The skip is an ordinary snapshot, so servers of every version can join afterwards.
+//! server skips a random number of indexes before its first session or new member. Until then, its indexes are the same
+//! as in version 0.1.3. The skip is an ordinary snapshot, so servers of every version can join afterwards.
 //!
 //! For two restores with a million entries each, the chance that they share any later index is 3 in 100 million.
 
@@ -16,7 +16,7 @@ use crate::Observer;
 use crate::request::Request;
 use crate::store::Operation;
 
-/// More entries than a server ever writes, so the last index shows whether the skip has happened.
+/// The smallest skip. It exceeds the number of entries ever written, so the last index shows whether a skip happened.
 const SKIP_MIN: u64 = 1 << 40;
 /// After 100 recoveries in a row, an index is still below 2^53, up to which JavaScript's numbers are exact.
 const SKIP_RANGE: u64 = 1 << 46;
@@ -33,7 +33,7 @@ impl<O: Observer> Node<O> {
 
     /// Restarts raft-core's server from a snapshot with a later index, and makes it the leader again.
     pub(super) async fn skip_indexes(&mut self) -> Result<(), Error> {
-        // A single member commits what it has synced, so the store then has every entry.
+        // A single member commits everything that it has synced, so afterwards the store contains every entry.
         self.sync_all().await?;
         let (last, configuration) = (self.server.log().last(), Configuration::clone(self.server.configuration()));
         let skip = SKIP_MIN + getrandom::u64().map_err(Error::msg)? % SKIP_RANGE;

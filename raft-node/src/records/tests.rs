@@ -12,7 +12,7 @@ fn save(term: u64, from: u64, command: &[u8]) -> Save {
     Save { number: SaveNumber(from), current_term: Term(term), voted_for: None, snapshot: None, log: Some(log) }
 }
 
-/// A file with three syncs after its base, and the end and content after each.
+/// A file with three syncs after its base record. Also returns the file's length and content after each sync.
 fn file() -> (Vec<u8>, Vec<(usize, Content)>) {
     let first_configuration = Configuration::of_voters([ServerId(1)]).unwrap();
     let owner = Owner { cluster: "test".to_owned(), server: ServerId(1), first_configuration };
@@ -47,8 +47,8 @@ fn a_file_that_is_cut_at_any_byte_keeps_every_complete_record() {
     }
 }
 
-/// `file()` with a filler and a record of several sectors, which starts this many bytes before the end of a sector.
-/// Also returns that start, and the content before it.
+/// `file()` plus a filler and a record of several sectors, of which `bytes_in_first_sector` bytes lie in the first.
+/// Also returns that record's offset, and the content before it.
 fn file_with_long_record(bytes_in_first_sector: usize) -> (Vec<u8>, usize, Content) {
     let (bytes, _) = file();
     let with_filler =

@@ -66,7 +66,7 @@ impl Operator<'_> {
         (after("term "), after("index "))
     }
 
-    /// The manual's rule: the best folder comes first.
+    /// Sorts the members by the position that `flag` prints, best first, as the manual advises.
     fn ranked_by(&self, flag: &str) -> [u32; 3] {
         let mut ranked = self.members.clone();
         ranked.sort_by_cached_key(|&id| std::cmp::Reverse(self.run_with(id, flag)));
@@ -77,7 +77,7 @@ impl Operator<'_> {
         self.members.iter().for_each(|&id| self.cluster.kill(id));
     }
 
-    /// Only a backup remains, and it has every acknowledged write.
+    /// Takes a backup with every acknowledged write, and then deletes all folders.
     fn lose_everything(&mut self) {
         let _paused = self.load.pause.write();
         fs::write(self.cluster.dir.join("backup"), backup(&self.cluster, self.members[0])).unwrap();
@@ -103,7 +103,7 @@ impl Operator<'_> {
         self.open_new_session();
     }
 
-    /// As etcd is restored. The servers start together, so any of them may remain, or none.
+    /// Restores the backup on every server, as is usual for etcd. They start together, so any one may remain, or none.
     fn restore_on_each(&mut self, all: [u32; 3]) {
         self.lose_everything();
         all.iter().for_each(|&id| self.restore(id));
@@ -121,7 +121,7 @@ impl Operator<'_> {
         self.grow_from(kept);
     }
 
-    /// A service manager starts the others with empty folders. One of them may come before the restored server.
+    /// Restores one server, while a service manager starts the others with empty folders. One of those may start first.
     fn restore_on_one(&mut self, restored: u32, empty: [u32; 2]) {
         self.lose_everything();
         self.restore(restored);
@@ -148,7 +148,7 @@ impl Operator<'_> {
         self.grow_from(id);
     }
 
-    /// The folders are compared with `--recover`, which has run on the stale one before.
+    /// Compares the folders by running `--recover` on each, after it has already run on the stale folder.
     fn recover_twice(&mut self, stale: u32, others: [u32; 2]) {
         self.cluster.kill(stale);
         self.await_writes();
@@ -169,7 +169,7 @@ impl Operator<'_> {
         self.grow_from(best);
     }
 
-    /// The operator undoes it with the old files.
+    /// Recovers one server while the majority still runs, and then undoes that with the old files.
     fn recover_beside_majority(&mut self, id: u32) {
         self.cluster.kill(id);
         let printed = printed_by(self.full_command(id, &[]).arg("--recover"));
@@ -190,7 +190,7 @@ impl Operator<'_> {
         self.run_with(best, "--recover");
         self.start_with_all_peers(best);
         self.cluster.put("probe", "");
-        // They must hear from the recovered server before they elect a leader, even on a loaded machine.
+        // The returning servers must hear from the recovered one before they elect a leader, even on a loaded machine.
         returning.iter().for_each(|&id| self.cluster.spawn(id, self.full_command(id, &[NO_ELECTIONS])));
         returning.iter().for_each(|&id| self.expect_refusal(id, KEEP_ONE));
         self.grow_from(best);

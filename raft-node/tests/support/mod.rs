@@ -9,7 +9,7 @@ use std::time::{Duration, Instant};
 
 use serde_json::Value;
 
-/// It only ends a hang.
+/// The timeout of every wait. It is long, because its only purpose is to end a test that hangs.
 pub(crate) const PATIENCE: Duration = Duration::from_secs(60);
 /// The flag for a server that starts no election during a test.
 pub(crate) const NO_ELECTIONS: (&str, &str) = ("--election-timeout-ms", "600000");
@@ -26,7 +26,7 @@ pub(crate) struct Cluster {
     founders: u32,
     /// The ports for peers and for clients.
     ports: Vec<(u16, u16)>,
-    /// New ports for peers. Only a server's own command line has its new one.
+    /// The new peer ports of relocated servers. Only a server's own command line has its new port.
     moved: BTreeMap<u32, u16>,
     running: BTreeMap<u32, Child>,
 }
@@ -131,7 +131,7 @@ impl Cluster {
         self.call(id, "PUT /kv/probe", &[], "").status == 200
     }
 
-    /// The server must fail with this remedy, and acknowledge no write before.
+    /// Waits until the server exits with `remedy` in its output. It must not acknowledge a write before that.
     #[track_caller]
     pub(crate) fn wait_for_refusal(&mut self, id: u32, remedy: &str) {
         wait_for("a refusal", || {
@@ -222,7 +222,7 @@ impl Cluster {
         assert_eq!(answer.status, 200, "{answer:?}");
     }
 
-    /// On a loaded machine, a running server can be silent for so long that the answer is 409.
+    /// Removes a member. Retries on 409, which occurs on a loaded machine when a running server answers too late.
     #[track_caller]
     pub(crate) fn remove(&self, id: u32) {
         let attempt = || self.call_leader(&format!("DELETE /members/{id}"), &[], "").1;
@@ -251,11 +251,11 @@ impl Drop for Cluster {
     }
 }
 
-/// A port below those that the system assigns to connections, so that it is still free when its server restarts.
+/// A free port below the ephemeral range, so that it is still free when its server restarts.
 fn free_port() -> u16 {
     static TAKEN: AtomicU32 = AtomicU32::new(0);
     let next = || 21_000 + (std::process::id() % 40 * 200 + TAKEN.fetch_add(1, Ordering::Relaxed)) as u16;
-    // The socket does not listen, because a process that another test starts at this moment briefly inherits it.
+    // Only bind, without listening: a process that another test starts at this moment briefly inherits the socket.
     let is_free = |&port: &u16| {
         let socket = tokio::net::TcpSocket::new_v4().unwrap();
         socket.set_reuseaddr(cfg!(unix)).and_then(|()| socket.bind(([127, 0, 0, 1], port).into())).is_ok()
@@ -290,7 +290,7 @@ pub(crate) fn assert_refuses(mut command: Command, part: &str) {
     let mut child = command.stderr(std::process::Stdio::piped()).spawn().unwrap();
     let start = Instant::now();
     wait_for("the server's end", || {
-        // A server that has started must not outlive the test.
+        // Kill a server that has started after all, so that it does not outlive the test.
         if start.elapsed() > PATIENCE / 2 {
             child.kill().unwrap();
         }
