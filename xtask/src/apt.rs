@@ -1,20 +1,20 @@
-//! Debian's packages: installed where that is possible without asking anybody, named where it is not.
+//! Installs Debian packages when running as root, and otherwise prints the command that installs them.
 
 use crate::error::Error;
 use crate::step::{Finished, Step, step};
 use std::process::{Command, Stdio};
 use std::sync::Mutex;
 
-/// Whether packages can be installed here: a Debian, and the rights to do so.
+/// Whether packages can be installed here: `apt-get` exists, and this process runs as root.
 pub(crate) fn is_usable() -> bool {
     let id = Command::new("id").arg("-u").stdin(Stdio::null()).output();
     let is_root = id.is_ok_and(|output| output.stdout.trim_ascii() == b"0");
     is_root && Command::new("apt-get").arg("--version").stdin(Stdio::null()).output().is_ok()
 }
 
-/// Installs those of the packages that are missing; `why` completes "Install ..., ".
+/// Installs the missing packages. `why` completes the title "Install PACKAGES ...", such as "to lint the scripts".
 pub(crate) fn ensure(packages: &[&str], why: &str) -> Result<(), Error> {
-    // A second apt-get would fail on the first one's lock.
+    // A second apt-get would fail on the lock of the first.
     static ONE_AT_A_TIME: Mutex<()> = Mutex::new(());
     let _turn = ONE_AT_A_TIME.lock();
     let missing: Vec<&str> = packages.iter().copied().filter(|package| !is_installed(package)).collect();
@@ -30,7 +30,7 @@ pub(crate) fn ensure(packages: &[&str], why: &str) -> Result<(), Error> {
     }
     step(&format!("Install {names} {why}"), |step| {
         if !install(step, &missing)?.succeeded() {
-            // Lists that are absent (a fresh container) or name files that the mirror has since replaced.
+            // The package lists may be absent, as in a fresh container, or outdated. Update them and retry.
             step.run(Command::new("apt-get").arg("update"))?.ok()?;
             install(step, &missing)?.ok()?;
         }

@@ -1,4 +1,4 @@
-//! The command line: what was asked for, or what is wrong with it.
+//! Parses the command line into a request or a usage error.
 
 use crate::checks::{self, CRATES, FEATURES, Phase, Scope, Selection, Shard, Tier};
 use crate::error::Error;
@@ -26,7 +26,6 @@ const COMMANDS: &str = "Commands:
   serve   Serve a directory that is already built
   setup   Install the tools that `play` needs";
 
-/// Reads the words after `cargo xtask`.
 pub(crate) fn parse(words: &[String]) -> Result<Request, Error> {
     let Some((command, rest)) = words.split_first() else {
         return Err(Error::usage("`cargo xtask` needs a command.", COMMANDS));

@@ -12,14 +12,14 @@ use std::sync::Mutex;
 const FOLDER: &str = "xtask/tools";
 pub(crate) const MANIFEST: &str = "xtask/tools/Cargo.toml";
 
-/// With one selection of packages, cargo resolves the same features each time and compiles each dependency once.
+/// Always selecting the same packages makes cargo resolve the same features, so each dependency is compiled once.
 const PACKAGES: [&str; 5] = ["raft-tools", "raft-bindgen", "wasm-bindgen-cli", "wasm-pack", "geckodriver"];
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Program {
     /// The generator of JavaScript bindings, in xtask/tools/bindgen/.
     Generator,
-    /// wasm-pack reads its version, and expects the test runner in the same folder.
+    /// wasm-pack checks this program's version, and expects the test runner in the same folder.
     WasmBindgen,
     WasmTestRunner,
     WasmPack,
@@ -41,7 +41,7 @@ impl Program {
         Ok(target_directory()?.join("debug").join(executable(self.name())))
     }
 
-    /// The user's own installation, if it works. Only wasm-bindgen's programs need a certain version.
+    /// The program on the user's PATH, if it works. Only wasm-bindgen's programs need a specific version.
     fn on_path(self, workspace: &Workspace) -> Option<PathBuf> {
         let working = |program: Self| {
             let path = find_program(&[program.name()])?;
@@ -66,13 +66,13 @@ impl Program {
     }
 }
 
-/// The path of `program`. If it or one of the `companions` is missing, one command compiles all that are.
+/// Returns the path of `program`. First compiles it and any of the `companions` that are missing, in one command.
 pub(crate) fn find_or_compile(
     workspace: &Workspace,
     program: Program,
     companions: &[Program],
 ) -> Result<PathBuf, Error> {
-    // A second thread may need the programs that the first is compiling.
+    // Another thread may need the programs that this thread is compiling, so it must wait.
     static ONE_AT_A_TIME: Mutex<()> = Mutex::new(());
     let _turn = ONE_AT_A_TIME.lock();
     let mut missing = Vec::new();
@@ -97,9 +97,8 @@ fn compile(workspace: &Workspace, programs: &[Program]) -> Result<(), Error> {
     programs.iter().try_for_each(|program| program.stamp(workspace)?.remake(|| Ok(())))
 }
 
-/// Cargo's options that select the programs.
 fn selection(programs: &[Program]) -> Vec<String> {
-    // `play` and `build` wait for the generator. Alone, it needs fewer downloads.
+    // `play` and `build` wait for the generator, and selecting only its package needs fewer downloads.
     let packages = if programs == [Program::Generator] { &[Program::Generator.name()] } else { PACKAGES.as_slice() };
     let packages = packages.iter().map(|package| format!("--package={package}"));
     packages.chain(programs.iter().map(|program| format!("--bin={}", program.name()))).collect()
@@ -113,7 +112,7 @@ pub(crate) fn cargo(workspace: &Workspace, subcommand: &str) -> Result<Command, 
     Ok(cargo)
 }
 
-/// In the tool cache, so that all checkouts share the programs.
+/// The tools' target folder. It is in the tool cache, so that all checkouts share the programs.
 fn target_directory() -> Result<PathBuf, Error> {
     Ok(cache_directory()?.join("tools"))
 }

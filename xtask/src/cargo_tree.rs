@@ -1,11 +1,11 @@
-//! For the tests that two builds share their libraries.
+//! Lists a build's libraries, for the tests which check that two builds share them.
 
 use crate::step::Step;
 use crate::workspace::Workspace;
 use std::collections::BTreeSet;
 use std::process::Command;
 
-/// Each library of a selection, with its features as cargo resolves them.
+/// Each library that the cargo options in `selection` build, with its resolved features.
 pub(crate) fn libraries(selection: &[&str]) -> BTreeSet<(String, String)> {
     let mut cargo = Command::new("cargo");
     cargo.args(["tree", "--prefix=none", "--format={p}|{f}"]).args(selection);

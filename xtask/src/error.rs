@@ -1,20 +1,20 @@
-//! What can go wrong, with the facts in it: what was run or touched, what came back, what to do.
+//! The errors of xtask. Each states what was run or accessed, what happened, and what to do.
 
 use std::fmt;
 use std::path::{Path, PathBuf};
 
-/// Cloneable because one failed piece of set-up is the reason for several failed checks.
+/// Implements `Clone`, because one failed installation can be the error of several checks.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum Error {
-    /// The command line makes no sense.
+    /// The command line is invalid.
     Usage { wrong: String, expected: String },
     /// A program ran and did not succeed. `output` is the end of what it printed.
     Command { line: String, outcome: String, output: String },
     /// A file or directory could not be read or written.
     File { doing: &'static str, path: PathBuf, cause: String },
-    /// Something the work needs is not there; `remedy` says how to get it.
+    /// A required tool or file is missing. `remedy` says how to get it.
     Missing { what: String, remedy: String },
-    /// Something was looked at and is not as it must be.
+    /// A check found something other than what was expected.
     Unfit { what: String, expected: String },
 }
 

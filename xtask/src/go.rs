@@ -14,9 +14,9 @@ use std::process::Command;
 const INSTALLED_VERSION: &str = "1.27.3";
 const MINOR_VERSION_MIN: u32 = 22;
 
-/// The end of the path of a site's folder with the compiler, the linker and the packages.
+/// The path suffix of a site's folder with Go's compiler, linker and packages.
 pub(crate) const FOLDER: &str = "dist/go";
-/// The file in it that the page asks for first, and that is written last.
+/// The file in [`FOLDER`] that the page requests first, and that is written last.
 pub(crate) const MANIFEST: &str = "manifest.json";
 const SCRIPT: &str = "web/bundling/go-toolchain.mjs";
 
@@ -54,7 +54,7 @@ impl Go {
         Self::find().ok_or_else(missing)
     }
 
-    /// Node.js in the project's root, with this Go first on its PATH.
+    /// A `node` command that runs in the project's root, with this Go first on its PATH.
     pub(crate) fn node(&self, workspace: &Workspace) -> Result<Command, Error> {
         let mut node = Command::new(find_program(&["node"]).unwrap_or_else(|| "node".into()));
         node.current_dir(workspace.root()).env("PATH", path_with([self.bin.as_path()])?);

@@ -1,10 +1,10 @@
-//! `cargo xtask`: everything one does with the Raft Playground, as one command each.
+//! `cargo xtask`: the commands that build, serve, test and release the Raft Playground.
 //!
-//! - [`args`] reads the command line. [`error`] is what can go wrong, with its facts.
+//! - [`args`] parses the command line. [`error`] defines the errors.
 //! - [`workspace`] has the paths. [`step`] runs a piece of work, and [`progress`] shows it.
 //!   [`processor_time`] measures it, with the help of [`reaper`].
-//! - [`toolchain`], [`programs`], [`apt`], [`npm`] and [`cargo_tools`] install what is missing; [`setup`] does each once.
-//! - [`engine`] and [`site`] build `dist/`, skipping what [`stamp`] finds unchanged. [`sizes`] weighs it.
+//! - [`toolchain`], [`programs`], [`apt`], [`npm`] and [`cargo_tools`] install missing tools; [`setup`] does each once.
+//! - [`engine`] and [`site`] build `dist/`, skipping what [`stamp`] finds unchanged. [`sizes`] checks its sizes.
 //! - [`go`] finds or installs Go, and adds its compiler to the site.
 //! - [`release`] fills `release/`. [`promises`] checks the packed crates. [`wheel`] packs the Python package.
 //! - [`serve`] serves a built site. [`play`] serves one while it is being built.

@@ -1,4 +1,4 @@
-//! npm, for the page's own package and for that of its browser tests.
+//! Runs npm for the page, its browser tests and its linters.
 
 use crate::error::Error;
 use crate::step::step;
@@ -6,15 +6,15 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::time::SystemTime;
 
-/// `npm` with its words, in the directory of a package.
+/// An `npm` command with these arguments, in the directory of a package.
 pub(crate) fn npm(dir: &Path, words: &[&str]) -> Command {
-    // On Windows npm is a script, and scripts are only found by their whole name.
+    // On Windows npm is a script, which is found only with its extension.
     let mut npm = Command::new(if cfg!(windows) { "npm.cmd" } else { "npm" });
     npm.args(words).current_dir(dir);
     npm
 }
 
-/// A program that one of the package's dependencies brought.
+/// A command for a program that one of the package's dependencies has installed.
 pub(crate) fn program(dir: &Path, name: &str) -> Command {
     let file = if cfg!(windows) { format!("{name}.cmd") } else { name.to_owned() };
     let mut program = Command::new(dir.join("node_modules").join(".bin").join(file));
@@ -22,7 +22,7 @@ pub(crate) fn program(dir: &Path, name: &str) -> Command {
     program
 }
 
-/// Installs the packages that the lock file of `dir` names, unless they stand there already.
+/// Installs the packages in the lock file of `dir`, unless they are up to date.
 pub(crate) fn ensure(dir: &Path, whose: &str) -> Result<(), Error> {
     let manifest = dir.join("package.json");
     if !manifest.is_file() {
@@ -32,17 +32,17 @@ pub(crate) fn ensure(dir: &Path, whose: &str) -> Result<(), Error> {
     if is_current(modified(&lock), modified(&installed_list(dir))) {
         return Ok(());
     }
-    // Without a lock file there is nothing that `ci` could install exactly.
+    // `npm ci` needs a lock file.
     let verb = if lock.is_file() { "ci" } else { "install" };
     step(&format!("Install the npm packages of {whose} (npm {verb})"), |step| {
-        // The browser is the system's: Playwright must not fetch another.
+        // The tests use the system's browser, so Playwright must not download one.
         let mut npm = npm(dir, &[verb, "--no-audit", "--no-fund"]);
         step.run(npm.env("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1"))?.ok()?;
         Ok(())
     })
 }
 
-/// npm writes this list when everything else is in place.
+/// The file that npm writes last in an installation.
 fn installed_list(dir: &Path) -> PathBuf {
     dir.join("node_modules").join(".package-lock.json")
 }

@@ -1,7 +1,7 @@
 //! Processor time per piece of work, also while other work runs at once.
 //!
-//! Each thread has an account. It holds the thread's own time, that of the commands that it ran, and that of the
-//! threads that worked for it. Only Unix reports these times.
+//! Each thread keeps a total of its own time, the time of the commands that it ran, and the time of the threads that
+//! worked for it. Only Unix reports these times.
 
 use std::cell::Cell;
 use std::process::{Child, ExitStatus};
@@ -13,7 +13,7 @@ thread_local! {
     static OF_OTHERS: Cell<Duration> = const { Cell::new(Duration::ZERO) };
 }
 
-/// Does the work, and returns its processor time too.
+/// Runs `work`, and returns its result and its processor time.
 pub(crate) fn measure<T>(work: impl FnOnce() -> T) -> (T, Duration) {
     let account = || of_this_thread() + OF_OTHERS.get();
     let before = account();
@@ -21,7 +21,7 @@ pub(crate) fn measure<T>(work: impl FnOnce() -> T) -> (T, Duration) {
     (result, account().saturating_sub(before))
 }
 
-/// Adds the time of a command or another thread to this thread's account.
+/// Adds the time of a command or another thread to this thread's total.
 pub(crate) fn charge(time: Duration) {
     OF_OTHERS.set(OF_OTHERS.get() + time);
 }
@@ -73,7 +73,7 @@ pub(crate) mod tests {
 
     /// A shell command that the system kills after one second of processor time, however busy the machine is.
     pub(crate) const BUSY_SECOND: &str = "(ulimit -t 1; while :; do :; done)";
-    /// The system enforces that limit with a coarser clock.
+    /// The least time to expect from `BUSY_SECOND`, because the system enforces its limit with a coarse clock.
     pub(crate) const MOST_OF_A_SECOND: Duration = Duration::from_millis(500);
 
     fn shell(script: &str) -> Result<(), crate::error::Error> {

@@ -11,7 +11,7 @@ pub(crate) fn version_of(program: &Path) -> Option<String> {
     version_in(&String::from_utf8_lossy(&output.stdout)).filter(|_| output.status.success()).map(str::to_owned)
 }
 
-/// `wasm-bindgen 0.2.130` or `wasm-bindgen 0.2.130 (a1b2c3d4)`.
+/// Extracts the version from `wasm-bindgen 0.2.130` or `wasm-bindgen 0.2.130 (a1b2c3d4)`.
 fn version_in(text: &str) -> Option<&str> {
     text.split_whitespace().nth(1)
 }
@@ -29,7 +29,7 @@ pub(crate) fn executable(name: &str) -> String {
     format!("{name}{}", std::env::consts::EXE_SUFFIX)
 }
 
-/// PATH with directories put in front of it.
+/// The value of PATH with `dirs` prepended.
 pub(crate) fn path_with<'a>(dirs: impl IntoIterator<Item = &'a Path>) -> Result<OsString, Error> {
     let path = std::env::var_os("PATH").unwrap_or_default();
     let all = dirs.into_iter().map(Path::to_path_buf).chain(std::env::split_paths(&path));
@@ -37,7 +37,7 @@ pub(crate) fn path_with<'a>(dirs: impl IntoIterator<Item = &'a Path>) -> Result<
         .map_err(|cause| Error::unfit(cause.to_string(), "no directory on PATH may contain its separator"))
 }
 
-/// Shared by every checkout of the project, so that a second one starts quickly.
+/// The folder for installed tools. All checkouts share it, so that a second checkout starts quickly.
 pub(crate) fn cache_directory() -> Result<PathBuf, Error> {
     let variable = |name: &str| std::env::var_os(name).filter(|value| !value.is_empty()).map(PathBuf::from);
     let base = if cfg!(windows) {

@@ -25,7 +25,7 @@ struct Board {
 
 fn board() -> MutexGuard<'static, Board> {
     static BOARD: Mutex<Board> = Mutex::new(Board { next_id: 0, running: Vec::new() });
-    // Only text is behind the lock, so a panic leaves nothing half done.
+    // The lock protects only display text, so poisoning can be ignored.
     BOARD.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
@@ -63,7 +63,6 @@ pub(crate) fn say(line: &str) {
     print_now(&format!("{erase}{line}\n"));
 }
 
-/// The running steps, each with its seconds so far.
 pub(crate) fn running() -> Vec<String> {
     board().running.iter().map(with_seconds).collect()
 }
@@ -76,7 +75,7 @@ fn draw() {
     let is_live = stdout().is_terminal();
     loop {
         std::thread::sleep(if is_live { Duration::from_millis(200) } else { Duration::from_secs(30) });
-        // Held while printing, so that no line is drawn for a step that has ended.
+        // Hold the lock while printing, so that no line is drawn for a step that has ended.
         let board = board();
         match board.running.as_slice() {
             [] => {}
@@ -94,7 +93,7 @@ fn live_line(steps: &[Running]) -> String {
 
 fn print_now(text: &str) {
     let mut out = stdout().lock();
-    // A closed pipe is no reason to stop the work.
+    // Ignore errors: a closed pipe must not stop the work.
     let _ = out.write_all(text.as_bytes()).and_then(|()| out.flush());
 }
 

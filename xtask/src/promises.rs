@@ -1,5 +1,5 @@
-//! What those are promised who build on the crates: they compile as they are packed, with the oldest Rust that they name, and what is
-//! public changes no more than the version says.
+//! Checks the guarantees for users of the published crates: the packed crates compile with the minimum supported Rust
+//! version, and the public API follows semantic versioning.
 
 use crate::error::Error;
 use crate::programs;
@@ -11,7 +11,7 @@ use std::path::PathBuf;
 use std::process::{Command, Stdio};
 
 const SEMVER_CHECKS: &str = "cargo-semver-checks";
-/// It has no say in what is shipped, so its version stands here alone.
+/// The version is pinned here instead of in a lock file, because the tool does not affect what is shipped.
 const SEMVER_CHECKS_VERSION: &str = "0.51.0";
 
 /// The only published crate that is compiled for wasm32.
@@ -19,14 +19,14 @@ const WASM_CRATE: &str = "raft-wasm";
 /// The published crates that are used as programs.
 const PROGRAM_CRATES: [&str; 2] = ["raft-node", "raft-cli"];
 
-/// raft-sim has a stable Rust API too, but consists of re-exports, which cargo-semver-checks does not follow.
-/// The programs in tests/releases/ name each of its public paths instead.
+/// The packages that cargo-semver-checks compares. raft-sim has a stable API too, but consists of re-exports, which the
+/// tool does not follow. The programs in tests/releases/ name each of its public paths instead.
 const CALLED: [&str; 2] = ["--package", "raft-core"];
 
-/// Cargo's arguments that compile the published crates but `left_out`, each against the others as they would be packed.
+/// Cargo's arguments that compile the published crates, except `left_out`, from their packed sources.
 fn as_packed(left_out: &[&str]) -> Vec<&'static str> {
     let packages = PUBLISHED.into_iter().filter(|name| !left_out.contains(name)).flat_map(|name| ["--package", name]);
-    // What is being worked on can be tried too, as nothing leaves this machine.
+    // Uncommitted changes are allowed, because a dry run uploads nothing.
     ["publish", "--dry-run", "--allow-dirty"].into_iter().chain(packages).collect()
 }
 
@@ -57,12 +57,12 @@ pub(crate) fn compile_as_packed(tools: &Tools) -> Result<(), Error> {
     })
 }
 
-/// Compares what is public with what it was at a revision of git.
+/// Checks that the public API's changes since a git revision follow semantic versioning.
 pub(crate) fn change_as_versioned(tools: &Tools, revision: &str) -> Result<(), Error> {
     let program = semver_checks()?;
     step(&format!("Compare the public API with {revision} ({SEMVER_CHECKS})"), |step| {
         let mut compare = Command::new(program);
-        // It calls cargo, and is called as cargo calls it.
+        // Cargo passes a subcommand its own name as the first argument, so do the same.
         compare
             .arg("semver-checks")
             .args(CALLED)
@@ -74,7 +74,7 @@ pub(crate) fn change_as_versioned(tools: &Tools, revision: &str) -> Result<(), E
 
 /// Finds or installs cargo-semver-checks, from the lock file in its package.
 fn semver_checks() -> Result<PathBuf, Error> {
-    // Not into cargo's own directory, where another project may rely on another version.
+    // Install outside cargo's own directory, where another project may rely on another version.
     let root = programs::cache_directory()?.join(format!("{SEMVER_CHECKS}-{SEMVER_CHECKS_VERSION}"));
     let installed = root.join("bin").join(programs::executable(SEMVER_CHECKS));
     let mut candidates = programs::find_program(&[SEMVER_CHECKS]).into_iter().chain([installed.clone()]);
@@ -83,7 +83,7 @@ fn semver_checks() -> Result<PathBuf, Error> {
     }
     step(&format!("Install {SEMVER_CHECKS} {SEMVER_CHECKS_VERSION} (cargo install, once)"), |step| {
         let mut cargo = Command::new("cargo");
-        // It would take longer to optimise than it runs.
+        // Build without optimisation, which would take longer than the tool runs.
         cargo.args(["install", "--locked", "--force", "--no-default-features", "--config=profile.release.opt-level=0"]);
         cargo.args([SEMVER_CHECKS, "--version", SEMVER_CHECKS_VERSION, "--root"]).arg(&root);
         step.run(&mut cargo)?.ok().map(|_| installed)
@@ -95,7 +95,7 @@ fn rustc_in_use() -> Option<String> {
     version_said(&String::from_utf8_lossy(&output.stdout))
 }
 
-/// `rustc 1.95.0 (59807616e 2026-04-14)`.
+/// Extracts the version from a text such as `rustc 1.95.0 (59807616e 2026-04-14)`.
 fn version_said(text: &str) -> Option<String> {
     text.strip_prefix("rustc ")?.split_whitespace().next().map(str::to_owned)
 }

@@ -10,13 +10,13 @@ use std::process::Command;
 
 const PACKAGES: [&str; 2] = ["ruff==0.17.8", "mypy==2.5.0"];
 const SETTINGS: &str = "tests/lint/ruff.toml";
-/// The project's Python programs. Both groups have a module `raft`, so mypy checks them apart.
+/// The project's Python programs. Both groups have a module `raft`, so mypy checks them separately.
 const SOURCES: [&[&str]; 2] = [
     &["examples/any-language"],
     &["raft-cli/src/own_raft/new/python", "tests/workshop/solutions", "web/src/programs/interpreters/python"],
 ];
 
-/// Debian's Python may lack pip, and `python3` on Windows may be a stub that opens the Store.
+/// Finds a Python that has pip. Debian's may lack it, and `python3` on Windows may be a stub that opens the Store.
 pub(crate) fn with_pip() -> Option<PathBuf> {
     let has_pip = |python: &PathBuf| {
         Command::new(python).args(["-m", "pip", "--version"]).output().is_ok_and(|output| output.status.success())
@@ -34,21 +34,21 @@ pub(crate) fn pip() -> Result<Command, Error> {
     Ok(pip)
 }
 
-/// The machine's pip, which acts on the environment of another `python`.
+/// A command for this machine's pip that acts on the environment of another `python`.
 pub(crate) fn pip_for(python: &Path) -> Result<Command, Error> {
     let mut pip = pip()?;
     pip.arg("--python").arg(python);
     Ok(pip)
 }
 
-/// The `python` of a virtual environment with the tools that raft-figure is tested in. It lies in the tool cache.
+/// Creates a virtual environment in the tool cache, with the tools for testing raft-figure. Returns its `python`.
 pub(crate) fn environment(workspace: &Workspace) -> Result<PathBuf, Error> {
     let requirements = workspace.python_package().join("tests").join("requirements.txt");
     let folder = cache_directory()?.join("python-notes");
     let python = folder.join(if cfg!(windows) { "Scripts" } else { "bin" }).join(executable("python"));
     Stamp::new(folder.join("installed.stamp"), vec![requirements.clone()], vec![python.clone()]).make(|| {
         step("Install MkDocs, Sphinx and pytest, which need Python 3.11 (pip install, once)", |step| {
-            // Debian's Python needs a further package to put pip into an environment.
+            // Use `--without-pip`, because Debian's Python needs a further package to put pip into an environment.
             step.run(Command::new(required()?).args(["-m", "venv", "--clear", "--without-pip"]).arg(&folder))?.ok()?;
             let words = ["install", "--no-compile", "--only-binary", ":all:", "--requirement"];
             step.run(pip_for(&python)?.args(words).arg(&requirements))?.ok().map(drop)

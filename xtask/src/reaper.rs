@@ -1,14 +1,14 @@
-//! Runs a command below a process that adopts its orphans, so that their processor time counts. Only on Linux.
+//! Runs a command under a subreaper, which adopts its orphans so that their processor time counts. Only on Linux.
 //!
-//! A process's time reaches its parent only when that waits for it. Chromium ends without waiting for the ancestor of its
-//! renderers, which do most of its work.
+//! A process's time is added to its parent's only when the parent waits for it. Chromium exits without waiting for the
+//! ancestor of its renderers, which do most of its work.
 
 use std::process::{Command, ExitCode};
 
-/// The first argument with which xtask starts itself as that process.
+/// The first argument with which xtask starts itself as the reaper.
 const ARGUMENT: &str = "--adopt-orphans";
 
-/// The same command below a reaper.
+/// Wraps a command in a reaper process. Returns `None` where that is not supported.
 pub(crate) fn around(command: &Command) -> Option<Command> {
     // A test program cannot act as the reaper.
     if !cfg!(target_os = "linux") || cfg!(test) {
@@ -39,18 +39,18 @@ pub(crate) fn run_if_requested() -> Option<ExitCode> {
     })))
 }
 
-/// Returns the command's exit code as a shell reports it.
+/// Runs the command and waits for its orphans. Returns its exit code as a shell reports it.
 #[cfg(target_os = "linux")]
 fn run(command: &mut Command) -> std::io::Result<u8> {
     use std::os::unix::process::{CommandExt, ExitStatusExt};
     use std::time::{Duration, Instant};
 
-    /// How long orphans may outlast the command. Later ones are not counted.
+    /// The time to wait for orphans after the command has ended. Orphans that run longer are not counted.
     const GRACE: Duration = Duration::from_secs(3);
 
     // SAFETY: this call takes only numbers. If it fails, orphans are not counted.
     unsafe { libc::prctl(libc::PR_SET_CHILD_SUBREAPER, 1 as libc::c_ulong) };
-    // A command that hangs is stopped by killing its reaper.
+    // The timeout kills only the reaper, so the command must die with it.
     let die_with_reaper = || {
         // SAFETY: as above.
         unsafe { libc::prctl(libc::PR_SET_PDEATHSIG, libc::SIGKILL as libc::c_ulong) };
@@ -73,7 +73,7 @@ fn run(command: &mut Command) -> std::io::Result<u8> {
             break status;
         }
     };
-    // Waiting fails when no orphan is left.
+    // `waitpid` fails once no orphan is left.
     let ended = Instant::now();
     while wait_for_any(libc::WNOHANG).is_ok() && ended.elapsed() < GRACE {
         std::thread::sleep(Duration::from_millis(10));

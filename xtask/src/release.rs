@@ -1,4 +1,4 @@
-//! All that is given to others, in one folder: site, npm package, wheel, crates and programs, with sizes and checksums.
+//! Builds a release in one folder: the site, npm package, wheel, crates and programs, with sizes and checksums.
 
 use crate::error::Error;
 use crate::npm;
@@ -16,7 +16,7 @@ use sha2::{Digest, Sha256, Sha384};
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-/// The crates that others can build on, each after those that it needs.
+/// The published crates, each after its dependencies.
 pub(crate) const PUBLISHED: [&str; 9] = [
     "raft-core",
     "raft-node",
@@ -35,17 +35,17 @@ const PROGRAMS: [(&str, &str); 2] = [("raft-sim", "raft-cli"), ("raft-node", "ra
 /// Cargo's profile for the programs, and their folder in target/.
 const PROFILE: &str = "shipped";
 
-/// What each of them must hold.
+/// The license files that each published crate must contain.
 const LICENSES: [&str; 2] = ["LICENSE-APACHE", "LICENSE-MIT"];
 
 /// Well above the sources and licenses of the largest crate. A larger crate probably contains other files.
 const CRATE_BYTES_MAX: u64 = 1_000_000;
 
-/// Packs the crates as they would be published; returns where they lie.
+/// Packs the crates as they would be published, and returns the paths of the archives.
 pub(crate) fn pack(tools: &Tools, step: &Step) -> Result<Vec<PathBuf>, Error> {
     let cargo = |words: &[&str]| {
         let mut cargo = Command::new("cargo");
-        // What is being worked on is packed too; cargo notes in the crate that it was.
+        // Pack uncommitted changes too. Cargo records in the crate that the tree was dirty.
         cargo.args(["package", "--allow-dirty"]).args(words).current_dir(tools.workspace.root());
         cargo
     };
@@ -58,7 +58,7 @@ pub(crate) fn pack(tools: &Tools, step: &Step) -> Result<Vec<PathBuf>, Error> {
             ));
         }
     }
-    // That they compile is seen to where they are released: here they would be compiled once more.
+    // Skip compiling here: `promises::compile_as_packed` does that for a release.
     let words = PUBLISHED.iter().flat_map(|name| ["--package", name]).chain(["--no-verify"]);
     step.run(&mut cargo(&words.collect::<Vec<_>>()))?.ok()?;
     let mut packed = Vec::new();
@@ -78,18 +78,18 @@ pub(crate) fn pack(tools: &Tools, step: &Step) -> Result<Vec<PathBuf>, Error> {
     Ok(packed)
 }
 
-/// The first file that a crate cannot be without and that is not on its list.
+/// The first required file that is missing from a crate's file `list`.
 fn lacking(name: &str, list: &str) -> Option<&'static str> {
-    // The README of raft-sim describes the crates behind it.
+    // The `raft-sim-*` crates need no README, because that of raft-sim describes them.
     let readme = simulator_part(name).is_none().then_some("README.md");
     LICENSES.into_iter().chain(readme).find(|file| !list.lines().any(|line| line == *file))
 }
 
-/// Fills release/ anew. `since`: the revision that the crates' public parts are compared with.
+/// Rebuilds release/. `since` is the git revision with which the crates' public API is compared.
 pub(crate) fn make(tools: &Tools, since: Option<&str>) -> Result<(), Error> {
     let workspace = &tools.workspace;
     let release = workspace.release();
-    // What may fail soonest comes first, and what was there stays until all is made.
+    // Run the quickest checks first, and keep the old release until everything is built.
     let crates = step("Pack the crates (cargo package)", |step| pack(tools, step))?;
     promises::compile_as_packed(tools)?;
     match since {
@@ -97,7 +97,7 @@ pub(crate) fn make(tools: &Tools, since: Option<&str>) -> Result<(), Error> {
         None => println!("The public API check is skipped. Enable it with `--since REV`."),
     }
     tools.site_with_go(Build::Shipped)?;
-    // The site counts as fresh after an edit of a source file that the manual links to and copies.
+    // Always rebuild the manual: it copies source files that the site's stamp does not cover.
     step("Renew the manual (npm run manual)", |step| {
         step.run(&mut npm::npm(&workspace.web(), &["run", "manual"]))?.ok().map(drop)
     })?;
@@ -109,7 +109,7 @@ pub(crate) fn make(tools: &Tools, since: Option<&str>) -> Result<(), Error> {
     })?;
     let wheel = wheel::pack(workspace, &workspace.dist(), &workspace.scratch().join("wheel"))?;
     let mut programs = Vec::new();
-    // One build for each, so that raft-node does not get the features that the simulator enables in raft-core.
+    // Build each program separately, so that raft-node does not get the raft-core features that the simulator enables.
     for (program, package) in PROGRAMS {
         step(&format!("Compile {program} for this machine (cargo build)"), |step| {
             let mut cargo = Command::new("cargo");
@@ -139,18 +139,17 @@ pub(crate) fn make(tools: &Tools, since: Option<&str>) -> Result<(), Error> {
     Ok(())
 }
 
-/// A file of the release.
 #[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
 struct File {
-    /// Beneath release/, with `/` on every system.
+    /// The path within release/, with `/` on every system.
     name: String,
     bytes: u64,
     sha256: String,
-    /// What a page that insists on this very file may write: the attribute `integrity` of a tag, an option of `fetch`.
+    /// The Subresource Integrity hash, for the `integrity` attribute of a tag or option of `fetch`.
     integrity: String,
 }
 
-/// All files beneath a directory, by name.
+/// All files under a directory, sorted by name.
 fn files(root: &Path) -> Result<Vec<File>, Error> {
     let mut found = Vec::new();
     let mut unread = vec![root.to_path_buf()];
@@ -175,16 +174,15 @@ fn files(root: &Path) -> Result<Vec<File>, Error> {
     Ok(found)
 }
 
-/// In the form that `sha256sum --check` reads.
+/// The checksums in the format that `sha256sum --check` reads.
 fn checksums(files: &[File]) -> String {
     files.iter().map(|File { sha256, name, .. }| format!("{sha256}  {name}\n")).collect()
 }
 
-/// What a page must know that insists on scripts.
+/// A note for authors of pages that use Subresource Integrity.
 const ABOUT_INTEGRITY: &str =
     "A script tag's `integrity` covers only its own file. Use an import map to cover the imported files.";
 
-/// Sizes, checksums and integrity of all files.
 fn contents(files: &[File]) -> String {
     let mut text = format!("{:>10}  {:<64}  file\n", "size", "SHA-256");
     for File { name, bytes, sha256, .. } in files {
@@ -203,7 +201,6 @@ fn list(dir: &Path) -> Result<Vec<PathBuf>, Error> {
     entries.map(|entry| entry.map(|entry| entry.path()).map_err(failed)).collect()
 }
 
-/// Copies a directory with all that is in it.
 fn copy_all(from: &Path, to: &Path) -> Result<(), Error> {
     for path in list(from)? {
         if path.is_dir() {
@@ -215,7 +212,6 @@ fn copy_all(from: &Path, to: &Path) -> Result<(), Error> {
     Ok(())
 }
 
-/// Takes a directory away, where there is one.
 fn empty(dir: &Path) -> Result<(), Error> {
     if dir.exists() { std::fs::remove_dir_all(dir).map_err(|cause| Error::file("empty", dir, cause)) } else { Ok(()) }
 }
@@ -246,7 +242,7 @@ mod tests {
         let files = files(&to).unwrap();
         std::fs::remove_dir_all(root).unwrap();
 
-        // FIPS 180-4 gives the hashes of "abc", and the empty text's is as well known.
+        // The hashes of "abc" are from FIPS 180-4, and those of the empty text are equally well known.
         let abc = "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad";
         let nothing = "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855";
         assert_eq!(checksums(&files), format!("{nothing}  empty.txt\n{abc}  sub/a.js\n"));

@@ -1,4 +1,4 @@
-//! What the project needs on this machine, each looked at once per run and installed when it is missing.
+//! The tools that the project needs. Each is looked up once per run, and installed if it is missing.
 
 use crate::bindgen::Bindgen;
 use crate::cargo_tools::{self, Program};
@@ -12,8 +12,8 @@ use std::path::PathBuf;
 use std::sync::OnceLock;
 use std::sync::atomic::{AtomicBool, Ordering};
 
-/// A piece of set-up, or why it could not be had: several checks may fail for the same reason.
-/// A second thread that needs it waits for the first.
+/// The cached result of an installation or build. Errors are cached too, since several checks may need the same tool. A
+/// second thread that needs the result waits for the first.
 type Memo<T> = OnceLock<Result<T, Error>>;
 
 fn recall<T: Clone>(memo: &Memo<T>, find: impl FnOnce() -> Result<T, Error>) -> Result<T, Error> {
@@ -34,7 +34,7 @@ pub(crate) fn both<A: Send, B>(
     })
 }
 
-/// Something that a check needs, and that can be installed before its turn.
+/// A tool that a check needs, and that can be installed before the check starts.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Need {
     WasmTarget,
@@ -72,14 +72,14 @@ struct Memos {
     browser: Memo<Browser>,
     other_browsers: Memo<Option<PathBuf>>,
     go: Memo<Go>,
-    /// By [`Build`].
+    /// Indexed by [`Build`].
     go_compiler: [Memo<()>; 2],
     web_packages: Memo<()>,
     browser_test_packages: Memo<()>,
     lint_packages: Memo<()>,
     python_environment: Memo<PathBuf>,
     python_linters: Memo<PathBuf>,
-    /// By [`Build`].
+    /// Indexed by [`Build`].
     site: [Memo<()>; 2],
     starter: Memo<()>,
 }
@@ -102,7 +102,7 @@ impl Tools {
         Self { workspace, expects_wasm_tests: AtomicBool::new(false), memos: Memos::default() }
     }
 
-    /// Announces all that this run will install.
+    /// Declares all tools that this run will install, so that related programs can be compiled together.
     pub(crate) fn expect(&self, needs: &[Need]) {
         self.expects_wasm_tests.store(needs.contains(&Need::WasmPack), Ordering::Relaxed);
     }
@@ -125,12 +125,10 @@ impl Tools {
         }
     }
 
-    /// A toolchain that compiles for wasm32.
     pub(crate) fn wasm(&self) -> Result<Toolchain, Error> {
         recall(&self.memos.wasm, || toolchain::for_wasm(&self.workspace))
     }
 
-    /// A toolchain that compiles without `std`.
     pub(crate) fn bare_metal(&self) -> Result<BareMetal, Error> {
         recall(&self.memos.bare_metal, || toolchain::for_bare_metal(&self.workspace, &self.wasm()?))
     }
@@ -224,7 +222,6 @@ impl Tools {
         })
     }
 
-    /// The site and its engine.
     pub(crate) fn site(&self, build: Build) -> Result<(), Error> {
         recall(&self.memos.site[build as usize], || match build {
             Build::Quick => site::build_quick(self),
@@ -232,18 +229,18 @@ impl Tools {
         })
     }
 
-    /// One after the other, because cargo compiles both engines to the same file.
+    /// Builds the quick site and then the starter. They cannot overlap, as cargo writes both engines to the same file.
     pub(crate) fn quick_site_and_starter(&self) -> Result<(), Error> {
         self.site(Build::Quick)?;
         recall(&self.memos.starter, || site::build_starter(self))
     }
 
-    /// Go's compiler in the site's folder `go`.
+    /// Adds Go's compiler to the site's folder `go`.
     pub(crate) fn go_compiler(&self, build: Build) -> Result<(), Error> {
         recall(&self.memos.go_compiler[build as usize], || self.go()?.add_to_site(&self.workspace, build))
     }
 
-    /// The site with Go's compiler, which tests and releases require.
+    /// Builds the site with Go's compiler, which tests and releases require.
     pub(crate) fn site_with_go(&self, build: Build) -> Result<(), Error> {
         self.go_compiler(build)?;
         self.site(build)
@@ -257,11 +254,11 @@ fn find_browser() -> Option<Browser> {
         path.is_file().then_some(path)
     };
     let program = programs::find_program(&names).or_else(in_applications)?;
-    // wasm-pack looks for the driver there, and would otherwise download one.
+    // Require the driver on the PATH, because wasm-pack would otherwise download one.
     programs::find_program(&["chromedriver"]).map(|_| Browser { program })
 }
 
-/// `cargo xtask setup`: what `play` needs, and the needs of the tests if they are given.
+/// `cargo xtask setup`: installs the tools of `play`, and those in `of_tests`.
 pub(crate) fn everything(tools: &Tools, of_tests: &[Need]) -> Result<(), Error> {
     tools.expect(of_tests);
     tools.wasm()?;

@@ -8,7 +8,7 @@ use crate::workspace::Workspace;
 use crate::{engine, npm, sizes};
 use std::path::{Path, PathBuf};
 
-/// What the bundler reads, apart from the engine and the source files that the manual links to.
+/// The bundler's inputs, apart from the engine and the source files that the manual links to.
 const SOURCES: [&str; 22] = [
     "web/src",
     "web/go/courses",
@@ -37,7 +37,7 @@ const SOURCES: [&str; 22] = [
 /// A build with all files of the site.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Build {
-    /// Has the preview's WebAssembly module under each module's name.
+    /// A build for tests, with a copy of the preview's WebAssembly module under each module's name.
     Quick,
     Shipped,
 }
@@ -63,7 +63,7 @@ pub(crate) fn build_and_report(
     let report = sizes::weigh(&tools.workspace.dist())?.compared_with(&recorded);
     if record_sizes {
         report.record(&recorded, reason)?;
-        // Against the new sizes, so that growth with a reason is no longer shown as a miss.
+        // Compare with the new sizes, so that growth with a recorded reason is not shown as over budget.
         println!("\n{}\nThe sizes are recorded in {}.", report.compared_with(&recorded), recorded.display());
     } else {
         println!("\n{report}");
@@ -72,7 +72,7 @@ pub(crate) fn build_and_report(
     Ok(())
 }
 
-/// `cargo xtask build --fast`. The stamp of the shipped build covers dist/, so it never takes this build for its own.
+/// `cargo xtask build --fast`. The shipped build's stamp hashes dist/, so this build is never mistaken for that one.
 pub(crate) fn build_fast_and_report(tools: &Tools, with_go: bool) -> Result<(), Error> {
     let build = || {
         let ((), engine) = both(|| tools.web_packages(), || engine::build_fast(tools))?;
@@ -112,12 +112,12 @@ fn stamp(workspace: &Workspace) -> Stamp {
 /// The starter's folder for the modules that are compiled after it. web/bundling/starter.mjs writes it.
 pub(crate) const LATE: &str = "late/";
 
-/// The playground, the lessons and the essays, without the other modules and the manual.
+/// The folder of the starter: the playground, the lessons and the essays, without the other modules and the manual.
 pub(crate) fn starter_folder(workspace: &Workspace) -> PathBuf {
     workspace.scratch().join("starter")
 }
 
-/// Only a checkout that has no engine yet gets a starter, because it delays the preview.
+/// Only a checkout that has no engine yet gets a starter, because building it delays the preview.
 pub(crate) fn needs_starter(workspace: &Workspace) -> bool {
     !engine::preview_folder(workspace).exists() && !engine::stamp(workspace).is_fresh()
 }
@@ -137,7 +137,7 @@ fn early_build_stamp(workspace: &Workspace, name: &str, output: PathBuf) -> Stam
     Stamp::in_workspace(workspace, name, &sources, output)
 }
 
-/// The modules are added once, so that a page from the starter always gets the glue that belongs to them.
+/// Adds the remaining modules to the starter. They are never replaced, so that they always match their bindings.
 fn complete_starter(workspace: &Workspace, engine: &Path) -> Result<(), Error> {
     let folder = starter_folder(workspace);
     if folder.exists() && !folder.join(LATE).exists() {
@@ -146,7 +146,7 @@ fn complete_starter(workspace: &Workspace, engine: &Path) -> Result<(), Error> {
     Ok(())
 }
 
-/// The site without the self-contained builds.
+/// The folder of the preview: the site without the self-contained builds.
 pub(crate) fn preview_folder(workspace: &Workspace) -> PathBuf {
     workspace.scratch().join("preview")
 }

@@ -11,7 +11,7 @@ use recorded::Recorded;
 use std::fmt;
 use std::path::Path;
 
-/// The growth against the recorded size that needs no reason.
+/// The largest growth over the recorded size that needs no reason.
 const GROWTH_PERCENT_MAX: u64 = 2;
 
 const RECORD_WITH_REASON: &str = "record it with `cargo xtask build --record-sizes --reason TEXT`";
@@ -24,14 +24,14 @@ pub(crate) struct Report {
     recorded: Recorded,
 }
 
-/// Weighs the site in `dist`.
+/// Measures the sizes of the site in `dist`.
 pub(crate) fn weigh(dist: &Path) -> Result<Report, Error> {
     let files = downloads::weigh_files(dist)?;
     Ok(Report { downloads: downloads::downloads(dist, &files)?, files, recorded: Recorded::default() })
 }
 
 impl Report {
-    /// Compares each download with its size in this file.
+    /// Sets the file of recorded sizes with which each download is compared.
     pub(crate) fn compared_with(self, file: &Path) -> Self {
         Self { recorded: Recorded::read(file), ..self }
     }
@@ -50,7 +50,7 @@ impl Report {
         Recorded::write(file, rows)
     }
 
-    /// Each breach of the rule, in words.
+    /// Describes each download that exceeds its limit, has no recorded size, or has grown too much.
     pub(crate) fn misses(&self) -> Vec<String> {
         self.downloads.iter().filter_map(|download| self.miss(download)).collect()
     }
@@ -86,7 +86,7 @@ impl Report {
         }
     }
 
-    /// All downloads in a few words.
+    /// A one-line summary of all downloads.
     pub(crate) fn summary(&self) -> String {
         let describe = |download: &Download| {
             format!("{} {} ({})", download.name, kilobytes(download.bytes), self.change(download))
@@ -118,7 +118,7 @@ impl fmt::Display for Report {
     }
 }
 
-/// Thousands of bytes with one decimal.
+/// Formats bytes as kB (1,000 bytes) with one decimal.
 pub(crate) fn kilobytes(bytes: u64) -> String {
     let tenths = (bytes + 50) / 100;
     format!("{}.{} kB", tenths / 10, tenths % 10)

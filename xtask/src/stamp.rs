@@ -1,7 +1,7 @@
-//! What a result was made from, so that the same is not made twice.
+//! Stamps: records of a build's inputs and outputs, so that an unchanged build is skipped.
 //!
-//! A stamp holds the fingerprint of the inputs and of the outputs that they became. It is by content: a checkout that
-//! touches every file, or an output that somebody deleted, is told apart from a change.
+//! A stamp holds fingerprints of the inputs and of the outputs. They hash file contents, so a checkout that only
+//! changes modification times causes no rebuild, while a deleted output does.
 
 use crate::error::Error;
 use crate::workspace::Workspace;
@@ -9,7 +9,7 @@ use std::collections::BTreeSet;
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::path::{Path, PathBuf};
 
-/// Directories that tools write. They count only where they are named themselves.
+/// Directories that tools write. They are skipped unless a stamp names them directly.
 const NEVER_INPUTS: [&str; 6] = ["node_modules", "target", ".git", "test-results", "web/pkg", crate::go::FOLDER];
 
 pub(crate) struct Stamp {
@@ -19,7 +19,7 @@ pub(crate) struct Stamp {
 }
 
 impl Stamp {
-    /// `inputs` and `outputs` are files or directories; one that does not exist is a fact like any other.
+    /// `inputs` and `outputs` are files or directories. A path that does not exist counts as empty.
     pub(crate) fn new(file: PathBuf, inputs: Vec<PathBuf>, outputs: Vec<PathBuf>) -> Self {
         Self { file, inputs, outputs }
     }
@@ -30,7 +30,7 @@ impl Stamp {
         Self::new(workspace.scratch().join(format!("{name}.stamp")), inputs, vec![output])
     }
 
-    /// Whether the outputs are as they were made from the present inputs. After any read error they are made again.
+    /// Whether the inputs and outputs are unchanged since the last build. Returns false after any read error.
     pub(crate) fn is_fresh(&self) -> bool {
         let Ok(written) = std::fs::read_to_string(&self.file) else { return false };
         fingerprint(&self.inputs).and_then(|inputs| self.text(inputs)).is_ok_and(|current| current == written)
@@ -63,14 +63,14 @@ impl Stamp {
 fn fingerprint(roots: &[PathBuf]) -> Result<u64, Error> {
     let mut hasher = DefaultHasher::new();
     for root in roots {
-        // A set, since the order in which a directory lists its entries is nobody's promise.
+        // Sort the files, because a directory lists its entries in no fixed order.
         let mut files = BTreeSet::new();
         collect(root, &mut files)?;
         hasher.write_usize(files.len());
         for file in files {
             let content = std::fs::read(&file).map_err(|cause| Error::file("read", &file, cause))?;
             let name = file.strip_prefix(root).unwrap_or(&file).to_string_lossy().into_owned();
-            // `play` checks stamps for each page load, and this checksum is many times faster than the hasher.
+            // `play` checks stamps for each page load, and CRC-32 is many times faster than `DefaultHasher`.
             let mut checksum = flate2::Crc::new();
             checksum.update(&content);
             (name, content.len(), checksum.sum()).hash(&mut hasher);
@@ -97,7 +97,6 @@ fn collect(path: &Path, files: &mut BTreeSet<PathBuf>) -> Result<(), Error> {
 mod tests {
     use super::*;
 
-    /// A directory of its own for each test, removed when the test is over.
     struct Scratch(PathBuf);
 
     impl Scratch {

@@ -1,4 +1,4 @@
-//! One piece of work with its line on the screen, and the commands that it runs.
+//! A step: one piece of work with its progress line, and the commands that it runs.
 //!
 //! The commands' output is kept for error messages and for counting tests.
 
@@ -13,13 +13,13 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::thread::JoinHandle;
 use std::time::{Duration, Instant};
 
-/// Longer than any single command here has ever taken on two cores; a hung browser must not hold a build for hours.
+/// The time limit of a command. It exceeds any real run on two cores, and keeps a hung browser from blocking a build.
 pub(crate) const PATIENCE: Duration = Duration::from_secs(90 * 60);
 
-/// How much of a failed child's output an error repeats.
+/// The number of a failed command's last output lines that its error includes.
 const REPEATED_LINES_MAX: usize = 200;
 
-/// A running step, as the work sees it.
+/// The handle through which a step's work runs commands and adds a note.
 #[derive(Default)]
 pub(crate) struct Step {
     entry: Entry,
@@ -27,12 +27,12 @@ pub(crate) struct Step {
     log: Option<PathBuf>,
 }
 
-/// Does a piece of work under a title and says how it went.
+/// Runs `work` with a progress line, and prints its result and duration.
 pub(crate) fn step<T>(title: &str, work: impl FnOnce(&Step) -> Result<T, Error>) -> Result<T, Error> {
     logged_step(title, None, work)
 }
 
-/// The same, keeping everything that its commands print in a file as well.
+/// Like [`step`], but also appends all output of the commands to the file `log`.
 pub(crate) fn logged_step<T>(
     title: &str,
     log: Option<PathBuf>,
@@ -55,17 +55,16 @@ pub(crate) fn logged_step<T>(
     result
 }
 
-/// Seconds with one decimal.
 pub(crate) fn seconds(duration: Duration) -> String {
     let tenths = (duration.as_millis() + 50) / 100;
     format!("{}.{} s", tenths / 10, tenths % 10)
 }
 
-/// What a command left behind.
+/// The result and output of a command that has ended.
 pub(crate) struct Finished {
     line: String,
     status: Result<ExitStatus, Duration>,
-    /// Both of its streams, line by line as they came.
+    /// Standard output and standard error, interleaved line by line.
     pub(crate) text: String,
 }
 
@@ -74,7 +73,7 @@ impl Finished {
         matches!(&self.status, Ok(status) if status.success())
     }
 
-    /// The text of a command that succeeded.
+    /// Returns the output if the command succeeded, and an error otherwise.
     pub(crate) fn ok(self) -> Result<String, Error> {
         if self.succeeded() { Ok(self.text) } else { Err(self.into_error()) }
     }
@@ -88,7 +87,7 @@ impl Finished {
     }
 }
 
-/// Leaves out Rust tests that passed or were ignored: hundreds of them can follow a failure.
+/// The last `count` lines, without Rust tests that passed or were ignored: hundreds of those can follow a failure.
 fn last_lines(text: &str, count: usize) -> String {
     let passed = |line: &str| line.starts_with("test ") && (line.contains(" ... ok") || line.contains(" ... ignored"));
     let lines: Vec<&str> = text.trim_end().lines().filter(|line| !passed(line)).collect();
@@ -101,12 +100,12 @@ impl Step {
         self.note.set(note.into());
     }
 
-    /// Runs a command to its end with nothing on its standard input, keeping what it prints.
+    /// Runs a command to its end with an empty standard input, and captures its output.
     pub(crate) fn run(&self, command: &mut Command) -> Result<Finished, Error> {
         self.run_within(PATIENCE, command)
     }
 
-    /// The same, but a command that takes longer than `limit` is stopped.
+    /// Like [`Self::run`], but kills the command after `limit`.
     pub(crate) fn run_within(&self, limit: Duration, command: &mut Command) -> Result<Finished, Error> {
         self.run_as(command_line(command), limit, command)
     }
@@ -119,7 +118,7 @@ impl Step {
         }
     }
 
-    /// `line` stands for the command in errors and logs.
+    /// Runs `command`, which errors and logs show as `line`.
     fn run_as(&self, line: String, limit: Duration, command: &mut Command) -> Result<Finished, Error> {
         let mut child = command
             .stdin(Stdio::null())
@@ -138,7 +137,7 @@ impl Step {
             match waited {
                 Some(status) => break Ok(status),
                 None if Instant::now() >= deadline => {
-                    // It may have ended by itself in this very moment, and then there is nothing left to stop.
+                    // Ignore errors: the command may have just exited by itself.
                     let _ = child.kill();
                     let _ = child.wait();
                     break Err(limit);
@@ -152,7 +151,7 @@ impl Step {
                 let _ = reader.join();
             }
         }
-        // After a stop the readers are left alone: grandchildren may keep the pipes open for as long as they like.
+        // After a timeout the readers are not joined, because grandchildren may keep the pipes open indefinitely.
         let text = text.lock().unwrap_or_else(PoisonError::into_inner).clone();
         self.append_to_log(&line, &text)?;
         Ok(Finished { line, status, text })
@@ -180,11 +179,11 @@ impl Step {
     }
 }
 
-/// The command as one would type it, with the variables that were set for it.
+/// The command as a shell line, with the environment variables that were set for it.
 fn command_line(command: &Command) -> String {
     let variables = command
         .get_envs()
-        // PATH is long, and only ever gets a directory of tools put in front.
+        // Omit PATH: it is long, and xtask only prepends tool directories to it.
         .filter(|(name, _)| *name != "PATH")
         .filter_map(|(name, value)| Some(format!("{}={} ", name.to_string_lossy(), value?.to_string_lossy())));
     let words = std::iter::once(command.get_program()).chain(command.get_args()).map(|word| word.to_string_lossy());
@@ -205,7 +204,7 @@ fn not_started(line: &str, command: &Command, cause: &std::io::Error) -> Error {
     Error::missing(format!("The program `{program}`"), remedy)
 }
 
-/// Text without terminal escape sequences: colours would hide "3 passed" from whoever looks for it.
+/// Removes terminal escape sequences, which would keep the parsers from matching texts such as "3 passed".
 fn without_escapes(text: &str) -> String {
     let mut plain = String::with_capacity(text.len());
     let mut chars = text.chars();
@@ -217,7 +216,7 @@ fn without_escapes(text: &str) -> String {
         match chars.next() {
             // A control sequence ends with the first character from `@` to `~`.
             Some('[') => drop(chars.find(|char| ('@'..='~').contains(char))),
-            // The choice of a character set is one character more.
+            // `ESC (` selects a character set, and is followed by one more character.
             Some('(') => drop(chars.next()),
             _ => {}
         }

@@ -1,10 +1,9 @@
-//! Rust for targets other than this machine.
+//! Finds or installs Rust toolchains for cross-compilation.
 //!
-//! The ordinary way to a target is `rustup target add`. Where rustup cannot download, Debian helps: it packages the
-//! compiler together with the standard library's source, so the library can be built here. That needs nightly's
-//! `-Zbuild-std`, which a stable compiler allows under RUSTC_BOOTSTRAP; and `lto` later needs the library's bitcode,
-//! which cargo leaves out unless told otherwise. The result goes where the compiler looks for it, and rustup knows the
-//! whole as the toolchain `debian`. Everything native keeps the toolchain that is in use.
+//! A target is normally installed with `rustup target add`. If rustup cannot download, Debian's packages are used: they
+//! include the standard library's source, so the library can be built here. That needs `-Zbuild-std`, which a stable
+//! compiler allows under RUSTC_BOOTSTRAP, and embedded bitcode for later LTO. The library is copied into the compiler's
+//! sysroot, which is registered as the rustup toolchain `debian`. Native builds keep the active toolchain.
 
 use crate::apt;
 use crate::error::Error;
@@ -15,28 +14,28 @@ use std::process::{Command, Stdio};
 use std::time::Duration;
 
 pub(crate) const WASM: &str = "wasm32-unknown-unknown";
-/// Small, common, and without an operating system: what compiles for it needs no `std`.
+/// A common bare-metal target. Code that compiles for it does not need `std`.
 pub(crate) const BARE: &str = "thumbv7em-none-eabi";
 
-/// As rustup knows the system's compiler.
+/// The rustup toolchain name of Debian's compiler.
 const DEBIAN: &str = "debian";
 const DEBIAN_PACKAGES: [&str; 5] = ["rustc-web", "libstd-rust-web-dev", "cargo-web", "rust-web-src", "rust-web-clippy"];
 const DEBIAN_RUSTC: &str = "/usr/bin/rustc";
 const DEBIAN_CARGO: &str = "/usr/bin/cargo";
 const DEBIAN_WASM_LIBRARY: &str = "/usr/lib/rustlib/wasm32-unknown-unknown/lib";
-/// The scratch crate whose dependencies are the standard library; its own (empty) library is not copied.
+/// The scratch crate that is built only to compile the standard library. Its own empty library is not copied.
 const CARRIER: &str = "carries_the_standard_library";
 
-/// With another way open, a download that hangs is given up soon; without one, a slow line is waited for.
+/// The time limit of rustup's download. It is short if Debian's packages are a fallback, and long otherwise.
 const DOWNLOAD_PATIENCE: Duration = Duration::from_secs(60);
 const DOWNLOAD_PATIENCE_WITHOUT_FALLBACK: Duration = Duration::from_secs(10 * 60);
 
-/// How cargo is to be called for a target.
+/// The toolchain with which cargo compiles for a target.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum Toolchain {
-    /// The one in use has the target.
+    /// The active toolchain, which has the target.
     InUse,
-    /// Debian's, which brings no linker for wasm: rustup's toolchain lends its own.
+    /// Debian's toolchain. It has no linker for wasm, so it uses that of the active toolchain.
     Debian { linker: PathBuf },
 }
 
@@ -57,7 +56,7 @@ impl Toolchain {
             command
                 .env("RUSTUP_TOOLCHAIN", DEBIAN)
                 .env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_LINKER", linker)
-                // cargo points it at the libraries of the toolchain in use, which are another compiler's.
+                // Cargo points this variable at the active toolchain's libraries, which belong to another compiler.
                 .env_remove("LD_LIBRARY_PATH");
         }
     }
@@ -98,7 +97,7 @@ pub(crate) fn for_wasm(workspace: &Workspace) -> Result<Toolchain, Error> {
 /// A toolchain for a target without `std`, and cargo's options for it.
 pub(crate) type BareMetal = (Toolchain, &'static [&'static str]);
 
-/// Finds how to compile for a target without `std`; `wasm` has shown which ways are open.
+/// Finds a toolchain for a target without `std`. If `wasm` needed Debian's toolchain, that is used here too.
 pub(crate) fn for_bare_metal(workspace: &Workspace, wasm: &Toolchain) -> Result<BareMetal, Error> {
     let probe = Probe::new(workspace, BARE, "#![no_std]\nextern crate alloc;\n")?;
     let in_use = (Toolchain::InUse, [].as_slice());
@@ -106,14 +105,14 @@ pub(crate) fn for_bare_metal(workspace: &Workspace, wasm: &Toolchain) -> Result<
         return Ok(in_use);
     }
     if let Toolchain::Debian { .. } = wasm {
-        // The core library alone takes seconds: it is built along with what needs it, and kept nowhere.
+        // Building `core` takes only seconds, so it is built with each crate instead of being installed.
         return Ok((wasm.clone(), ["-Zbuild-std=core,alloc"].as_slice()));
     }
     rustup_adds(BARE, DOWNLOAD_PATIENCE_WITHOUT_FALLBACK)?;
     Ok(in_use)
 }
 
-/// Asks a compiler to compile a few words for a target: the only answer that is never out of date.
+/// Tests whether a compiler supports a target by compiling a tiny crate, which cannot give an outdated answer.
 struct Probe {
     target: &'static str,
     source: PathBuf,
@@ -143,7 +142,7 @@ fn debian_passes(probe: &Probe, debian: &Toolchain) -> bool {
     probe.passes(&mut rustc)
 }
 
-/// Asks rustup for a target. That it cannot download is a remark on the step's line: there may be another way.
+/// Runs `rustup target add`. A failure is shown only as a note on the progress line, because a fallback may exist.
 fn rustup_adds(target: &str, limit: Duration) -> Result<(), Error> {
     step(&format!("Add the Rust target {target} (rustup target add)"), |step| {
         let mut rustup = Command::new("rustup");
@@ -165,7 +164,7 @@ fn by_hand(refusal: &Error) -> Error {
     )
 }
 
-/// rust-lld lies in the directory of the toolchain in use.
+/// The path of the active toolchain's rust-lld.
 fn borrowed_linker() -> Result<PathBuf, Error> {
     let asked = |words: &[&str]| -> Result<String, Error> {
         let output = Command::new("rustc").args(words).stdin(Stdio::null()).output();
@@ -191,17 +190,17 @@ fn make_debian_toolchain(workspace: &Workspace, probe: &Probe) -> Result<(), Err
     })
 }
 
-/// Returns the directory in which the libraries of a crate for wasm32, and so all of `std`, were left.
+/// Builds the standard library for wasm32, and returns the directory with its `.rlib` files.
 fn build_standard_library(step: &Step, workspace: &Workspace) -> Result<PathBuf, Error> {
     let dir = workspace.scratch().join("wasm-std");
-    // `[workspace]` keeps cargo from taking this for a forgotten member of the workspace around it.
+    // `[workspace]` keeps cargo from treating this crate as an unlisted member of the surrounding workspace.
     let manifest = format!(
         "[package]\nname = \"{CARRIER}\"\nversion = \"0.0.0\"\nedition = \"2024\"\n\n[profile.release]\nlto = \"fat\"\n\n[workspace]\n"
     );
     write(&dir.join("Cargo.toml"), &manifest)?;
     write(&dir.join("src").join("lib.rs"), "#![no_std]\n")?;
     let target = dir.join("target");
-    // What an earlier compiler left here would be copied along.
+    // Remove the libraries of an earlier compiler, which would otherwise be copied too.
     if target.exists() {
         std::fs::remove_dir_all(&target).map_err(|cause| Error::file("empty", &target, cause))?;
     }
@@ -220,7 +219,7 @@ fn build_standard_library(step: &Step, workspace: &Workspace) -> Result<PathBuf,
     Ok(target.join(WASM).join("release").join("deps"))
 }
 
-/// Replaces the libraries in `to` by those in `from`, so that an interrupted copy is never mistaken for a whole one.
+/// Replaces the libraries in `to` with those in `from`. A final rename keeps an interrupted copy from being used.
 fn copy_library(from: &Path, to: &Path) -> Result<(), Error> {
     let partial = to.with_file_name("lib.partial");
     if partial.exists() {
@@ -234,7 +233,7 @@ fn copy_library(from: &Path, to: &Path) -> Result<(), Error> {
             std::fs::copy(&path, partial.join(name)).map_err(|cause| Error::file("copy", &path, cause))?;
         }
     }
-    // Libraries of two compilers side by side would be two candidates for one crate.
+    // Remove the old libraries, or rustc would find two candidates for each crate.
     if to.exists() {
         std::fs::remove_dir_all(to).map_err(|cause| Error::file("remove", to, cause))?;
     }

@@ -1,23 +1,23 @@
-//! Where things are, and which versions the lock file holds.
+//! The project's paths, and the versions in its manifest and lock file.
 
 use crate::error::Error;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-/// The last word of the name of a crate behind the facade raft-sim: `world` for raft-sim-world.
+/// The suffix of a `raft-sim-*` crate's name, such as `world` for raft-sim-world.
 pub(crate) fn simulator_part(package: &str) -> Option<&str> {
     package.strip_prefix("raft-sim-")
 }
 
 pub(crate) struct Workspace {
     root: PathBuf,
-    /// Where cargo puts what it builds: asked of cargo, since the environment and configuration can move it.
+    /// Cargo's target directory. It comes from `cargo metadata`, because the environment and configuration can move it.
     target: PathBuf,
 }
 
 impl Workspace {
     pub(crate) fn find() -> Result<Self, Error> {
-        // Asked at run time: checkouts that share a target directory may share this very program.
+        // Read the variable at run time: checkouts that share a target directory may also share this binary.
         let manifest_dir = std::env::var_os("CARGO_MANIFEST_DIR").map(PathBuf::from);
         let root = manifest_dir.as_deref().and_then(Path::parent).map(Path::to_path_buf).ok_or_else(|| {
             Error::missing("The variable CARGO_MANIFEST_DIR", "cargo sets it: call this program as `cargo xtask`.")
@@ -55,7 +55,7 @@ impl Workspace {
         self.root.join("web")
     }
 
-    /// What wasm-bindgen writes, and what the page's bundler reads.
+    /// The folder that wasm-bindgen writes and the page's bundler reads.
     pub(crate) fn engine(&self) -> PathBuf {
         self.root.join("web").join("pkg")
     }
@@ -84,7 +84,7 @@ impl Workspace {
         self.root.join("xtask").join("sizes.tsv")
     }
 
-    /// All that is given to others.
+    /// The folder of the release artifacts.
     pub(crate) fn release(&self) -> PathBuf {
         self.root.join("release")
     }
@@ -94,7 +94,7 @@ impl Workspace {
         self.target.join("xtask")
     }
 
-    /// The oldest Rust that the crates promise to compile with, as rustup calls it.
+    /// The minimum supported Rust version as rustup names it, such as `1.95.0`.
     pub(crate) fn oldest_rust(&self) -> Result<String, Error> {
         let path = self.root.join("Cargo.toml");
         let text = std::fs::read_to_string(&path).map_err(|cause| Error::file("read", &path, cause))?;
@@ -107,7 +107,6 @@ impl Workspace {
         Ok(format!("{version}.0"))
     }
 
-    /// The version of a package in Cargo.lock.
     pub(crate) fn locked_version(&self, package: &str) -> Result<String, Error> {
         let path = self.root.join("Cargo.lock");
         let text = std::fs::read_to_string(&path).map_err(|cause| Error::file("read", &path, cause))?;
@@ -120,12 +119,12 @@ impl Workspace {
     }
 }
 
-/// The oldest Rust that the crates promise to compile with, as the workspace's Cargo.toml says it.
+/// The `rust-version` in a Cargo.toml.
 fn rust_version_in(manifest: &str) -> Option<&str> {
     manifest.lines().find_map(|line| line.strip_prefix("rust-version = \"")?.strip_suffix('"'))
 }
 
-/// Cargo writes `name` and `version` on neighbouring lines of each `[[package]]`; that is all that is relied on.
+/// A package's version in a lock file. It relies only on `version` being on the line after `name`.
 pub(crate) fn version_in_lock(lock: &str, package: &str) -> Option<String> {
     let name = format!("name = \"{package}\"");
     let mut lines = lock.lines();

@@ -28,7 +28,7 @@ enum Action {
 }
 
 impl Server {
-    /// Follows every call of `step`, `tick` or `propose`.
+    /// Handles the node's `Ready` states. Call it after every `step`, `tick` or `propose`.
     fn handle_ready(&mut self, network: &mut Vec<Message>) -> Result {
         let store = self.node.store().clone();
         while self.node.has_ready() {
@@ -89,7 +89,7 @@ impl Server {
         Ok(Self { node: start(id, store)?, snapshot: snapshot.take_metadata(), trace })
     }
 
-    /// A server may refuse a proposal, for example while it knows no leader.
+    /// Performs an action. Errors of proposals are ignored: a server may refuse one, such as while it knows no leader.
     fn act(&mut self, action: Action) -> Result {
         let store = self.node.store().clone();
         match action {

@@ -114,7 +114,7 @@ impl Tracer {
         let mut members = self.configurations[&(entry.index - 1)].clone();
         let value = match entry.entry_type {
             EntryType::EntryNormal if entry.data.is_empty() => Value::Null,
-            // Hash long or binary commands.
+            // An application with long or binary commands should write a hash here instead.
             EntryType::EntryNormal => json!(String::from_utf8_lossy(&entry.data)),
             EntryType::EntryConfChange => {
                 let change = ConfChange::parse_from_bytes(&entry.data).expect("the entry holds a ConfChange");

@@ -1,7 +1,7 @@
 //! `cargo run` in the project's root: runs `cargo xtask play` with the same options.
 //!
-//! This is a package without dependencies, because `cargo run` enables the features of all default members. With them,
-//! xtask would take longer to compile, and `cargo xtask` would compile it again.
+//! This is a separate package without dependencies, because `cargo run` enables the features of all default members.
+//! With those features, xtask would take longer to compile, and `cargo xtask` would compile it again.
 
 use std::process::{Command, ExitCode};
 
@@ -14,7 +14,7 @@ fn main() -> ExitCode {
     })
 }
 
-/// Replaces this process, so that a signal to it reaches the server.
+/// Replaces this process with the command, so that signals reach the server.
 #[cfg(unix)]
 fn run(command: &mut Command) -> std::io::Result<ExitCode> {
     Err(std::os::unix::process::CommandExt::exec(command))

@@ -1,6 +1,6 @@
-//! How many tests ran, read from what the test programs print.
+//! Counts the passed and failed tests in the output of test programs.
 
-/// Tests that passed and failed. One that was skipped on purpose is neither.
+/// The numbers of passed and failed tests. A skipped test counts as neither.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub(crate) struct Counts {
     pub(crate) passed: u64,
@@ -21,7 +21,7 @@ impl std::iter::Sum for Counts {
     }
 }
 
-/// From cargo test, and from wasm-pack test, whose runner speaks the same words:
+/// Counts the tests of `cargo test` or `wasm-pack test`, which both print lines such as
 /// `test result: ok. 12 passed; 0 failed; 1 ignored; 0 measured; 0 filtered out; finished in 0.01s`.
 pub(crate) fn cargo(text: &str) -> Counts {
     text.lines()
@@ -37,7 +37,7 @@ pub(crate) fn cargo(text: &str) -> Counts {
         .sum()
 }
 
-/// From `node --test`: `# pass 3` (its TAP form) or `ℹ pass 3` (its form for people). A cancelled test did not pass.
+/// Counts the tests of `node --test`: `# pass 3` (TAP) or `ℹ pass 3` (spec). A cancelled test counts as failed.
 pub(crate) fn node(text: &str) -> Counts {
     text.lines()
         .filter_map(|line| line.strip_prefix("# ").or_else(|| line.strip_prefix("ℹ ")))
@@ -51,7 +51,7 @@ pub(crate) fn node(text: &str) -> Counts {
         .sum()
 }
 
-/// From Playwright, which ends with lines such as `  2 failed`, `  1 flaky`, `  3 did not run`, `  41 passed (1.2m)`.
+/// Counts Playwright's tests, from last lines such as `  2 failed`, `  3 did not run` and `  41 passed (1.2m)`.
 pub(crate) fn playwright(text: &str) -> Counts {
     text.lines()
         .filter(|line| line.starts_with("  ") && !line.starts_with("   "))
@@ -65,7 +65,7 @@ pub(crate) fn playwright(text: &str) -> Counts {
         .sum()
 }
 
-/// From pytest, which ends with `=== 1 failed, 40 passed, 2 errors in 9.81s ===`.
+/// Counts pytest's tests, from a last line such as `=== 1 failed, 40 passed, 2 errors in 9.81s ===`.
 pub(crate) fn pytest(text: &str) -> Counts {
     let summary = text.lines().rfind(|line| line.starts_with('=')).unwrap_or_default();
     let words = || summary.split([' ', ',']);

@@ -1,4 +1,4 @@
-//! The checks of each tier: what each tests, needs and runs.
+//! The checks of each tier, with their subjects, their required tools and their commands.
 
 use super::selection::{BROWSER_TESTS, Scope, Selection, Suite, Tier, UNIT_TESTS, USER_CODE_TESTS, WASM_CRATE};
 use super::shard::Shard;
@@ -14,9 +14,9 @@ pub(super) struct Check {
     pub(super) name: &'static str,
     pub(super) about: &'static str,
     subject: Subject,
-    /// Their installation starts with the run, before the check's turn.
+    /// The required tools. Their installation starts with the run, before this check does.
     pub(super) needs: &'static [Need],
-    /// Builds what the check needs; has lines of its own.
+    /// Builds the check's prerequisites, in steps that have their own progress lines.
     pub(super) prepare: fn(&Tools, &Selection) -> Result<(), Error>,
     pub(super) run: fn(&Tools, &Selection, &Step) -> Result<Verdict, Error>,
 }
@@ -24,7 +24,7 @@ pub(super) struct Check {
 /// Decides whether `--shard`, `--crate` or `--feature` selects a check.
 enum Subject {
     Project,
-    /// The project, in one shard only.
+    /// The whole project, but checked in only one shard.
     Shard(Shard),
     NativeCrates,
     WasmCrate,
@@ -47,7 +47,7 @@ impl Check {
 /// In the slow tier, this check runs last and alone: it fills both cores, and its long tests have time limits.
 pub(super) const ALONE: &str = "browser";
 
-/// After this check has failed, no other starts. The rest of the slow tier tests its build, and takes much longer.
+/// If this check fails, no further check starts: the rest of the slow tier tests its build, and takes much longer.
 pub(super) const GATE: &str = "site";
 
 pub(super) const LEFT_TO_SLOW_TIER: &str = "the native tests of the simulator, the commands and raft-node, \
@@ -55,19 +55,19 @@ pub(super) const LEFT_TO_SLOW_TIER: &str = "the native tests of the simulator, t
 
 pub(super) const LEFT_TO_STATIC_CHECKS: &str = "formatting, linters, types, packaging, and raft-core without std";
 
-/// In the order in which they start.
+/// The checks of a tier, in the order in which they start.
 pub(super) fn checks(tier: Tier) -> &'static [Check] {
     match tier {
-        // The cheap ones come first, so that their faults show first.
+        // Cheap checks come first, so that their failures show early.
         Tier::Static => &[FMT, TYPES, CRATES, LINT, NO_STD, FEATURES, CLIPPY_WASM, CLIPPY],
         // `wasm` waits for wasm-pack, and then uses one core. All others run beside it.
         Tier::First => &[CORE, WASM, QUICK_SITE, WEB, BROWSER],
-        // Checks that wait for the site come last. The others use the core that its last steps leave idle.
+        // Checks that wait for the site come last. The others use the core that the end of its build leaves idle.
         Tier::Slow => &[SHIPPED_SITE, NATIVE, OUTSIDE, GO, PYTHON, WEB, LAYOUT, SLOW_BROWSER],
     }
 }
 
-/// The check of this name in a tier, or else in another tier. In the first tier, `native` and `go` run their quick tests.
+/// Finds a check by name, in `tier` or else in another. In the first tier, `native` and `go` run their quick tests.
 pub(super) fn find(tier: Tier, name: &str) -> Option<&'static Check> {
     [tier].into_iter().chain(Tier::ALL).flat_map(checks).find(|check| check.name == name)
 }

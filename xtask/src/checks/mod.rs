@@ -1,4 +1,4 @@
-//! `cargo xtask test`: runs the checks of a tier, two at a time, and ends it with one table and the failures.
+//! `cargo xtask test`: runs the checks of a tier, two at a time, and prints a table of results and the failures.
 
 mod counts;
 mod failures;
@@ -35,20 +35,18 @@ use std::thread::ScopedJoinHandle;
 use std::time::Instant;
 use verdict::Verdict;
 
-/// Most checks spend part of their time on one core. A second check uses the idle ones.
+/// Most checks use only one core for part of their time, so a second check can use the idle cores.
 const CHECKS_AT_ONCE: usize = 2;
 
-/// The names of the checks of all tiers.
 pub(crate) fn names() -> BTreeSet<&'static str> {
     Tier::ALL.into_iter().flat_map(list).map(|(name, _)| name).collect()
 }
 
-/// The name and description of each check of a tier.
 pub(crate) fn list(tier: Tier) -> impl Iterator<Item = (&'static str, &'static str)> {
     list::checks(tier).iter().map(|check| (check.name, check.about))
 }
 
-/// All that any check needs.
+/// The tools that any check requires.
 pub(crate) fn needs() -> Vec<Need> {
     Tier::ALL.into_iter().flat_map(list::checks).flat_map(|check| check.needs).copied().collect()
 }
@@ -61,7 +59,7 @@ pub(crate) struct Phase {
 }
 
 impl Phase {
-    /// `--only`, `--crate` and `--feature` also reach the checks that only another tier has.
+    /// Chooses the checks. `--only`, `--crate` and `--feature` can also select checks of other tiers.
     pub(crate) fn new(selection: Selection, only: &[&str], skip: &[&str]) -> Self {
         let mut chosen: Vec<_> = list(selection.tier).map(|(name, _)| name).collect();
         if !only.is_empty() || !selection.scope.is_project() {
@@ -128,8 +126,8 @@ fn no_tests(selection: &Selection) -> Error {
     )
 }
 
-/// Starts all installations at once, so that their downloads overlap with the first checks' compilation.
-/// The processor time of each goes to the first check that needs it.
+/// Starts all installations at once, so that their downloads overlap with the first checks' compilation. Each
+/// installation's processor time is charged to the first check that needs it.
 fn run_while_installing(tools: &Tools, checks: &[&Check], selection: &Selection) -> Vec<Row> {
     let (mut needs, mut payers) = (Vec::new(), Vec::new());
     for check in checks {
@@ -142,7 +140,7 @@ fn run_while_installing(tools: &Tools, checks: &[&Check], selection: &Selection)
     }
     tools.expect(&needs);
     std::thread::scope(|scope| {
-        // An error is ignored here. Each check with that need reports it.
+        // Ignore a failed installation here. Each check that needs the tool reports the error.
         let start = |need| scope.spawn(move || measure(|| tools.install(need)).1);
         let installations: Vec<_> = needs.into_iter().map(start).collect();
         let mut rows = run_in_order(checks, selection.tier, |check| one(tools, check, selection));
@@ -167,7 +165,7 @@ fn run_in_order(checks: &[&Check], tier: Tier, run: impl Fn(&Check) -> Row + Syn
     rows.into_iter().chain(alone.iter().map(run_if_open)).flatten().collect()
 }
 
-/// Starts the items in their order, and returns the results in that order.
+/// Runs `work` on `CHECKS_AT_ONCE` threads. Items start in order, and the results keep that order.
 fn map_in_parallel<T: Sync, R: Send>(items: &[T], work: impl Fn(&T) -> R + Sync) -> Vec<R> {
     let next = AtomicUsize::new(0);
     let work_until_none_is_left = || {
@@ -191,7 +189,7 @@ fn one(tools: &Tools, check: &Check, selection: &Selection) -> Row {
     let (result, processor) = measure(|| {
         let log = new_log(tools, selection.tier, check.name)?;
         (check.prepare)(tools, selection)?;
-        // After the preparation, which waits only for the installations that it uses.
+        // Wait for the tools only after the preparation, which waits just for those that it uses itself.
         check.needs.iter().try_for_each(|need| tools.install(*need))?;
         logged_step(check.about, Some(log), |step| match (check.run)(tools, selection, step)? {
             Verdict::Holds => Ok(()),
@@ -211,7 +209,7 @@ fn one(tools: &Tools, check: &Check, selection: &Selection) -> Row {
     Row { name: check.name, counts, failures, took: began.elapsed(), processor }
 }
 
-/// A check that runs no tests fails. Only one crate or feature may have no tests for some runner.
+/// Fails if a check ran no tests, unless only one crate or feature is selected, which may have none for a runner.
 fn require_tests(counted: Counts, scope: &Scope) -> Result<(), Error> {
     if counted == Counts::default() && scope.is_project() {
         return Err(Error::unfit("no test was run", "expected at least one test"));
@@ -224,7 +222,7 @@ fn logs(tools: &Tools, tier: Tier) -> PathBuf {
     if tier == Tier::Slow { logs.join("slow") } else { logs }
 }
 
-/// Everything a check's commands print is kept here, also when it succeeds.
+/// Creates the empty log file that receives all output of a check's commands, even if they succeed.
 fn new_log(tools: &Tools, tier: Tier, name: &str) -> Result<PathBuf, Error> {
     let dir = logs(tools, tier);
     std::fs::create_dir_all(&dir).map_err(|cause| Error::file("create", &dir, cause))?;

@@ -1,4 +1,4 @@
-//! The Python package in the tools that build course notes.
+//! Tests the Python package in the tools that build course notes, such as MkDocs and Sphinx.
 
 use super::runner::Runner;
 use super::selection::{PYTHON_TESTS, Selection};

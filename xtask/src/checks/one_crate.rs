@@ -1,7 +1,7 @@
 //! `--crate`: the tests of one crate, within the build of a plain `cargo test`.
 //!
-//! With `--package`, cargo would resolve other features and compile the dependencies again. So this selects targets by
-//! name. Cargo selects the unit tests of libraries only all together, so the crate's test programs are then run directly.
+//! With `--package`, cargo would resolve other features and compile the dependencies again, so targets are selected by
+//! name. `--lib` selects the unit tests of all libraries, so the crate's test programs are then run directly.
 
 use crate::error::Error;
 use crate::step::Step;
@@ -10,7 +10,7 @@ use serde_json::Value;
 use std::path::{MAIN_SEPARATOR, Path, PathBuf};
 use std::process::Command;
 
-/// It stands for the crates behind it too. Each of those has its integration tests there, in a program named after it.
+/// Selecting this crate also selects the `raft-sim-*` crates. It holds their integration tests, one program for each.
 const FACADE: &str = "raft-sim";
 
 /// The tests of raft-core's rules, which both `--crate raft-core` and `--crate raft-tests` select.
@@ -19,7 +19,7 @@ const CORE_TESTS: &str = "raft-tests-core";
 pub(super) struct OneCrate<'a> {
     root: &'a Path,
     name: &'a str,
-    /// As `cargo metadata` describes them, with only the selected targets. The named crate is the first.
+    /// The packages from `cargo metadata`, with only the selected targets. The named crate comes first.
     packages: Vec<Value>,
 }
 
@@ -37,7 +37,7 @@ impl<'a> OneCrate<'a> {
         Ok(Self { root, name, packages })
     }
 
-    /// Also compiles the crate's examples, which its tests may run.
+    /// Compiles the crate's tests, and its examples, which the tests may run.
     pub(super) fn compile(&self, step: &Step) -> Result<(), Error> {
         step.run(cargo(self.root, &["test", "--no-run"]).args(self.test_targets()))?.ok()?;
         let examples = self.targets().filter(|(kind, _)| *kind == "example");
@@ -64,19 +64,18 @@ impl<'a> OneCrate<'a> {
         Ok(programs)
     }
 
-    /// Cargo compiles the examples in the documentation of all crates, whichever are run. That would delay the result
-    /// after an edit, so those of a part of raft-sim are left to `--crate raft-sim`.
+    /// The command for the crate's doctests. Cargo compiles the doctests of all crates even if it runs only some. That
+    /// is slow after an edit, so the doctests of the `raft-sim-*` crates run only with `--crate raft-sim`.
     pub(super) fn documentation_tests(&self) -> Option<Command> {
         if simulator_part(self.name).is_some() || !self.targets().any(|(_, target)| target["doctest"] == true) {
             return None;
         }
-        // The name of such a test starts with the path of its file.
+        // A doctest's name starts with the path of its file, so filter by the crate's folder.
         let folder = folder(self.packages.first()?);
         let filter = format!("{}{MAIN_SEPARATOR}", folder.strip_prefix(self.root).ok()?.display());
         Some(cargo(self.root, &["test", "--no-fail-fast", "--doc", "--", &filter]))
     }
 
-    /// Each target with its kind.
     fn targets(&self) -> impl Iterator<Item = (&str, &Value)> {
         let targets = self.packages.iter().flat_map(|package| items(&package["targets"]));
         targets.map(|target| (text(&target["kind"][0]), target))

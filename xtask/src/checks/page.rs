@@ -12,10 +12,10 @@ use crate::{engine, npm, sizes};
 use std::path::PathBuf;
 use std::process::Command;
 
-/// How a browser test imports the module that runs the command `raft-sim`.
+/// The import by which a browser test shows that it runs the command `raft-sim`.
 const COMMAND_IMPORT: &str = "from '../cli'";
 
-/// The browser tests of the README, one of which opens the starter.
+/// The browser tests of the README. One of them opens the starter, the first page that `play` serves.
 const README_TESTS: &str = "readme.spec.ts";
 
 fn build(tier: Tier) -> Build {
@@ -25,12 +25,12 @@ fn build(tier: Tier) -> Build {
     }
 }
 
-/// The site without Go's compiler.
+/// Builds the site without Go's compiler.
 pub(super) fn build_site(tools: &Tools, selection: &Selection) -> Result<(), Error> {
     tools.site(build(selection.tier))
 }
 
-/// Go's compiler takes minutes to build for the site, so the first tier compiles its labs with the native one.
+/// Builds the tier's site. Adding Go's compiler takes minutes, so the first tier uses the native compiler instead.
 fn build_site_of_tier(tools: &Tools, tier: Tier) -> Result<(), Error> {
     match build(tier) {
         Build::Quick => tools.site(Build::Quick),
@@ -42,7 +42,8 @@ pub(super) fn build_site_and_command(tools: &Tools, selection: &Selection) -> Re
     both(|| build_site_of_tier(tools, selection.tier), || rust_tests::compile_command(tools)).map(drop)
 }
 
-/// Compiles the starter and the command only if a selected test needs them, since that is slow after an edit to raft-sim.
+/// Builds the site. Also builds the starter page or the command `raft-sim`, but only if a selected test needs it,
+/// because that is slow after an edit to raft-sim.
 pub(super) fn build_for_browser(tools: &Tools, selection: &Selection) -> Result<(), Error> {
     let specs = files(tools, selection, &BROWSER_TESTS)?;
     let runs_command = |spec: &PathBuf| std::fs::read_to_string(spec).is_ok_and(|text| text.contains(COMMAND_IMPORT));
@@ -56,7 +57,7 @@ pub(super) fn build_for_browser(tools: &Tools, selection: &Selection) -> Result<
     }
 }
 
-/// The variables from which tests and the command take the site, the engine's modules and the command.
+/// The environment variables that give tests the paths of the site, the engine's modules and the command.
 fn locations(tools: &Tools, tier: Tier) -> [(&'static str, PathBuf); 5] {
     let workspace = &tools.workspace;
     let site = build(tier).folder(workspace);
@@ -102,12 +103,12 @@ pub(super) fn user_code(tools: &Tools, selection: &Selection, step: &Step) -> Re
     tested(step, [node], Runner::Node)
 }
 
-/// The projects are those of tests/browser/tiers.ts.
+/// Runs the browser tests. The Playwright projects are defined in tests/browser/tiers.ts.
 pub(super) fn browser(tools: &Tools, selection: &Selection, step: &Step) -> Result<Verdict, Error> {
     let run = |options: &[&str]| playwright(tools, selection, options);
     let runs = match (selection.tier, &selection.scope) {
         (Tier::Static | Tier::First, _) => vec![run(&["--project=first"])?],
-        // `--shard` divides all projects of a run, so the fixed part has a run of its own.
+        // `--shard` divides all projects of a run, so the tests that every shard runs need a separate run.
         (Tier::Slow, Scope::Shard(shard)) => {
             vec![run(&["--project=fixed"])?, run(&["--project=sharded", &format!("--shard={shard}")])?]
         }
@@ -120,7 +121,7 @@ fn playwright(tools: &Tools, selection: &Selection, options: &[&str]) -> Result<
     let mut playwright = npm::program(&tools.workspace.browser_tests(), "playwright");
     playwright.arg("test").args(options);
     playwright.envs(locations(tools, selection.tier)).env("CHROMIUM", tools.browser()?.program);
-    // Tests start this program's server. `cargo xtask` would take longer each time, and wait for a running cargo.
+    // Tests start xtask's server directly. `cargo xtask` would be slower, and would wait for a running cargo.
     playwright.envs(std::env::current_exe().ok().filter(|xtask| xtask.is_file()).map(|xtask| ("RAFT_XTASK", xtask)));
     if selection.tier == Tier::Slow {
         playwright.envs(tools.other_browsers()?.map(|driver| ("GECKODRIVER", driver)));

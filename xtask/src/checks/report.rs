@@ -17,14 +17,13 @@ const LINE_CHARS_MAX: usize = 300;
 
 const ALL: &str = "`cargo xtask test --all` runs everything.";
 
-/// The result of one check.
 pub(super) struct Row {
     pub(super) name: &'static str,
-    /// `None` if it has no tests, or did not reach them.
+    /// `None` if the check has no tests, or failed before it ran them.
     pub(super) counts: Option<Counts>,
     pub(super) failures: Vec<Failure>,
     pub(super) took: Duration,
-    /// Includes what the check installed and built.
+    /// The processor time, including the check's installations and builds.
     pub(super) processor: Duration,
 }
 
@@ -88,7 +87,7 @@ fn left_to_other_tiers(selection: &Selection) -> String {
     }
 }
 
-/// All tests. A check without tests counts as one if it failed, or if no check has tests.
+/// Sums the tests of all checks. A check without tests counts as one test if it failed, or if no check has tests.
 pub(super) fn total(rows: &[Row]) -> Counts {
     let has_tests = rows.iter().any(|row| row.counts.is_some());
     let as_one_test =

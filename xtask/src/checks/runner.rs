@@ -1,4 +1,4 @@
-//! The programs that run tests, each with the readers of its output.
+//! The programs that run tests, and the choice of parsers for their output.
 
 use super::counts::{self, Counts};
 use super::failures::{self, Failure};
@@ -9,7 +9,7 @@ pub(super) enum Runner {
     Cargo,
     /// `node --test` with the reporter `spec`.
     Node,
-    /// With the reporter `list`.
+    /// Playwright with the reporter `list`.
     Playwright,
     Pytest,
 }

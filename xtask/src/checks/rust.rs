@@ -10,13 +10,13 @@ use std::process::Command;
 
 const NATIVE_CRATES: [&str; 3] = ["--workspace", "--exclude", WASM_CRATE];
 
-/// Saves the bookkeeping for a next run. Macros and build scripts of dependencies are still shared with the tests.
+/// Avoids the cost of incremental state. Macros and build scripts of dependencies are still shared with the tests.
 const NOT_INCREMENTAL: [(&str, &str); 1] = [("CARGO_INCREMENTAL", "0")];
 
-/// Workspaces with their own lock files, which keep other Raft libraries out of the product's.
+/// Workspaces with their own lock files, which keep other Raft libraries out of the main lock file.
 const OUTSIDE_MANIFESTS: [&str; 2] = ["tests/bench/Cargo.toml", "examples/raft-rs/Cargo.toml"];
 
-/// The features of raft-sim, each alone. `cargo test` compiles the released paths with all features of all crates.
+/// The features of raft-sim, each of which is checked alone. `cargo test` covers all features together.
 const RELEASED_FEATURES: [&str; 9] = ["", "harm", "solve", "lesson", "figure", "trace", "hosted", "cluster", "schema"];
 
 const DENY_WARNINGS: [&str; 3] = ["--", "-D", "warnings"];
@@ -45,7 +45,7 @@ pub(super) fn no_std(tools: &Tools, _: &Selection, step: &Step) -> Result<Verdic
     for features in [[].as_slice(), &["--features", "serde"]] {
         let mut command = toolchain.cargo(&tools.workspace, &[&check, features, options].concat());
         if !options.is_empty() {
-            // The options that build `core` are nightly's; the compiler that understands them is not.
+            // `-Zbuild-std` is a nightly option, and this variable lets a stable compiler accept it.
             command.env("RUSTC_BOOTSTRAP", "1");
         }
         holds(step, command.envs(NOT_INCREMENTAL))?;
@@ -70,12 +70,12 @@ pub(super) fn features(tools: &Tools, _: &Selection, step: &Step) -> Result<Verd
 }
 
 pub(super) fn outside(tools: &Tools, _: &Selection, step: &Step) -> Result<Verdict, Error> {
-    // In one folder, both share raft-rs, and reuse the macros and libraries that Clippy and the tests have compiled.
+    // With one target folder, both workspaces share raft-rs and reuse what Clippy and the tests have compiled.
     let target = tools.workspace.target();
     for manifest in OUTSIDE_MANIFESTS {
         let mut check = cargo(tools, &["check", "--locked", "--workspace", "--all-targets", "--manifest-path"]);
         check.arg(manifest).arg("--target-dir").arg(target);
-        // With different profiles, they would share nothing.
+        // Use the same debug setting everywhere: builds with different profiles share nothing.
         holds(step, check.env("CARGO_PROFILE_DEV_DEBUG", "false"))?;
     }
     Ok(Verdict::Holds)

@@ -1,6 +1,6 @@
 //! The checks that run Rust tests.
 //!
-//! Native tests have one configuration, that of a typed `cargo test`. Another profile, environment or selection of
+//! Native tests use the same configuration as a plain `cargo test`. Another profile, environment or selection of
 //! packages would compile the same crates again.
 
 use super::one_crate::OneCrate;
@@ -19,24 +19,24 @@ use std::process::Command;
 /// The only Rust tests that read the page's sources.
 const LAYOUT_TESTS: [&str; 2] = ["layout::", "typescript::"];
 
-/// The slow tier's tests are ignored. So are manual runs, whose names start with `manual_`.
+/// The options that run the slow tests, which are `#[ignore]`d, except those whose names start with `manual_`.
 const SLOW_TESTS: [&str; 3] = ["--ignored", "--skip", "manual_"];
 
-/// The tests whose libraries take long to compile. Their package is no default member. Selected alone, it would get
+/// The tests whose libraries take long to compile. Their package is not a default member. Selected alone, it would get
 /// other features than the default members, and compile the simulator again.
 const WITH_HEAVY_LIBRARIES: [&str; 5] = ["test", "--workspace", "--exclude", WASM_CRATE, "--test=libraries"];
 
 const SHARD_OF_HEAVY_LIBRARIES: Shard = Shard::Two;
 
-/// Cargo selects the unit tests of one library only with its package, which is a build of its own.
-/// These tests run for seconds, and optimising raft-core would take longer.
+/// Selects only raft-core's tests, which needs `--package` and so a separate build. That build is unoptimised, because
+/// optimising would take longer than these tests run.
 const CORE_ALONE: [&str; 3] =
     ["--package=raft-core", "--package=raft-tests-core", "--config=profile.dev.package.raft-core.opt-level=0"];
 
 /// A test program's options that print each test's time. They are unstable, so it needs `RUSTC_BOOTSTRAP`.
 const REPORT_TIME: [&str; 2] = ["-Zunstable-options", "--report-time"];
 
-/// Sets that variable for test programs, but not for the compiler.
+/// Sets `RUSTC_BOOTSTRAP` for test programs, but not for the compiler.
 const TIMED_RUNNER: &str = r#"target."cfg(unix)".runner=["env","RUSTC_BOOTSTRAP=1"]"#;
 
 const WASM_PACK_TEST: [&str; 4] = ["test", "--headless", "--chrome", WASM_CRATE];
@@ -50,7 +50,7 @@ fn cargo(tools: &Tools, words: &[&str]) -> Command {
     cargo
 }
 
-/// Also compiles the command and the examples, which tests run.
+/// Compiles the tests, and also the command and the examples, which tests run.
 pub(super) fn compile(tools: &Tools, selection: &Selection) -> Result<(), Error> {
     step("Compile the Rust tests (cargo test --no-run)", |step| match selection.scope {
         Scope::Crate(name) => OneCrate::find(&tools.workspace, name)?.compile(step),
@@ -96,7 +96,7 @@ fn tests_of_crate(one: &OneCrate<'_>, tier: Tier) -> Result<Vec<Command>, Error>
     Ok(commands)
 }
 
-/// The quick tests, and in the slow tier also the selected slow ones.
+/// The commands for the quick tests, and in the slow tier also for the selected slow tests.
 fn tests_of_project(tools: &Tools, selection: &Selection) -> Result<Vec<Command>, Error> {
     let without_layout = LAYOUT_TESTS.map(|name| ["--skip", name]).concat();
     let mut commands =
@@ -137,7 +137,7 @@ pub(super) fn layout(tools: &Tools, _: &Selection, step: &Step) -> Result<Verdic
     tested(step, [tests], Runner::Cargo)
 }
 
-/// wasm-pack would do the same, but only after it has been compiled itself, and mostly on one core.
+/// Compiles the wasm tests early. wasm-pack could start only after its own build, and would mostly use one core.
 pub(super) fn compile_wasm(tools: &Tools, _: &Selection) -> Result<(), Error> {
     let words = ["build", "--tests", "--package", WASM_CRATE, "--target", toolchain::WASM];
     let mut build = tools.wasm()?.cargo(&tools.workspace, &words);

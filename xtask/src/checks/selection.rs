@@ -1,4 +1,4 @@
-//! The part of the tests that one command runs: a tier, and optionally one shard, one crate or one feature of the page.
+//! Selects the tests to run: a tier, and optionally one shard, one crate or one feature of the page.
 
 use super::shard::Shard;
 use crate::error::Error;
@@ -23,20 +23,20 @@ impl Tier {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum Scope {
     All,
-    /// The fixed part of the slow tier, and one shard of the rest.
+    /// The slow tests that every shard runs, and one shard of the rest.
     Shard(Shard),
     Crate(&'static str),
-    /// A folder of [`FEATURE_FOLDERS`], or the start of the names of test files.
+    /// A folder in [`FEATURE_FOLDERS`], or a prefix of test file names.
     Feature(String),
 }
 
 impl Scope {
-    /// Whether it covers every crate and feature.
+    /// Whether the scope covers every crate and feature.
     pub(crate) fn is_project(&self) -> bool {
         matches!(self, Self::All | Self::Shard(_))
     }
 
-    /// Whether it includes work that belongs to this shard as a whole.
+    /// Whether the scope includes the work that is assigned to `shard`.
     pub(super) fn includes(&self, shard: Shard) -> bool {
         [Self::All, Self::Shard(shard)].contains(self)
     }
@@ -63,10 +63,10 @@ pub(crate) const CRATES: [&str; 11] = [
     "xtask",
 ];
 
-/// Each folder in it is a feature of the page, and has its unit tests in `test/`.
+/// Each subfolder is a feature of the page, and has its unit tests in `test/`.
 const FEATURE_FOLDERS: &str = "web/src/features";
 
-/// The features of the page, each with the starts of the names of its test files and folders outside its own folder.
+/// The features of the page, each with the name prefixes of its test files and folders outside its own folder.
 pub(crate) const FEATURES: [(&str, &[&str]); 7] = [
     ("changes", &["change", "whatif"]),
     ("cluster", &["cluster"]),
@@ -80,17 +80,17 @@ pub(crate) const FEATURES: [(&str, &[&str]); 7] = [
 /// The test files of one runner.
 pub(super) struct Suite {
     folders: &'static [&'static str],
-    /// Whether the folder `test/` of each feature belongs to it too.
+    /// Whether the suite also includes the folder `test/` of each feature.
     in_features: bool,
     suffix: &'static str,
     division: Division,
 }
 
-/// The way in which the tiers share the files of a suite. A file is quick unless it has `.slow.` in its name.
+/// The division of a suite's files between the tiers. A file is quick unless it has `.slow.` in its name.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Division {
     QuickInFirstTier,
-    /// The first tier runs the quick files only on request, so they are in the fixed part of the slow tier.
+    /// The first tier runs the quick files only on request, so every shard of the slow tier runs them.
     QuickInSlowTier,
     /// Each file counts as slow, whatever its name.
     AllSlow,
@@ -118,7 +118,6 @@ impl Suite {
 }
 
 impl Selection {
-    /// The selected files of a suite, sorted.
     pub(super) fn files(&self, root: &Path, suite: &Suite) -> Result<Vec<PathBuf>, Error> {
         let mut folders: Vec<PathBuf> = suite.folders.iter().map(|folder| root.join(folder)).collect();
         if suite.in_features {
@@ -154,7 +153,7 @@ impl Selection {
         name.ends_with(suite.suffix) && is_in_tier && is_in_scope
     }
 
-    /// The options that select this, with a leading space.
+    /// The command-line options for this selection, with a leading space.
     pub(super) fn options(&self) -> String {
         let tier = match self.tier {
             Tier::Static => " --static",
@@ -240,7 +239,7 @@ mod tests {
         }
     }
 
-    /// web/test.mjs gets only the names.
+    /// The names must be unique, because web/test.mjs gets file names without folders.
     #[test]
     fn no_two_files_of_unit_tests_have_the_same_name() {
         let files = [Tier::First, Tier::Slow].map(|tier| selected(tier, Scope::All, &UNIT_TESTS)).concat();

@@ -1,12 +1,12 @@
-//! Divides the slow tests into a fixed part, which every run of CI has, and three shards.
+//! Divides the slow tests into a fixed part, which every CI run includes, and three shards.
 //!
 //! tests/browser/tiers.ts names the fixed browser tests, and Playwright divides the others.
 
 use std::collections::BTreeSet;
 use std::fmt;
 
-/// A slow Rust test or test file is in the fixed part if its name starts with one of these.
-/// They test releases, or a guard against untrusted input.
+/// A slow Rust test or test file is in the fixed part if its name has one of these prefixes. These tests cover
+/// compatibility with releases, and guards against untrusted input.
 const FIXED: [&str; 10] = [
     "releases",
     "test_releases.py",
@@ -35,7 +35,7 @@ impl Shard {
         Self::ALL.into_iter().find(|shard| shard.to_string() == name)
     }
 
-    /// The fixed tests, and every third of the others. Neighbours often cost the same, so this balances the shards.
+    /// Selects the fixed tests and every third other test. Neighbours often cost the same, so this balances the shards.
     pub(super) fn select<T: Ord>(self, slow_tests: BTreeSet<T>, name: impl Fn(&T) -> &str) -> BTreeSet<T> {
         let is_fixed = |test: &T| FIXED.iter().any(|start| name(test).starts_with(start));
         let (mut selected, others): (BTreeSet<T>, _) = slow_tests.into_iter().partition(is_fixed);

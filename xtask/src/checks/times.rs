@@ -29,7 +29,7 @@ pub(super) fn record<'a>(logs: &Path, checks: impl Iterator<Item = &'a str>) -> 
     Ok(format!("\nThe slowest tests ({} has all):\n{lines}", path.display()))
 }
 
-/// The name and time in a line of cargo test, of pytest, of Node's `spec` reporter or of Playwright's `list` reporter.
+/// Parses a test's name and time from a line of cargo test, pytest, Node (`spec`) or Playwright (`list`).
 fn timed_test(line: &str) -> Option<(&str, Duration)> {
     let line = line.trim();
     if let Some(result) = line.strip_prefix("test ") {

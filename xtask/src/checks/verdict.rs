@@ -9,12 +9,11 @@ use std::process::Command;
 
 /// The result of a check that ran to its end.
 pub(super) enum Verdict {
-    /// The check has no tests to count. A failure is an error instead.
+    /// The check passed, and has no tests to count. Such a check reports a failure as an `Error`.
     Holds,
     Tested(Results),
 }
 
-/// The results of a check's tests.
 #[derive(Default)]
 pub(super) struct Results {
     pub(super) counts: Counts,
@@ -27,7 +26,7 @@ pub(super) fn holds(step: &Step, command: &mut Command) -> Result<Verdict, Error
     step.run(command)?.ok().map(|_| Verdict::Holds)
 }
 
-/// Runs all commands, also after one has failed.
+/// Runs all test commands, even after one has failed, and collects their results.
 pub(super) fn tested(
     step: &Step,
     commands: impl IntoIterator<Item = Command>,
@@ -49,7 +48,7 @@ pub(super) fn tested(
     Ok(Verdict::Tested(results))
 }
 
-/// A run that ended badly has at least one failure, even when none was counted.
+/// Counts at least one failure for a command that failed, even if its output lists none.
 fn judged(counted: Counts, succeeded: bool) -> Counts {
     Counts { failed: counted.failed.max(u64::from(!succeeded)), ..counted }
 }

@@ -17,7 +17,7 @@ use std::process::Command;
 const OWN_CRATES: [&str; 7] =
     ["raft-core", "raft-sim", "raft-sim-world", "raft-sim-trace", "raft-sim-hosted", "raft-sim-teaching", "raft-wasm"];
 
-/// What the modules are made from. This folder is among them, because it says how.
+/// The inputs of the modules. They include this folder, because it holds the build options.
 pub(crate) const SOURCES: [&str; 9] = [
     "Cargo.toml",
     "Cargo.lock",
@@ -30,7 +30,7 @@ pub(crate) const SOURCES: [&str; 9] = [
     "xtask/src/engine",
 ];
 
-/// The modules that the starter has from the beginning. web/bundling/starter.mjs has the same list.
+/// The modules of the starter, the first page that `play` serves. web/bundling/starter.mjs has the same list.
 const STARTER_MODULES: [Module; 3] = [PLAYGROUND, LESSON, FIGURE];
 
 pub(crate) fn stamp(workspace: &Workspace) -> Stamp {
@@ -62,8 +62,8 @@ pub(crate) fn preview_folder(workspace: &Workspace) -> PathBuf {
     workspace.scratch().join("preview-pkg")
 }
 
-/// Compiles one large module with all features, in a fraction of the time. Returns a folder that has it under the
-/// name of each module.
+/// Compiles one large module with all features, much faster than the shipped modules. Returns a folder with a copy of
+/// it under the name of each module.
 pub(crate) fn build_preview(tools: &Tools) -> Result<PathBuf, Error> {
     let workspace = &tools.workspace;
     let folder = preview_folder(workspace);
@@ -81,7 +81,7 @@ pub(crate) fn build_starter(tools: &Tools) -> Result<PathBuf, Error> {
     let workspace = &tools.workspace;
     let folder = workspace.scratch().join("starter-pkg");
     Stamp::in_workspace(workspace, "starter-engine", &SOURCES, folder.clone()).make(|| {
-        // The preview's profile, so that it reuses the macros and most dependencies.
+        // Use the preview's profile, so that the preview reuses the macros and most dependencies.
         let mut cargo = cargo_rustc(workspace, &tools.wasm()?, "preview");
         cargo.args(own_crates_at_level("preview", 0)).args(["--features", SHARED_LIBRARY_FEATURES]);
         cargo.args(STARTER_MODULES.iter().flat_map(|module| ["--features", module.features]));
@@ -118,12 +118,12 @@ fn cargo_rustc(workspace: &Workspace, toolchain: &Toolchain, profile: &str) -> C
     toolchain.cargo(workspace, &["rustc", "--profile", profile, "--target", toolchain::WASM, "--package", "raft-wasm"])
 }
 
-/// Cargo's options for another level of optimisation. Other libraries keep the profile's, so their builds are reused.
+/// Cargo's options that set our own crates' opt-level. Other libraries keep the profile's, so their builds are reused.
 fn own_crates_at_level(profile: &str, level: u8) -> impl Iterator<Item = String> {
     OWN_CRATES.iter().map(move |name| format!("--config=profile.{profile}.package.{name}.opt-level={level}"))
 }
 
-/// Every module of a profile is compiled to this file.
+/// The file that cargo writes for a profile. Each module overwrites it.
 fn compiled(workspace: &Workspace, profile: &str) -> PathBuf {
     workspace.target().join(toolchain::WASM).join(profile).join("raft_wasm.wasm")
 }

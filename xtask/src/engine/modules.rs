@@ -5,14 +5,14 @@
 //! functions are dropped. Keep generic code thin, because each instantiation is compiled separately.
 //! Faults, initial states, history and explanations take about 50 kB of it, gzipped.
 //!
-//! `without_playground` is a compiler flag, so that every combination of raft-wasm's features still has the class. The
-//! trace module replays a run to record it. It keeps the simulator, because embedding pages rely on that file for
-//! `holds()`.
+//! `without_playground` is a compiler flag and not a feature, so that every combination of raft-wasm's features still
+//! has the class `Playground`. The trace module replays a run to record it. It keeps the simulator, because embedding
+//! pages rely on that file for `holds()`.
 
 pub(super) struct Module {
-    /// Its name in the steps.
+    /// The module's name in progress lines.
     pub(super) about: &'static str,
-    /// The stem of its file names.
+    /// The stem of the module's file names.
     pub(super) name: &'static str,
     pub(super) features: &'static str,
     /// The `--cfg` flags of raft-wasm, which leave out classes that the features would include.
@@ -29,7 +29,7 @@ pub(super) enum Goal {
     Speed,
 }
 
-/// The class `Playground` keeps the whole history and its explanations in a module.
+/// Omits the class `Playground`, which would link the whole history and its explanations into a module.
 const WITHOUT_PLAYGROUND: &str = "without_playground";
 
 pub(super) const PLAYGROUND: Module =
@@ -72,11 +72,11 @@ const SEARCH: Module = Module {
 
 pub(super) const MODULES: [Module; 6] = [PLAYGROUND, FIGURE, LESSON, TRACE, HOSTED, SEARCH];
 
-/// Cargo compiles a library again for each set of features. With these, all modules share one build of each library
-/// from the registry.
+/// Cargo compiles a library again for each set of features. With these features enabled, all modules share one build of
+/// each third-party library.
 pub(super) const SHARED_LIBRARY_FEATURES: &str = "serde/default,serde_json/alloc";
 
-/// The same for our own crates. The linker drops the code that a module does not call.
+/// The features with which all modules share one build of our own crates. The linker drops unused code.
 pub(super) const SHARED_SIMULATOR_FEATURES: &str = "raft-sim/figure,raft-sim/lesson";
 
 #[cfg(test)]
@@ -101,7 +101,7 @@ mod tests {
             builds.entry(library).or_default().insert(features);
         }
         assert!(builds.keys().any(|library| library.starts_with("raft-core ")));
-        // raft-sim only re-exports its crates, so it compiles at once.
+        // raft-sim only re-exports its crates, so compiling it again takes no time.
         let may_differ = |library: &str| library.starts_with("raft-wasm ") || library.starts_with("raft-sim ");
         builds.retain(|library, features| features.len() > 1 && !may_differ(library));
         assert!(builds.is_empty(), "add the features that differ to the shared ones: {builds:?}");

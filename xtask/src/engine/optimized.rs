@@ -1,4 +1,4 @@
-//! Builds the modules for readers. The libraries are compiled once, and each module links what it needs of them.
+//! Builds the optimised modules. The libraries are compiled once, and each module links the parts that it needs.
 //!
 //! Only the search module compiles our own crates again, for speed. No optimiser runs after the linker: wasm-opt would
 //! take minutes, and save about 3 kB of the first load.
@@ -13,8 +13,8 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::mpsc::channel;
 
-/// Each is set to 1. The first three copy or fill a struct with one instruction instead of a row of stores, which saves
-/// 4 kB gzipped. The last keeps a loop from getting a counter for each address that it uses, which saves 2 kB.
+/// LLVM options that are each set to 1. The first three copy or fill a struct with one instruction instead of many
+/// stores, which saves 4 kB gzipped. The last disables loop strength reduction, which saves 2 kB.
 const LLVM_SIZE_OPTIONS: [&str; 4] =
     ["--max-store-memcpy", "--max-store-memmove", "--max-store-memset", "--disable-lsr"];
 
@@ -22,7 +22,7 @@ const LLVM_SIZE_OPTIONS: [&str; 4] =
 pub(super) enum Effort {
     /// The shipped modules.
     Full,
-    /// `cargo xtask build --fast`: no build for speed, and link-time optimisation only of first downloads.
+    /// `cargo xtask build --fast`: no separate build for speed, and LTO only for the modules that load first.
     Fast,
 }
 
@@ -38,12 +38,12 @@ impl Effort {
 
 /// Writes the modules and their bindings into `folder`.
 pub(super) fn build(tools: &Tools, modules: &[Module], effort: Effort, folder: &Path) -> Result<(), Error> {
-    // Cargo links one module at a time, on one core. The other core compiles the generator of bindings, and runs it.
+    // Cargo links one module at a time, on one core. A second thread compiles and runs the bindings generator.
     let (sender, linked) = channel();
     let compile_all = move || {
         for module in modules {
             if sender.send((module, compile(tools, module, effort)?)).is_err() {
-                // The other half has failed, and reports why.
+                // `bind_all` has failed, and reports its own error.
                 break;
             }
         }
@@ -56,7 +56,7 @@ pub(super) fn build(tools: &Tools, modules: &[Module], effort: Effort, folder: &
     both(compile_all, bind_all).map(drop)
 }
 
-/// Returns a copy of the compiled module, which the next one does not overwrite.
+/// Compiles a module. Returns a copy of its file, because the next module overwrites the original.
 fn compile(tools: &Tools, module: &Module, effort: Effort) -> Result<PathBuf, Error> {
     let (workspace, toolchain) = (&tools.workspace, tools.wasm()?);
     let mut cargo = cargo_rustc(workspace, &toolchain, effort.profile());
@@ -93,7 +93,7 @@ fn bind(tools: &Tools, module: &Module, linked: &Path, folder: &Path) -> Result<
     })
 }
 
-/// LLVM's options are not stable, so each is passed only to a compiler that lists it.
+/// The size options that this compiler supports. LLVM's options are not stable, so its help text is checked.
 fn size_options(toolchain: &Toolchain) -> Vec<String> {
     let mut rustc = Command::new("rustc");
     toolchain.prepare(&mut rustc);

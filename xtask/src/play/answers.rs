@@ -1,4 +1,4 @@
-//! Chooses the build that answers a request, and says so while that build is not ready.
+//! Chooses the build that answers a request, and reports when that build is not ready.
 //!
 //! Each request for a file without a hash in its name compares the sources with the builds. It gets `dist/` if that is
 //! up to date, and otherwise a rebuilt preview. A page or manifest that is not ready gets status 503 with the header
@@ -13,12 +13,12 @@ use hyper::StatusCode;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, OnceLock};
 
-/// Makes web/src/engine/fetch-when-built.ts ask again.
+/// The header that makes web/src/engine/fetch-when-built.ts retry.
 pub(super) const BUILDING_HEADER: &str = "Raft-Playground-Building";
 /// Keeps the service worker from hiding a failed build behind its cached copy (web/src/storage/offline/answers.ts).
 const FAILED_HEADER: &str = "Raft-Playground-Build-Failed";
 
-/// The page that a new checkout serves during the first build of its preview. It is built once.
+/// A reduced page that a new checkout serves while its preview is first built. It is never rebuilt.
 pub(super) struct Starter {
     pub(super) folder: PathBuf,
     pub(super) built: OnceLock<()>,
@@ -31,8 +31,8 @@ impl Starter {
         Self { folder, built: OnceLock::new(), retired: OnceLock::new() }
     }
 
-    /// `None` leaves the request to the later builds. They must not start before the starter is built, because the
-    /// preview's module is compiled to the same file.
+    /// Answers from the starter, or returns `None` to leave the request to the later builds. Those must not start
+    /// before the starter is built, because the preview's module is compiled to the same file.
     fn answer(&self, name: &str, request: &Request) -> Option<Response> {
         if self.retired.get().is_some() {
             return if name.starts_with(site::LATE) { found(&self.folder, request) } else { None };
@@ -61,7 +61,7 @@ impl Answer for Builds {
             return self.go_file(file, request);
         }
         if files::has_content_hash(name) {
-            // An open page keeps asking for the files of the build that it came from.
+            // An open page keeps requesting the files of the build that it came from, so try all builds.
             return found(&self.dist, request)
                 .or_else(|| found(&self.preview_folder, request))
                 .unwrap_or_else(|| file_of(&self.starter.folder, request));
@@ -100,12 +100,12 @@ impl Builds {
     }
 }
 
-/// A page and the loader of a late module show that they wait. A script tag would fail, so its request is held.
+/// Whether the client retries after a 503, as pages and wasm loaders do. A script's request must be held instead.
 fn can_ask_again(name: &str) -> bool {
     name.is_empty() || ["/", ".html", ".txt", ".wasm"].iter().any(|end| name.ends_with(end))
 }
 
-/// The classic script, the widget and the single file, which a preview lacks.
+/// Whether the file is the classic script, the widget or the single-file page. A preview lacks these.
 fn is_self_contained(name: &str) -> bool {
     let is_element = name.starts_with("raft-playground.") || name.starts_with("raft-figure.");
     is_element && [".html", ".iife.js", ".widget.js"].iter().any(|end| name.ends_with(end))

@@ -15,7 +15,7 @@ enum State {
     #[default]
     Idle,
     Running,
-    /// Reported once. The next request tries again, because the cause may have been mended.
+    /// The error is reported once. The next request builds again, because the cause may have been fixed.
     Failed(Error),
 }
 
@@ -69,7 +69,7 @@ impl Job {
         }
     }
 
-    /// The same, but waits for the end of the build. Sources that change meanwhile start no second one.
+    /// Like `request`, but waits for the build to end. Sources that change meanwhile do not start a second build.
     pub(super) fn wait(self: &Arc<Self>) -> Result<(), Error> {
         match self.request() {
             Status::Ready => Ok(()),

@@ -1,4 +1,4 @@
-//! `cargo xtask play`: listens at once, serves the playground as soon as it can, and builds the rest behind it.
+//! `cargo xtask play`: listens at once, serves the playground as soon as it can, and builds the rest in the background.
 
 mod answers;
 mod job;
@@ -15,7 +15,7 @@ use answers::{Builds, Starter};
 use job::Job;
 use std::sync::Arc;
 
-/// What the starter lacks.
+/// The parts that the starter page lacks.
 const LATER_PARTS: &str = "Searches, quizzes, traces, your own code and the manual";
 
 /// Serves until the process is stopped. Returns only if the first page cannot be built.

@@ -6,7 +6,8 @@ use std::path::{Path, PathBuf};
 use std::sync::mpsc::{Sender, channel};
 use std::sync::{Arc, Mutex};
 
-/// A job that waits for its outcome, and on success writes files that contain `text`. It is fresh while the first exists.
+/// A job that waits for a result from the sender, and on success writes `text` to the named files. It is up to date
+/// while the first file exists.
 fn job(folder: &Path, names: &[&str], text: &'static str) -> (Arc<Job>, Sender<Result<(), Error>>) {
     let files: Vec<PathBuf> = names.iter().map(|name| folder.join(name)).collect();
     let first = files[0].clone();

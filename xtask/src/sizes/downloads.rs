@@ -11,12 +11,12 @@ const KB: u64 = 1_000;
 
 /// The start of the names of each essay's pages.
 const ESSAYS: [&str; 2] = ["invent-raft.", "keep-raft-running."];
-/// An essay's text waits for these files.
+/// The files that must load before an essay's text is shown.
 const ESSAY_HEAD: [&str; 3] = ["invent-raft.css", "site-header.css", "site-theme.js"];
 const FIGURE_WASM: &str = "raft_wasm_figure_bg";
 const SINGLE_FILE: &str = "raft-playground.html";
 
-/// A file of the site.
+/// The raw and gzipped size of one file of the site.
 #[derive(Debug)]
 pub(super) struct Weight {
     pub(super) name: String,
@@ -44,7 +44,7 @@ pub(super) fn downloads(dist: &Path, files: &[Weight]) -> Result<Vec<Download>, 
     Ok(vec![
         gzipped("first load", first_load, 300 * KB),
         gzipped("classic script", site.gzipped("raft-playground.iife.js")?, 370 * KB),
-        // This file travels by mail and lies in folders, where nothing compresses it.
+        // This file is sent by mail and stored in folders, so its uncompressed size counts.
         Download { name: "single file", gzipped: false, bytes: site.file(SINGLE_FILE)?.raw_bytes, bytes_max: 840 * KB },
         gzipped("figure", site.gzipped("raft-figure.js")? + site.gzipped(FIGURE_WASM)?, 330 * KB),
         gzipped("essay text", essay_text, 45 * KB),
@@ -62,7 +62,7 @@ struct Site<'a> {
 }
 
 impl Site<'_> {
-    /// The file whose name has this start. A module's name continues with a hash.
+    /// The file whose name begins with `start`. A module's name continues with a hash.
     fn file(&self, start: &str) -> Result<&Weight, Error> {
         self.files.iter().find(|file| file.name.starts_with(start)).ok_or_else(|| self.lacks(start))
     }
@@ -79,7 +79,7 @@ impl Site<'_> {
         self.files.iter().filter(|file| paths.contains(&self.dist.join(&file.name))).map(|file| file.gzip_bytes).sum()
     }
 
-    /// The scripts of index.html, and the modules that they name.
+    /// The gzipped size of the scripts of index.html, and of the wasm modules that they name.
     fn first_load(&self) -> Result<u64, Error> {
         let scripts = page_scripts(self.dist, "index.html")?;
         let mut modules = BTreeSet::new();
@@ -95,7 +95,7 @@ impl Site<'_> {
         Ok(self.gzipped_total(&scripts) + self.gzipped_total(&modules))
     }
 
-    /// The most that any essay fetches in any language: before its text shows, and in all.
+    /// The largest download of any essay in any language: the bytes before its text shows, and the total.
     fn largest_essay(&self) -> Result<(u64, u64), Error> {
         let (mut text_bytes, mut all_bytes) = (0, 0);
         for page in self.files.iter().filter(|file| is_of_essay(&file.name) && file.name.ends_with(".html")) {
@@ -108,7 +108,7 @@ impl Site<'_> {
     }
 }
 
-/// Weighs every module and script of the site, and the other files that belong to a download.
+/// Measures every module and script of the site, and the other files that belong to a download.
 pub(super) fn weigh_files(dist: &Path) -> Result<Vec<Weight>, Error> {
     let mut paths = BTreeSet::new();
     find(dist, &mut paths)?;
@@ -150,7 +150,7 @@ fn find(dir: &Path, files: &mut BTreeSet<PathBuf>) -> Result<(), Error> {
     Ok(())
 }
 
-/// Whether one of these scripts names a file.
+/// Whether any of the scripts contains the name of `file`.
 fn names_any(scripts: &BTreeSet<PathBuf>, file: &Path) -> Result<bool, Error> {
     let Some(name) = file.file_name().and_then(|name| name.to_str()) else { return Ok(false) };
     for script in scripts {
@@ -162,7 +162,7 @@ fn names_any(scripts: &BTreeSet<PathBuf>, file: &Path) -> Result<bool, Error> {
     Ok(false)
 }
 
-/// The scripts that a page names, and their static imports. Nobody who opens the page waits for a dynamic import.
+/// The scripts that a page names, and their static imports. Dynamic imports do not delay the page, so are left out.
 fn page_scripts(dist: &Path, page: &str) -> Result<BTreeSet<PathBuf>, Error> {
     let mut found = BTreeSet::new();
     let mut unread = vec![dist.join(page)];

@@ -14,12 +14,12 @@ struct Row {
     reason: Option<String>,
 }
 
-/// The rows by the name of their download.
+/// The rows, keyed by the name of their download.
 #[derive(Debug, Default)]
 pub(super) struct Recorded(BTreeMap<String, Row>);
 
 impl Recorded {
-    /// A missing file or a damaged line only leaves sizes unrecorded. It must not stop the build that renews the file.
+    /// Reads the file. A missing file or a damaged line is ignored, so that it cannot stop the build that rewrites it.
     pub(super) fn read(file: &Path) -> Self {
         let text = std::fs::read_to_string(file).unwrap_or_default();
         let rows = text.lines().filter_map(|line| {
@@ -30,7 +30,7 @@ impl Recorded {
         Self(rows.collect())
     }
 
-    /// Each row is a name, its bytes and its reason.
+    /// Writes the file. Each row has a download's name, its bytes and the reason for its growth.
     pub(super) fn write<'a>(
         file: &Path,
         rows: impl Iterator<Item = (&'a str, u64, Option<&'a str>)>,

@@ -1,7 +1,6 @@
 use super::*;
 use std::path::PathBuf;
 
-/// A folder of files, which is removed when the test ends.
 struct Folder(PathBuf);
 
 impl Folder {
@@ -24,7 +23,7 @@ impl Drop for Folder {
 
 const ESSAY_PAGE: &str = r#"<script src="./site-theme.js"></script><script src="./invent-raft.js"></script>"#;
 
-/// Each file's name, content and pretended gzipped size. The sizes are chosen so that a sum shows its terms.
+/// Each file's name, content and fake gzipped size. The sizes are chosen so that a sum shows which files it includes.
 const SITE: [(&str, &str, u64); 24] = [
     ("index.html", r#"<script type="module" src="./page.js"></script><a href="embed.js">embed</a"#, 0),
     ("page.js", r#"import{a}from"./chunks/a.js";import('./chunks/late.js')"#, 1),

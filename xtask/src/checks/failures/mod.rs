@@ -1,18 +1,18 @@
-//! The name and error of each failure, read from what the test programs and compilers print.
+//! Extracts the name and error of each failure from the output of test programs and compilers.
 
 #[cfg(test)]
 mod tests;
 
 use crate::error::Error;
 
-/// How much of a command's output stands for an error that no line marks.
+/// The number of final output lines to show if no line looks like an error.
 const LAST_LINES: usize = 10;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct Failure {
     /// `None` if the check failed outside any test.
     pub(super) test: Option<String>,
-    /// The most telling line comes first, because the report may cut the rest.
+    /// The error's lines. The most informative comes first, because the report may cut the rest.
     pub(super) error: Vec<String>,
 }
 
@@ -21,7 +21,7 @@ impl Failure {
         Self { test: Some(name.trim().to_owned()), error: tidied(error) }
     }
 
-    /// A compile error, a finding of a linter, or a failed installation.
+    /// A failure outside any test: a compile error, a linter's finding or a failed installation.
     pub(super) fn without_test(error: &Error) -> Self {
         let Error::Command { line, outcome, output } = error else {
             return Self { test: None, error: error.to_string().lines().map(str::to_owned).collect() };
@@ -40,14 +40,14 @@ fn first_finding(lines: &[&str]) -> Option<usize> {
     let is_separator = |char: char| char.is_whitespace() || ":[]".contains(char);
     // npm repeats its script after `>`, with options such as `--log-level warn`.
     let is_marked = |line: &&str| !line.starts_with("> ") && line.split(is_separator).any(|word| MARKS.contains(&word));
-    // rustc's warnings come before its errors, and have `-->` too.
+    // Look for a rustc error first: its warnings come earlier, and contain `-->` too.
     let of_rustc = lines.iter().position(|line| line.starts_with("error"));
     let marked = of_rustc.or_else(|| lines.iter().position(is_marked))?;
     // An indented line belongs to the heading above it: ESLint's file name, or Ruff's rule.
     lines[..=marked].iter().rposition(|line| !line.starts_with(' '))
 }
 
-/// Without empty lines, frames of JavaScript's stack, and the common indentation.
+/// Removes empty lines, JavaScript stack frames and the common indentation.
 fn tidied(lines: &[&str]) -> Vec<String> {
     let is_frame = |line: &str| line.trim_start().starts_with("at ") && line.contains(':');
     let kept: Vec<&str> = lines.iter().copied().filter(|line| !line.trim().is_empty() && !is_frame(line)).collect();
@@ -95,7 +95,7 @@ fn error_in_rust_output<'a>(output: &'a [&'a str]) -> &'a [&'a str] {
     &error[..error.iter().position(is_trailer).unwrap_or(error.len())]
 }
 
-/// A test program that crashes lists no failures.
+/// Detects a crashed test program, which prints no list of failures.
 fn crash(line: &str) -> Option<Failure> {
     if line.ends_with("has overflowed its stack") {
         return Some(Failure::of_test(line.split('\'').nth(1)?, &[line]));
@@ -110,20 +110,20 @@ pub(super) fn node(text: &str) -> Vec<Failure> {
         let title = line.strip_prefix("✖ ")?;
         Some(title.strip_suffix("ms)").and_then(|timed| timed.rsplit_once(" (")).map_or(title, |(name, _)| name))
     }
-    // One output may hold several runs. The list of each ends where its indentation and its own headings end.
+    // The output may hold several runs. Each list ends at the first line that is neither indented nor a heading.
     let is_in_list = |line: &&str| line.is_empty() || ["  ", "✖ ", "test at "].iter().any(|it| line.starts_with(it));
     let mut failures = Vec::new();
     for rest in text.split("✖ failing tests:\n").skip(1) {
         let list = rest.lines().take_while(is_in_list).collect::<Vec<_>>().join("\n");
         for (name, error) in sections(&list, heading, |line| line.starts_with("test at ")) {
-            // For a file that cannot be loaded, the list has only these words. Its error precedes its first mention.
+            // If a file cannot be loaded, the list says only "test failed". The real error precedes its first mention.
             if error.first() == Some(&"  'test failed'") {
                 let before = text.split(&format!("✖ {name}")).next().unwrap_or_default();
                 let is_error = |line: &&str| line.split([' ', ':']).next().is_some_and(|word| word.ends_with("Error"));
                 failures.push(Failure::of_test(name, &[before.lines().rfind(is_error).unwrap_or(error[0])]));
                 continue;
             }
-            // The error's fields follow its stack, and repeat its message.
+            // Cut at the stack trace: the error's fields follow it, and only repeat the message.
             let message = error.iter().position(|line| line.starts_with("      at ")).unwrap_or(error.len());
             failures.push(Failure::of_test(name, &error[..message]));
         }

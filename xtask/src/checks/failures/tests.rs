@@ -2,7 +2,6 @@
 
 use super::*;
 
-/// Each failure as its name and the lines of its error.
 fn listed(failures: &[Failure]) -> Vec<(&str, Vec<&str>)> {
     fn name_and_error(failure: &Failure) -> (&str, Vec<&str>) {
         (failure.test.as_deref().unwrap_or_default(), failure.error.iter().map(String::as_str).collect())
@@ -10,7 +9,6 @@ fn listed(failures: &[Failure]) -> Vec<(&str, Vec<&str>)> {
     failures.iter().map(name_and_error).collect()
 }
 
-/// Each failure as its name and the first line of its error.
 fn headlines(failures: &[Failure]) -> Vec<(&str, &str)> {
     listed(failures).into_iter().map(|(name, error)| (name, error[0])).collect()
 }

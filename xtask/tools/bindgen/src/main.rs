@@ -14,7 +14,7 @@ fn main() -> Result<(), Box<dyn Error>> {
     };
     let mut bindgen = Bindgen::new();
     bindgen.input_path(module).web(true)?.out_name(&name.to_string_lossy());
-    // The defaults of the program, which differ from those of the library.
+    // Use the defaults of the wasm-bindgen program, which differ from those of the library.
     bindgen.typescript(true).omit_default_module_path(false);
     // Names of functions are up to half of an unoptimised module. A panic reports its file and line without them.
     bindgen.remove_name_section(true).demangle(false).remove_producers_section(true);
