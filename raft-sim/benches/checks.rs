@@ -57,7 +57,7 @@ impl Scene {
         Scenario { seed: 7, servers: 5, options, inputs, ..Scenario::default() }
     }
 
-    fn live(self, with: bool) -> (Duration, u64) {
+    fn run(self, with: bool) -> (Duration, u64) {
         let mut world = World::new(self.scenario()).unwrap();
         world.observe(false);
         if !with {
@@ -79,8 +79,8 @@ fn share(with: Duration, without: Duration) -> f64 {
 fn compare(name: &str, scene: Scene) {
     let mut times = [Vec::new(), Vec::new()];
     for _ in 0..TURNS {
-        let (with, fingerprint) = scene.live(true);
-        let (without, same) = scene.live(false);
+        let (with, fingerprint) = scene.run(true);
+        let (without, same) = scene.run(false);
         assert_eq!(fingerprint, same, "checking changes nothing");
         times[0].push(with);
         times[1].push(without);
@@ -112,7 +112,7 @@ fn main() {
     let words: Vec<String> = std::env::args().skip(1).collect();
     let named = |name: &str| Scene::ALL.into_iter().find(|(known, _)| *known == name);
     match (words.first().and_then(|name| named(name)), words.get(1).map(String::as_str)) {
-        (Some((_, scene)), Some(how @ ("with" | "without"))) => println!("{:?}", scene.live(how == "with")),
+        (Some((_, scene)), Some(how @ ("with" | "without"))) => println!("{:?}", scene.run(how == "with")),
         _ => Scene::ALL.into_iter().for_each(|(name, scene)| compare(name, scene)),
     }
 }

@@ -10,14 +10,14 @@ use raft_core::random::draw_between;
 use raft_sim::Scenario;
 use raft_sim::soak::profiles::Plan;
 
-/// The maximum peak memory per byte of JSON, in addition to [`AT_LEAST`].
+/// The maximum peak memory per byte of JSON, in addition to [`FIXED_BYTES`].
 const PER_BYTE_OF_JSON: usize = 64;
 /// The maximum peak memory for decoding a scenario from a URL of any length.
-const OF_A_LINK: usize = 16 << 20;
+const LINK_BYTES_MAX: usize = 16 << 20;
 /// The maximum peak memory for validating an initial state.
-const OF_A_CHECK: usize = 64 << 20;
+const CHECK_BYTES_MAX: usize = 64 << 20;
 /// A fixed allowance for error messages and one-time allocations.
-const AT_LEAST: usize = 16 << 10;
+const FIXED_BYTES: usize = 16 << 10;
 
 /// Wraps the system allocator, and counts the bytes that each thread holds.
 struct Counting;
@@ -91,14 +91,14 @@ fn list(value: &str, times: usize) -> String {
 
 #[test]
 #[ignore = "slow"]
-fn json_takes_at_most_so_much_for_each_byte() {
+fn json_needs_bounded_memory_per_byte() {
     // To save time, try long lists for only some pairs, which still cover each place and each value.
     check_lists(|place, value| value % PLACES == place);
 }
 
 #[test]
 #[ignore = "a long search"]
-fn manual_json_takes_at_most_so_much_with_long_lists_of_each_value_in_each_place() {
+fn manual_json_needs_bounded_memory_with_long_lists_of_each_value_in_each_place() {
     check_lists(|_, _| true);
 }
 
@@ -129,7 +129,7 @@ fn check_lists(has_long_lists: fn(usize, usize) -> bool) {
                 tried += 1;
                 refused += usize::from(result.is_err());
                 assert!(result.err().unwrap_or_default().len() < 2_000, "{of}");
-                assert!(peak <= PER_BYTE_OF_JSON * json.len() + AT_LEAST, "{peak} bytes for {} of {of}", json.len());
+                assert!(peak <= PER_BYTE_OF_JSON * json.len() + FIXED_BYTES, "{peak} bytes for {} of {of}", json.len());
                 if times == many {
                     most = most.max(peak / json.len());
                 }
@@ -142,7 +142,7 @@ fn check_lists(has_long_lists: fn(usize, usize) -> bool) {
 
 #[test]
 #[ignore = "slow"]
-fn long_texts_and_deep_nesting_take_no_more() {
+fn long_texts_and_deep_nesting_need_bounded_memory() {
     let long = "ä\\u0001".repeat(700_000);
     let texts = [
         format!("\"{long}\""),
@@ -162,7 +162,7 @@ fn long_texts_and_deep_nesting_take_no_more() {
         let (peak, result) = json_takes(&json);
         let error = result.and_then(|scenario| scenario.check().map_err(|wrong| wrong.to_string())).unwrap_err();
         assert!(error.len() < 2_000, "{} bytes of error: {}", error.len(), &error[..200]);
-        assert!(peak <= 4 * json.len() + AT_LEAST, "{peak} bytes for {}: {error}", json.len());
+        assert!(peak <= 4 * json.len() + FIXED_BYTES, "{peak} bytes for {}: {error}", json.len());
     }
 }
 
@@ -224,20 +224,20 @@ fn a_link_needs_bounded_resources_whatever_size_it_announces() {
         let of = &link[..link.len().min(20)];
         let error = result.err().unwrap_or_default();
         assert!(error.len() < 2_000, "{of:?}: {error}");
-        assert!(peak <= OF_A_LINK, "{peak} bytes for {} of {of:?}: {error}", link.len());
+        assert!(peak <= LINK_BYTES_MAX, "{peak} bytes for {} of {of:?}: {error}", link.len());
     }
     println!("at most {most} bytes");
 }
 
 #[test]
 #[ignore = "slow"]
-fn what_is_like_a_scenario_takes_no_more_either() {
+fn damaged_scenarios_need_bounded_memory() {
     check_damaged_scenarios(500);
 }
 
 #[test]
 #[ignore = "a long search"]
-fn manual_many_damaged_scenarios_take_no_more_either() {
+fn manual_many_damaged_scenarios_need_bounded_memory() {
     check_damaged_scenarios(3_000);
 }
 
@@ -257,9 +257,13 @@ fn check_damaged_scenarios(seeds: u64) {
         }
         let json = String::from_utf8_lossy(&json);
         let (of_json, _) = json_takes(&json);
-        assert!(of_json <= PER_BYTE_OF_JSON * json.len() + AT_LEAST, "seed {seed}: {of_json} bytes for {}", json.len());
+        assert!(
+            of_json <= PER_BYTE_OF_JSON * json.len() + FIXED_BYTES,
+            "seed {seed}: {of_json} bytes for {}",
+            json.len()
+        );
         let (of_link, _) = link_takes(&link);
-        assert!(of_link <= OF_A_LINK, "seed {seed}: {of_link} bytes for {}", link.len());
+        assert!(of_link <= LINK_BYTES_MAX, "seed {seed}: {of_link} bytes for {}", link.len());
         most = (most.0.max(of_json / json.len()), most.1.max(of_link));
     }
     println!("at most {} bytes for each byte of JSON, and {} for a link", most.0, most.1);
@@ -285,6 +289,6 @@ fn the_largest_initial_state_is_checked_with_bounded_resources() {
         let (peak, result) = peak_of(|| scenario.check());
         assert_eq!(result, Ok(()));
         println!("{peak} bytes for {} of JSON", json.len());
-        assert!(peak <= OF_A_CHECK, "{peak} bytes for {}", json.len());
+        assert!(peak <= CHECK_BYTES_MAX, "{peak} bytes for {}", json.len());
     }
 }

@@ -105,7 +105,7 @@ fn fits(effect: &Record, cause: &Record) -> bool {
 }
 
 #[test]
-fn in_storms_every_cause_is_earlier_than_its_effect_and_can_have_brought_it_about() {
+fn every_cause_precedes_its_effect_and_is_plausible() {
     let mut with = 0;
     for seed in 0..30 {
         let records = storm(seed, 20_000_000);

@@ -118,7 +118,7 @@ fn a_client_of_a_deposed_leader_gets_an_unknown_outcome_and_retries() {
 }
 
 #[test]
-fn a_server_that_crashed_no_longer_knows_whom_it_owes_an_answer() {
+fn a_crash_discards_the_pending_answers_of_a_server() {
     let mut world = led_by(S1, 0);
     world.apply(ask("1")).unwrap();
     world.advance(45_000, u64::MAX);
@@ -195,7 +195,7 @@ fn requested(world: &World, client: u32) -> Vec<String> {
 }
 
 #[test]
-fn in_an_open_loop_wishes_come_whether_or_not_the_last_was_answered() {
+fn an_open_loop_creates_requests_without_waiting_for_answers() {
     let run = |client_loop, client_pause_us| {
         let options = WorldOptions { clients: 1, client_loop, client_pause_us, ..crate::common::calm_options() };
         let mut world = World::new(Scenario { seed: 1, servers: 3, options, ..Scenario::default() }).unwrap();
@@ -250,7 +250,7 @@ fn clients_share_keys_and_write_append_and_read_by_chance_and_no_value_comes_twi
 }
 
 #[test]
-fn a_client_that_does_not_ask_again_goes_on_without_knowing() {
+fn a_client_without_retries_abandons_an_unanswered_request() {
     let options = WorldOptions { client_retries: false, ..crate::common::calm_options() };
     let mut world = World::new(Scenario { seed: 1, servers: 3, options, ..Scenario::default() }).unwrap();
     world.apply(Input::TimeOut { server: S1 }).unwrap();
@@ -275,7 +275,7 @@ fn a_client_that_does_not_ask_again_goes_on_without_knowing() {
 }
 
 #[test]
-fn wrong_hints_lead_astray_but_not_for_ever() {
+fn wrong_hints_delay_a_client_but_do_not_block_it() {
     let run = |wrong_hints_ppm| {
         let options = WorldOptions { wrong_hints_ppm, ..crate::common::calm_options() };
         let mut world = World::new(Scenario { seed: 1, options, ..Scenario::default() }).unwrap();

@@ -25,7 +25,7 @@ fn eventful(seed: u64) -> Scenario {
     Scenario { seed, servers: 5, options, inputs, ..Scenario::default() }
 }
 
-fn lived(scenario: Scenario) -> World {
+fn run_to_end(scenario: Scenario) -> World {
     let mut world = World::new(scenario).unwrap();
     assert!(world.advance(UNTIL_US, u64::MAX).reached);
     world
@@ -34,9 +34,9 @@ fn lived(scenario: Scenario) -> World {
 #[test]
 fn the_same_scenario_has_the_same_fingerprint_and_another_seed_another() {
     for seed in 0..10 {
-        let fingerprint = lived(eventful(seed)).fingerprint();
-        assert_eq!(lived(eventful(seed)).fingerprint(), fingerprint, "seed {seed}");
-        assert_ne!(lived(eventful(seed + 1)).fingerprint(), fingerprint, "seed {seed}");
+        let fingerprint = run_to_end(eventful(seed)).fingerprint();
+        assert_eq!(run_to_end(eventful(seed)).fingerprint(), fingerprint, "seed {seed}");
+        assert_ne!(run_to_end(eventful(seed + 1)).fingerprint(), fingerprint, "seed {seed}");
     }
 }
 
@@ -44,13 +44,13 @@ fn the_same_scenario_has_the_same_fingerprint_and_another_seed_another() {
 fn a_fingerprint_noted_once_holds_on_every_platform() {
     // The WebAssembly engine is tested against the same number. It changes whenever the run changes, for example if
     // Raft or the network acts in another order. In that case, update the number.
-    assert_eq!(format!("{:016x}", lived(eventful(1)).fingerprint()), "9239764e63bf0711");
+    assert_eq!(format!("{:016x}", run_to_end(eventful(1)).fingerprint()), "9239764e63bf0711");
 }
 
 #[test]
-fn it_makes_no_difference_in_which_steps_time_passes() {
+fn the_step_size_does_not_affect_a_run() {
     for seed in 0..5 {
-        let expected = lived(eventful(seed)).fingerprint();
+        let expected = run_to_end(eventful(seed)).fingerprint();
         for parts_of_a_second in [60, 144, 1_000] {
             let mut world = World::new(eventful(seed)).unwrap();
             let step_us = 1_000_000 / parts_of_a_second;
@@ -87,7 +87,7 @@ fn it_makes_no_difference_in_which_steps_time_passes() {
 #[test]
 fn observing_makes_no_difference() {
     for seed in 0..5 {
-        let expected = lived(eventful(seed)).fingerprint();
+        let expected = run_to_end(eventful(seed)).fingerprint();
         let mut world = World::new(eventful(seed)).unwrap();
         world.observe(false);
         world.advance(UNTIL_US / 2, u64::MAX);
@@ -114,7 +114,7 @@ fn a_clone_continues_like_the_original() {
 }
 
 /// A random input that a user might apply. It depends on `number`, not on the world's seed.
-fn whim(world: &World, number: u64) -> Input {
+fn random_input(world: &World, number: u64) -> Input {
     let draw = |what: u64, below: u64| raft_core::random::draw(&[number, what]) % below;
     let server = ServerId(draw(1, 5) as u32 + 1);
     let other = ServerId(server.0 % 5 + 1);
@@ -163,7 +163,7 @@ fn the_scenario_replays_every_applied_input() {
                 1 => drop(world.step_event()),
                 _ => drop(world.advance(1_000_000, raft_core::random::draw(&[number]) % 9)),
             }
-            done += u32::from(world.apply(whim(&world, number)).is_ok());
+            done += u32::from(world.apply(random_input(&world, number)).is_ok());
         }
         let scenario = world.scenario();
         within_a_moment += scenario.inputs.iter().filter(|timed| timed.after_events > 1).count();

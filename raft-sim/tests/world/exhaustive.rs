@@ -62,7 +62,7 @@ const SHORTEST: &[(Rule, Limits, Property, usize)] = &[
 
 #[test]
 #[ignore = "slow"]
-fn a_rule_that_is_switched_off_is_found_out_in_the_fewest_steps_and_the_story_can_be_played() {
+fn a_disabled_rule_gives_a_shortest_playable_counterexample() {
     for &(rule, bounds, property, steps) in SHORTEST {
         let (exhaustive, found) = search(small(&[rule], bounds), 12);
         let Some(shrunk) = found else { panic!("{rule}: nothing in {:?}", exhaustive.tally(None)) };
@@ -86,7 +86,7 @@ fn a_rule_that_is_switched_off_is_found_out_in_the_fewest_steps_and_the_story_ca
 
 #[test]
 #[ignore = "slow"]
-fn servers_that_change_places_change_nothing_but_how_many_states_there_are() {
+fn symmetry_changes_only_the_number_of_states() {
     let apart = |small: SmallWorld| SmallWorld { symmetry: false, ..small };
     let correct = small(&[], (2, 1, 1));
     let (one, all) = (unique(correct.clone(), 6), unique(apart(correct), 6));
@@ -121,7 +121,7 @@ fn a_level_has_the_same_result_for_any_order_of_its_chunks() {
 }
 
 #[test]
-fn a_small_world_has_an_end_and_it_is_said() {
+fn the_summary_reports_a_complete_search() {
     // A single server wins its election in one step.
     let alone = SmallWorld { servers: 1, ..small(&[], (1, 1, 0)) };
     let (mut search, found) = search(alone, 3);
@@ -152,7 +152,7 @@ fn the_summary_names_the_bound() {
 }
 
 #[test]
-fn a_level_that_is_not_finished_is_not_taken_for_one_that_is() {
+fn an_unfinished_level_does_not_raise_the_depth() {
     let (mut search, _) = search(small(&[], (2, 1, 1)), 6);
     let before = search.tally(None);
     let mut level = Level::default();
@@ -166,7 +166,7 @@ fn a_level_that_is_not_finished_is_not_taken_for_one_that_is() {
 }
 
 /// Runs a search in slices of `chunks` chunks. Returns the tally after each level, and the finished search.
-fn piece_by_piece(bounds: Bounds, chunks: u32) -> (Vec<Tally>, IncrementalSearch) {
+fn in_slices(bounds: Bounds, chunks: u32) -> (Vec<Tally>, IncrementalSearch) {
     let mut pieces = IncrementalSearch::new(bounds).unwrap();
     let mut levels = Vec::new();
     while pieces.ended().is_none() {
@@ -182,12 +182,12 @@ fn piece_by_piece(bounds: Bounds, chunks: u32) -> (Vec<Tally>, IncrementalSearch
 
 #[test]
 #[ignore = "slow"]
-fn piece_by_piece_it_comes_to_the_same() {
+fn an_incremental_search_gives_the_same_tallies() {
     let bounds = Bounds { small: small(&[], (2, 1, 1)), depth: 8, ..Bounds::default() };
     let mut whole = Exhaustive::new(bounds.small.clone()).unwrap();
     let levels: Vec<Tally> = (0..8).map(|_| (whole.deepen(), whole.tally(None)).1).collect();
     for chunks in [1, 3, 1_000] {
-        let (mut found, pieces) = piece_by_piece(bounds.clone(), chunks);
+        let (mut found, pieces) = in_slices(bounds.clone(), chunks);
         assert_eq!(found, levels, "{chunks} chunks at a time");
         assert_eq!((pieces.ended(), found.pop()), (Some(Ended::Depth), Some(pieces.tally())));
     }
@@ -195,23 +195,21 @@ fn piece_by_piece_it_comes_to_the_same() {
 
 #[test]
 #[ignore = "slow"]
-fn piece_by_piece_a_search_ends_with_a_violation_with_nothing_more_or_where_the_memory_is_full() {
+fn an_incremental_search_ends_at_a_violation_at_completion_or_at_the_memory_limit() {
     for &(rule, (terms, writes, crashes), property, steps) in SHORTEST {
-        let (_, pieces) = piece_by_piece(
-            Bounds { small: small(&[rule], (terms, writes, crashes)), depth: 12, ..Bounds::default() },
-            2,
-        );
+        let (_, pieces) =
+            in_slices(Bounds { small: small(&[rule], (terms, writes, crashes)), depth: 12, ..Bounds::default() }, 2);
         let (_, whole) = search(small(&[rule], (terms, writes, crashes)), 12);
         assert_eq!((pieces.ended(), pieces.violation()), (Some(Ended::Violation), whole), "{rule}");
         let found = pieces.violation().map(|found| (found.property, found.actions.len()));
         assert_eq!(found, Some((Some(property), steps)), "{rule}");
     }
     let alone = SmallWorld { servers: 1, ..small(&[], (1, 1, 0)) };
-    let (_, pieces) = piece_by_piece(Bounds { small: alone, ..Bounds::default() }, 2);
+    let (_, pieces) = in_slices(Bounds { small: alone, ..Bounds::default() }, 2);
     assert_eq!((pieces.ended(), pieces.tally().unique), (Some(Ended::Nothing), 3));
 
     let memory = 2_000_000;
-    let (_, pieces) = piece_by_piece(Bounds { small: small(&[], (3, 1, 0)), memory, ..Bounds::default() }, 2);
+    let (_, pieces) = in_slices(Bounds { small: small(&[], (3, 1, 0)), memory, ..Bounds::default() }, 2);
     let tally = pieces.tally();
     assert_eq!((pieces.ended(), pieces.violation()), (Some(Ended::Memory), None));
     assert!(tally.bytes > memory && tally.bytes < memory * 5 / 4 && tally.beyond.0 > 0, "{tally:?}");

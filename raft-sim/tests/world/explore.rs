@@ -26,7 +26,7 @@ fn shortest(search: &Search, epochs: u64) -> Shrunk {
 
 #[test]
 #[ignore = "slow"]
-fn an_epoch_comes_to_the_same_whenever_and_in_whatever_order_it_is_lived() {
+fn epochs_give_the_same_results_in_any_order() {
     let comes_to = |epoch: Epoch| (epoch.strategy, epoch.runs, epoch.actions, epoch.states, epoch.found);
     let search = search_for(Rule::LastTermComparedFirst, 3);
     let forward: Vec<_> = (0..12).map(|number| comes_to(search.epoch(number).unwrap())).collect();
@@ -42,7 +42,7 @@ fn an_epoch_comes_to_the_same_whenever_and_in_whatever_order_it_is_lived() {
 
 /// For each disabled rule: the maximum number of epochs to find a violation, and the maximum steps after shrinking. The
 /// step limits are the measured lengths plus a margin.
-const TOLD: &[(Rule, u64, usize)] = &[
+const BOUNDS: &[(Rule, u64, usize)] = &[
     (Rule::QuorumIsMoreThanHalf, 10, 6),
     (Rule::OneVotePerTerm, 10, 4),
     (Rule::VoteOnlyForUpToDateLog, 40, 12),
@@ -70,8 +70,8 @@ const TOLD: &[(Rule, u64, usize)] = &[
 
 #[test]
 #[ignore = "slow"]
-fn a_rule_that_is_switched_off_is_found_out_and_its_story_can_be_played() {
-    for &(rule, epochs, longest) in TOLD {
+fn a_disabled_rule_gives_a_short_playable_counterexample() {
+    for &(rule, epochs, longest) in BOUNDS {
         let search = search_for(rule, 1);
         let shrunk = shortest(&search, epochs);
         let steps = shrunk.actions.len();
@@ -100,7 +100,7 @@ fn a_rule_that_is_switched_off_is_found_out_and_its_story_can_be_played() {
 /// A rejected step still takes time, which matters with slow disks. A replay must reproduce that time.
 #[test]
 #[ignore = "slow"]
-fn whatever_is_found_on_slow_disks_comes_to_the_same_again() {
+fn runs_found_with_slow_disks_replay() {
     let mut again = 0;
     for rule in [Rule::TermAndVoteInOneWrite, Rule::EntriesPersistedBeforeAck] {
         let search = search_for(rule, 3);
@@ -114,7 +114,7 @@ fn whatever_is_found_on_slow_disks_comes_to_the_same_again() {
 }
 
 #[test]
-fn a_story_has_nothing_that_it_could_do_without() {
+fn a_counterexample_has_no_removable_action() {
     let search = search_for(Rule::VoteOnlyForUpToDateLog, 5);
     let shrunk = shortest(&search, 40);
     let Counterexample { scenario, ends_us, .. } = shrunk.counterexample().unwrap().unwrap();
@@ -189,7 +189,7 @@ fn each_strategy_finds_something_by_itself() {
 }
 
 #[test]
-fn a_ground_that_cannot_be_is_refused_with_its_field() {
+fn an_invalid_configuration_is_refused_with_its_field() {
     let refused = |change: &dyn Fn(&mut SearchConfig)| {
         let mut ground = SearchConfig::plain(3, &[]);
         change(&mut ground);
@@ -242,7 +242,7 @@ fn the_counterexample_keeps_its_losses_duplicates_and_waits() {
 }
 
 #[test]
-fn steps_that_are_not_possible_make_no_story() {
+fn impossible_steps_give_no_counterexample() {
     let actions = vec![Action::Propose(ServerId(1))];
     let property = Some(Property::ElectionSafety);
     let (ground, goal) = (SearchConfig::plain(3, &[]).into(), Goal::Violation);

@@ -26,7 +26,7 @@ fn shortest(search: &Search, epochs: u64) -> Shrunk {
 }
 
 /// For each goal: the maximum number of epochs to reach it, and the maximum number of steps after shrinking.
-const TOLD: &[(&str, u64, usize)] = &[
+const BOUNDS: &[(&str, u64, usize)] = &[
     ("two_leaders", 20, 12),
     ("split_vote_thrice", 200, 9),
     ("overwritten_entry", 20, 18),
@@ -37,11 +37,11 @@ const TOLD: &[(&str, u64, usize)] = &[
 
 #[test]
 #[ignore = "slow"]
-fn a_goal_is_reached_on_correct_servers_and_in_its_story_at_the_last_step() {
+fn correct_servers_reach_each_goal_at_the_last_step_of_its_counterexample() {
     for named in Goal::NAMED {
-        assert!(TOLD.iter().any(|&(text, ..)| text == named.name), "nobody looks for {}", named.name);
+        assert!(BOUNDS.iter().any(|&(text, ..)| text == named.name), "nobody looks for {}", named.name);
     }
-    for &(text, epochs, longest) in TOLD {
+    for &(text, epochs, longest) in BOUNDS {
         let search = search_for(text, &[]);
         let shrunk = shortest(&search, epochs);
         let steps = shrunk.actions.len();
@@ -327,7 +327,7 @@ fn an_invalid_goal_is_refused_with_its_position() {
 }
 
 #[test]
-fn a_goal_is_asked_for_in_a_text_beside_the_rest() {
+fn a_search_request_takes_its_goal_as_text() {
     let ask = |goal: ValueTree| SearchRequest::read_from(ValueTree::Fields(vec![("goal".into(), goal)]));
     let of = |text: &'static str| ask(ValueTree::Text(text.into())).unwrap();
     assert_eq!(of("violation"), SearchRequest::default());
@@ -403,7 +403,7 @@ const WORDS: &[&str] = &[
 
 #[test]
 #[ignore = "slow"]
-fn whatever_is_written_is_read_or_refused() {
+fn random_expressions_are_parsed_or_refused() {
     let world = by_hand(|_| {});
     // A fixed-seed generator, so that the texts are the same in every run.
     let mut state = 7_u64;

@@ -34,7 +34,7 @@ fn term(world: &World, server: ServerId) -> Term {
 }
 
 #[test]
-fn a_message_that_is_held_stays_where_it_is_and_then_goes_the_rest_of_its_way() {
+fn a_held_message_stops_and_continues_when_released() {
     let mut world = asking();
     until(&mut world, 11_000);
     world.apply(Input::Hold { message: 1 }).unwrap();
@@ -87,7 +87,7 @@ fn the_latest_message_of_a_direction_can_be_held_without_its_number_and_all_be_r
 }
 
 #[test]
-fn a_message_is_dropped_by_hand_held_or_not() {
+fn a_message_can_be_dropped_whether_or_not_it_is_held() {
     for held in [false, true] {
         let mut world = asking();
         if held {
@@ -121,7 +121,7 @@ fn a_message_can_be_delivered_at_once_through_any_obstacle() {
 }
 
 #[test]
-fn a_message_doubled_by_hand_arrives_twice_and_the_copy_is_held_with_it() {
+fn a_duplicated_message_arrives_twice_and_a_copy_of_a_held_one_is_held() {
     let mut world = asking();
     world.apply(Input::Duplicate { message: 1 }).unwrap();
     world.apply(Input::Hold { message: 2 }).unwrap();
@@ -145,7 +145,7 @@ fn a_message_doubled_by_hand_arrives_twice_and_the_copy_is_held_with_it() {
 }
 
 #[test]
-fn a_copy_made_by_hand_arrives_although_the_original_is_lost_by_chance() {
+fn a_manual_duplicate_arrives_although_the_original_is_lost() {
     let mut options = crate::common::calm_options();
     options.loss_ppm = 1_000_000;
     let mut world = World::new(Scenario { servers: 3, options, ..Scenario::default() }).unwrap();
@@ -295,7 +295,7 @@ fn setting_a_link_in_order_affects_later_messages() {
 }
 
 #[test]
-fn a_link_that_flaps_is_cut_and_mended_by_turns_until_it_is_set_otherwise() {
+fn a_flapping_link_alternates_until_another_input_sets_it() {
     let flap = Input::Flap { from: S1, to: S2, up_us: 30_000, down_us: 10_000 };
     let turns = |world: &World| {
         let turn = |record: &raft_sim::Record| match record.happening {
@@ -331,7 +331,7 @@ fn a_link_that_flaps_is_cut_and_mended_by_turns_until_it_is_set_otherwise() {
 }
 
 #[test]
-fn flapping_anew_takes_the_place_of_the_turns_before() {
+fn a_new_flap_replaces_the_previous_schedule() {
     let mut world = asking();
     let flap = |up_us| Input::Flap { from: S1, to: S2, up_us, down_us: 10_000 };
     world.apply(flap(1_000)).unwrap();
@@ -343,7 +343,7 @@ fn flapping_anew_takes_the_place_of_the_turns_before() {
 }
 
 #[test]
-fn a_message_takes_as_long_for_the_rest_of_its_way_as_is_said_and_does_not_jump() {
+fn set_delay_sets_the_remaining_time_and_keeps_the_position() {
     let mut world = asking();
     // At 6 ms, the message has travelled a quarter of the link.
     until(&mut world, 6_000);

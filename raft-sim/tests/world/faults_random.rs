@@ -9,7 +9,7 @@ use raft_sim::{EventKind, Input, QuietPeriod, Scenario, TimedInput, World, World
 
 #[test]
 #[ignore = "slow"]
-fn correct_servers_come_through_swarms_of_all_faults_and_get_on_in_each_calm() {
+fn correct_servers_survive_swarm_runs_and_progress_in_each_quiet_period() {
     let mut done: BTreeMap<&'static str, u64> = BTreeMap::new();
     let (mut calms_lived, mut slowest_us) = (0, 0);
     for seed in 0..80 {
@@ -64,7 +64,7 @@ fn correct_servers_come_through_swarms_of_all_faults_and_get_on_in_each_calm() {
 
 #[test]
 #[ignore = "slow"]
-fn correct_servers_come_through_hunts_and_get_on_in_each_calm() {
+fn correct_servers_survive_hunt_runs_and_progress_in_each_quiet_period() {
     hunt_correct_servers(30);
 }
 

@@ -132,7 +132,7 @@ fn a_crash_discards_the_queue_of_a_paused_server_and_ends_the_pause() {
 }
 
 #[test]
-fn a_slow_server_takes_its_time_for_each_thing_and_the_others_wait() {
+fn a_slow_server_delays_each_event_and_queues_the_rest() {
     let mut world = led();
     // Four messages leave for S2 at once, and arrive at 120 ms.
     for value in ["a=1", "b=2", "c=3", "d=4"] {
@@ -166,7 +166,7 @@ fn clients_requests_wait_at_a_paused_leader_and_are_answered_late() {
 }
 
 #[test]
-fn no_more_than_five_thousand_things_wait_at_a_server() {
+fn at_most_five_thousand_events_wait_at_a_server() {
     let mut world = with(WorldOptions { heartbeat_us: 1_000, ..crate::common::calm_options() });
     world.apply(Input::TimeOut { server: S1 }).unwrap();
     until(&mut world, 100_000);

@@ -55,7 +55,7 @@ fn straight(scenario: Scenario, until_us: u64) -> (BTreeMap<Moment, (u64, u64)>,
     (known, records)
 }
 
-fn whim(walk: u64, number: u64) -> Input {
+fn random_input(walk: u64, number: u64) -> Input {
     let draw = |what, most| draw_between(0, most, &[walk, number, what]);
     let server = ServerId(draw(1, 4) as u32 + 1);
     match draw(0, 6) {
@@ -70,7 +70,7 @@ fn whim(walk: u64, number: u64) -> Input {
 
 #[test]
 #[ignore = "slow"]
-fn after_any_walk_through_the_past_a_moment_is_as_in_a_run_lived_straight_on() {
+fn any_navigation_reaches_the_same_state_as_a_plain_run() {
     let (mut looked, mut back, mut branches) = (0, 0, 0);
     for walk in 0..200 {
         let draw = |number, what, most| draw_between(0, most, &[77, walk, number, what]);
@@ -103,7 +103,7 @@ fn after_any_walk_through_the_past_a_moment_is_as_in_a_run_lived_straight_on() {
                     history.switch(to).unwrap();
                     assert_eq!(history.branch(), to);
                 }
-                _ => drop(history.apply(whim(walk, number))),
+                _ => drop(history.apply(random_input(walk, number))),
             }
             if number % 3 == 0 {
                 // A plain run of the branch's scenario must reach the same state at this moment.
@@ -154,7 +154,7 @@ fn stepping_back_visits_every_event_in_turn_and_records_come_back_with_their_num
 }
 
 #[test]
-fn every_place_within_a_moment_can_be_sought() {
+fn seek_reaches_every_event_within_a_microsecond() {
     let (known, _) = straight(stormy(1), 1_500_000);
     let mut history = History::new(stormy(1)).unwrap();
     history.advance(1_500_000, u64::MAX);

@@ -107,7 +107,7 @@ fn snapshots_are_the_committed_log_even_where_no_log_reaches_back() {
 }
 
 #[test]
-fn a_candidate_has_the_votes_it_was_given_and_wins_with_one_on_its_way() {
+fn a_candidate_keeps_its_initial_votes_and_wins_with_one_in_flight() {
     let mut run = world(
         r#"{"servers": [{"server": 1, "term": 3, "role": "candidate", "votes": [2]}, {"server": 3, "voted_for": 1}],
             "messages": [{"from": 3, "to": 1, "kind": "request_vote_reply", "arrives_us": 9000}]}"#,
@@ -452,7 +452,7 @@ fn drawn(seed: u64) -> Scenario {
 
 #[test]
 #[ignore = "slow"]
-fn from_no_state_that_is_accepted_do_servers_that_keep_the_rules_break_anything() {
+fn correct_servers_violate_nothing_from_any_accepted_state() {
     let (mut lived, mut with_messages, mut committed) = (0, 0, 0);
     for seed in 0..40_000 {
         let scenario = drawn(seed);

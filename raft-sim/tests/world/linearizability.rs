@@ -82,7 +82,7 @@ fn found(name: &str, options: &WorldOptions) -> World {
 }
 
 #[test]
-fn random_faults_find_its_violations() {
+fn random_faults_expose_local_reads_and_missing_sessions() {
     found("local reads", &WorldOptions { client_reads_by: ReadsBy::Local, ..WorldOptions::default() });
     let world = found("no sessions", &WorldOptions { sessions: false, ..WorldOptions::default() });
     // A replay reports the same violation.

@@ -145,7 +145,7 @@ fn an_initial_state_comes_back_as_it_was() {
 }
 
 #[test]
-fn a_scenario_as_by_default_is_three_bytes() {
+fn the_default_scenario_takes_three_bytes() {
     assert_eq!(comes_back(&Scenario::default()), [1, 5, 0]);
 }
 
@@ -160,7 +160,7 @@ const DEFAULTS: &str = r#"
 
 /// Existing URLs must keep their meaning. The encoding and its omitted defaults may change only with a new version.
 #[test]
-fn a_link_made_yesterday_says_the_same_today() {
+fn the_encoding_and_its_defaults_are_stable() {
     let json = r#"{"version": 1, "seed": 42, "servers": 3, "options": {"loss_ppm": 10000, "rules_off": ["one_vote_per_term"]},
         "inputs": [{"at_us": 1000000, "input": {"kind": "crash", "server": 1}},
                    {"at_us": 999999, "after_events": 2, "input": {"kind": "propose", "value": "färbe=blau"}}]}"#;
@@ -228,7 +228,7 @@ fn malformed_bytes_are_refused_with_their_offset() {
 }
 
 #[test]
-fn every_cut_of_a_link_is_refused() {
+fn every_truncated_link_is_refused() {
     let bytes = any_scenario(7).to_bytes().unwrap();
     for length in 0..bytes.len() {
         refused(&bytes[..length]);

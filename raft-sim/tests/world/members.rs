@@ -36,7 +36,7 @@ fn value<'a>(world: &'a World, server: ServerId, key: &str) -> Option<&'a str> {
 }
 
 #[test]
-fn a_new_server_waits_until_it_is_added_and_then_has_all() {
+fn a_new_server_is_idle_until_it_is_added_and_then_catches_up() {
     let mut world = led_by_s1();
     world.apply(Input::Propose { value: "a=1".into(), server: Some(S1) }).unwrap();
     world.apply(Input::NewServer {}).unwrap();
@@ -93,7 +93,7 @@ fn all_members_can_be_replaced_by_others_and_those_who_left_run_on() {
 }
 
 #[test]
-fn joint_consensus_that_stays_is_left_when_asked_for() {
+fn stays_joint_keeps_joint_consensus_until_leave_joint() {
     let mut world = led_by_s1();
     for _ in 0..2 {
         world.apply(Input::NewServer {}).unwrap();
@@ -148,7 +148,7 @@ fn of_two_leaders_the_one_of_the_higher_term_is_asked() {
 }
 
 #[test]
-fn links_stay_as_they_are_when_a_server_appears_and_its_own_are_as_at_first() {
+fn a_new_server_gets_default_links_and_leaves_the_others_unchanged() {
     let mut world = led_by_s1();
     let pairs = || (1..=3).flat_map(|from| (1..=3).map(move |to| (ServerId(from), ServerId(to))));
     for (at, (from, to)) in pairs().filter(|(from, to)| from != to).enumerate() {
@@ -177,7 +177,7 @@ fn links_stay_as_they_are_when_a_server_appears_and_its_own_are_as_at_first() {
 }
 
 #[test]
-fn changes_that_cannot_be_are_refused_and_change_nothing() {
+fn invalid_changes_are_refused_and_change_nothing() {
     let mut world = led_by_s1();
     let before = world.fingerprint();
     let table = [

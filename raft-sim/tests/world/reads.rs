@@ -111,7 +111,7 @@ fn background_clients_read_as_often_as_they_are_told_to() {
 }
 
 #[test]
-fn a_deposed_leader_that_asks_nobody_reads_an_older_state_and_is_found_out() {
+fn a_stale_read_without_leadership_confirmation_is_detected() {
     let options = WorldOptions { rules_off: vec![Rule::ReadNeedsFreshConfirmation], ..crate::common::calm_options() };
     let mut world = led_by_s1(options);
     world.apply(Input::Partition { groups: vec![vec![S1], vec![S2, S3]] }).unwrap();

@@ -222,7 +222,7 @@ fn an_unknown_field_is_refused_wherever_it_stands() {
 }
 
 #[test]
-fn the_line_by_which_editors_find_the_schema_is_passed_over() {
+fn the_schema_field_is_ignored() {
     let read = |json: &str| serde_json::from_str::<Scenario>(json).map_err(|error| error.to_string());
     let scenario = read(r#"{"$schema": "anything", "seed": 3}"#).unwrap();
     assert_eq!(scenario, Scenario { seed: 3, ..Scenario::default() });
@@ -232,7 +232,7 @@ fn the_line_by_which_editors_find_the_schema_is_passed_over() {
 }
 
 #[test]
-fn a_list_longer_than_any_that_can_be_meant_is_refused_where_it_stands() {
+fn an_overlong_list_is_refused_with_its_path() {
     let refused = |json: String| serde_json::from_str::<Scenario>(&json).unwrap_err().to_string();
     let list = |value: &str, times: usize| format!("[{}]", vec![value; times].join(","));
     let in_input = |fields: String| format!(r#"{{"inputs":[{{"at_us":1,"input":{{{fields}}}}}]}}"#);
@@ -294,7 +294,7 @@ fn errors_quote_enough_of_a_long_text_to_identify_it() {
 }
 
 #[test]
-fn a_whole_number_is_one_however_it_is_written() {
+fn a_whole_number_is_accepted_in_any_notation() {
     for (json, servers) in [("5.0", 5), ("1e1", 10), ("0.3e1", 3)] {
         let scenario: Scenario = serde_json::from_str(&format!(r#"{{"servers":{json}}}"#)).unwrap();
         assert_eq!(scenario.servers, servers, "{json}");

@@ -52,7 +52,7 @@ impl Scene {
     }
 
     /// The terms in which a server has started an election.
-    fn stood(&self, server: u32) -> Vec<u64> {
+    fn candidacies(&self, server: u32) -> Vec<u64> {
         let records = self.0.events_since(0).filter_map(|record| match &record.happening {
             EventKind::Decision { server: by, event: Event::BecameCandidate { term, .. }, .. } if by.0 == server => {
                 Some(term.0)
@@ -163,9 +163,9 @@ fn figure_8_up_to_c(scene: &mut Scene, committed: u64) {
     assert_eq!(voted, [1, 5, 5, 5], "S1 for itself in term 2, and S2 for nobody in term 3");
     // "In (c) S5 crashes; S1 restarts, is elected leader, and continues replication."
     scene.at(1_790);
-    assert_eq!((scene.leaders(), scene.stood(1)), (vec![], vec![3]), "it has lost term 3");
+    assert_eq!((scene.leaders(), scene.candidacies(1)), (vec![], vec![3]), "it has lost term 3");
     scene.at(2_190);
-    assert_eq!((scene.leaders(), scene.stood(1)), (vec![(1, 4)], vec![3, 4]));
+    assert_eq!((scene.leaders(), scene.candidacies(1)), (vec![(1, 4)], vec![3, 4]));
     assert_eq!(scene.logs(), [vec![1, 2], vec![1, 2], vec![1, 2], vec![1], vec![1, 3]]);
     assert_eq!(
         (scene.commits()[0], scene.commits()[3]),
@@ -183,7 +183,7 @@ fn figure_8_an_entry_on_a_majority_is_replaced_as_it_was_not_committed() {
     // "If S1 crashes as in (d), S5 could be elected leader (with votes from S2, S3, and S4) and overwrite the entry
     // with its own entry from term 3."
     scene.at(3_090);
-    assert_eq!((scene.leaders(), scene.stood(5)), (vec![], vec![3, 4]), "S2 and S3 have voted for S1 in term 4");
+    assert_eq!((scene.leaders(), scene.candidacies(5)), (vec![], vec![3, 4]), "S2 and S3 have voted for S1 in term 4");
     scene.at(3_590);
     assert_eq!(scene.leaders(), [(5, 5)]);
     assert_eq!(scene.logs(), [vec![1, 2, 4], vec![1, 3], vec![1, 3], vec![1, 3], vec![1, 3]]);
@@ -205,7 +205,7 @@ fn figure_8_e_an_entry_of_the_own_term_on_a_majority_commits_those_before_it() {
     assert_eq!(scene.logs()[..3], [vec![1, 2, 4], vec![1, 2, 4], vec![1, 2, 4]]);
     assert_eq!(scene.commits()[..3], [3, 3, 3]);
     scene.at(3_390);
-    assert_eq!((scene.leaders(), scene.stood(5)), (vec![], vec![3, 4, 5]));
+    assert_eq!((scene.leaders(), scene.candidacies(5)), (vec![], vec![3, 4, 5]));
     scene.at(4_500);
     assert_eq!((scene.leaders(), scene.violated()), (vec![(2, 6)], None));
     assert_eq!(scene.logs(), vec![vec![1, 2, 4]; 5]);
@@ -243,7 +243,7 @@ fn figure_10_two_majorities_elect_two_leaders_of_one_term_without_joint_consensu
     with_rule.options.rules_off.clear();
     let mut scene = Scene::of(with_rule);
     scene.at(10_000);
-    assert_eq!((scene.leaders(), scene.stood(5), scene.violated()), (vec![(1, 2)], vec![2], None));
+    assert_eq!((scene.leaders(), scene.candidacies(5), scene.violated()), (vec![(1, 2)], vec![2], None));
 }
 
 /// The bug in single-server membership changes (D§4.1) that Ongaro reported in July 2015.
@@ -273,7 +273,7 @@ fn two_single_server_changes_of_two_terms_need_not_overlap() {
     );
     assert_eq!(scene.commits()[1], 1, "S4 is removed");
     scene.at(1_790);
-    assert_eq!((scene.stood(1), scene.violated()), (vec![2], None), "S4 has voted for S2 in term 2");
+    assert_eq!((scene.candidacies(1), scene.violated()), (vec![2], None), "S4 has voted for S2 in term 2");
     scene.at(5_000);
     let violation = scene.0.violation().unwrap();
     assert_eq!(violation.property, Property::LeaderCompleteness);

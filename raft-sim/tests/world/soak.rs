@@ -16,7 +16,7 @@ fn storm(seed: u64, until_us: u64, options: WorldOptions, intensities: &Intensit
 
 #[test]
 #[ignore = "slow"]
-fn correct_servers_keep_every_property_through_fifty_minutes_of_storms_and_get_on() {
+fn correct_servers_stay_safe_and_progress_through_fifty_minutes_of_faults() {
     let started = Instant::now();
     let mut events = 0;
     for seed in 0..50 {

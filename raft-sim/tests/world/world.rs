@@ -83,7 +83,7 @@ fn a_wall_stops_what_reaches_it_and_nothing_else() {
 }
 
 #[test]
-fn a_wall_drawn_while_a_message_is_before_it_stops_it_and_behind_it_does_not() {
+fn a_new_wall_stops_only_messages_that_have_not_passed_it() {
     let mut world = asking();
     until(&mut world, 5_000);
     world.apply(wall(1)).unwrap();
@@ -188,7 +188,7 @@ fn the_nearest_obstacle_is_the_one_that_stops() {
 }
 
 #[test]
-fn a_server_carried_across_a_wall_takes_its_messages_way_with_it() {
+fn moving_a_server_reroutes_its_messages_in_flight() {
     let mut world = calm();
     world.apply(wall(1)).unwrap();
     world.apply(Input::TimeOut { server: S1 }).unwrap();
@@ -217,7 +217,7 @@ fn a_cut_stops_one_direction_halfway_and_the_other_goes_on() {
 }
 
 #[test]
-fn a_cut_made_or_mended_while_a_message_is_on_its_way_counts_at_half_of_it() {
+fn a_cut_applies_when_a_message_reaches_the_midpoint() {
     for (cut_at, uncut_at, gets_through) in [(5_000, None, false), (11_001, None, true), (5_000, Some(10_999), true)] {
         let mut world = asking();
         until(&mut world, cut_at);
@@ -297,7 +297,7 @@ fn a_crash_discards_unsaved_state_and_the_messages_that_waited_for_it() {
 }
 
 #[test]
-fn nothing_of_a_life_reaches_into_the_next() {
+fn a_save_from_before_a_crash_does_not_complete_after_the_restart() {
     let mut world = calm();
     // S2's save is first in the event queue, so S1's stale save is still queued when S1 restarts.
     for server in [S2, S1] {
@@ -332,7 +332,7 @@ fn a_server_starts_again_from_its_disk_and_its_messages_travel_on() {
 }
 
 #[test]
-fn a_server_has_other_timeouts_in_each_life() {
+fn a_restarted_server_draws_different_timeouts() {
     let mut world = calm();
     let deadline = |world: &World| {
         let timer = world.servers()[0].server().unwrap().election_timer().unwrap();
@@ -345,7 +345,7 @@ fn a_server_has_other_timeouts_in_each_life() {
 }
 
 #[test]
-fn at_most_five_thousand_messages_are_on_their_way() {
+fn at_most_five_thousand_messages_are_in_flight() {
     let options = WorldOptions { delay_us_min: 60_000_000, delay_us_max: 60_000_000, ..WorldOptions::default() };
     let mut world = World::new(Scenario { servers: 50, options, ..Scenario::default() }).unwrap();
     // Each server sends 49 requests for votes, three times.

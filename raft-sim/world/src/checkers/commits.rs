@@ -51,11 +51,11 @@ impl Checkers {
         {
             *furthest = index.max(*furthest);
         } else {
-            self.committed_in_another(term, index);
+            self.commit_in_other_term(term, index);
         }
         // An old leader can commit after leaders of later terms have been elected, so check those now.
-        for server in (1..=self.ghosts.len() as u32).map(ServerId) {
-            if let Some(leads) = self.ghosts[index_of(server)].leads.filter(|&leads| leads > term) {
+        for server in (1..=self.shadows.len() as u32).map(ServerId) {
+            if let Some(leads) = self.shadows[index_of(server)].leads.filter(|&leads| leads > term) {
                 self.leader_has(now, server, leads, term, index)?;
             }
         }
@@ -63,7 +63,7 @@ impl Checkers {
     }
 
     /// Records a commit in a term other than the last one in `committed_in`, and keeps that list sorted.
-    fn committed_in_another(&mut self, term: Term, index: Index) {
+    fn commit_in_other_term(&mut self, term: Term, index: Index) {
         let terms = &self.committed_in;
         let upto = terms.partition_point(|(earlier, _)| *earlier <= term);
         if terms[..upto].last().is_none_or(|&(_, before)| before < index) {
@@ -83,7 +83,7 @@ impl Checkers {
         configuration: Option<&Configuration>,
         disks: &D,
     ) -> Check {
-        let configuration = configuration.unwrap_or_else(|| self.ghosts[index_of(leader)].configuration().1);
+        let configuration = configuration.unwrap_or_else(|| self.shadows[index_of(leader)].configuration().1);
         let tally = configuration.tally(|server| disks.hold(server, entry));
         if tally.reached() {
             return Ok(());
@@ -155,7 +155,7 @@ impl Checkers {
     /// Checks a completed save, after which the log on the server's disk ends with `last`.
     #[inline]
     pub fn saved<D: Disks + ?Sized>(&mut self, now: Time, server: ServerId, last: EntryId, disks: &D) -> Check {
-        let before = std::mem::replace(&mut self.ghosts[index_of(server)].on_disk, last);
+        let before = std::mem::replace(&mut self.shadows[index_of(server)].on_disk, last);
         // A log that only grew has lost nothing. A log whose tail was replaced ends with a different term.
         if last.term == before.term && last.index >= before.index {
             return Ok(());
@@ -165,7 +165,7 @@ impl Checkers {
 
     /// Checks that the committed log survives a server's crash.
     pub fn stopped<D: Disks + ?Sized>(&mut self, now: Time, server: ServerId, disks: &D) -> Check {
-        self.ghosts[index_of(server)].leads = None;
+        self.shadows[index_of(server)].leads = None;
         self.disk_changed(now, server, disks)
     }
 
@@ -176,22 +176,22 @@ impl Checkers {
             self.examined.add(Property::StateMachineSafety);
             self.examined.add(Property::IndexesNeverFall);
         }
-        let Self { ghosts, chain, seen, .. } = self;
-        let ghost = &mut ghosts[index_of(server)];
-        let before = std::mem::replace(&mut ghost.committed, to);
+        let Self { shadows, chain, seen, .. } = self;
+        let shadow = &mut shadows[index_of(server)];
+        let before = std::mem::replace(&mut shadow.committed, to);
         if to < before {
             let kind = ViolationKind::CommitIndexDecreased { server, from: before, to };
             return Violation::new(Property::IndexesNeverFall, now, kind, &[server], &[to, before], &[]);
         }
-        let last = ghost.log.last();
+        let last = shadow.log.last();
         if to > last {
             let missing = last.next();
             let kind = ViolationKind::CommittedBeyondLog { server, index: missing };
             return Violation::new(Property::StateMachineSafety, now, kind, &[server], &[missing], &[]);
         }
         let known = to.min(chain.last());
-        if !ghost.log.settle_upto(known, chain) {
-            let other = ghost.log.agrees().next();
+        if !shadow.log.compare_upto(known, chain) {
+            let other = shadow.log.agrees().next();
             let first = chain.first_by(other).unwrap_or(server);
             let kind = ViolationKind::CommittedDifferentEntries { first, second: server, index: other };
             return Violation::new(Property::StateMachineSafety, now, kind, &[first, server], &[other], &[]);
@@ -199,15 +199,15 @@ impl Checkers {
         if to > known {
             // Move the newly committed entries from `seen` to the committed log.
             seen.remove_between(&(known.next(), Term::ZERO), &(to, Term(u64::MAX)), |&(index, term), &(prefix, _)| {
-                let is_its = index == chain.last().next() && ghost.log.term(index, chain) == Some(term);
+                let is_its = index == chain.last().next() && shadow.log.term(index, chain) == Some(term);
                 if is_its {
                     chain.push(prefix, term, server);
                 }
                 is_its
             });
-            ghost.log.agrees_upto(to);
-            let new = ghost.configurations.partition_point(|&(index, _)| index <= known);
-            for (index, configuration) in ghost.configurations[new..].iter().take_while(|&&(index, _)| index <= to) {
+            shadow.log.agrees_upto(to);
+            let new = shadow.configurations.partition_point(|&(index, _)| index <= known);
+            for (index, configuration) in shadow.configurations[new..].iter().take_while(|&&(index, _)| index <= to) {
                 chain.push_configuration(*index, configuration.clone());
             }
         }
@@ -243,8 +243,8 @@ impl Checkers {
 
     /// Checks that restoring a snapshot does not roll a server's state machine back.
     pub(super) fn restores(&mut self, now: Time, server: ServerId, index: Index) -> Check {
-        let ghost = &mut self.ghosts[index_of(server)];
-        let applied = std::mem::replace(&mut ghost.applied, index);
+        let shadow = &mut self.shadows[index_of(server)];
+        let applied = std::mem::replace(&mut shadow.applied, index);
         if index < applied {
             let kind = ViolationKind::StateRolledBack { server, from: applied, to: index };
             return Violation::new(Property::StateMachineSafety, now, kind, &[server], &[index, applied], &[]);
@@ -258,13 +258,13 @@ impl Checkers {
         if !self.on || self.states.get(index) == Some(digest) {
             Ok(())
         } else {
-            self.state_is(now, server, index, digest)
+            self.compare_state(now, server, index, digest)
         }
     }
 
     /// The slow path of `has_state`: records the first digest at an index, or reports a mismatch.
     #[inline(never)]
-    fn state_is(&mut self, now: Time, server: ServerId, index: Index, digest: u64) -> Check {
+    fn compare_state(&mut self, now: Time, server: ServerId, index: Index, digest: u64) -> Check {
         match self.states.get(index) {
             None if index.0 == self.states.len() + 1 => self.states.push(digest),
             Some(state) if state != digest => {
@@ -279,7 +279,7 @@ impl Checkers {
     /// Checks that a server applies the committed entries, in order.
     #[inline(never)]
     pub(super) fn applies(&mut self, now: Time, server: ServerId, first: Index, entries: &Entries) -> Check {
-        let expected = self.ghosts[index_of(server)].applied.next();
+        let expected = self.shadows[index_of(server)].applied.next();
         if first != expected {
             let kind = ViolationKind::AppliedOutOfOrder { server, index: first, expected };
             return Violation::new(Property::StateMachineSafety, now, kind, &[server], &[expected, first], &[]);
@@ -291,7 +291,7 @@ impl Checkers {
             *prefix = extend(*prefix, term, payload);
             Some(*prefix)
         };
-        let (mut whole, known) = self.memo.follow(before, first, term, payloads);
+        let (mut whole, known) = self.cache.follow(before, first, term, payloads);
         if known < payloads.len() {
             whole = payloads[known..].iter().scan(whole, extend).last().unwrap_or(whole);
         }
@@ -303,7 +303,7 @@ impl Checkers {
             let kind = ViolationKind::AppliedOtherEntry { server, index };
             return Violation::new(Property::StateMachineSafety, now, kind, &[server], &[index], &[term]);
         }
-        self.ghosts[index_of(server)].applied = applied;
+        self.shadows[index_of(server)].applied = applied;
         Ok(())
     }
 }

@@ -274,10 +274,10 @@ impl OwnLog {
     /// Advances `agrees` towards `index`, which both this log and the committed log must reach. Returns false if the
     /// logs diverge at or before `index`.
     #[inline]
-    pub(super) fn settle_upto(&mut self, index: Index, chain: &CommittedLog) -> bool {
+    pub(super) fn compare_upto(&mut self, index: Index, chain: &CommittedLog) -> bool {
         if index > self.agrees {
             if !self.is_committed_upto(index, chain) {
-                return self.parts_before(index, chain);
+                return self.find_divergence(index, chain);
             }
             self.agrees_upto(index);
         }
@@ -286,7 +286,7 @@ impl OwnLog {
 
     /// Advances `agrees` to the last matching entry, given that the logs differ at `index`. Always returns false.
     #[inline(never)]
-    fn parts_before(&mut self, index: Index, chain: &CommittedLog) -> bool {
+    fn find_divergence(&mut self, index: Index, chain: &CommittedLog) -> bool {
         let behind = (self.agrees.0 + 1..index.0).map(Index);
         let agrees = behind.take_while(|&index| self.is_committed_upto(index, chain)).last();
         self.agrees_upto(agrees.unwrap_or(self.agrees));
@@ -314,7 +314,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn numbers_in_chunks_are_those_of_a_plain_list_and_a_clone_goes_its_own_way() {
+    fn chunks_read_like_a_list_and_clones_are_independent() {
         let mut chunks = Chunks::default();
         let mut early = None;
         for number in 1..=2_000_u64 {
@@ -349,7 +349,7 @@ mod tests {
     }
 
     #[test]
-    fn a_log_agrees_with_the_committed_one_up_to_where_it_parts() {
+    fn a_log_agrees_with_the_committed_log_until_they_diverge() {
         let mut chain = CommittedLog::new(Arc::default());
         let mut log = OwnLog::default();
         let (mut own, mut committed) = (0, 0);
@@ -358,7 +358,7 @@ mod tests {
             log.push(Term(own_term), 1, own);
             committed = extend(committed, Term(term), &Payload::Noop);
             chain.push(committed, Term(term), ServerId(index));
-            assert_eq!(log.settle_upto(chain.last(), &chain), index < 3, "index {index}");
+            assert_eq!(log.compare_upto(chain.last(), &chain), index < 3, "index {index}");
         }
         assert_eq!((log.agrees(), log.last(), log.whole()), (Index(2), Index(4), own));
         assert_eq!((log.term(Index(2), &chain), log.term(Index(3), &chain)), (Some(Term(1)), Some(Term(3))));
@@ -387,7 +387,7 @@ mod tests {
         }
         let expected: Vec<Term> = runs.iter().flat_map(|&(term, count)| vec![Term(term); count]).collect();
         for (index, kept) in [(1, 4), (3, 3), (4, 3), (5, 2), (8, 2), (9, 1), (10, 1)] {
-            assert!(log.settle_upto(Index(index), &chain));
+            assert!(log.compare_upto(Index(index), &chain));
             assert_eq!(log.terms.len(), kept, "index {index}");
             let terms = (1..=10).map(|index| log.term(Index(index), &chain).unwrap());
             assert!(terms.eq(expected.iter().copied()), "index {index}");

@@ -50,28 +50,28 @@ impl Checkers {
         if !self.on {
             return Ok(());
         }
-        let ghost = &mut self.ghosts[index_of(message.from)];
+        let shadow = &mut self.shadows[index_of(message.from)];
         let term = message.term;
         let acknowledged = match Promise::of(message) {
             Promise::Nothing => Index::ZERO,
             Promise::Log(index) => {
-                ghost.record_acknowledgement(term, index);
+                shadow.record_acknowledgement(term, index);
                 index
             }
             Promise::Vote(_) => Index(u64::MAX),
         };
         // Fast path: the server has sent in this term before, has saved the term, and acknowledges only saved entries.
         // A vote always takes the slow path, because of its `u64::MAX` above.
-        let keeps = ghost.term == term
-            && ghost.spoke == term
+        let keeps = shadow.term == term
+            && shadow.sent_term == term
             && disk.current_term == term
             && acknowledged <= disk.log.last_index();
         self.examined.add(Property::DurableBeforeSent);
-        if keeps { Ok(()) } else { self.sent_otherwise(now, message, disk) }
+        if keeps { Ok(()) } else { self.sent_slow_path(now, message, disk) }
     }
 
     #[inline(never)]
-    fn sent_otherwise(&mut self, now: Time, message: &Message, disk: &Durable) -> Check {
+    fn sent_slow_path(&mut self, now: Time, message: &Message, disk: &Durable) -> Check {
         let disk = OnDisk { term: disk.current_term, vote: disk.voted_for, last: disk.log.last_index() };
         self.promised(now, message.from, message.term, Promise::of(message), Some(disk))
     }
@@ -85,13 +85,13 @@ impl Checkers {
         promise: Promise,
         disk: Option<OnDisk>,
     ) -> Check {
-        let ghost = &mut self.ghosts[index_of(server)];
-        if term > ghost.term {
-            let own = ghost.term;
+        let shadow = &mut self.shadows[index_of(server)];
+        if term > shadow.term {
+            let own = shadow.term;
             let kind = ViolationKind::SentLaterTerm { server, term, current_term: own };
             return Violation::new(Property::TermsNeverFall, now, kind, &[server], &[], &[own, term]);
         }
-        ghost.spoke = ghost.spoke.max(term);
+        shadow.sent_term = shadow.sent_term.max(term);
         if let Promise::Vote(candidate) = promise {
             self.voted(now, server, term, candidate)?;
         }

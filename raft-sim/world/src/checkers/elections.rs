@@ -38,7 +38,7 @@ impl Checkers {
     /// Records a running server's term, and checks that it has not decreased.
     #[inline(never)]
     pub(super) fn in_term(&mut self, now: Time, server: ServerId, term: Term) -> Check {
-        let before = std::mem::replace(&mut self.ghosts[index_of(server)].term, term);
+        let before = std::mem::replace(&mut self.shadows[index_of(server)].term, term);
         if term != before {
             self.examined.add(Property::TermsNeverFall);
         }
@@ -53,7 +53,7 @@ impl Checkers {
     #[inline(never)]
     pub(super) fn voted(&mut self, now: Time, server: ServerId, term: Term, candidate: ServerId) -> Check {
         self.examined.add(Property::OneVotePerTerm);
-        let (voted_in, voted_for) = self.ghosts[index_of(server)].vote;
+        let (voted_in, voted_for) = self.shadows[index_of(server)].vote;
         if voted_in == term
             && let Some(first) = voted_for
             && first != candidate
@@ -63,7 +63,7 @@ impl Checkers {
             return Violation::new(Property::OneVotePerTerm, now, kind, servers, &[], &[term]);
         }
         if term >= voted_in {
-            self.ghosts[index_of(server)].vote = (term, Some(candidate));
+            self.shadows[index_of(server)].vote = (term, Some(candidate));
         }
         Ok(())
     }
@@ -72,7 +72,7 @@ impl Checkers {
     #[inline(never)]
     pub(super) fn won(&mut self, now: Time, server: ServerId, term: Term) -> Check {
         self.examined.add(Property::ElectionSafety);
-        self.ghosts[index_of(server)].leads = Some(term);
+        self.shadows[index_of(server)].leads = Some(term);
         let first = self.leaderships.get_or_insert(term, Leadership { leader: server, wrote: Index::ZERO }).leader;
         if first != server {
             let kind = ViolationKind::TwoLeaders { first, second: server, term };
@@ -88,12 +88,12 @@ impl Checkers {
     /// Checks that the leader of `term` has the log up to `index`, which was committed in the term `earlier`.
     pub(super) fn leader_has(&mut self, now: Time, leader: ServerId, term: Term, earlier: Term, index: Index) -> Check {
         self.examined.add(Property::LeaderCompleteness);
-        let log = &self.ghosts[index_of(leader)].log;
+        let log = &self.shadows[index_of(leader)].log;
         if log.is_committed_upto(index, &self.chain) {
             return Ok(());
         }
         let mut log = log.clone();
-        log.settle_upto(index.min(log.last()), &self.chain);
+        log.compare_upto(index.min(log.last()), &self.chain);
         let missing = log.agrees().next();
         let kind = ViolationKind::LeaderLacksEntry { leader, term, index: missing, committed_in: earlier };
         Violation::new(Property::LeaderCompleteness, now, kind, &[leader], &[missing], &[earlier, term])
@@ -125,7 +125,7 @@ impl Checkers {
         before: Index,
         (matched, next): (Index, Index),
     ) -> Check {
-        let fell_without_loss = matched < before && self.ghosts[index_of(follower)].lost_entries_in < term;
+        let fell_without_loss = matched < before && self.shadows[index_of(follower)].lost_entries_in < term;
         let kind = if fell_without_loss {
             ViolationKind::MatchIndexDecreased { leader: id, follower, from: before, to: matched }
         } else if next <= matched {

@@ -74,18 +74,18 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_what_was_noted_of_the_very_same_entry_is_known() {
-        let mut memo = HashCache::default();
-        let get = |memo: &HashCache, before, index, term, payload: &Payload| {
-            let (last, count) = memo.follow(before, index, term, std::slice::from_ref(payload));
+    fn the_cache_hits_only_for_the_identical_entry() {
+        let mut cache = HashCache::default();
+        let get = |cache: &HashCache, before, index, term, payload: &Payload| {
+            let (last, count) = cache.follow(before, index, term, std::slice::from_ref(payload));
             assert!(count == 1 || last == before);
             (count > 0).then_some(last)
         };
         let one = Payload::Command(Command::from("x=1"));
-        assert_eq!(get(&memo, 0, Index(1), Term(1), &one), None);
+        assert_eq!(get(&cache, 0, Index(1), Term(1), &one), None);
         let prefix = extend(0, Term(1), &one);
-        memo.note(0, Index(1), Term(1), &one, prefix);
-        assert_eq!(get(&memo, 0, Index(1), Term(1), &one.clone()), Some(prefix));
+        cache.note(0, Index(1), Term(1), &one, prefix);
+        assert_eq!(get(&cache, 0, Index(1), Term(1), &one.clone()), Some(prefix));
         let others = [
             (7, 1, 1, one.clone()),
             (0, 2, 1, one.clone()),
@@ -95,30 +95,30 @@ mod tests {
             (0, 1, 1, Payload::Configuration(std::sync::Arc::default())),
         ];
         for (before, index, term, payload) in &others {
-            assert_eq!(get(&memo, *before, Index(*index), Term(*term), payload), None, "{payload:?}");
+            assert_eq!(get(&cache, *before, Index(*index), Term(*term), payload), None, "{payload:?}");
         }
-        assert_eq!(get(&memo.clone(), 0, Index(1), Term(1), &one), None, "a clone begins without");
-        memo.note(0, Index(1 + KEPT as u64), Term(1), &one, prefix);
-        assert_eq!(get(&memo, 0, Index(1 + KEPT as u64), Term(1), &one), Some(prefix));
+        assert_eq!(get(&cache.clone(), 0, Index(1), Term(1), &one), None, "a clone begins without");
+        cache.note(0, Index(1 + KEPT as u64), Term(1), &one, prefix);
+        assert_eq!(get(&cache, 0, Index(1 + KEPT as u64), Term(1), &one), Some(prefix));
         // This overwrites the same slot. Only the hash of the preceding log distinguishes the two entries.
-        memo.note(9, Index(1), Term(1), &one, 5);
-        assert_eq!(get(&memo, 0, Index(1), Term(1), &one), None);
+        cache.note(9, Index(1), Term(1), &one, 5);
+        assert_eq!(get(&cache, 0, Index(1), Term(1), &one), None);
         let members = Payload::Configuration(std::sync::Arc::default());
-        memo.note(0, Index(2), Term(1), &members, 5);
-        assert_eq!(get(&memo, 0, Index(2), Term(1), &members), None, "a configuration is always looked at");
+        cache.note(0, Index(2), Term(1), &members, 5);
+        assert_eq!(get(&cache, 0, Index(2), Term(1), &members), None, "a configuration is always looked at");
     }
 
     #[test]
-    fn a_run_is_followed_up_to_its_first_entry_that_was_not_noted() {
-        let mut memo = HashCache::default();
+    fn a_lookup_stops_at_the_first_uncached_entry() {
+        let mut cache = HashCache::default();
         let run: Vec<Payload> = (0..5).map(|at| Payload::Command(Command::from(&[at][..]))).collect();
         let mut prefixes = vec![9];
         for (index, payload) in (KEPT as u64..).map(Index).zip(&run[..3]) {
             let before = prefixes[prefixes.len() - 1];
             prefixes.push(extend(before, Term(2), payload));
-            memo.note(before, index, Term(2), payload, prefixes[prefixes.len() - 1]);
+            cache.note(before, index, Term(2), payload, prefixes[prefixes.len() - 1]);
         }
-        assert_eq!(memo.follow(9, Index(KEPT as u64), Term(2), &run), (prefixes[3], 3));
-        assert_eq!(memo.follow(prefixes[1], Index(KEPT as u64 + 1), Term(2), &run[1..2]), (prefixes[2], 1));
+        assert_eq!(cache.follow(9, Index(KEPT as u64), Term(2), &run), (prefixes[3], 3));
+        assert_eq!(cache.follow(prefixes[1], Index(KEPT as u64 + 1), Term(2), &run[1..2]), (prefixes[2], 1));
     }
 }

@@ -25,24 +25,24 @@ impl Checkers {
         committed: &[EntryId],
     ) -> Result<Self, Box<Violation>> {
         let mut begun = Self::new(first);
-        begun.ghosts =
+        begun.shadows =
             servers.iter().map(|server| ServerShadow::starting_with(Arc::new(server.first.clone()))).collect();
         begun.unseen = servers.iter().map(|server| server.durable.current_term).max().unwrap_or_default();
         begun.note_committed(servers, committed);
         for Beginning { id, durable, standing, .. } in servers {
             let (term, base) = (durable.current_term, durable.log.base());
-            let ghost = &mut begun.ghosts[index_of(*id)];
-            (ghost.term, ghost.spoke, ghost.vote) = (term, term, (term, durable.voted_for));
-            ghost.on_disk = durable.log.last();
-            begun.rests_on(Time::ZERO, *id, base, &durable.log)?;
+            let shadow = &mut begun.shadows[index_of(*id)];
+            (shadow.term, shadow.sent_term, shadow.vote) = (term, term, (term, durable.voted_for));
+            shadow.on_disk = durable.log.last();
+            begun.check_snapshot(Time::ZERO, *id, base, &durable.log)?;
             if let Some(snapshot) = &durable.snapshot
-                && begun.ghosts[index_of(*id)].base != snapshot.configuration
+                && begun.shadows[index_of(*id)].base != snapshot.configuration
             {
                 let kind = ViolationKind::SnapshotConfigurationDiffers { server: *id };
                 Violation::new(Property::MembershipSafety, Time::ZERO, kind, &[*id], &[base.index], &[])?;
             }
             begun.commits(Time::ZERO, *id, standing.commit_index)?;
-            begun.ghosts[index_of(*id)].applied = standing.commit_index;
+            begun.shadows[index_of(*id)].applied = standing.commit_index;
         }
         for Beginning { id, durable, standing, .. } in servers {
             if standing.role == StartRole::Leader {

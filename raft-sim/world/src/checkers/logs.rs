@@ -15,30 +15,30 @@ impl Checkers {
         if !self.on {
             return Ok(());
         }
-        let ghost = &mut self.ghosts[index_of(server)];
-        let (acknowledged_in, index) = ghost.acknowledged;
-        if index > log.base().index && log.term_at(index) != ghost.log.term(index, &self.chain) {
-            ghost.lost_entries_in = acknowledged_in;
+        let shadow = &mut self.shadows[index_of(server)];
+        let (acknowledged_in, index) = shadow.acknowledged;
+        if index > log.base().index && log.term_at(index) != shadow.log.term(index, &self.chain) {
+            shadow.lost_entries_in = acknowledged_in;
         }
-        ghost.log = OwnLog::default();
-        ghost.applied = log.base().index;
-        ghost.committed = log.base().index;
-        ghost.term = term;
-        ghost.leads = None;
-        let spoke = ghost.spoke;
-        if spoke > Term::ZERO {
+        shadow.log = OwnLog::default();
+        shadow.applied = log.base().index;
+        shadow.committed = log.base().index;
+        shadow.term = term;
+        shadow.leads = None;
+        let sent_term = shadow.sent_term;
+        if sent_term > Term::ZERO {
             self.examined.add(Property::TermsNeverFall);
         }
-        if term < spoke {
-            let kind = ViolationKind::RestartedInOlderTerm { server, term, sent_in: spoke };
-            return Violation::new(Property::TermsNeverFall, now, kind, &[server], &[], &[term, spoke]);
+        if term < sent_term {
+            let kind = ViolationKind::RestartedInOlderTerm { server, term, sent_in: sent_term };
+            return Violation::new(Property::TermsNeverFall, now, kind, &[server], &[], &[term, sent_term]);
         }
-        self.rests_on(now, server, log.base(), log)
+        self.check_snapshot(now, server, log.base(), log)
     }
 
     /// Checks that a server's snapshot ends at a committed entry, `base`. `log` holds the entries after the snapshot.
     #[inline(never)]
-    pub(super) fn rests_on(&mut self, now: Time, server: ServerId, base: EntryId, log: &Log) -> Check {
+    pub(super) fn check_snapshot(&mut self, now: Time, server: ServerId, base: EntryId, log: &Log) -> Check {
         let index = base.index;
         let committed = self.chain.prefix(index);
         let can_compare = self.compares_gaps() || self.chain.term(index) != Some(UNKNOWN);
@@ -47,15 +47,15 @@ impl Checkers {
             let kind = ViolationKind::SnapshotUncommitted { server, index, term: base.term };
             return Violation::new(Property::StateMachineSafety, now, kind, &[server], &[index], &[base.term]);
         }
-        let ghost = &mut self.ghosts[index_of(server)];
+        let shadow = &mut self.shadows[index_of(server)];
         // A server that joined later may have had entries without the initial configuration. A snapshot supplies it.
-        ghost.base = if index == Index::ZERO { ghost.first.clone() } else { self.chain.configuration(index).clone() };
-        if index > Index::ZERO && ghost.log.is_committed_upto(index, &self.chain) {
+        shadow.base = if index == Index::ZERO { shadow.first.clone() } else { self.chain.configuration(index).clone() };
+        if index > Index::ZERO && shadow.log.is_committed_upto(index, &self.chain) {
             return Ok(());
         }
         // The recorded log does not contain `base`, so rebuild the record from `log`.
-        ghost.configurations.clear();
-        ghost.log = OwnLog::committed_upto(index, &self.chain);
+        shadow.configurations.clear();
+        shadow.log = OwnLog::committed_upto(index, &self.chain);
         for (first, entries) in log.between(Index::ZERO, log.last_index()) {
             self.wrote(now, server, first, &entries)?;
         }
@@ -65,7 +65,7 @@ impl Checkers {
     /// Checks a write that replaces a server's log from index `from` on with `entries`.
     #[inline]
     pub(super) fn wrote(&mut self, now: Time, server: ServerId, from: Index, entries: &Entries) -> Check {
-        if self.copied(server, from, entries) { Ok(()) } else { self.wrote_otherwise(now, server, from, entries) }
+        if self.copied(server, from, entries) { Ok(()) } else { self.wrote_slow_path(now, server, from, entries) }
     }
 
     /// The fast path of `wrote`: the entries are cached as following exactly this log, so they were checked when
@@ -73,52 +73,52 @@ impl Checkers {
     /// cache, because the lookup starts from the hash of the whole log. Returns whether the write was handled.
     #[inline]
     fn copied(&mut self, server: ServerId, from: Index, entries: &Entries) -> bool {
-        let ghost = &mut self.ghosts[index_of(server)];
+        let shadow = &mut self.shadows[index_of(server)];
         let (term, payloads) = (entries.term(), entries.payloads());
-        if term > ghost.term || payloads.is_empty() {
+        if term > shadow.term || payloads.is_empty() {
             return false;
         }
-        let (whole, known) = self.memo.follow(ghost.log.whole(), from, term, payloads);
+        let (whole, known) = self.cache.follow(shadow.log.whole(), from, term, payloads);
         let all = known == payloads.len();
         if all {
-            ghost.log.push(term, known, whole);
+            shadow.log.push(term, known, whole);
         }
         all
     }
 
     #[inline(never)]
-    fn wrote_otherwise(&mut self, now: Time, server: ServerId, from: Index, entries: &Entries) -> Check {
-        let ghost = &self.ghosts[index_of(server)];
-        let (last, leads, own_term, term) = (ghost.log.last(), ghost.leads, ghost.term, entries.term());
+    fn wrote_slow_path(&mut self, now: Time, server: ServerId, from: Index, entries: &Entries) -> Check {
+        let shadow = &self.shadows[index_of(server)];
+        let (last, leads, own_term, term) = (shadow.log.last(), shadow.leads, shadow.term, entries.term());
         // Most writes only append.
         let appends = from == last.next();
         let before = from.previous();
-        let prefix = if appends { Some(ghost.log.whole()) } else { self.prefix(server, before) };
-        let (Some(mut prefix), Some(term_before)) = (prefix, ghost.log.term(before, &self.chain)) else {
+        let prefix = if appends { Some(shadow.log.whole()) } else { self.prefix(server, before) };
+        let (Some(mut prefix), Some(term_before)) = (prefix, shadow.log.term(before, &self.chain)) else {
             let kind = ViolationKind::LogGap { server, index: from, last };
             return Violation::new(Property::LogMatching, now, kind, &[server], &[last, from], &[term]);
         };
-        let last_term = if appends { None } else { ghost.log.term(last, &self.chain) };
+        let last_term = if appends { None } else { shadow.log.term(last, &self.chain) };
         if leads.is_some() {
             self.examined.add(Property::LeaderAppendOnly);
         }
         if !entries.is_empty() {
             self.examined.add(Property::LogMatching);
-            self.may_be_there(now, server, from, entries, term_before, own_term)?;
+            self.check_entry_terms(now, server, from, entries, term_before, own_term)?;
         }
 
         let compares_gaps = self.compares_gaps();
-        let Self { ghosts, chain, seen, memo, .. } = self;
-        let ghost = &mut ghosts[index_of(server)];
+        let Self { shadows, chain, seen, cache, .. } = self;
+        let shadow = &mut shadows[index_of(server)];
         if !appends {
-            ghost.log.keep_upto(before, prefix);
-            ghost.configurations.truncate(ghost.configurations.partition_point(|&(index, _)| index < from));
+            shadow.log.keep_upto(before, prefix);
+            shadow.configurations.truncate(shadow.configurations.partition_point(|&(index, _)| index < from));
         }
         let payloads = entries.payloads();
         let (mut done, mut differs) = (0, None);
         loop {
             let (index, rest) = (from.plus(done as u64), &payloads[done..]);
-            let (whole, known) = memo.follow(prefix, index, term, rest);
+            let (whole, known) = cache.follow(prefix, index, term, rest);
             (prefix, done) = (whole, done + known);
             // The next entry is not cached. Usually this server is the leader and has just created it.
             let Some(payload) = rest.get(known) else { break };
@@ -131,18 +131,18 @@ impl Checkers {
                 _ => *seen.get_or_insert((index, term), (prefix, server)),
             };
             if first_prefix == prefix {
-                memo.note(whole, index, term, payload, prefix);
+                cache.note(whole, index, term, payload, prefix);
             } else if compares_gaps || chain.term(index) != Some(UNKNOWN) {
                 differs = differs.or(Some((first, EntryId { index, term })));
             }
             done += 1;
         }
         if done > 0 {
-            ghost.log.push(term, done, prefix);
+            shadow.log.push(term, done, prefix);
         }
         if let Some(term) = leads
             && !appends
-            && (ghost.log.term(last, chain) != last_term || differs.is_some_and(|(_, entry)| entry.index <= last))
+            && (shadow.log.term(last, chain) != last_term || differs.is_some_and(|(_, entry)| entry.index <= last))
         {
             let kind = ViolationKind::LeaderChangedLog { leader: server, term, index: from };
             return Violation::new(Property::LeaderAppendOnly, now, kind, &[server], &[from], &[term]);
@@ -164,7 +164,7 @@ impl Checkers {
 
     /// The hash of a server's log up to an index, or `None` if the log is shorter.
     pub(super) fn prefix(&self, server: ServerId, index: Index) -> Option<u64> {
-        let term = self.ghosts[index_of(server)].log.term(index, &self.chain)?;
+        let term = self.shadows[index_of(server)].log.term(index, &self.chain)?;
         if self.chain.term(index) == Some(term) {
             self.chain.prefix(index)
         } else {
@@ -174,7 +174,7 @@ impl Checkers {
 
     /// Checks that the term of `entries` lies between `before` (the previous entry's term) and `own` (the server's
     /// term), and that the leader of that term wrote them.
-    fn may_be_there(
+    fn check_entry_terms(
         &mut self,
         now: Time,
         server: ServerId,
@@ -211,7 +211,7 @@ impl Checkers {
             }
             Some(leadership) => {
                 let leader = leadership.leader;
-                if leader == server && self.ghosts[index_of(server)].leads == Some(term) {
+                if leader == server && self.shadows[index_of(server)].leads == Some(term) {
                     leadership.wrote = leadership.wrote.max(last);
                 }
                 let wrote = leadership.wrote;
@@ -228,11 +228,11 @@ impl Checkers {
     fn wrote_configurations(&mut self, now: Time, server: ServerId, from: Index, entries: Entries) -> Check {
         for (index, payload) in (from.0..).map(Index).zip(entries.payloads()) {
             if let Payload::Configuration(members) = payload {
-                let ghost = &mut self.ghosts[index_of(server)];
-                let before: Arc<Configuration> = ghost.configuration().1.clone();
-                ghost.configurations.push((index, members.clone()));
+                let shadow = &mut self.shadows[index_of(server)];
+                let before: Arc<Configuration> = shadow.configuration().1.clone();
+                shadow.configurations.push((index, members.clone()));
                 if !self.predates_start(index, entries.term()) {
-                    self.follows_on(now, server, index, &before, members)?;
+                    self.check_change(now, server, index, &before, members)?;
                 }
             }
         }

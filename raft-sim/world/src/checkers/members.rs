@@ -8,8 +8,8 @@ use crate::util::index_of;
 impl Checkers {
     /// Checks that the configuration which a server uses is the latest one in its log.
     #[inline(never)]
-    pub(super) fn counts_by(&self, now: Time, server: ServerId, configuration: &Configuration) -> Check {
-        let (index, latest) = self.ghosts[index_of(server)].configuration();
+    pub(super) fn check_configuration(&self, now: Time, server: ServerId, configuration: &Configuration) -> Check {
+        let (index, latest) = self.shadows[index_of(server)].configuration();
         if !std::ptr::eq(configuration, &**latest) && *configuration != **latest {
             let kind = ViolationKind::LatestConfigurationUnused { server, index };
             return Violation::new(Property::MembershipSafety, now, kind, &[server], &[index], &[]);
@@ -18,7 +18,7 @@ impl Checkers {
     }
 
     /// Checks a server's new configuration. Its quorums must overlap those of `before`, which must be committed.
-    pub(super) fn follows_on(
+    pub(super) fn check_change(
         &mut self,
         now: Time,
         server: ServerId,
@@ -32,7 +32,7 @@ impl Checkers {
             let kind = ViolationKind::QuorumsDisjoint { server, index };
             return Violation::new(Property::MembershipSafety, now, kind, &[server], &[index], &[]);
         }
-        let [.., (first, _), _] = self.ghosts[index_of(server)].configurations[..] else { return Ok(()) };
+        let [.., (first, _), _] = self.shadows[index_of(server)].configurations[..] else { return Ok(()) };
         if first > self.chain.last() {
             let kind = ViolationKind::ConcurrentChanges { server, index, previous: first };
             return Violation::new(Property::MembershipSafety, now, kind, &[server], &[first, index], &[]);
@@ -68,7 +68,7 @@ mod tests {
     }
 
     #[test]
-    fn majorities_overlap_just_when_no_two_of_them_are_apart() {
+    fn majorities_overlap_agrees_with_brute_force() {
         let majorities = |of: u32| {
             let needed = of.count_ones() / 2 + 1;
             (0..64_u32).filter(move |some| some & !of == 0 && some.count_ones() >= needed)

@@ -5,8 +5,8 @@ use super::Checkers;
 impl Checkers {
     /// The approximate size of a clone in bytes, excluding data that clones share.
     pub(crate) fn own_bytes(&self) -> usize {
-        let ghosts: usize = self.ghosts.iter().map(|ghost| size_of_val(ghost) + ghost.log.own_bytes()).sum();
-        ghosts
+        let shadows: usize = self.shadows.iter().map(|shadow| size_of_val(shadow) + shadow.log.own_bytes()).sum();
+        shadows
             + self.leaderships.len() * 24
             + self.seen.len() * 32
             + self.chain.own_bytes()

@@ -77,7 +77,7 @@ struct ServerShadow {
     committed: Index,
     applied: Index,
     /// The latest term in which the server sent a message. This field and `vote` survive restarts.
-    spoke: Term,
+    sent_term: Term,
     vote: (Term, Option<ServerId>),
     /// The latest term in which the server acknowledged entries, and the highest index acknowledged in that term.
     acknowledged: (Term, Index),
@@ -101,7 +101,7 @@ impl ServerShadow {
             leads: None,
             committed: Index::ZERO,
             applied: Index::ZERO,
-            spoke: Term::ZERO,
+            sent_term: Term::ZERO,
             vote: (Term::ZERO, None),
             acknowledged: (Term::ZERO, Index::ZERO),
             lost_entries_in: Term::ZERO,
@@ -155,13 +155,13 @@ fn extend(prefix: u64, term: Term, payload: &Payload) -> u64 {
 #[derive(Clone, Debug)]
 #[doc(hidden)]
 pub struct Checkers {
-    ghosts: Vec<ServerShadow>,
+    shadows: Vec<ServerShadow>,
     leaderships: SortedMap<Term, Leadership>,
     /// For each uncommitted entry that any log has held: the hash of the log up to that entry, and the server that had
     /// it first. An entry moves to `chain` when it commits.
     seen: SortedMap<(Index, Term), (u64, ServerId)>,
     chain: CommittedLog,
-    memo: HashCache,
+    cache: HashCache,
     /// The digest of the state machine after each committed index.
     states: Chunks,
     /// The highest index committed by the leader of each term, sorted by term. A term that committed no further than an
@@ -193,11 +193,11 @@ impl Checkers {
         let members = first.voters().len();
         let first = Arc::new(first.clone());
         Self {
-            ghosts: (0..members).map(|_| ServerShadow::starting_with(first.clone())).collect(),
+            shadows: (0..members).map(|_| ServerShadow::starting_with(first.clone())).collect(),
             leaderships: SortedMap::default(),
             seen: SortedMap::default(),
             chain: CommittedLog::new(first),
-            memo: HashCache::default(),
+            cache: HashCache::default(),
             states: Chunks::default(),
             committed_in: Vec::new(),
             acknowledged: Index::ZERO,
@@ -215,7 +215,7 @@ impl Checkers {
 
     /// Adds a server that has no configuration yet.
     pub fn add_server(&mut self) {
-        self.ghosts.push(ServerShadow::starting_with(Arc::new(Configuration::unknown())));
+        self.shadows.push(ServerShadow::starting_with(Arc::new(Configuration::unknown())));
     }
 
     /// Stops checking and recording.
@@ -273,10 +273,10 @@ impl Checkers {
         if !self.on {
             return Ok(());
         }
-        let ghost = &self.ghosts[index_of(id)];
+        let shadow = &self.shadows[index_of(id)];
         let leads = server.is_leader().then_some(term);
-        let stands = term == ghost.term && leads == ghost.leads && commit_index == ghost.committed;
-        if stands && !effects.iter().any(touches_log) {
+        let unchanged = term == shadow.term && leads == shadow.leads && commit_index == shadow.committed;
+        if unchanged && !effects.iter().any(touches_log) {
             return of_follower.map_or(Ok(()), |known| self.matches(now, server, known));
         }
         self.step_changed(now, disks, server, of_follower, effects)
@@ -293,7 +293,7 @@ impl Checkers {
         effects: &[Effect],
     ) -> Check {
         let (id, term, commit_index) = (server.id(), server.current_term(), server.commit_index());
-        let &ServerShadow { leads: led, term: before, committed, .. } = &self.ghosts[index_of(id)];
+        let &ServerShadow { leads: led, term: before, committed, .. } = &self.shadows[index_of(id)];
         let leads = server.is_leader().then_some(term);
         if term != before {
             self.in_term(now, id, term)?;
@@ -301,7 +301,7 @@ impl Checkers {
         if leads != led {
             match leads {
                 Some(term) => self.won(now, id, term)?,
-                None => self.ghosts[index_of(id)].leads = None,
+                None => self.shadows[index_of(id)].leads = None,
             }
         }
         // Check a leader's commit before its log writes: it commits under the previous configuration, and may append a
@@ -317,7 +317,7 @@ impl Checkers {
             match effect {
                 Effect::Save(save) => {
                     if let Some(snapshot) = &save.snapshot {
-                        self.rests_on(now, id, snapshot.last_included, server.log())?;
+                        self.check_snapshot(now, id, snapshot.last_included, server.log())?;
                         changed = true;
                     }
                     if let Some(write) = &save.log {
@@ -332,9 +332,9 @@ impl Checkers {
         if commits && !by_counting {
             self.commits(now, id, commit_index)?;
         }
-        if changed && !Arc::ptr_eq(server.shared_configuration(), self.ghosts[index_of(id)].configuration().1) {
-            self.counts_by(now, id, server.configuration())?;
-            self.ghosts[index_of(id)].share_configuration(server.shared_configuration());
+        if changed && !Arc::ptr_eq(server.shared_configuration(), self.shadows[index_of(id)].configuration().1) {
+            self.check_configuration(now, id, server.configuration())?;
+            self.shadows[index_of(id)].share_configuration(server.shared_configuration());
         }
         if let (Some(known), true) = (of_follower, led == leads) {
             self.matches(now, server, known)?;

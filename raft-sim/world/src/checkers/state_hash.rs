@@ -9,11 +9,11 @@ use crate::util::fingerprint::Fingerprint;
 use crate::util::index_of;
 
 impl Checkers {
-    /// Hashes the cluster-wide records, with server ids mapped by `called`. Omits data that only words a violation
+    /// Hashes the cluster-wide records, with server ids mapped by `number_of`. Omits data that only words a violation
     /// (which server had an entry first) and derived data (the digests of the state machines).
-    pub(crate) fn recall(&self, called: impl Fn(ServerId) -> u64, hasher: &mut Fingerprint) {
+    pub(crate) fn hash_records(&self, number_of: impl Fn(ServerId) -> u64, hasher: &mut Fingerprint) {
         for (term, leadership) in self.leaderships.iter() {
-            (term, called(leadership.leader), leadership.wrote).hash(hasher);
+            (term, number_of(leadership.leader), leadership.wrote).hash(hasher);
         }
         for (place, (prefix, _)) in self.seen.iter() {
             (place, prefix).hash(hasher);
@@ -24,13 +24,13 @@ impl Checkers {
     }
 
     /// Hashes a server's log, and the latest terms in which it sent and voted. None of these depends on server ids.
-    pub(crate) fn recall_alone(&self, server: ServerId, hasher: &mut Fingerprint) {
-        let ghost = &self.ghosts[index_of(server)];
-        (ghost.log.last(), ghost.log.whole(), ghost.spoke, ghost.vote.0).hash(hasher);
+    pub(crate) fn hash_server_records(&self, server: ServerId, hasher: &mut Fingerprint) {
+        let shadow = &self.shadows[index_of(server)];
+        (shadow.log.last(), shadow.log.whole(), shadow.sent_term, shadow.vote.0).hash(hasher);
     }
 
     /// The candidate that a server last voted for, including before restarts.
-    pub(crate) fn recalls_vote(&self, server: ServerId) -> Option<ServerId> {
-        self.ghosts[index_of(server)].vote.1
+    pub(crate) fn last_vote(&self, server: ServerId) -> Option<ServerId> {
+        self.shadows[index_of(server)].vote.1
     }
 }

@@ -72,7 +72,7 @@ fn terms_never_fall_along_a_log_and_are_not_ahead_of_the_server() {
 }
 
 #[test]
-fn what_others_wrote_before_is_looked_at_where_it_stands_elsewhere_or_is_ahead_of_its_server() {
+fn cached_entries_are_still_checked_for_position_and_term() {
     let mut checkers = checkers();
     checkers.in_term(NOW, S1, Term(12)).unwrap();
     checkers.won(NOW, S1, Term(12)).unwrap();
@@ -92,7 +92,7 @@ fn what_others_wrote_before_is_looked_at_where_it_stands_elsewhere_or_is_ahead_o
     checkers.wrote_noops(S1, Some(Term(12)), Index(3), &[12]).unwrap();
     checkers.wrote_noops(S2, None, Index(3), &[12]).unwrap();
     checkers.wrote_noops(S2, None, Index(2), &[12]).unwrap();
-    assert_eq!(checkers.ghosts[index_of(S2)].log.last(), Index(2));
+    assert_eq!(checkers.shadows[index_of(S2)].log.last(), Index(2));
     let text = "S3 has an entry at index 4; its log ended at index 2.";
     assert_violated(checkers.wrote_noops(S3, None, Index(4), &[12]), Property::LogMatching, text);
 }
@@ -118,7 +118,7 @@ fn one_author_per_term_entries_before_the_election_or_beyond_the_leaders_are_fou
 }
 
 #[test]
-fn indexes_never_fall_a_commit_index_taken_back_within_a_life_is_found() {
+fn indexes_never_fall_a_lower_commit_index_without_a_restart_is_found() {
     let mut checkers = three_committed();
     let back = checkers.clone().commits(NOW, S1, Index(2));
     assert_violated(back, Property::IndexesNeverFall, "S1 has taken its commit index back from 3 to 2.");
@@ -219,7 +219,7 @@ fn acknowledged_writes_survive_a_client_that_is_told_before_the_commit_is_found(
 }
 
 #[test]
-fn membership_safety_configurations_that_can_decide_apart_are_found() {
+fn membership_safety_disjoint_quorums_are_found() {
     let mut checkers = checkers();
     let of = |servers: &[ServerId]| Arc::new(Configuration::of_voters(servers.iter().copied()).unwrap());
     let append = |checkers: &mut Checkers, servers: &[ServerId]| {

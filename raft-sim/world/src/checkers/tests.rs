@@ -34,7 +34,7 @@ impl Checkers {
 
     /// Writes one no-op for each of `terms`. `leads` is the term that the server leads, if any.
     pub(super) fn wrote_noops(&mut self, server: ServerId, leads: Option<Term>, from: Index, terms: &[u64]) -> Check {
-        self.ghosts[index_of(server)].leads = leads;
+        self.shadows[index_of(server)].leads = leads;
         let mut next = from;
         for run in terms.chunk_by(|one, other| one == other) {
             let entries = Entries::new(Term(run[0]), run.iter().map(|_| Payload::Noop));
@@ -101,7 +101,7 @@ fn leader_append_only_a_leader_that_changes_its_log_is_found() {
 }
 
 #[test]
-fn log_matching_the_same_entry_behind_different_logs_is_found() {
+fn log_matching_the_same_entry_after_different_logs_is_found() {
     let mut checkers = checkers();
     checkers.wrote_noops(S1, None, Index(2), &[1, 3]).unwrap();
     checkers.wrote_noops(S2, None, Index(2), &[2]).unwrap();
@@ -222,11 +222,11 @@ fn server_with_configurations(counts: &[u32]) -> Server {
 }
 
 #[test]
-fn membership_safety_a_server_that_counts_by_another_configuration_than_its_latest_is_found() {
+fn membership_safety_using_an_outdated_configuration_is_found() {
     let mut checkers = checkers();
     let counts = |checkers: &Checkers, of: &[u32]| {
         let server = server_with_configurations(of);
-        checkers.counts_by(NOW, S1, server.configuration())
+        checkers.check_configuration(NOW, S1, server.configuration())
     };
     counts(&checkers, &[]).unwrap();
     let text = "S1 counts by another configuration than the latest of its log, at index 0.";
@@ -249,7 +249,7 @@ fn membership_safety_a_server_that_counts_by_another_configuration_than_its_late
     // A snapshot's configuration applies even to a server that never had the entries which the snapshot covers.
     checkers.commits(NOW, S1, Index(3)).unwrap();
     checkers.started(NOW, S2, Term(9), &Log::after(EntryId::new(3, 2))).unwrap();
-    assert_eq!(*checkers.ghosts[1].base, members(4));
+    assert_eq!(*checkers.shadows[1].base, members(4));
 }
 
 /// Three servers that have all committed three entries.
@@ -263,12 +263,12 @@ pub(super) fn three_committed() -> Checkers {
 }
 
 #[test]
-fn a_snapshot_stands_for_the_committed_log_and_what_is_behind_it_stays() {
+fn a_snapshot_covers_the_committed_log_and_keeps_later_entries() {
     let mut checkers = three_committed();
     checkers.wrote_noops(S1, None, Index(4), &[2]).unwrap();
     let mut log: Log = [1, 1, 2, 2].map(|term| Entry::noop(Term(term))).into_iter().collect();
     let whole = checkers.prefixes(S1);
-    checkers.rests_on(NOW, S1, EntryId::new(2, 1), &log).unwrap();
+    checkers.check_snapshot(NOW, S1, EntryId::new(2, 1), &log).unwrap();
     assert_eq!(checkers.prefixes(S1), whole, "its own log goes on");
     // S2 restarts with only a snapshot, and then with a snapshot and one entry after it.
     checkers.started(NOW, S2, Term(9), &Log::after(EntryId::new(2, 1))).unwrap();
@@ -285,7 +285,7 @@ fn a_snapshot_stands_for_the_committed_log_and_what_is_behind_it_stays() {
 
 /// S4 joins later, and receives entries before it learns the configuration.
 #[test]
-fn a_snapshot_says_who_counts_to_a_server_that_has_the_entries_but_not_the_members() {
+fn a_snapshot_gives_a_new_server_its_configuration() {
     let mut checkers = three_committed();
     checkers.add_server();
     let s4 = ServerId(4);
@@ -293,27 +293,27 @@ fn a_snapshot_says_who_counts_to_a_server_that_has_the_entries_but_not_the_membe
     checkers.wrote_noops(s4, None, Index(1), &[1, 1, 2]).unwrap();
     let members = Configuration::of_voters([S1, S2, S3]).unwrap();
     let text = "S4 counts by another configuration than the latest of its log, at index 0.";
-    assert_violated(checkers.counts_by(NOW, s4, &members), Property::MembershipSafety, text);
-    checkers.rests_on(NOW, s4, EntryId::new(2, 1), &Log::after(EntryId::new(2, 1))).unwrap();
-    checkers.counts_by(NOW, s4, &members).unwrap();
-    let other = checkers.counts_by(NOW, s4, &Configuration::unknown());
+    assert_violated(checkers.check_configuration(NOW, s4, &members), Property::MembershipSafety, text);
+    checkers.check_snapshot(NOW, s4, EntryId::new(2, 1), &Log::after(EntryId::new(2, 1))).unwrap();
+    checkers.check_configuration(NOW, s4, &members).unwrap();
+    let other = checkers.check_configuration(NOW, s4, &Configuration::unknown());
     assert_violated(other, Property::MembershipSafety, text);
 }
 
 #[test]
 fn state_machine_safety_a_snapshot_of_what_is_not_committed_is_found() {
     let mut checkers = three_committed();
-    let beyond = checkers.rests_on(NOW, S1, EntryId::new(4, 2), &Log::after(EntryId::new(4, 2)));
+    let beyond = checkers.check_snapshot(NOW, S1, EntryId::new(4, 2), &Log::after(EntryId::new(4, 2)));
     let text = "S1 has a snapshot that ends with the entry 4.2, which is not committed.";
     assert_violated(beyond, Property::StateMachineSafety, text);
     checkers.wrote_noops(S3, None, Index(3), &[3]).unwrap();
-    let other = checkers.rests_on(NOW, S3, EntryId::new(3, 3), &Log::after(EntryId::new(3, 3)));
+    let other = checkers.check_snapshot(NOW, S3, EntryId::new(3, 3), &Log::after(EntryId::new(3, 3)));
     let text = "S3 has a snapshot that ends with the entry 3.3, which is not committed.";
     assert_violated(other, Property::StateMachineSafety, text);
 }
 
 #[test]
-fn state_machine_safety_a_state_taken_back_or_another_one_is_found() {
+fn state_machine_safety_a_rolled_back_or_different_state_is_found() {
     let mut checkers = three_committed();
     for (index, digest) in [(1, 10), (2, 20), (3, 30)] {
         checkers.has_state(NOW, S1, Index(index), digest).unwrap();

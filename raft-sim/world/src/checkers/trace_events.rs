@@ -61,44 +61,46 @@ impl Checkers {
     /// Repeats a log change that caused a violation, without the term and leader checks, so that checking can continue.
     pub fn forced(&mut self, server: ServerId, change: impl FnOnce(&mut Self) -> Check) -> Check {
         let unseen = std::mem::replace(&mut self.unseen, UNKNOWN);
-        let ghost = &mut self.ghosts[index_of(server)];
-        let role = (std::mem::replace(&mut ghost.term, UNKNOWN), ghost.leads.take());
+        let shadow = &mut self.shadows[index_of(server)];
+        let role = (std::mem::replace(&mut shadow.term, UNKNOWN), shadow.leads.take());
         let check = change(self);
-        let ghost = &mut self.ghosts[index_of(server)];
-        ((ghost.term, ghost.leads), self.unseen) = (role, unseen);
+        let shadow = &mut self.shadows[index_of(server)];
+        ((shadow.term, shadow.leads), self.unseen) = (role, unseen);
         check
     }
 
     /// Replaces a server's log, as a restart does.
     pub fn traced_log(&mut self, now: Time, server: ServerId, log: &Log) -> Check {
-        self.ghosts[index_of(server)].log = OwnLog::default();
-        self.rests_on(now, server, log.base(), log)
+        self.shadows[index_of(server)].log = OwnLog::default();
+        self.check_snapshot(now, server, log.base(), log)
     }
 
     /// Records a leader's commit although it lacks a quorum, so that checking can continue after that violation.
     pub fn traced_commit_without_quorum(&mut self, now: Time, server: ServerId, index: Index) -> Check {
-        self.committed_in(now, self.ghosts[index_of(server)].term, index)
+        self.committed_in(now, self.shadows[index_of(server)].term, index)
     }
 
     /// Whether the servers for which `count` is true are a quorum of the configuration that `server` uses.
     pub fn is_quorum(&self, server: ServerId, from: ConfigurationFrom, count: &dyn Fn(ServerId) -> bool) -> bool {
         let reached = |members: &Configuration| members.tally(count).reached();
-        self.ghosts.get(index_of(server)).is_some_and(|ghost| reached(ghost.effective_configuration(from, reached).1))
+        self.shadows
+            .get(index_of(server))
+            .is_some_and(|shadow| reached(shadow.effective_configuration(from, reached).1))
     }
 
     /// Records a server's term. A leader whose term changes stops being leader.
     pub fn traced_term(&mut self, now: Time, server: ServerId, term: Term) -> Check {
-        let ghost = &mut self.ghosts[index_of(server)];
-        if ghost.leads.is_some_and(|leads| leads != term) {
-            ghost.leads = None;
+        let shadow = &mut self.shadows[index_of(server)];
+        if shadow.leads.is_some_and(|leads| leads != term) {
+            shadow.leads = None;
         }
         self.in_term(now, server, term)
     }
 
     /// Records that a server has saved `term`, so it must not restart in an earlier term.
     pub fn traced_saved_term(&mut self, server: ServerId, term: Term) {
-        let spoke = &mut self.ghosts[index_of(server)].spoke;
-        *spoke = term.max(*spoke);
+        let sent_term = &mut self.shadows[index_of(server)].sent_term;
+        *sent_term = term.max(*sent_term);
     }
 
     pub fn traced_leader(&mut self, now: Time, server: ServerId, term: Term) -> Check {
@@ -106,7 +108,7 @@ impl Checkers {
     }
 
     pub fn traced_step_down(&mut self, server: ServerId) {
-        self.ghosts[index_of(server)].leads = None;
+        self.shadows[index_of(server)].leads = None;
     }
 
     pub fn traced_append(&mut self, now: Time, server: ServerId, from: Index, entries: &Entries) -> Check {
@@ -117,9 +119,9 @@ impl Checkers {
     pub fn traced_snapshot(&mut self, now: Time, server: ServerId, base: EntryId) -> Check {
         // Entries that only another server's initial snapshot covers cannot be compared, now or after a restart.
         if self.chain.term(base.index) == Some(UNKNOWN) {
-            let (ghost, EntryId { index, term }) = (&self.ghosts[index_of(server)], base);
-            let has_entry = ghost.log.term(index, &self.chain) == Some(term);
-            if has_entry && index > ghost.committed {
+            let (shadow, EntryId { index, term }) = (&self.shadows[index_of(server)], base);
+            let has_entry = shadow.log.term(index, &self.chain) == Some(term);
+            if has_entry && index > shadow.committed {
                 let kind = ViolationKind::SnapshotUncommitted { server, index, term };
                 return Violation::new(Property::StateMachineSafety, now, kind, &[server], &[index], &[term]);
             }
@@ -128,7 +130,7 @@ impl Checkers {
                 return Ok(());
             }
         }
-        self.rests_on(now, server, base, &Log::after(base))
+        self.check_snapshot(now, server, base, &Log::after(base))
     }
 
     pub fn traced_commit<D: Disks + ?Sized>(
@@ -140,16 +142,16 @@ impl Checkers {
         disks: &D,
     ) -> Check {
         self.furthest = self.furthest.max(index);
-        let ghost = &self.ghosts[index_of(server)];
+        let shadow = &self.shadows[index_of(server)];
         // Entries that only another server's initial snapshot covers cannot be compared.
-        if self.chain.term(index) == Some(UNKNOWN) && (ghost.committed..=ghost.log.last()).contains(&index) {
-            self.ghosts[index_of(server)].committed = index;
+        if self.chain.term(index) == Some(UNKNOWN) && (shadow.committed..=shadow.log.last()).contains(&index) {
+            self.shadows[index_of(server)].committed = index;
             return Ok(());
         }
-        let Some(term) = ghost.leads else { return self.commits(now, server, index) };
-        let entry = EntryId { index, term: ghost.log.term(index, &self.chain).unwrap_or_default() };
+        let Some(term) = shadow.leads else { return self.commits(now, server, index) };
+        let entry = EntryId { index, term: shadow.log.term(index, &self.chain).unwrap_or_default() };
         let has_quorum = |members: &Configuration| members.tally(|member| disks.hold(member, entry)).reached();
-        let members = ghost.effective_configuration(from, has_quorum).1.clone();
+        let members = shadow.effective_configuration(from, has_quorum).1.clone();
         self.leader_commits_with(now, server, term, index, Some(&members), disks)
     }
 
@@ -161,10 +163,10 @@ impl Checkers {
         from: ConfigurationFrom,
     ) -> Check {
         if from == ConfigurationFrom::Append {
-            return self.counts_by(now, server, configuration);
+            return self.check_configuration(now, server, configuration);
         }
         let (index, expected) =
-            self.ghosts[index_of(server)].effective_configuration(from, |members| members == configuration);
+            self.shadows[index_of(server)].effective_configuration(from, |members| members == configuration);
         if **expected == *configuration {
             return Ok(());
         }
@@ -184,27 +186,27 @@ impl Checkers {
         before: Index,
         knows: (Index, Index),
     ) -> Check {
-        let term = self.ghosts[index_of(leader)].term;
+        let term = self.shadows[index_of(leader)].term;
         self.examined.add(Property::IndexesNeverFall);
         // A trace without `send` lines shows acknowledgements only here.
-        self.ghosts[index_of(follower)].record_acknowledgement(term, knows.0);
+        self.shadows[index_of(follower)].record_acknowledgement(term, knows.0);
         self.knows(now, (leader, term), follower, before, knows)
     }
 
     /// Checks that a server applies the next committed entry. `term` is the entry's term, if the trace gives it.
     pub fn traced_apply(&mut self, now: Time, server: ServerId, index: Index, term: Option<Term>) -> Check {
-        let ghost = &mut self.ghosts[index_of(server)];
-        let expected = ghost.applied.next();
+        let shadow = &mut self.shadows[index_of(server)];
+        let expected = shadow.applied.next();
         if index != expected {
             let kind = ViolationKind::AppliedOutOfOrder { server, index, expected };
             return Violation::new(Property::StateMachineSafety, now, kind, &[server], &[expected, index], &[]);
         }
-        ghost.applied = index;
+        shadow.applied = index;
         let committed = self.chain.term(index);
-        if committed == Some(UNKNOWN) && index <= ghost.log.last() {
+        if committed == Some(UNKNOWN) && index <= shadow.log.last() {
             return Ok(());
         }
-        if !ghost.log.is_committed_upto(index, &self.chain) || term.is_some_and(|term| Some(term) != committed) {
+        if !shadow.log.is_committed_upto(index, &self.chain) || term.is_some_and(|term| Some(term) != committed) {
             let kind = ViolationKind::AppliedOtherEntry { server, index };
             let terms: Vec<Term> = term.into_iter().collect();
             return Violation::new(Property::StateMachineSafety, now, kind, &[server], &[index], &terms);
@@ -247,7 +249,7 @@ impl Checkers {
         let promise = match (vote, matched) {
             (Some(candidate), _) => Promise::Vote(candidate),
             (None, Some(index)) => {
-                self.ghosts[index_of(server)].record_acknowledgement(term, index);
+                self.shadows[index_of(server)].record_acknowledgement(term, index);
                 Promise::Log(index)
             }
             (None, None) => Promise::Nothing,

@@ -181,29 +181,29 @@ impl SearchConfig {
     #[must_use]
     pub fn for_rule(rule: Rule) -> Vec<Self> {
         let plain = |servers, noop_on_election, entries_per_append_max| {
-            let mut ground = Self::plain(servers, &[rule]);
-            ground.options.noop_on_election = noop_on_election;
-            ground.options.entries_per_append_max = entries_per_append_max;
-            ground
+            let mut config = Self::plain(servers, &[rule]);
+            config.options.noop_on_election = noop_on_election;
+            config.options.entries_per_append_max = entries_per_append_max;
+            config
         };
-        let mut grounds = vec![plain(3, true, 8), plain(3, false, 8), plain(3, false, 1)];
-        let each = |grounds: &mut Vec<Self>, change: &dyn Fn(&mut Self)| grounds.iter_mut().for_each(change);
+        let mut configs = vec![plain(3, true, 8), plain(3, false, 8), plain(3, false, 1)];
+        let each = |configs: &mut Vec<Self>, change: &dyn Fn(&mut Self)| configs.iter_mut().for_each(change);
         match rule {
-            Rule::EachVoteCountsOnce => grounds = vec![plain(5, true, 8), plain(5, false, 8)],
+            Rule::EachVoteCountsOnce => configs = vec![plain(5, true, 8), plain(5, false, 8)],
             Rule::AppendReplyTermChecked | Rule::MatchStartsAtZero => {
-                grounds = vec![plain(5, true, 8), plain(5, false, 8)];
+                configs = vec![plain(5, true, 8), plain(5, false, 8)];
                 // The bug needs one server to lead twice, with another leader in between.
-                each(&mut grounds, &|ground| ground.actions_max = 300);
+                each(&mut configs, &|config| config.actions_max = 300);
             }
-            Rule::QuorumIsMoreThanHalf => grounds = vec![plain(2, true, 8), plain(4, true, 8)],
-            Rule::TermAndVoteInOneWrite => each(&mut grounds, &|ground| {
-                (ground.disk_steps, ground.slow_disks, ground.weights.crash) = (2, 1, 80);
+            Rule::QuorumIsMoreThanHalf => configs = vec![plain(2, true, 8), plain(4, true, 8)],
+            Rule::TermAndVoteInOneWrite => each(&mut configs, &|config| {
+                (config.disk_steps, config.slow_disks, config.weights.crash) = (2, 1, 80);
             }),
-            Rule::EntriesPersistedBeforeAck => each(&mut grounds, &|ground| {
-                (ground.disk_steps, ground.slow_disks) = (4, 1);
+            Rule::EntriesPersistedBeforeAck => each(&mut configs, &|config| {
+                (config.disk_steps, config.slow_disks) = (4, 1);
             }),
-            Rule::OverwrittenWriteMarksNothing => each(&mut grounds, &|ground| {
-                (ground.disk_steps, ground.slow_disks, ground.weights.crash) = (20, 1, 0);
+            Rule::OverwrittenWriteMarksNothing => each(&mut configs, &|config| {
+                (config.disk_steps, config.slow_disks, config.weights.crash) = (20, 1, 0);
             }),
             Rule::JointNeedsBothMajorities
             | Rule::ConfigurationInForceWhenAppended
@@ -212,24 +212,24 @@ impl SearchConfig {
             | Rule::OwnTermCommitBeforeChange
             | Rule::RemovedLeaderCountsNot
             | Rule::ProgressFreshOnReAdding
-            | Rule::PromotedLearnerVotes => each(&mut grounds, &|ground| {
-                (ground.servers, ground.spares, ground.weights.members) = (4, 1, 60);
+            | Rule::PromotedLearnerVotes => each(&mut configs, &|config| {
+                (config.servers, config.spares, config.weights.members) = (4, 1, 60);
             }),
-            Rule::SnapshotCarriesConfiguration => each(&mut grounds, &|ground| {
-                ground.spares = 1;
-                (ground.weights.members, ground.weights.compact) = (50, 50);
+            Rule::SnapshotCarriesConfiguration => each(&mut configs, &|config| {
+                config.spares = 1;
+                (config.weights.members, config.weights.compact) = (50, 50);
             }),
             Rule::OlderSnapshotIgnored | Rule::SnapshotEdgeChecked => {
-                each(&mut grounds, &|ground| ground.weights.compact = 60);
+                each(&mut configs, &|config| config.weights.compact = 60);
             }
             Rule::ReadAfterOwnTermCommit | Rule::ReadNeedsFreshConfirmation | Rule::ReadContextIsUnique => {
-                each(&mut grounds, &|ground| {
-                    (ground.weights.read, ground.weights.crash) = (80, 0);
+                each(&mut configs, &|config| {
+                    (config.weights.read, config.weights.crash) = (80, 0);
                 });
             }
-            Rule::LeaseEndsWithTransfer | Rule::LeaseRespectsDrift => each(&mut grounds, &|ground| {
-                (ground.options.check_quorum, ground.options.lease_reads) = (true, true);
-                let Weights { read, wait, transfer, clock, crash, .. } = &mut ground.weights;
+            Rule::LeaseEndsWithTransfer | Rule::LeaseRespectsDrift => each(&mut configs, &|config| {
+                (config.options.check_quorum, config.options.lease_reads) = (true, true);
+                let Weights { read, wait, transfer, clock, crash, .. } = &mut config.weights;
                 (*read, *wait, *crash) = (60, 60, 0);
                 if rule == Rule::LeaseEndsWithTransfer {
                     *transfer = 30
@@ -237,15 +237,15 @@ impl SearchConfig {
                     *clock = 20
                 }
                 // A large allowed drift shortens a correct lease a lot, so ignoring the drift is easy to expose.
-                ground.options.clock_drift_ppm_max = 500_000;
+                config.options.clock_drift_ppm_max = 500_000;
             }),
-            Rule::PreVoteIsNoContact => each(&mut grounds, &|ground| {
-                ground.options.pre_vote = true;
-                ground.weights.wait = 30;
+            Rule::PreVoteIsNoContact => each(&mut configs, &|config| {
+                config.options.pre_vote = true;
+                config.weights.wait = 30;
             }),
             _ => {}
         }
-        grounds
+        configs
     }
 
     /// The number of servers, including spares.

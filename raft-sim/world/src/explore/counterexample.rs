@@ -92,24 +92,24 @@ struct Timetable {
 }
 
 impl Timetable {
-    fn of(mut field: SteppedWorld, actions: &[Action]) -> Self {
+    fn of(mut sim: SteppedWorld, actions: &[Action]) -> Self {
         let mut table = Self { steps: VecDeque::new(), endings: Vec::new() };
         for action in actions {
-            field.perform(action);
-            let now = field.world().now();
+            sim.perform(action);
+            let now = sim.world().now();
             let ending = match action {
                 Action::Deliver(_) => Some(Ending::Arrives(now)),
                 Action::Drop(_) => Some(Ending::IsLost(now)),
                 _ => None,
             };
-            if let (Some(ending), Some(message)) = (ending, field.touched()) {
+            if let (Some(ending), Some(message)) = (ending, sim.touched()) {
                 let place = message as usize;
                 table.endings.resize(table.endings.len().max(place + 1), None);
                 table.endings[place] = Some(ending);
             }
             let input = match action {
-                Action::Duplicate(_) => field.touched().map(|message| Input::Duplicate { message }),
-                _ => field.latest_input(),
+                Action::Duplicate(_) => sim.touched().map(|message| Input::Duplicate { message }),
+                _ => sim.latest_input(),
             };
             table.steps.push_back((now, input));
         }
@@ -131,11 +131,11 @@ pub(super) struct TimedRun {
 
 impl TimedRun {
     /// Prepares the timed run of `actions`. The stepped world must be in its initial state.
-    pub(super) fn new(field: SteppedWorld, actions: &[Action]) -> Result<Self, ScenarioError> {
-        let version = field.world().scenario().version;
-        let world = World::new(Scenario { version, ..field.config().scenario(true)? })?;
-        let step_us = field.config().step_us();
-        let mut run = Self { world, table: Timetable::of(field, actions), step_us, seen: 0, lost: Vec::new() };
+    pub(super) fn new(sim: SteppedWorld, actions: &[Action]) -> Result<Self, ScenarioError> {
+        let version = sim.world().scenario().version;
+        let world = World::new(Scenario { version, ..sim.config().scenario(true)? })?;
+        let step_us = sim.config().step_us();
+        let mut run = Self { world, table: Timetable::of(sim, actions), step_us, seen: 0, lost: Vec::new() };
         run.run_until(Time::ZERO);
         Ok(run)
     }
@@ -175,7 +175,7 @@ impl TimedRun {
 
     /// Runs until `until`, and schedules the arrival or loss of each new message.
     fn run_until(&mut self, until: Time) {
-        self.see_to_new_messages();
+        self.schedule_new_messages();
         while !self.world.is_stopped() {
             self.lost.sort_unstable();
             let next = self.world.next_event_at().filter(|&at| at <= until);
@@ -193,23 +193,23 @@ impl TimedRun {
                 break;
             }
             self.world.step_event();
-            self.see_to_new_messages();
+            self.schedule_new_messages();
         }
         self.world.advance(until.since(self.world.now()), u64::MAX);
     }
 
-    fn see_to_new_messages(&mut self) {
-        let new = |guest: &&InFlight| guest.id() > self.seen;
+    fn schedule_new_messages(&mut self) {
+        let new = |sent: &&InFlight| sent.id() > self.seen;
         let mut messages: Vec<(u64, Time)> =
-            self.world.messages().filter(new).map(|guest| (guest.id(), guest.arrives_at())).collect();
+            self.world.messages().filter(new).map(|sent| (sent.id(), sent.arrives_at())).collect();
         messages.sort_unstable();
         for (message, arrives_at) in messages {
             self.seen = message;
-            self.see_to(message, arrives_at);
+            self.schedule_fate(message, arrives_at);
         }
     }
 
-    fn see_to(&mut self, message: u64, arrives_at: Time) {
+    fn schedule_fate(&mut self, message: u64, arrives_at: Time) {
         let now = self.world.now();
         let wanted = match self.table.endings.get(message as usize).copied().flatten() {
             Some(Ending::Arrives(at)) => at,

@@ -12,9 +12,9 @@ use crate::world::World;
 
 /// An identity hasher for keys that are already hashes.
 #[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct AsItIs(u64);
+pub(crate) struct IdentityHasher(u64);
 
-impl Hasher for AsItIs {
+impl Hasher for IdentityHasher {
     fn finish(&self) -> u64 {
         self.0
     }
@@ -27,17 +27,17 @@ impl Hasher for AsItIs {
 }
 
 /// A set of hashes. Only membership and size are queried, so its iteration order cannot affect a search.
-pub(crate) type Seen = HashSet<u64, BuildHasherDefault<AsItIs>>;
+pub(crate) type Seen = HashSet<u64, BuildHasherDefault<IdentityHasher>>;
 
 /// The states that an epoch's runs have reached, and the steps that led to new ones.
 #[derive(Debug, Default)]
 pub(crate) struct Coverage {
     seen: Seen,
-    ways: Vec<Vec<Action>>,
+    paths: Vec<Vec<Action>>,
 }
 
 /// The maximum number of stored paths. Beyond it, a new path replaces an old one.
-const WAYS_MAX: usize = 256;
+const PATHS_MAX: usize = 256;
 
 impl Coverage {
     /// Marks the world's state as visited, and returns whether it was new.
@@ -49,23 +49,23 @@ impl Coverage {
         self.seen.len()
     }
 
-    pub(crate) fn keep(&mut self, way: &[Action]) {
-        if self.ways.len() < WAYS_MAX {
-            self.ways.push(way.to_vec());
+    pub(crate) fn keep(&mut self, path: &[Action]) {
+        if self.paths.len() < PATHS_MAX {
+            self.paths.push(path.to_vec());
         } else {
-            let at = self.seen.len() % WAYS_MAX;
-            self.ways[at] = way.to_vec();
+            let at = self.seen.len() % PATHS_MAX;
+            self.paths[at] = path.to_vec();
         }
     }
 
     /// Picks a path to continue from. The pick favours later paths, which usually lead further.
-    pub(crate) fn a_way(&self, chance: &mut Rng) -> Option<&[Action]> {
-        let count = self.ways.len();
+    pub(crate) fn pick_path(&self, rng: &mut Rng) -> Option<&[Action]> {
+        let count = self.paths.len();
         if count == 0 {
             return None;
         }
-        let at = chance.below(count).max(chance.below(count));
-        self.ways.get(at).map(Vec::as_slice)
+        let at = rng.below(count).max(rng.below(count));
+        self.paths.get(at).map(Vec::as_slice)
     }
 }
 

@@ -1,7 +1,7 @@
 //! Exhaustive search: checks every order of steps in a small world, up to a depth limit.
 //!
 //! The search is breadth-first. After level n, all states reachable in n steps are known, so the first violation found
-//! is a shortest one. A state is stored as a 64-bit hash ([`Identity`]). A state on the frontier is also stored as its
+//! is a shortest one. A state is stored as a 64-bit hash ([`StateHasher`]). A state on the frontier is also stored as its
 //! path, one byte per step, which is replayed to expand it. The frontier is sorted by path, so each path shares most of
 //! its steps with the previous one.
 //!
@@ -24,7 +24,7 @@ use super::hash_set::SegmentedSet;
 use super::paths::Paths;
 use super::shrink_steps::Shrunk;
 use super::small_world::SmallWorld;
-use super::state_hash::{HashedMessage, Identity};
+use super::state_hash::{HashedMessage, StateHasher};
 use super::stepped_world::SteppedWorld;
 use crate::checkers::Property;
 use crate::scenario::ScenarioError;
@@ -40,42 +40,42 @@ enum Move {
 
 /// A state, with the numbers of crashes and duplications used so far.
 #[derive(Clone, Debug)]
-struct Spot {
-    field: SteppedWorld,
+struct State {
+    sim: SteppedWorld,
     crashes: u32,
     duplicates: u32,
 }
 
-impl Spot {
-    fn go_where(&mut self, other: &Self) {
-        self.field.go_where(&other.field);
+impl State {
+    fn copy_from(&mut self, other: &Self) {
+        self.sim.copy_from(&other.sim);
         (self.crashes, self.duplicates) = (other.crashes, other.duplicates);
     }
 
     const fn spent(&self) -> [u32; 3] {
-        [self.field.written(), self.crashes, self.duplicates]
+        [self.sim.written(), self.crashes, self.duplicates]
     }
 
     fn take(&mut self, next: &Move) -> Option<Action> {
         match next {
-            Move::Deliver(slot) => self.field.deliver(*slot),
+            Move::Deliver(slot) => self.sim.deliver(*slot),
             Move::Duplicate(slot) => {
                 self.duplicates += 1;
-                self.field.duplicate(*slot)
+                self.sim.duplicate(*slot)
             }
             Move::Act(action) => {
                 self.crashes += u32::from(matches!(action, Action::Crash(_)));
-                self.field.perform(action)
+                self.sim.perform(action)
             }
         }
     }
 
     /// Lists all possible next steps, in an order that depends only on the path to this state.
-    fn moves(&self, small: &SmallWorld, identity: &mut Identity, moves: &mut Vec<Move>) {
+    fn moves(&self, small: &SmallWorld, hasher: &mut StateHasher, moves: &mut Vec<Move>) {
         moves.clear();
-        let world = self.field.world();
+        let world = self.sim.world();
         let says = |message: &HashedMessage| (message.from, message.to, message.says);
-        let all = identity.on_the_way(&self.field);
+        let all = hasher.in_flight(&self.sim);
         for message in all {
             // Among identical messages, deliver only the oldest, because the others lead to the same state.
             let is_first = all.iter().all(|other| other.id >= message.id || says(other) != says(message));
@@ -95,7 +95,7 @@ impl Spot {
             };
             if server.is_leader() {
                 may(Action::Heartbeat);
-                if self.field.written() < small.writes {
+                if self.sim.written() < small.writes {
                     may(Action::Propose);
                 }
             } else if Server::current_term(server).0 < u64::from(small.terms) {
@@ -117,7 +117,7 @@ pub struct Expanded {
     states: u64,
     /// The hashes of the successors that no earlier level contains. The next field holds their paths, concatenated.
     found: Vec<u64>,
-    ways: Vec<u8>,
+    paths: Vec<u8>,
     violation: Option<Vec<u8>>,
 }
 
@@ -125,7 +125,7 @@ pub struct Expanded {
 #[derive(Clone, Debug, Default)]
 pub struct Level {
     fresh: SegmentedSet,
-    ways: Paths,
+    paths: Paths,
     steps: u64,
     states: u64,
     violation: Option<Vec<u8>>,
@@ -151,11 +151,11 @@ pub struct Tally {
 pub struct Exhaustive {
     small: SmallWorld,
     ground: Arc<SearchConfig>,
-    begin: Spot,
+    begin: State,
     depth: u32,
     seen: SegmentedSet,
     /// The paths to the states of the latest level, each of `depth` bytes.
-    edge: Paths,
+    frontier: Paths,
     all: u64,
 }
 
@@ -169,13 +169,13 @@ impl Exhaustive {
     /// Names the first bound that is out of its range.
     pub fn new(small: SmallWorld) -> Result<Self, ScenarioError> {
         let ground = Arc::new(small.config()?);
-        let begin = Spot { field: SteppedWorld::new(ground.clone())?, crashes: 0, duplicates: 0 };
+        let begin = State { sim: SteppedWorld::new(ground.clone())?, crashes: 0, duplicates: 0 };
         let mut seen = SegmentedSet::default();
-        let first = identity(&small).of(&begin.field, begin.spent());
+        let first = hasher(&small).of(&begin.sim, begin.spent());
         seen.insert(first);
-        let mut edge = Paths::default();
-        edge.push(&[]);
-        Ok(Self { small, ground, begin, depth: 0, seen, edge, all: 1 })
+        let mut frontier = Paths::default();
+        frontier.push(&[]);
+        Ok(Self { small, ground, begin, depth: 0, seen, frontier, all: 1 })
     }
 
     /// The world being searched.
@@ -187,53 +187,54 @@ impl Exhaustive {
     /// The chunks of the next level; empty if no state is left to expand.
     #[must_use]
     pub fn chunks(&self) -> Vec<Range<u64>> {
-        (0..self.edge.count().div_ceil(Self::CHUNK))
-            .map(|chunk| chunk * Self::CHUNK..((chunk + 1) * Self::CHUNK).min(self.edge.count()))
+        (0..self.frontier.count().div_ceil(Self::CHUNK))
+            .map(|chunk| chunk * Self::CHUNK..((chunk + 1) * Self::CHUNK).min(self.frontier.count()))
             .collect()
     }
 
     /// Takes every possible step from every state of a chunk. Stops at the first violation.
     #[must_use]
     pub fn expand(&self, chunk: &Range<u64>) -> Expanded {
-        let mut expanded = Expanded { steps: 0, states: 0, found: Vec::new(), ways: Vec::new(), violation: None };
+        let mut expanded = Expanded { steps: 0, states: 0, found: Vec::new(), paths: Vec::new(), violation: None };
         let length = self.depth as usize;
-        let mut identity = identity(&self.small);
+        let mut hasher = hasher(&self.small);
         // The states along the current path, each with its possible steps.
         let mut along = vec![(self.begin.clone(), Vec::new()); length + 1];
         let mut next = self.begin.clone();
         let mut before: &[u8] = &[];
-        let begin =
-            |spot: &Spot, moves: &mut Vec<Move>, identity: &mut Identity| spot.moves(&self.small, identity, moves);
-        let (spot, moves) = &mut along[0];
-        begin(spot, moves, &mut identity);
+        let begin = |current: &State, moves: &mut Vec<Move>, hasher: &mut StateHasher| {
+            current.moves(&self.small, hasher, moves)
+        };
+        let (current, moves) = &mut along[0];
+        begin(current, moves, &mut hasher);
         for state in chunk.clone() {
-            let way = self.edge.get(state, length);
-            let common = way.iter().zip(before).take_while(|(a, b)| a == b).count();
+            let path = self.frontier.get(state, length);
+            let common = path.iter().zip(before).take_while(|(a, b)| a == b).count();
             for step in common..length {
-                if let [(spot, moves), (further, then), ..] = &mut along[step..] {
-                    further.go_where(spot);
-                    further.take(&moves[usize::from(way[step])]);
-                    begin(further, then, &mut identity);
+                if let [(current, moves), (further, then), ..] = &mut along[step..] {
+                    further.copy_from(current);
+                    further.take(&moves[usize::from(path[step])]);
+                    begin(further, then, &mut hasher);
                 }
             }
-            before = way;
-            let (spot, moves) = &along[length];
+            before = path;
+            let (current, moves) = &along[length];
             expanded.states += 1;
             for (number, step) in (0_u8..).zip(moves) {
-                next.go_where(spot);
+                next.copy_from(current);
                 if next.take(step).is_none() {
                     continue;
                 }
                 expanded.steps += 1;
-                if next.field.world().violation().is_some() {
-                    expanded.violation = Some([way, &[number]].concat());
+                if next.sim.world().violation().is_some() {
+                    expanded.violation = Some([path, &[number]].concat());
                     return expanded;
                 }
-                let hash = identity.of(&next.field, next.spent());
+                let hash = hasher.of(&next.sim, next.spent());
                 if !self.seen.contains(hash) {
                     expanded.found.push(hash);
-                    expanded.ways.extend_from_slice(way);
-                    expanded.ways.push(number);
+                    expanded.paths.extend_from_slice(path);
+                    expanded.paths.push(number);
                 }
             }
         }
@@ -243,12 +244,12 @@ impl Exhaustive {
     /// Completes a level whose chunks were all merged, which raises the depth by one. Does nothing if the level is
     /// incomplete or has a violation.
     pub fn finish(&mut self, level: Level) {
-        if level.violation.is_some() || level.states < self.edge.count() {
+        if level.violation.is_some() || level.states < self.frontier.count() {
             return;
         }
         self.depth += 1;
         self.all += level.steps;
-        self.edge = level.ways;
+        self.frontier = level.paths;
         self.seen.extend(level.fresh);
     }
 
@@ -268,14 +269,14 @@ impl Exhaustive {
     /// The violating run that `level` found, if any. No shorter one exists.
     #[must_use]
     pub fn violation(&self, level: &Level) -> Option<Shrunk> {
-        let way = level.violation.as_ref()?;
-        let (mut spot, mut moves, mut identity) = (self.begin.clone(), Vec::new(), identity(&self.small));
-        let mut actions = Vec::with_capacity(way.len());
-        for &number in way {
-            spot.moves(&self.small, &mut identity, &mut moves);
-            actions.extend(spot.take(&moves[usize::from(number)]));
+        let path = level.violation.as_ref()?;
+        let (mut current, mut moves, mut hasher) = (self.begin.clone(), Vec::new(), hasher(&self.small));
+        let mut actions = Vec::with_capacity(path.len());
+        for &number in path {
+            current.moves(&self.small, &mut hasher, &mut moves);
+            actions.extend(current.take(&moves[usize::from(number)]));
         }
-        let property = spot.field.world().violation().map(|violation| violation.property);
+        let property = current.sim.world().violation().map(|violation| violation.property);
         let goal = Goal::Violation;
         Some(Shrunk { ground: self.ground.clone(), goal, property, actions, replays: 0 })
     }
@@ -285,13 +286,13 @@ impl Exhaustive {
     pub fn tally(&self, level: Option<&Level>) -> Tally {
         let known = Tally {
             depth: self.depth,
-            beyond: (0, self.edge.count()),
+            beyond: (0, self.frontier.count()),
             all: self.all,
             unique: self.seen.len(),
-            bytes: self.seen.bytes() + self.edge.bytes(),
+            bytes: self.seen.bytes() + self.frontier.bytes(),
         };
         level.map_or(known, |level| Tally {
-            beyond: (level.states, self.edge.count()),
+            beyond: (level.states, self.frontier.count()),
             all: known.all + level.steps,
             unique: known.unique + level.fresh.len(),
             bytes: known.bytes + level.bytes(),
@@ -351,8 +352,8 @@ fn one_in(states: u64) -> u128 {
     (1_u128 << 64) / pairs
 }
 
-fn identity(small: &SmallWorld) -> Identity {
-    Identity::new(small.servers as usize, small.symmetry, small.rounds_count())
+fn hasher(small: &SmallWorld) -> StateHasher {
+    StateHasher::new(small.servers as usize, small.symmetry, small.rounds_count())
 }
 
 impl Level {
@@ -363,10 +364,10 @@ impl Level {
         }
         self.steps += expanded.steps;
         self.states += expanded.states;
-        let length = expanded.ways.len() / expanded.found.len().max(1);
+        let length = expanded.paths.len() / expanded.found.len().max(1);
         for (number, hash) in expanded.found.into_iter().enumerate() {
             if self.fresh.insert(hash) {
-                self.ways.push(&expanded.ways[number * length..(number + 1) * length]);
+                self.paths.push(&expanded.paths[number * length..(number + 1) * length]);
             }
         }
         self.violation = expanded.violation;
@@ -375,7 +376,7 @@ impl Level {
     /// The memory that this level uses, in bytes.
     #[must_use]
     pub fn bytes(&self) -> u64 {
-        self.fresh.bytes() + self.ways.bytes()
+        self.fresh.bytes() + self.paths.bytes()
     }
 
     /// Whether a violation was found.

@@ -11,12 +11,12 @@ impl Paths {
     /// The number of paths in a block.
     const BLOCK: u64 = 1_024;
 
-    pub(super) fn push(&mut self, way: &[u8]) {
+    pub(super) fn push(&mut self, path: &[u8]) {
         if self.count.is_multiple_of(Self::BLOCK) {
-            self.blocks.push(Vec::with_capacity(Self::BLOCK as usize * way.len()));
+            self.blocks.push(Vec::with_capacity(Self::BLOCK as usize * path.len()));
         }
         if let Some(block) = self.blocks.last_mut() {
-            block.extend_from_slice(way);
+            block.extend_from_slice(path);
         }
         self.count += 1;
     }

@@ -81,31 +81,31 @@ impl SearchRequest {
     /// # Errors
     /// Names the first field that is out of its range.
     pub fn search(&self) -> Result<Search, ScenarioError> {
-        let mut grounds = match (self.on, self.rules_off.as_slice()) {
+        let mut configs = match (self.on, self.rules_off.as_slice()) {
             (FeatureSet::Rule, &[rule]) => SearchConfig::for_rule(rule),
-            (FeatureSet::Rule, rules_off) if matches!(self.goal, Goal::Reach(_)) => for_a_scene(rules_off),
+            (FeatureSet::Rule, rules_off) if matches!(self.goal, Goal::Reach(_)) => for_expression(rules_off),
             (FeatureSet::Rule | FeatureSet::Plain, rules_off) => vec![SearchConfig::plain(3, rules_off)],
             (FeatureSet::Full, rules_off) => vec![SearchConfig::full(3, 1, rules_off)],
             (FeatureSet::All, rules_off) => everything(rules_off),
         };
-        for ground in &mut grounds {
-            ground.servers = self.servers.unwrap_or(ground.servers);
-            ground.spares = self.spares.unwrap_or(ground.spares);
-            ground.slow_disks = ground.slow_disks.min(ground.servers);
-            ground.actions_max = self.actions_max.unwrap_or(ground.actions_max);
-            ground.weights = self.weights.unwrap_or(ground.weights);
+        for config in &mut configs {
+            config.servers = self.servers.unwrap_or(config.servers);
+            config.spares = self.spares.unwrap_or(config.spares);
+            config.slow_disks = config.slow_disks.min(config.servers);
+            config.actions_max = self.actions_max.unwrap_or(config.actions_max);
+            config.weights = self.weights.unwrap_or(config.weights);
         }
         if let Goal::Reach(expression) = &self.goal {
-            suits(expression, &mut grounds)?;
+            keep_large_enough(expression, &mut configs)?;
         }
-        let mut search = Search::new(self.seed, grounds)?;
+        let mut search = Search::new(self.seed, configs)?;
         (search.shares, search.goal) = (self.shares, self.goal.clone());
         // In scenario version 1, a heartbeat carries the entry that removes a follower's conflict. That hides the harm.
         if self.rules_off.contains(&Rule::CommitOnlyWhatWasVerified) {
             search.harm_version = 2;
         }
-        for ground in search.configs() {
-            if search.goal.watch().reached(SteppedWorld::new(ground.clone())?.world()) {
+        for config in search.configs() {
+            if search.goal.watch().reached(SteppedWorld::new(config.clone())?.world()) {
                 return Err(invalid_field("goal", "already true at the start", "an initially false goal"));
             }
         }
@@ -115,25 +115,25 @@ impl SearchRequest {
 
 /// Configurations in which correct servers reach many different states. They vary the number of servers, the no-op
 /// entry on election and the number of entries per message.
-fn for_a_scene(rules_off: &[Rule]) -> Vec<SearchConfig> {
-    let mut grounds = Vec::new();
+fn for_expression(rules_off: &[Rule]) -> Vec<SearchConfig> {
+    let mut configs = Vec::new();
     for (servers, noop_on_election, entries_per_append_max) in
         [(3, true, 8), (3, false, 8), (3, true, 1), (5, true, 8), (5, false, 8)]
     {
-        let mut ground = SearchConfig::plain(servers, rules_off);
-        ground.options.noop_on_election = noop_on_election;
-        ground.options.entries_per_append_max = entries_per_append_max;
-        grounds.push(ground);
+        let mut config = SearchConfig::plain(servers, rules_off);
+        config.options.noop_on_election = noop_on_election;
+        config.options.entries_per_append_max = entries_per_append_max;
+        configs.push(config);
     }
-    grounds
+    configs
 }
 
 /// Keeps only the configurations that have every server that the goal names.
-fn suits(expression: &Expression, grounds: &mut Vec<SearchConfig>) -> Result<(), ScenarioError> {
+fn keep_large_enough(expression: &Expression, configs: &mut Vec<SearchConfig>) -> Result<(), ScenarioError> {
     let named = expression.servers_named();
-    let most = grounds.iter().map(SearchConfig::all_servers).max().unwrap_or_default();
-    grounds.retain(|ground| ground.all_servers() >= named);
-    if grounds.is_empty() {
+    let most = configs.iter().map(SearchConfig::all_servers).max().unwrap_or_default();
+    configs.retain(|config| config.all_servers() >= named);
+    if configs.is_empty() {
         return Err(invalid_field("goal", format!("about S{named}"), &format!("servers up to S{most}")));
     }
     Ok(())
@@ -141,7 +141,7 @@ fn suits(expression: &Expression, grounds: &mut Vec<SearchConfig>) -> Result<(),
 
 /// All features on clusters of several sizes, plus variants without the optional features and with slow disks.
 fn everything(rules_off: &[Rule]) -> Vec<SearchConfig> {
-    let mut grounds = Vec::new();
+    let mut configs = Vec::new();
     for (servers, spares) in [(1, 1), (2, 1), (3, 0), (3, 1), (4, 1), (5, 0), (5, 2)] {
         let full = SearchConfig::full(servers, spares, rules_off);
         let mut without = full.clone();
@@ -150,9 +150,9 @@ fn everything(rules_off: &[Rule]) -> Vec<SearchConfig> {
         (without.weights.wait, without.weights.clock) = (0, 0);
         let mut slow = without.clone();
         (slow.slow_disks, slow.disk_steps) = (servers.div_ceil(2), 5);
-        grounds.extend([full, without, slow]);
+        configs.extend([full, without, slow]);
     }
-    grounds
+    configs
 }
 
 impl Read for FeatureSet {

@@ -119,16 +119,16 @@ impl Search {
     /// The configuration of an epoch's runs.
     #[must_use]
     pub fn config(&self, epoch: u64) -> &Arc<SearchConfig> {
-        let mut chance = Rng::of_run(self.seed, epoch, u64::MAX - 1);
-        &self.grounds[chance.below(self.grounds.len())]
+        let mut rng = Rng::of_run(self.seed, epoch, u64::MAX - 1);
+        &self.grounds[rng.below(self.grounds.len())]
     }
 
     /// The strategy of an epoch's runs.
     #[must_use]
     pub fn strategy(&self, epoch: u64) -> Strategy {
         let Shares { swarm, weighted, macros, priorities, coverage } = self.shares;
-        let mut chance = Rng::of_run(self.seed, epoch, u64::MAX);
-        let drawn = chance.weighted(&[swarm, weighted, macros, priorities, coverage]);
+        let mut rng = Rng::of_run(self.seed, epoch, u64::MAX);
+        let drawn = rng.weighted(&[swarm, weighted, macros, priorities, coverage]);
         Strategy::ALL[drawn.unwrap_or_default()]
     }
 
@@ -149,17 +149,17 @@ impl Search {
         let mut undecided = 0;
         let strategy = self.strategy(number);
         let ground = self.config(number);
-        let mut field = SteppedWorld::new(ground.clone())?;
+        let mut sim = SteppedWorld::new(ground.clone())?;
         let mut coverage = Coverage::default();
         let mut epoch = Epoch { number, strategy, runs: 0, actions: 0, states: 0, found: Vec::new() };
         for run in 0..Self::RUNS {
-            field.begin_anew();
-            let (actions, reached) = self.run(number, run, strategy, &mut field, &mut coverage);
+            sim.reset();
+            let (actions, reached) = self.run(number, run, strategy, &mut sim, &mut coverage);
             epoch.runs += 1;
             epoch.actions += actions.len() as u64;
-            undecided += u64::from(needs_linearizability && field.world().conclusion() == Conclusion::Undecided);
+            undecided += u64::from(needs_linearizability && sim.world().conclusion() == Conclusion::Undecided);
             if reached {
-                let property = self.goal.property(field.world());
+                let property = self.goal.property(sim.world());
                 let ground = ground.clone();
                 epoch.found.push(Found { epoch: number, run, ground, strategy, property, actions });
                 if epoch.found.len() == Self::FOUND_MAX {
@@ -176,43 +176,43 @@ impl Search {
         epoch: u64,
         run: u64,
         strategy: Strategy,
-        field: &mut SteppedWorld,
+        sim: &mut SteppedWorld,
         coverage: &mut Coverage,
     ) -> (Vec<Action>, bool) {
-        let mut chance = Rng::of_run(self.seed, epoch, run);
+        let mut rng = Rng::of_run(self.seed, epoch, run);
         let covers = strategy == Strategy::Coverage;
         let mut actions = Vec::new();
         let mut watch = self.goal.watch();
-        let mut reached = watch.reached(field.world());
+        let mut reached = watch.reached(sim.world());
         if covers
-            && chance.permille(800)
-            && let Some(way) = coverage.a_way(&mut chance)
+            && rng.permille(800)
+            && let Some(path) = coverage.pick_path(&mut rng)
         {
-            for action in way {
-                if reached || field.world().violation().is_some() {
+            for action in path {
+                if reached || sim.world().violation().is_some() {
                     break;
                 }
-                let step = field.perform(action);
-                actions.extend(field.passed_in_vain());
+                let step = sim.perform(action);
+                actions.extend(sim.take_wasted_time());
                 actions.extend(step);
-                reached = watch.reached(field.world());
+                reached = watch.reached(sim.world());
             }
         }
-        let mut chooser = Chooser::new(strategy, field, chance);
+        let mut chooser = Chooser::new(strategy, sim, rng);
         // A chosen step may be impossible, so allow twice as many attempts as steps.
-        let actions_max = field.config().actions_max;
+        let actions_max = sim.config().actions_max;
         for _ in 0..actions_max * 2 {
-            if reached || field.world().violation().is_some() {
+            if reached || sim.world().violation().is_some() {
                 break;
             }
             if actions.len() >= actions_max as usize {
                 break;
             }
-            let step = chooser.step(field);
-            actions.extend(field.passed_in_vain());
+            let step = chooser.step(sim);
+            actions.extend(sim.take_wasted_time());
             actions.extend(step);
-            reached = watch.reached(field.world());
-            if covers && coverage.is_new(field.world()) {
+            reached = watch.reached(sim.world());
+            if covers && coverage.is_new(sim.world()) {
                 coverage.keep(&actions);
             }
         }

@@ -47,11 +47,11 @@ impl Search {
     /// # Errors
     /// Never fails for a search created by [`new`](Self::new).
     pub fn shrink(&self, found: &Found) -> Result<Shrunk, ScenarioError> {
-        let field = SteppedWorld::new(found.ground.clone())?;
-        let chance = Rng::of_run(self.seed, found.epoch, u64::MAX - 2 - found.run);
+        let sim = SteppedWorld::new(found.ground.clone())?;
+        let rng = Rng::of_run(self.seed, found.epoch, u64::MAX - 2 - found.run);
         let property = found.property;
-        let mut shrinking = Shrinking { search: self, field, property, best: Vec::new(), replays: 0, chance };
-        if let Some(performed) = shrinking.comes_to_it(&found.actions) {
+        let mut shrinking = Shrinking { search: self, sim, property, best: Vec::new(), replays: 0, rng };
+        if let Some(performed) = shrinking.replay_to_goal(&found.actions) {
             shrinking.best = performed;
             while shrinking.pass() {}
             shrinking.renumber();
@@ -64,19 +64,19 @@ impl Search {
 
 struct Shrinking<'a> {
     search: &'a Search,
-    field: SteppedWorld,
+    sim: SteppedWorld,
     property: Option<Property>,
     best: Vec<Action>,
     replays: u64,
-    chance: Rng,
+    rng: Rng,
 }
 
 impl Shrinking<'_> {
     /// Replays `actions`. Returns the steps performed if they reach the goal with the same property.
-    fn comes_to_it(&mut self, actions: &[Action]) -> Option<Vec<Action>> {
+    fn replay_to_goal(&mut self, actions: &[Action]) -> Option<Vec<Action>> {
         self.replays += 1;
-        let performed = self.field.replay(actions, &self.search.goal)?;
-        let property = self.search.goal.property(self.field.world());
+        let performed = self.sim.replay(actions, &self.search.goal)?;
+        let property = self.search.goal.property(self.sim.world());
         (property == self.property).then_some(performed)
     }
 
@@ -85,7 +85,7 @@ impl Shrinking<'_> {
         if self.replays >= REPLAYS_MAX {
             return false;
         }
-        match self.comes_to_it(actions) {
+        match self.replay_to_goal(actions) {
             Some(performed) if performed.len() < self.best.len() => {
                 self.best = performed;
                 true
@@ -111,7 +111,7 @@ impl Shrinking<'_> {
         for class in 1..Action::CLASSES {
             self.without(|_, action| action.class() == class);
         }
-        for server in self.field.config().servers().collect::<Vec<_>>() {
+        for server in self.sim.config().servers().collect::<Vec<_>>() {
             self.without(|_, action| action.concerns(server));
             self.without(|_, action| *action == Action::TimeOut(server));
         }
@@ -146,14 +146,14 @@ impl Shrinking<'_> {
 
     /// The term of each step: the server's term after a timeout, a message's term, or else zero.
     fn terms(&mut self) -> Vec<Term> {
-        let Self { field, best, .. } = self;
-        field.begin_anew();
+        let Self { sim, best, .. } = self;
+        sim.reset();
         let term_of = |action: &Action| {
-            field.perform(action);
+            sim.perform(action);
             match action {
                 Action::Deliver(sign) | Action::Drop(sign) | Action::Duplicate(sign) => sign.term,
                 Action::TimeOut(server) => {
-                    let node = field.world().servers().get(index_of(*server));
+                    let node = sim.world().servers().get(index_of(*server));
                     node.and_then(|node| node.server()).map_or(Term::ZERO, Server::current_term)
                 }
                 _ => Term::ZERO,
@@ -204,15 +204,15 @@ impl Shrinking<'_> {
     fn without_some(&mut self) {
         for _ in 0..SOME_TRIES {
             let length = self.best.len();
-            let (begin, width) = (self.chance.below(length), 2 + self.chance.below(length));
-            let server = ServerId(1 + self.chance.below(self.field.config().all_servers() as usize) as u32);
-            let by_server = self.chance.permille(500);
-            let often = [200, 400, 700][self.chance.below(3)];
+            let (begin, width) = (self.rng.below(length), 2 + self.rng.below(length));
+            let server = ServerId(1 + self.rng.below(self.sim.config().all_servers() as usize) as u32);
+            let by_server = self.rng.permille(500);
+            let often = [200, 400, 700][self.rng.below(3)];
             let near = |at: usize| at >= begin && at < begin + width;
             let leaves: Vec<bool> = (0..length)
                 .map(|at| {
                     let candidate = if by_server { self.best[at].concerns(server) } else { near(at) };
-                    candidate && self.chance.permille(often)
+                    candidate && self.rng.permille(often)
                 })
                 .collect();
             if self.without(|at, _| leaves[at]) {
@@ -233,7 +233,7 @@ impl Shrinking<'_> {
 
     /// Renumbers the servers of each kind in order of appearance, if the result stays the same.
     fn renumber(&mut self) {
-        let voters = self.field.config().servers;
+        let voters = self.sim.config().servers;
         let mut order: Vec<ServerId> = Vec::new();
         for action in &self.best {
             let (first, second) = match action {
@@ -244,10 +244,10 @@ impl Shrinking<'_> {
                 first.into_iter().chain(second).filter(|server| !order.contains(server)).collect::<BTreeSet<_>>(),
             );
         }
-        let unused = self.field.config().servers().filter(|server| !order.contains(server)).collect::<Vec<_>>();
+        let unused = self.sim.config().servers().filter(|server| !order.contains(server)).collect::<Vec<_>>();
         order.extend(unused);
         // Servers with slow disks, other voters and spares are not interchangeable, so each group keeps its ids.
-        let slow = self.field.config().slow_disks;
+        let slow = self.sim.config().slow_disks;
         let kind = |server: &ServerId| (server.0 > slow) as u8 + (server.0 > voters) as u8;
         order.sort_by_key(kind);
         let mut number = vec![ServerId(0); order.len()];
@@ -256,7 +256,7 @@ impl Shrinking<'_> {
         }
         let renamed: Vec<Action> =
             self.best.iter().map(|action| action.with_servers(&|server| number[index_of(server)])).collect();
-        if let Some(performed) = self.comes_to_it(&renamed)
+        if let Some(performed) = self.replay_to_goal(&renamed)
             && performed.len() == self.best.len()
         {
             self.best = performed;

@@ -63,9 +63,9 @@ impl SmallWorld {
             let rule = Rule::MatchStartsAtZero.name();
             return Err(invalid_field("rules_off", rule, "a rule that the exhaustive search supports"));
         }
-        let mut ground = SearchConfig::plain(self.servers, &self.rules_off);
-        ground.options.noop_on_election = self.noop_on_election;
-        Ok(ground)
+        let mut config = SearchConfig::plain(self.servers, &self.rules_off);
+        config.options.noop_on_election = self.noop_on_election;
+        Ok(config)
     }
 
     /// Whether heartbeat rounds affect the state. They do if a server can lead the same term twice.

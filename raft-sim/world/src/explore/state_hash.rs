@@ -45,44 +45,44 @@ type Names = [u64; SERVERS_MAX];
 
 /// Computes state hashes.
 #[derive(Debug)]
-pub(super) struct Identity {
+pub(super) struct StateHasher {
     /// The renumberings to try. The first is the identity.
     orders: Vec<Names>,
     rounds_count: bool,
-    on_the_way: Vec<HashedMessage>,
+    in_flight: Vec<HashedMessage>,
 }
 
-impl Identity {
+impl StateHasher {
     pub(super) fn new(servers: usize, symmetry: bool, rounds_count: bool) -> Self {
         let mut orders = Vec::new();
         permute(&mut [0, 1, 2, 3], 0, servers, &mut orders);
         orders.truncate(if symmetry { orders.len() } else { 1 });
-        Self { orders, rounds_count, on_the_way: Vec::new() }
+        Self { orders, rounds_count, in_flight: Vec::new() }
     }
 
     /// All messages in flight, in slot order.
-    pub(super) fn on_the_way(&mut self, field: &SteppedWorld) -> &[HashedMessage] {
-        let all = field.world().network.slots_in_flight().map(|(slot, guest)| {
-            let message = guest.message();
+    pub(super) fn in_flight(&mut self, sim: &SteppedWorld) -> &[HashedMessage] {
+        let all = sim.world().network.slots_in_flight().map(|(slot, sent)| {
+            let message = sent.message();
             let mut hasher = Fingerprint::new();
             message.term.hash(&mut hasher);
             says(&message.body, self.rounds_count, &mut hasher);
-            HashedMessage { slot, id: guest.id(), from: message.from, to: message.to, says: hasher.finish() }
+            HashedMessage { slot, id: sent.id(), from: message.from, to: message.to, says: hasher.finish() }
         });
-        self.on_the_way.clear();
-        self.on_the_way.extend(all);
-        &self.on_the_way
+        self.in_flight.clear();
+        self.in_flight.extend(all);
+        &self.in_flight
     }
 
     /// The hash of a state. `spent` counts the writes, crashes and duplications so far, which limit later steps.
-    pub(super) fn of(&mut self, field: &SteppedWorld, spent: [u32; 3]) -> u64 {
-        self.on_the_way(field);
-        let nodes = &field.world().nodes;
+    pub(super) fn of(&mut self, sim: &SteppedWorld, spent: [u32; 3]) -> u64 {
+        self.in_flight(sim);
+        let nodes = &sim.world().nodes;
         let mut alone = [0; SERVERS_MAX];
         for (alone, node) in alone.iter_mut().zip(nodes) {
-            *alone = self.alone(field, node);
+            *alone = self.alone(sim, node);
         }
-        let named = |names: &Names| self.named(field, &alone, names, spent);
+        let named = |names: &Names| self.named(sim, &alone, names, spent);
         let [first, others @ ..] = self.orders.as_slice() else { return 0 };
         if others.is_empty() {
             return named(first);
@@ -96,14 +96,14 @@ impl Identity {
     }
 
     /// A hash of one server's state that does not depend on any server id.
-    fn alone(&self, field: &SteppedWorld, node: &Node) -> u64 {
+    fn alone(&self, sim: &SteppedWorld, node: &Node) -> u64 {
         let mut hasher = Fingerprint::new();
         let own = node.id();
         let relative = |other: Option<ServerId>| other.map(|other| other == own);
-        let (durable, checkers) = (node.durable(), &field.world().checkers);
+        let (durable, checkers) = (node.durable(), &sim.world().checkers);
         (durable.current_term, relative(durable.voted_for), durable.log.last()).hash(&mut hasher);
-        checkers.recall_alone(own, &mut hasher);
-        relative(checkers.recalls_vote(own)).hash(&mut hasher);
+        checkers.hash_server_records(own, &mut hasher);
+        relative(checkers.last_vote(own)).hash(&mut hasher);
         let Some(server) = node.server() else {
             return hasher.finish();
         };
@@ -127,42 +127,42 @@ impl Identity {
     }
 
     /// The hash of the whole state, with the servers renumbered by `names`.
-    fn named(&self, field: &SteppedWorld, alone: &[u64; SERVERS_MAX], names: &Names, spent: [u32; 3]) -> u64 {
-        let world = field.world();
-        let called = |server: ServerId| names[index_of(server)];
-        let or_none = |server: Option<ServerId>| server.map_or(u64::MAX, called);
+    fn named(&self, sim: &SteppedWorld, alone: &[u64; SERVERS_MAX], names: &Names, spent: [u32; 3]) -> u64 {
+        let world = sim.world();
+        let number_of = |server: ServerId| names[index_of(server)];
+        let or_none = |server: Option<ServerId>| server.map_or(u64::MAX, number_of);
         // Summing the hashes makes the result independent of the order of servers and messages.
         let mut servers = 0_u64;
         for (node, alone) in world.nodes.iter().zip(alone) {
             let mut hasher = Fingerprint::new();
-            (alone, called(node.id()), or_none(node.durable().voted_for)).hash(&mut hasher);
-            or_none(world.checkers.recalls_vote(node.id())).hash(&mut hasher);
+            (alone, number_of(node.id()), or_none(node.durable().voted_for)).hash(&mut hasher);
+            or_none(world.checkers.last_vote(node.id())).hash(&mut hasher);
             if let Some(server) = node.server() {
                 or_none(server.voted_for()).hash(&mut hasher);
-                knows(server, called, &mut hasher);
+                hash_role(server, number_of, &mut hasher);
             }
             servers = servers.wrapping_add(hasher.finish());
         }
         let mut messages = 0_u64;
-        for message in &self.on_the_way {
+        for message in &self.in_flight {
             let mut hasher = Fingerprint::new();
-            (message.says, called(message.from), called(message.to)).hash(&mut hasher);
+            (message.says, number_of(message.from), number_of(message.to)).hash(&mut hasher);
             messages = messages.wrapping_add(hasher.finish());
         }
         let mut hasher = Fingerprint::new();
-        (servers, messages, self.on_the_way.len(), spent).hash(&mut hasher);
-        world.checkers.recall(called, &mut hasher);
+        (servers, messages, self.in_flight.len(), spent).hash(&mut hasher);
+        world.checkers.hash_records(number_of, &mut hasher);
         hasher.finish()
     }
 }
 
 /// Hashes the parts of a server's role that refer to other servers: its leader, its voters or its followers.
-fn knows(server: &Server, called: impl Fn(ServerId) -> u64, hasher: &mut Fingerprint) {
+fn hash_role(server: &Server, number_of: impl Fn(ServerId) -> u64, hasher: &mut Fingerprint) {
     match server.role() {
-        Role::Follower { leader, .. } => leader.map_or(u64::MAX, called).hash(hasher),
+        Role::Follower { leader, .. } => leader.map_or(u64::MAX, number_of).hash(hasher),
         Role::PreCandidate | Role::Candidate { .. } => {
             // One 8-bit counter per voter, because a vote can count twice if `EachVoteCountsOnce` is disabled.
-            let granted = server.votes().granted.iter().map(|&voter| 1_u64 << (8 * called(voter)));
+            let granted = server.votes().granted.iter().map(|&voter| 1_u64 << (8 * number_of(voter)));
             granted.fold(0_u64, u64::wrapping_add).hash(hasher);
         }
         Role::Leader(leading) => {
@@ -174,7 +174,7 @@ fn knows(server: &Server, called: impl Fn(ServerId) -> u64, hasher: &mut Fingerp
                     Flow::Replicate => 2,
                     Flow::Snapshot { .. } => 3,
                 };
-                (called(progress.id), progress.next_index, progress.match_index, flow).hash(&mut one);
+                (number_of(progress.id), progress.next_index, progress.match_index, flow).hash(&mut one);
                 followers = followers.wrapping_add(one.finish());
             }
             followers.hash(hasher);
@@ -228,60 +228,60 @@ mod tests {
     const S2: ServerId = ServerId(2);
     const S3: ServerId = ServerId(3);
 
-    fn field(actions: &[Action]) -> SteppedWorld {
-        let mut ground = SearchConfig::plain(3, &[]);
+    fn sim(actions: &[Action]) -> SteppedWorld {
+        let mut config = SearchConfig::plain(3, &[]);
         // Without a no-op, only the checkers record that a server has led.
-        ground.options.noop_on_election = false;
-        let mut field = SteppedWorld::new(Arc::new(ground)).unwrap();
+        config.options.noop_on_election = false;
+        let mut sim = SteppedWorld::new(Arc::new(config)).unwrap();
         for action in actions {
-            field.perform(action).unwrap_or_else(|| panic!("{action} is not possible"));
+            sim.perform(action).unwrap_or_else(|| panic!("{action} is not possible"));
         }
-        field
+        sim
     }
 
     /// Delivers the message of this kind on this link.
-    fn receive(field: &mut SteppedWorld, kind: Kind, from: ServerId, to: ServerId) {
+    fn receive(sim: &mut SteppedWorld, kind: Kind, from: ServerId, to: ServerId) {
         let is_it = |sign: &MessageSignature| (sign.kind, sign.from, sign.to) == (kind, from, to);
-        let sign = signs(field).into_iter().find(is_it).unwrap_or_else(|| panic!("no {kind:?} from {from} to {to}"));
-        field.perform(&Action::Deliver(sign)).unwrap();
+        let sign = signs(sim).into_iter().find(is_it).unwrap_or_else(|| panic!("no {kind:?} from {from} to {to}"));
+        sim.perform(&Action::Deliver(sign)).unwrap();
     }
 
-    fn signs(field: &SteppedWorld) -> Vec<MessageSignature> {
-        field.world().network.in_flight().map(|guest| MessageSignature::of(guest.message())).collect()
+    fn signs(sim: &SteppedWorld) -> Vec<MessageSignature> {
+        sim.world().network.in_flight().map(|sent| MessageSignature::of(sent.message())).collect()
     }
 
-    fn lose_all(field: &mut SteppedWorld) {
-        for sign in signs(field) {
-            field.perform(&Action::Drop(sign)).unwrap();
+    fn lose_all(sim: &mut SteppedWorld) {
+        for sign in signs(sim) {
+            sim.perform(&Action::Drop(sign)).unwrap();
         }
     }
 
-    fn of(field: &SteppedWorld, symmetry: bool) -> u64 {
-        Identity::new(3, symmetry, false).of(field, [field.written(), 0, 0])
+    fn of(sim: &SteppedWorld, symmetry: bool) -> u64 {
+        StateHasher::new(3, symmetry, false).of(sim, [sim.written(), 0, 0])
     }
 
     /// S1 and S2 are candidates in the same term, S3 has voted for `candidate`, and no message is in flight.
     fn voted_for(candidate: ServerId) -> SteppedWorld {
-        let mut field = field(&[Action::TimeOut(S1), Action::TimeOut(S2)]);
-        receive(&mut field, Kind::RequestVote, candidate, S3);
-        lose_all(&mut field);
-        field
+        let mut sim = sim(&[Action::TimeOut(S1), Action::TimeOut(S2)]);
+        receive(&mut sim, Kind::RequestVote, candidate, S3);
+        lose_all(&mut sim);
+        sim
     }
 
     fn leading() -> SteppedWorld {
-        let mut field = field(&[Action::TimeOut(S1)]);
-        receive(&mut field, Kind::RequestVote, S1, S2);
-        receive(&mut field, Kind::RequestVoteReply, S2, S1);
-        lose_all(&mut field);
-        field
+        let mut sim = sim(&[Action::TimeOut(S1)]);
+        receive(&mut sim, Kind::RequestVote, S1, S2);
+        receive(&mut sim, Kind::RequestVoteReply, S2, S1);
+        lose_all(&mut sim);
+        sim
     }
 
     #[test]
-    fn for_whom_a_server_voted_tells_states_apart_unless_the_candidates_have_changed_places() {
+    fn votes_distinguish_states_up_to_symmetry() {
         let (first, second) = (voted_for(S1), voted_for(S2));
         assert_ne!(of(&first, false), of(&second, false));
         assert_eq!(of(&first, true), of(&second, true));
-        let mut nobody = field(&[Action::TimeOut(S1), Action::TimeOut(S2)]);
+        let mut nobody = sim(&[Action::TimeOut(S1), Action::TimeOut(S2)]);
         lose_all(&mut nobody);
         assert_ne!(of(&first, true), of(&nobody, true));
     }
@@ -289,9 +289,9 @@ mod tests {
     #[test]
     fn the_vote_on_a_disk_tells_states_apart_while_its_server_is_down() {
         let down = |candidate| {
-            let mut field = voted_for(candidate);
-            field.perform(&Action::Crash(S3)).unwrap();
-            field
+            let mut sim = voted_for(candidate);
+            sim.perform(&Action::Crash(S3)).unwrap();
+            sim
         };
         assert_ne!(of(&down(S1), false), of(&down(S2), false));
         assert_ne!(of(&down(S1), true), of(&voted_for(S1), true), "up and down");
@@ -299,19 +299,19 @@ mod tests {
 
     #[test]
     fn messages_in_flight_distinguish_states_by_content_and_count_but_not_by_send_time() {
-        let one_then_two = field(&[Action::TimeOut(S1), Action::TimeOut(S2)]);
-        let two_then_one = field(&[Action::TimeOut(S2), Action::TimeOut(S1)]);
+        let one_then_two = sim(&[Action::TimeOut(S1), Action::TimeOut(S2)]);
+        let two_then_one = sim(&[Action::TimeOut(S2), Action::TimeOut(S1)]);
         assert_eq!(of(&one_then_two, false), of(&two_then_one, false));
         let sign = signs(&one_then_two)[0];
         let (mut lost, mut doubled) = (one_then_two.clone(), one_then_two.clone());
         lost.perform(&Action::Drop(sign)).unwrap();
         doubled.perform(&Action::Duplicate(sign)).unwrap();
-        let all = [&one_then_two, &lost, &doubled].map(|field| of(field, true));
+        let all = [&one_then_two, &lost, &doubled].map(|sim| of(sim, true));
         assert!(all[0] != all[1] && all[0] != all[2] && all[1] != all[2], "{all:?}");
     }
 
     #[test]
-    fn the_log_and_who_leads_tell_states_apart_but_rounds_of_heartbeats_only_where_they_decide() {
+    fn logs_distinguish_states_and_heartbeat_rounds_only_if_hashed() {
         let leads = leading();
         let mut wrote = leads.clone();
         wrote.perform(&Action::Propose(S1)).unwrap();
@@ -325,16 +325,16 @@ mod tests {
         again.perform(&Action::Heartbeat(S1)).unwrap();
         lose_all(&mut again);
         assert_eq!(of(&sent, true), of(&again, true));
-        let mut strict = Identity::new(3, true, true);
+        let mut strict = StateHasher::new(3, true, true);
         assert_ne!(strict.of(&sent, [0; 3]), strict.of(&again, [0; 3]));
     }
 
     #[test]
-    fn a_past_that_is_only_remembered_tells_states_apart() {
+    fn the_records_of_the_checkers_distinguish_states() {
         // S1 crashes after winning term 1, or before. Only after a win is another leader of term 1 a violation.
         let mut led = leading();
         led.perform(&Action::Crash(S1)).unwrap();
-        let mut stood = field(&[Action::TimeOut(S1)]);
+        let mut stood = sim(&[Action::TimeOut(S1)]);
         receive(&mut stood, Kind::RequestVote, S1, S2);
         lose_all(&mut stood);
         stood.perform(&Action::Crash(S1)).unwrap();
@@ -342,8 +342,8 @@ mod tests {
     }
 
     #[test]
-    fn orders_begin_with_that_in_which_they_are() {
-        let identity = Identity::new(3, true, false);
+    fn the_first_permutation_is_the_identity() {
+        let identity = StateHasher::new(3, true, false);
         assert_eq!((identity.orders.len(), identity.orders[0]), (6, [0, 1, 2, 3]));
         let different: std::collections::BTreeSet<_> = identity.orders.iter().collect();
         assert_eq!(different.len(), 6);

@@ -17,7 +17,7 @@ use crate::world::World;
 /// A world at some step of a run.
 #[derive(Clone, Debug)]
 pub(crate) struct SteppedWorld {
-    ground: Arc<SearchConfig>,
+    config: Arc<SearchConfig>,
     /// The world before the first step.
     start: World,
     world: World,
@@ -31,7 +31,7 @@ pub(crate) struct SteppedWorld {
     waited_us: u64,
     /// The duration of the latest step. The next field sums the durations of rejected steps that are not reported yet.
     latest_us: u64,
-    in_vain_us: u64,
+    wasted_us: u64,
     /// The id of the message that the latest step acted on.
     touched: Option<u64>,
     latest_input: Option<Input>,
@@ -47,29 +47,29 @@ impl SteppedWorld {
     ///
     /// # Errors
     /// Names the first field of the configuration that is out of its range.
-    pub(crate) fn new(ground: Arc<SearchConfig>) -> Result<Self, ScenarioError> {
-        Self::in_version(ground, Scenario::VERSION)
+    pub(crate) fn new(config: Arc<SearchConfig>) -> Result<Self, ScenarioError> {
+        Self::in_version(config, Scenario::VERSION)
     }
 
     /// Like [`new`](Self::new), with servers that replicate as in this [version](Scenario::version).
-    pub(crate) fn in_version(ground: Arc<SearchConfig>, version: u32) -> Result<Self, ScenarioError> {
-        let mut start = World::new(Scenario { version, ..ground.scenario(false)? })?;
+    pub(crate) fn in_version(config: Arc<SearchConfig>, version: u32) -> Result<Self, ScenarioError> {
+        let mut start = World::new(Scenario { version, ..config.scenario(false)? })?;
         start.observe(false);
         #[cfg(test)]
         {
-            start.breach = ground.breach;
+            start.breach = config.breach;
         }
         start.advance(0, u64::MAX);
         Ok(Self {
             world: start.clone(),
             start,
-            ground,
+            config,
             taken: 0,
             written: 0,
             read: 0,
             waited_us: 0,
             latest_us: 0,
-            in_vain_us: 0,
+            wasted_us: 0,
             touched: None,
             latest_input: None,
             keys: &["x"],
@@ -79,26 +79,26 @@ impl SteppedWorld {
     /// Resets the world, and makes it check for harm and continue after a violation.
     pub(crate) fn judging_harm(mut self) -> Self {
         // A later write to the same key would hide a lost write, so use many keys. With reads, all writes go to `x`.
-        if self.ground.weights.read == 0 {
+        if self.config.weights.read == 0 {
             self.keys = &["x", "y", "z", "a", "b", "c", "d", "e"];
         }
         self.start.judge_harm();
         self.start.continue_after_violation();
-        self.begin_anew();
+        self.reset();
         self
     }
 
     /// Resets the world to its initial state.
-    pub(crate) fn begin_anew(&mut self) {
+    pub(crate) fn reset(&mut self) {
         self.world.clone_from(&self.start);
-        (self.taken, self.written, self.read, self.waited_us, self.in_vain_us) = (0, 0, 0, 0, 0);
+        (self.taken, self.written, self.read, self.waited_us, self.wasted_us) = (0, 0, 0, 0, 0);
     }
 
     /// Copies the state of `other`, which must have the same configuration.
-    pub(crate) fn go_where(&mut self, other: &Self) {
+    pub(crate) fn copy_from(&mut self, other: &Self) {
         self.world.clone_from(&other.world);
-        (self.taken, self.written, self.read, self.waited_us, self.in_vain_us) =
-            (other.taken, other.written, other.read, other.waited_us, other.in_vain_us);
+        (self.taken, self.written, self.read, self.waited_us, self.wasted_us) =
+            (other.taken, other.written, other.read, other.waited_us, other.wasted_us);
     }
 
     /// The id of the message that the latest step acted on.
@@ -116,7 +116,7 @@ impl SteppedWorld {
     }
 
     pub(crate) fn config(&self) -> &SearchConfig {
-        &self.ground
+        &self.config
     }
 
     /// The number of steps taken.
@@ -147,11 +147,11 @@ impl SteppedWorld {
     /// The slot of the message in flight that is most similar to `sign`. Ties go to the nearest term, because removing
     /// an election lowers all later terms, and then to the oldest message.
     pub(crate) fn find(&self, sign: &MessageSignature) -> Option<u32> {
-        let alike = self.world.network.slots_in_flight().filter_map(|(slot, guest)| {
-            let found = MessageSignature::of(guest.message());
+        let alike = self.world.network.slots_in_flight().filter_map(|(slot, sent)| {
+            let found = MessageSignature::of(sent.message());
             let likeness = found.likeness(sign);
             let apart = found.term.0.abs_diff(sign.term.0);
-            (likeness > 0).then_some((likeness, Reverse(apart), Reverse(guest.id()), slot))
+            (likeness > 0).then_some((likeness, Reverse(apart), Reverse(sent.id()), slot))
         });
         alike.max().map(|(.., slot)| slot)
     }
@@ -171,9 +171,9 @@ impl SteppedWorld {
     /// Delivers the message in `slot`.
     pub(crate) fn deliver(&mut self, slot: u32) -> Option<Action> {
         let (id, sign) = self.signed(slot)?;
-        self.pass(self.ground.step_us());
+        self.pass(self.config.step_us());
         // While time passed, the message may have arrived by itself, and another message may have taken its slot.
-        let ended = self.world.network.get(slot).filter(|guest| guest.id() == id)?;
+        let ended = self.world.network.get(slot).filter(|sent| sent.id() == id)?;
         let label = ended.label();
         if self.world.nodes[index_of(label.to)].is_up() {
             if let Some(message) = self.world.network.take_message(slot) {
@@ -190,7 +190,7 @@ impl SteppedWorld {
     /// Drops the message in `slot`.
     pub(crate) fn drop(&mut self, slot: u32) -> Option<Action> {
         let (_, sign) = self.signed(slot)?;
-        self.pass(self.ground.step_us());
+        self.pass(self.config.step_us());
         self.world.network.take(slot)?;
         self.settle();
         self.took(Action::Drop(sign))
@@ -199,7 +199,7 @@ impl SteppedWorld {
     /// Duplicates the message in `slot`.
     pub(crate) fn duplicate(&mut self, slot: u32) -> Option<Action> {
         let (_, sign) = self.signed(slot)?;
-        self.pass(self.ground.step_us());
+        self.pass(self.config.step_us());
         let world = &mut self.world;
         world.network.duplicate(slot, world.now, &world.stage, &mut world.queue)?;
         self.settle();
@@ -208,22 +208,22 @@ impl SteppedWorld {
 
     /// Marks the latest step as successful, so that its duration does not count as wasted.
     fn took(&mut self, action: Action) -> Option<Action> {
-        self.in_vain_us -= self.latest_us;
+        self.wasted_us -= self.latest_us;
         Some(action)
     }
 
     /// Returns the time spent on rejected steps as a `Wait`, if timing matters in this configuration. Without that
     /// wait, a replay with slow disks would diverge from the original run.
-    pub(crate) fn passed_in_vain(&mut self) -> Option<Action> {
-        let us = std::mem::take(&mut self.in_vain_us);
-        let matters = self.ground.slow_disks > 0 || self.ground.weights.wait > 0;
+    pub(crate) fn take_wasted_time(&mut self) -> Option<Action> {
+        let us = std::mem::take(&mut self.wasted_us);
+        let matters = self.config.slow_disks > 0 || self.config.weights.wait > 0;
         (us > 0 && matters).then_some(Action::Wait { us })
     }
 
     fn signed(&mut self, slot: u32) -> Option<(u64, MessageSignature)> {
-        let guest = self.world.network.get(slot)?;
-        self.touched = Some(guest.id());
-        Some((guest.id(), MessageSignature::of(guest.message())))
+        let sent = self.world.network.get(slot)?;
+        self.touched = Some(sent.id());
+        Some((sent.id(), MessageSignature::of(sent.message())))
     }
 
     /// Lets time pass, and runs the events that become due.
@@ -242,12 +242,12 @@ impl SteppedWorld {
         if !self.may(action) {
             return false;
         }
-        self.pass(self.ground.step_us());
+        self.pass(self.config.step_us());
         let Some(input) = self.input(action) else { return false };
         let done = match input {
             // Pass these directly to the server. This equals `World::act`, but skips recording the input.
-            Input::TimeOut { server } => self.hand(server, CoreInput::TimeOut),
-            Input::Heartbeat { server } => self.hand(server, CoreInput::Heartbeat),
+            Input::TimeOut { server } => self.pass_to_server(server, CoreInput::TimeOut),
+            Input::Heartbeat { server } => self.pass_to_server(server, CoreInput::Heartbeat),
             ref input => self.world.act(input).is_ok(),
         };
         self.latest_input = Some(input);
@@ -255,7 +255,7 @@ impl SteppedWorld {
         done
     }
 
-    fn hand(&mut self, server: ServerId, input: CoreInput) -> bool {
+    fn pass_to_server(&mut self, server: ServerId, input: CoreInput) -> bool {
         self.world.pass_to_server(index_of(server), input, None).is_ok()
     }
 
@@ -306,7 +306,7 @@ impl SteppedWorld {
     fn pass(&mut self, us: u64) {
         self.taken += 1;
         self.latest_us = us;
-        self.in_vain_us += us;
+        self.wasted_us += us;
         self.world.advance(us, u64::MAX);
     }
 
@@ -318,7 +318,7 @@ impl SteppedWorld {
 
     /// Replays `actions` from the initial state. If the goal is reached, returns the steps performed up to that point.
     pub(crate) fn replay(&mut self, actions: &[Action], goal: &Goal) -> Option<Vec<Action>> {
-        self.begin_anew();
+        self.reset();
         let mut watch = goal.watch();
         let mut performed = Vec::with_capacity(actions.len());
         if watch.reached(&self.world) {
@@ -326,7 +326,7 @@ impl SteppedWorld {
         }
         for action in actions {
             let step = self.perform(action);
-            performed.extend(self.passed_in_vain());
+            performed.extend(self.take_wasted_time());
             performed.extend(step);
             if watch.reached(&self.world) {
                 return Some(performed);

@@ -57,7 +57,7 @@ enum Order {
 /// Chooses the steps of one run.
 pub(crate) struct Chooser {
     strategy: Strategy,
-    chance: Rng,
+    rng: Rng,
     weights: [u32; 14],
     order: Order,
     /// The chance per step that a link is cut or restored, in thousandths.
@@ -87,45 +87,45 @@ enum Move {
 }
 
 impl Chooser {
-    pub(crate) fn new(strategy: Strategy, field: &SteppedWorld, mut chance: Rng) -> Self {
-        let servers = field.world().nodes.len();
-        let mut weights = field.config().weights.by_class();
+    pub(crate) fn new(strategy: Strategy, sim: &SteppedWorld, mut rng: Rng) -> Self {
+        let servers = sim.world().nodes.len();
+        let mut weights = sim.config().weights.by_class();
         let (mut order, mut cuts_permille) = (Order::Any, 0);
         if matches!(strategy, Strategy::Swarm | Strategy::Coverage) {
             for weight in &mut weights {
-                *weight = *weight * [3, 10, 30][chance.below(3)] / 10;
+                *weight = *weight * [3, 10, 30][rng.below(3)] / 10;
             }
             // Disable some kinds of actions at random. A run without losses, duplicates or crashes gets further.
             for (class, permille) in [(DROP, 400), (CRASH, 400), (DUPLICATE, 500), (COMPACT, 300), (TRANSFER, 300)] {
-                if chance.permille(permille) {
+                if rng.permille(permille) {
                     weights[class] = 0;
                 }
             }
-            order = [Order::Any, Order::Any, Order::Older, Order::Newer][chance.below(4)];
-            cuts_permille = if chance.permille(500) { 30 } else { 0 };
+            order = [Order::Any, Order::Any, Order::Older, Order::Newer][rng.below(4)];
+            cuts_permille = if rng.permille(500) { 30 } else { 0 };
         }
-        let priorities = (0..servers * servers).map(|_| chance.next() as u32).collect();
-        let most = field.config().actions_max as usize;
-        let changes = [0; 3].map(|_: u32| chance.below(most) as u32);
+        let priorities = (0..servers * servers).map(|_| rng.next() as u32).collect();
+        let most = sim.config().actions_max as usize;
+        let changes = [0; 3].map(|_: u32| rng.below(most) as u32);
         let (cut, moves, flying) = (vec![false; servers * servers], Vec::new(), Vec::new());
-        Self { strategy, chance, weights, order, cuts_permille, cut, servers, moves, priorities, changes, flying }
+        Self { strategy, rng, weights, order, cuts_permille, cut, servers, moves, priorities, changes, flying }
     }
 
     /// Takes a step. Returns `None` if the chosen step, or every step, is impossible.
-    pub(crate) fn step(&mut self, field: &mut SteppedWorld) -> Option<Action> {
-        if self.cuts_permille > 0 && self.chance.permille(self.cuts_permille) {
-            let link = self.chance.below(self.cut.len());
+    pub(crate) fn step(&mut self, sim: &mut SteppedWorld) -> Option<Action> {
+        if self.cuts_permille > 0 && self.rng.permille(self.cuts_permille) {
+            let link = self.rng.below(self.cut.len());
             self.cut[link] = !self.cut[link];
         }
         match self.strategy {
-            Strategy::Macro => self.larger_step(field),
-            Strategy::Priorities => self.step_by_priorities(field),
-            Strategy::Swarm | Strategy::Weighted | Strategy::Coverage => self.weighted_step(field),
+            Strategy::Macro => self.macro_step(sim),
+            Strategy::Priorities => self.step_by_priorities(sim),
+            Strategy::Swarm | Strategy::Weighted | Strategy::Coverage => self.weighted_step(sim),
         }
     }
 
-    fn weighted_step(&mut self, field: &mut SteppedWorld) -> Option<Action> {
-        self.look(field);
+    fn weighted_step(&mut self, sim: &mut SteppedWorld) -> Option<Action> {
+        self.collect_deliverable(sim);
         let mut weights = self.weights;
         if self.flying.is_empty() {
             (weights[DELIVER], weights[DROP], weights[DUPLICATE]) = (0, 0, 0);
@@ -133,48 +133,47 @@ impl Chooser {
         if self.flying.len() > FLYING_MAX {
             weights[DUPLICATE] = 0;
         }
-        self.without_the_impossible(field, &mut weights);
-        match self.chance.weighted(&weights)? {
+        self.disable_impossible(sim, &mut weights);
+        match self.rng.weighted(&weights)? {
             DELIVER => {
-                let slot = self.pick_message(field)?;
-                field.deliver(slot)
+                let slot = self.pick_message(sim)?;
+                sim.deliver(slot)
             }
             DROP => {
-                let slot = self.pick_message(field)?;
-                field.drop(slot)
+                let slot = self.pick_message(sim)?;
+                sim.drop(slot)
             }
             DUPLICATE => {
-                let slot = self.pick_message(field)?;
-                field.duplicate(slot)
+                let slot = self.pick_message(sim)?;
+                sim.duplicate(slot)
             }
-            class => self.act(field, class),
+            class => self.act(sim, class),
         }
     }
 
     /// Collects the messages that can be delivered.
-    fn look(&mut self, field: &SteppedWorld) {
+    fn collect_deliverable(&mut self, sim: &SteppedWorld) {
         self.flying.clear();
         let (cut, servers) = (&self.cut, self.servers);
-        let goes = |guest: &InFlight| !cut[index_of(guest.message().from) * servers + index_of(guest.message().to)];
-        self.flying
-            .extend(field.world().network.slots_in_flight().filter(|(_, guest)| goes(guest)).map(|(slot, _)| slot));
+        let goes = |sent: &InFlight| !cut[index_of(sent.message().from) * servers + index_of(sent.message().to)];
+        self.flying.extend(sim.world().network.slots_in_flight().filter(|(_, sent)| goes(sent)).map(|(slot, _)| slot));
     }
 
-    fn pick_message(&mut self, field: &SteppedWorld) -> Option<u32> {
-        let one = *self.chance.one_of(&self.flying)?;
+    fn pick_message(&mut self, sim: &SteppedWorld) -> Option<u32> {
+        let one = *self.rng.one_of(&self.flying)?;
         if self.order == Order::Any {
             return Some(one);
         }
-        let other = *self.chance.one_of(&self.flying)?;
-        let id = |slot| field.world().network.get(slot).map(InFlight::id);
+        let other = *self.rng.one_of(&self.flying)?;
+        let id = |slot| sim.world().network.get(slot).map(InFlight::id);
         let older_first = id(one) <= id(other);
         Some(if older_first == (self.order == Order::Older) { one } else { other })
     }
 
     /// Sets the weights of impossible actions to 0.
-    fn without_the_impossible(&self, field: &SteppedWorld, weights: &mut [u32; 14]) {
+    fn disable_impossible(&self, sim: &SteppedWorld, weights: &mut [u32; 14]) {
         let (mut leaders, mut up, mut down) = (0, 0, 0);
-        for node in field.world().servers() {
+        for node in sim.world().servers() {
             match node.server() {
                 Some(server) => {
                     up += 1;
@@ -191,10 +190,10 @@ impl Chooser {
         if down == 0 {
             weights[RESTART] = 0;
         }
-        if field.written() >= WRITTEN_MAX {
+        if sim.written() >= WRITTEN_MAX {
             weights[PROPOSE] = 0;
         }
-        if field.read() >= READ_MAX {
+        if sim.read() >= READ_MAX {
             weights[READ] = 0;
         }
         if up == 0 {
@@ -205,58 +204,58 @@ impl Chooser {
     }
 
     /// Draws and performs an action of a class that involves no message.
-    fn act(&mut self, field: &mut SteppedWorld, class: usize) -> Option<Action> {
-        let action = self.draw(field, class)?;
-        field.perform(&action)
+    fn act(&mut self, sim: &mut SteppedWorld, class: usize) -> Option<Action> {
+        let action = self.draw(sim, class)?;
+        sim.perform(&action)
     }
 
-    fn draw(&mut self, field: &SteppedWorld, class: usize) -> Option<Action> {
+    fn draw(&mut self, sim: &SteppedWorld, class: usize) -> Option<Action> {
         let some = |which: &dyn Fn(&Server) -> bool| -> Vec<ServerId> {
-            let servers = field.world().servers().iter().filter_map(crate::world::node::Node::server);
+            let servers = sim.world().servers().iter().filter_map(crate::world::node::Node::server);
             servers.filter(|server| which(server)).map(Server::id).collect()
         };
         let leaders = || some(&Server::is_leader);
         Some(match class {
             TIME_OUT => {
                 let others = some(&|server| !server.is_leader());
-                Action::TimeOut(*self.chance.one_of(&others)?)
+                Action::TimeOut(*self.rng.one_of(&others)?)
             }
-            HEARTBEAT => Action::Heartbeat(*self.chance.one_of(&leaders())?),
-            PROPOSE => Action::Propose(*self.chance.one_of(&leaders())?),
+            HEARTBEAT => Action::Heartbeat(*self.rng.one_of(&leaders())?),
+            PROPOSE => Action::Propose(*self.rng.one_of(&leaders())?),
             READ => {
                 // Send most reads to leaders, including stale ones.
-                let asked = if self.chance.permille(800) { leaders() } else { some(&|_| true) };
-                Action::Read(*self.chance.one_of(&asked)?)
+                let asked = if self.rng.permille(800) { leaders() } else { some(&|_| true) };
+                Action::Read(*self.rng.one_of(&asked)?)
             }
-            CRASH => Action::Crash(*self.chance.one_of(&some(&|_| true))?),
+            CRASH => Action::Crash(*self.rng.one_of(&some(&|_| true))?),
             RESTART => {
-                let down = field.world().servers().iter().filter(|node| !node.is_up());
-                Action::Restart(*self.chance.one_of(&down.map(crate::world::node::Node::id).collect::<Vec<_>>())?)
+                let down = sim.world().servers().iter().filter(|node| !node.is_up());
+                Action::Restart(*self.rng.one_of(&down.map(crate::world::node::Node::id).collect::<Vec<_>>())?)
             }
             TRANSFER => {
-                let leader = *self.chance.one_of(&leaders())?;
+                let leader = *self.rng.one_of(&leaders())?;
                 let to = some(&|server| server.id() != leader);
-                Action::Transfer { leader, to: *self.chance.one_of(&to)? }
+                Action::Transfer { leader, to: *self.rng.one_of(&to)? }
             }
             COMPACT => {
                 let can = some(&|server| server.last_applied() > server.log().base().index);
-                Action::Compact(*self.chance.one_of(&can)?)
+                Action::Compact(*self.rng.one_of(&can)?)
             }
             MEMBERS => {
-                let leader = *self.chance.one_of(&leaders())?;
-                self.other_members(field, leader)?
+                let leader = *self.rng.one_of(&leaders())?;
+                self.other_members(sim, leader)?
             }
             CLOCK => {
-                let server = *self.chance.one_of(&some(&|_| true))?;
-                let rate_ppm = if self.chance.permille(700) { field.config().slowest_rate_ppm() } else { MILLION };
-                if field.world().servers()[index_of(server)].clock().rate_ppm() == rate_ppm {
+                let server = *self.rng.one_of(&some(&|_| true))?;
+                let rate_ppm = if self.rng.permille(700) { sim.config().slowest_rate_ppm() } else { MILLION };
+                if sim.world().servers()[index_of(server)].clock().rate_ppm() == rate_ppm {
                     return None;
                 }
                 Action::SetClock { server, rate_ppm }
             }
             WAIT => {
-                let timeout = field.config().timeout_us_min();
-                let us = [timeout / 4, timeout / 2, timeout * 9 / 10, timeout, timeout * 3 / 2][self.chance.below(5)];
+                let timeout = sim.config().timeout_us_min();
+                let us = [timeout / 4, timeout / 2, timeout * 9 / 10, timeout, timeout * 3 / 2][self.rng.below(5)];
                 Action::Wait { us }
             }
             _ => return None,
@@ -264,121 +263,120 @@ impl Chooser {
     }
 
     /// A membership change that alters the leader's configuration by one server, or sometimes by two.
-    fn other_members(&mut self, field: &SteppedWorld, leader: ServerId) -> Option<Action> {
-        let configuration = field.world().servers()[index_of(leader)].server()?.configuration();
+    fn other_members(&mut self, sim: &SteppedWorld, leader: ServerId) -> Option<Action> {
+        let configuration = sim.world().servers()[index_of(leader)].server()?.configuration();
         let (mut voters, mut learners) = (configuration.voters().to_vec(), configuration.learners().to_vec());
-        let all: Vec<ServerId> = field.config().servers().collect();
-        for _ in 0..if self.chance.permille(250) { 2 } else { 1 } {
-            let which = *self.chance.one_of(&all)?;
+        let all: Vec<ServerId> = sim.config().servers().collect();
+        for _ in 0..if self.rng.permille(250) { 2 } else { 1 } {
+            let which = *self.rng.one_of(&all)?;
             let votes = voters.contains(&which);
             voters.retain(|&voter| voter != which);
             learners.retain(|&learner| learner != which);
             if !votes {
-                if self.chance.permille(200) { &mut learners } else { &mut voters }.push(which);
+                if self.rng.permille(200) { &mut learners } else { &mut voters }.push(which);
             }
         }
         voters.sort_unstable();
         learners.sort_unstable();
-        let catch_up = self.chance.permille(200);
+        let catch_up = self.rng.permille(200);
         (!voters.is_empty()).then_some(Action::SetMembers { leader, voters, learners, catch_up })
     }
 
     /// Takes the next step of a macro move. Single steps are sometimes inserted between moves.
-    fn larger_step(&mut self, field: &mut SteppedWorld) -> Option<Action> {
+    fn macro_step(&mut self, sim: &mut SteppedWorld) -> Option<Action> {
         while let Some(next) = self.moves.pop() {
             let done = match next {
-                Move::Do(action) => field.perform(&action),
+                Move::Do(action) => sim.perform(&action),
                 Move::Bring { from, to, election } => {
                     let wanted = |kind: Kind| kind.is_of_election() == election;
-                    let messages = field.world().network.slots_in_flight().filter(|(_, guest)| {
-                        let message = guest.message();
+                    let messages = sim.world().network.slots_in_flight().filter(|(_, sent)| {
+                        let message = sent.message();
                         (message.from, message.to) == (from, to) && wanted(MessageSignature::of(message).kind)
                     });
-                    let newest = messages.max_by_key(|(_, guest)| guest.id()).map(|(slot, _)| slot);
-                    newest.and_then(|slot| field.deliver(slot))
+                    let newest = messages.max_by_key(|(_, sent)| sent.id()).map(|(slot, _)| slot);
+                    newest.and_then(|slot| sim.deliver(slot))
                 }
             };
             if done.is_some() {
                 return done;
             }
         }
-        if self.chance.permille(LATE_PERMILLE)
-            && let Some(slot) = self.late(field)
+        if self.rng.permille(LATE_PERMILLE)
+            && let Some(slot) = self.late(sim)
         {
-            return field.deliver(slot);
+            return sim.deliver(slot);
         }
-        if self.chance.permille(SINGLE_PERMILLE) {
-            return self.weighted_step(field);
+        if self.rng.permille(SINGLE_PERMILLE) {
+            return self.weighted_step(sim);
         }
         // Between macro moves, perform a server action such as a crash, with the configuration's weights.
         let mut weights = self.weights;
         for class in [DELIVER, DROP, DUPLICATE, TIME_OUT, HEARTBEAT, PROPOSE] {
             weights[class] = 0;
         }
-        self.without_the_impossible(field, &mut weights);
-        if self.chance.permille((weights.iter().sum::<u32>() * 2).min(BETWEEN_PERMILLE_MAX)) {
-            let class = self.chance.weighted(&weights);
-            return class.and_then(|class| self.act(field, class));
+        self.disable_impossible(sim, &mut weights);
+        if self.rng.permille((weights.iter().sum::<u32>() * 2).min(BETWEEN_PERMILLE_MAX)) {
+            let class = self.rng.weighted(&weights);
+            return class.and_then(|class| self.act(sim, class));
         }
-        self.plan_a_move(field);
+        self.plan_a_move(sim);
         None
     }
 
     /// A message left over from macro moves: a reply from a term older than its receiver's, or any older message.
-    fn late(&mut self, field: &SteppedWorld) -> Option<u32> {
-        let of_the_past = |guest: &InFlight| {
-            let message = guest.message();
-            let node = &field.world().nodes[index_of(message.to)];
+    fn late(&mut self, sim: &SteppedWorld) -> Option<u32> {
+        let is_stale_reply = |sent: &InFlight| {
+            let message = sent.message();
+            let node = &sim.world().nodes[index_of(message.to)];
             // Skip followers, because they ignore replies.
             let asks = |server: &Server| !matches!(server.role(), Role::Follower { .. });
             MessageSignature::of(message).kind.is_reply()
                 && node.server().is_some_and(|server| message.term < server.current_term() && asks(server))
         };
-        let only_those = self.chance.permille(500);
-        let flying = field.world().network.slots_in_flight().filter(|(_, guest)| !only_those || of_the_past(guest));
-        let late: Vec<(u64, u32)> = flying.map(|(slot, guest)| (guest.id(), slot)).collect();
-        let (one, other) = (self.chance.one_of(&late)?, self.chance.one_of(&late)?);
+        let only_those = self.rng.permille(500);
+        let flying = sim.world().network.slots_in_flight().filter(|(_, sent)| !only_those || is_stale_reply(sent));
+        let late: Vec<(u64, u32)> = flying.map(|(slot, sent)| (sent.id(), slot)).collect();
+        let (one, other) = (self.rng.one_of(&late)?, self.rng.one_of(&late)?);
         Some(one.min(other).1)
     }
 
-    fn plan_a_move(&mut self, field: &SteppedWorld) {
-        let up = field.world().servers().iter().filter_map(crate::world::node::Node::server);
+    fn plan_a_move(&mut self, sim: &SteppedWorld) {
+        let up = sim.world().servers().iter().filter_map(crate::world::node::Node::server);
         let (leaders, others): (Vec<_>, Vec<_>) = up.partition(|server| server.is_leader());
         let id = |server: &&Server| server.id();
-        if let (Some(leader), Some(other)) = (self.chance.one_of(&leaders).map(id), self.chance.one_of(&others).map(id))
-        {
-            if self.chance.permille(LEFT_BEHIND_PERMILLE) {
-                return self.leave_behind(field, leader, other);
+        if let (Some(leader), Some(other)) = (self.rng.one_of(&leaders).map(id), self.rng.one_of(&others).map(id)) {
+            if self.rng.permille(ISOLATION_PERMILLE) {
+                return self.plan_isolation(sim, leader, other);
             }
-            if self.weights[TRANSFER] > 0 && self.chance.permille(TRANSFER_PERMILLE) {
-                return self.hand_over(field, leader, other);
+            if self.weights[TRANSFER] > 0 && self.rng.permille(TRANSFER_PERMILLE) {
+                return self.plan_transfer(sim, leader, other);
             }
         }
-        let elect = leaders.is_empty() || self.chance.permille(300);
+        let elect = leaders.is_empty() || self.rng.permille(300);
         let from = if elect { &others } else { &leaders };
-        let Some(one) = self.chance.one_of(from).map(id) else { return };
-        let often = [400, 600, 1_000][self.chance.below(3)];
-        let asked = self.some_of(field, one, often);
+        let Some(one) = self.rng.one_of(from).map(id) else { return };
+        let often = [400, 600, 1_000][self.rng.below(3)];
+        let asked = self.some_of(sim, one, often);
         // The replies of some or all receivers arrive.
-        let back = if self.chance.permille(550) { 1_000 } else { 500 };
-        let chance = &mut self.chance;
-        let answer: Vec<ServerId> = asked.iter().copied().filter(|_| chance.permille(back)).collect();
+        let back = if self.rng.permille(550) { 1_000 } else { 500 };
+        let rng = &mut self.rng;
+        let answer: Vec<ServerId> = asked.iter().copied().filter(|_| rng.permille(back)).collect();
         // `moves` is a stack, so the trigger is pushed last and runs first.
-        for _ in 0..if elect { elections(field) } else { 1 } {
+        for _ in 0..if elect { elections(sim) } else { 1 } {
             self.round(one, &asked, &answer, elect);
         }
         if elect {
             self.moves.push(Move::Do(Action::TimeOut(one)));
-        } else if field.written() < WRITTEN_MAX && self.chance.permille(500) {
+        } else if sim.written() < WRITTEN_MAX && self.rng.permille(500) {
             self.moves.push(Move::Do(Action::Propose(one)));
-        } else if self.chance.permille(700) {
+        } else if self.rng.permille(700) {
             self.moves.push(Move::Do(Action::Heartbeat(one)));
         }
     }
 
     /// A random subset of the other servers. Each is included with a chance of `often` in 1,000.
-    fn some_of(&mut self, field: &SteppedWorld, one: ServerId, often: u32) -> Vec<ServerId> {
-        field.config().servers().filter(|&server| server != one && self.chance.permille(often)).collect()
+    fn some_of(&mut self, sim: &SteppedWorld, one: ServerId, often: u32) -> Vec<ServerId> {
+        sim.config().servers().filter(|&server| server != one && self.rng.permille(often)).collect()
     }
 
     /// Plans a round: `one`'s requests reach `asked`, and the replies of `answer` return. Moves are pushed in reverse.
@@ -388,25 +386,25 @@ impl Chooser {
     }
 
     /// Isolates a leader while the others elect a new one and commit an entry. A client then reads from the old one.
-    fn leave_behind(&mut self, field: &SteppedWorld, leader: ServerId, other: ServerId) {
-        let mut asked = self.some_of(field, other, 850);
+    fn plan_isolation(&mut self, sim: &SteppedWorld, leader: ServerId, other: ServerId) {
+        let mut asked = self.some_of(sim, other, 850);
         asked.retain(|&server| server != leader);
-        self.commit_behind_its_back(field, leader, other, &asked);
-        for _ in 0..elections(field) {
+        self.plan_stale_read(sim, leader, other, &asked);
+        for _ in 0..elections(sim) {
             self.round(other, &asked, &asked, true);
         }
         self.moves.push(Move::Do(Action::TimeOut(other)));
         if self.weights[WAIT] > 0 {
-            self.moves.push(Move::Do(Action::Wait { us: field.config().timeout_us_min() }));
+            self.moves.push(Move::Do(Action::Wait { us: sim.config().timeout_us_min() }));
         }
     }
 
     /// Plans a leadership transfer, and the election of its target by some of the servers.
-    fn hand_over(&mut self, field: &SteppedWorld, leader: ServerId, to: ServerId) {
-        let mut asked = self.some_of(field, to, 700);
-        if self.chance.permille(500) {
+    fn plan_transfer(&mut self, sim: &SteppedWorld, leader: ServerId, to: ServerId) {
+        let mut asked = self.some_of(sim, to, 700);
+        if self.rng.permille(500) {
             asked.retain(|&server| server != leader);
-            self.commit_behind_its_back(field, leader, to, &asked);
+            self.plan_stale_read(sim, leader, to, &asked);
         }
         self.round(to, &asked, &asked, true);
         self.moves.push(Move::Bring { from: leader, to, election: true });
@@ -414,36 +412,36 @@ impl Chooser {
     }
 
     /// Plans a commit by the new leader without the old one, followed by a read from the old one.
-    fn commit_behind_its_back(&mut self, field: &SteppedWorld, before: ServerId, leader: ServerId, asked: &[ServerId]) {
-        if self.weights[READ] > 0 && field.read() < READ_MAX {
+    fn plan_stale_read(&mut self, sim: &SteppedWorld, before: ServerId, leader: ServerId, asked: &[ServerId]) {
+        if self.weights[READ] > 0 && sim.read() < READ_MAX {
             self.moves.push(Move::Do(Action::Read(before)));
         }
         // Two rounds, because the first may only find out where the logs match.
         for _ in 0..2 {
             self.round(leader, asked, asked, false);
         }
-        if field.written() < WRITTEN_MAX {
+        if sim.written() < WRITTEN_MAX {
             self.moves.push(Move::Do(Action::Propose(leader)));
         }
     }
 
     /// Delivers the oldest message on the link with the highest priority. 15% of the steps are random instead.
-    fn step_by_priorities(&mut self, field: &mut SteppedWorld) -> Option<Action> {
-        if self.changes.contains(&field.taken()) {
+    fn step_by_priorities(&mut self, sim: &mut SteppedWorld) -> Option<Action> {
+        if self.changes.contains(&sim.taken()) {
             let highest = (0..self.priorities.len()).max_by_key(|&link| self.priorities[link])?;
-            self.priorities[highest] = (self.chance.next() as u32) >> 8;
+            self.priorities[highest] = (self.rng.next() as u32) >> 8;
         }
-        if self.chance.permille(150) {
-            return self.weighted_step(field);
+        if self.rng.permille(150) {
+            return self.weighted_step(sim);
         }
         let servers = self.servers;
         let priority =
-            |guest: &InFlight| self.priorities[index_of(guest.message().from) * servers + index_of(guest.message().to)];
-        let flying = field.world().network.slots_in_flight();
-        let first = flying.max_by_key(|(_, guest)| (priority(guest), std::cmp::Reverse(guest.id())));
+            |sent: &InFlight| self.priorities[index_of(sent.message().from) * servers + index_of(sent.message().to)];
+        let flying = sim.world().network.slots_in_flight();
+        let first = flying.max_by_key(|(_, sent)| (priority(sent), std::cmp::Reverse(sent.id())));
         match first.map(|(slot, _)| slot) {
-            Some(slot) => field.deliver(slot),
-            None => self.weighted_step(field),
+            Some(slot) => sim.deliver(slot),
+            None => self.weighted_step(sim),
         }
     }
 }
@@ -473,12 +471,12 @@ const BETWEEN_PERMILLE_MAX: u32 = 300;
 const LATE_PERMILLE: u32 = 250;
 
 /// The chances that a macro move isolates a leader or transfers leadership, in thousandths.
-const LEFT_BEHIND_PERMILLE: u32 = 120;
+const ISOLATION_PERMILLE: u32 = 120;
 const TRANSFER_PERMILLE: u32 = 120;
 
 /// The number of message rounds in an election.
-fn elections(field: &SteppedWorld) -> usize {
-    if field.world().options().pre_vote { 2 } else { 1 }
+fn elections(sim: &SteppedWorld) -> usize {
+    if sim.world().options().pre_vote { 2 } else { 1 }
 }
 
 /// No message is duplicated while more than this number are in flight.

@@ -163,7 +163,7 @@ struct Seen {
 
 impl Seen {
     /// Runs a world until `until_us` and counts its event records. Calls `act` after each `every_us` or 50 events.
-    fn live(&mut self, column: usize, world: &mut World, until_us: u64, every_us: u64, act: impl Fn(&mut World)) {
+    fn run(&mut self, column: usize, world: &mut World, until_us: u64, every_us: u64, act: impl Fn(&mut World)) {
         self.look(column, world, 0);
         while world.now() < Time(until_us) && world.violation().is_none() {
             let seen = world.event_count();
@@ -188,7 +188,7 @@ impl Seen {
     fn plan(&mut self, column: usize, plan: Plan, seed: u64, until_us: u64, act: impl Fn(&mut World)) {
         let planned = plan.run(seed, until_us, &[]);
         let mut world = World::new(planned.scenario).unwrap();
-        self.live(column, &mut world, until_us, 10_000, act);
+        self.run(column, &mut world, until_us, 10_000, act);
         assert_eq!(world.violation(), None, "{plan}, seed {seed}");
     }
 }
@@ -229,7 +229,7 @@ fn beyond(seen: &mut Seen) {
         let inputs = random_inputs(seed, 3, 20_000_000, &storms);
         let scenario = Scenario { seed, servers: 3, options: clients.clone(), inputs, ..Scenario::default() };
         let mut world = World::new(scenario).unwrap();
-        seen.live(COLUMN, &mut world, 20_000_000, 1_000_000, |_| {});
+        seen.run(COLUMN, &mut world, 20_000_000, 1_000_000, |_| {});
         violated += u32::from(world.violation().is_some());
     }
     assert!(violated > 0, "a disk that lies breaks something");
@@ -240,7 +240,7 @@ fn beyond(seen: &mut Seen) {
     for server in (0..3).flat_map(|_| 1..=50).map(ServerId) {
         world.apply(Input::TimeOut { server }).unwrap();
     }
-    seen.live(COLUMN, &mut world, 20_000, 20_000, |_| {});
+    seen.run(COLUMN, &mut world, 20_000, 20_000, |_| {});
 
     // A thousand heartbeats a second, for six seconds, overflow the inbox of a paused server.
     let options = WorldOptions { heartbeat_us: 1_000, ..WorldOptions::default() };
@@ -248,7 +248,7 @@ fn beyond(seen: &mut Seen) {
     world.apply(Input::TimeOut { server: ServerId(1) }).unwrap();
     world.advance(100_000, u64::MAX);
     world.apply(Input::Pause { server: ServerId(2) }).unwrap();
-    seen.live(COLUMN, &mut world, 6_000_000, 1_000_000, |_| {});
+    seen.run(COLUMN, &mut world, 6_000_000, 1_000_000, |_| {});
 
     // An edited disk, a partial wall, and two messages that no server sends: an invalid one and an unreadable snapshot.
     let server = ServerId(3);
@@ -276,7 +276,7 @@ fn beyond(seen: &mut Seen) {
         };
         world.network.put(message, Time(1_000 + last_included_index.0), &mut world.queue, &mut world.journal);
     }
-    seen.live(COLUMN, &mut world, 50_000, 50_000, |_| {});
+    seen.run(COLUMN, &mut world, 50_000, 50_000, |_| {});
 }
 
 /// The one event that cannot occur. A leader notifies its waiting clients when it steps down, before it can apply

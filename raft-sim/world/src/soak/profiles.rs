@@ -81,7 +81,7 @@ impl Planned {
 }
 
 /// The length of a quiet period. It is long enough for elections among servers that lose messages.
-const CALM_US: u64 = 12_000_000;
+const QUIET_US: u64 = 12_000_000;
 
 impl Plan {
     /// All plans.
@@ -112,7 +112,7 @@ impl Plan {
     /// The length of this plan's quiet periods, in which correct servers recover. A run shorter than this is all quiet.
     #[must_use]
     pub const fn quiet_period_us(self) -> u64 {
-        if matches!(self, Self::Hunt) { dense_faults::CALM_US } else { CALM_US }
+        if matches!(self, Self::Hunt) { dense_faults::QUIET_US } else { QUIET_US }
     }
 
     /// Generates the run for a seed, with the rules in `rules_off` disabled. It ends with a quiet period. Most `Swarm`
@@ -244,7 +244,7 @@ impl Swarm {
             clock_drift_ppm_max: options.clock_drift_ppm_max,
             clock_jump_every_us,
             storm_us: self.one_of(37, &[6_000_000, 12_000_000]),
-            calm_us: CALM_US,
+            calm_us: QUIET_US,
             lasts_us_min: 50_000,
             lasts_us_max: self.one_of(38, &[400_000, 1_500_000]),
             bad_delay_tail_us_max: self.one_of(40, &[0, 100_000]),

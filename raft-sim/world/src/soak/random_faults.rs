@@ -164,7 +164,7 @@ impl Intensities {
     }
 
     /// The latest end for a fault that begins at `at_us`. `None` if `at_us` is in a quiet period.
-    const fn storms_until(&self, at_us: u64) -> Option<u64> {
+    const fn storm_end(&self, at_us: u64) -> Option<u64> {
         if self.storm_us == 0 {
             return Some(u64::MAX);
         }
@@ -316,7 +316,7 @@ impl Faults<'_> {
             if begins_us >= self.until_us || self.inputs.len() + 2 > Scenario::INPUTS_MAX {
                 return;
             }
-            let Some(storms_until_us) = self.intensities.storms_until(begins_us) else { continue };
+            let Some(storms_until_us) = self.intensities.storm_end(begins_us) else { continue };
             let &Intensities { lasts_us_min, lasts_us_max, .. } = self.intensities;
             let lasts_us = self.between(lasts_us_min, lasts_us_max, fault, Part::Lasts);
             let (begin, end) = self.draw_one(fault);

@@ -18,7 +18,7 @@ pub(super) fn contradiction(problem: &Problem<'_>, read: u64, work: &mut Work) -
     // Try to drop reads first: a missed write is a clearer explanation than another read that shows the write.
     for reads in [true, false] {
         let suspects = problem.positions(&|_, item| item.operation.is_read() == reads && item.asked != read);
-        acquit(problem, &suspects, &mut is_named, work);
+        drop_irrelevant(problem, &suspects, &mut is_named, work);
     }
     let mut named = Problem { items: Vec::new(), ..*problem };
     for at in problem.positions(&|at, _| is_named[at]) {
@@ -58,7 +58,7 @@ fn is_impossible(problem: &Problem<'_>, is_named: &[bool], work: &mut Work) -> b
 }
 
 /// Clears `is_named` for the irrelevant `suspects`: all at once if possible, else by bisection.
-fn acquit(problem: &Problem<'_>, suspects: &[usize], is_named: &mut [bool], work: &mut Work) {
+fn drop_irrelevant(problem: &Problem<'_>, suspects: &[usize], is_named: &mut [bool], work: &mut Work) {
     for &at in suspects {
         is_named[at] = false;
     }
@@ -70,8 +70,8 @@ fn acquit(problem: &Problem<'_>, suspects: &[usize], is_named: &mut [bool], work
     }
     if suspects.len() > 1 {
         let (older, newer) = suspects.split_at(suspects.len() / 2);
-        acquit(problem, older, is_named, work);
-        acquit(problem, newer, is_named, work);
+        drop_irrelevant(problem, older, is_named, work);
+        drop_irrelevant(problem, newer, is_named, work);
     }
 }
 

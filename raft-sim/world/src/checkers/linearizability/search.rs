@@ -173,7 +173,7 @@ impl<'a> Search<'a> {
             }
             let is_useful = item.is_required || !matches!(point.need, Need::Any);
             if is_useful && *certain_for == 0 {
-                let slot = point.untried.partition_point(|&other| self.promise(other) < self.promise(at));
+                let slot = point.untried.partition_point(|&other| self.priority(other) < self.priority(at));
                 point.untried.insert(slot, at);
             }
         }
@@ -181,7 +181,7 @@ impl<'a> Search<'a> {
     }
 
     /// The priority of a candidate: reads first, then required changes that no read can show, and optional ones last.
-    fn promise(&self, at: usize) -> u8 {
+    fn priority(&self, at: usize) -> u8 {
         let Node { item, possible_for, .. } = &self.nodes[at];
         2 * u8::from(item.is_required) + u8::from(*possible_for == 0) + u8::from(item.operation.is_read())
     }

@@ -21,7 +21,7 @@ fn new_history() -> KeyHistory {
     KeyHistory::new(Value::Known(None), Limits::default())
 }
 
-fn lived(kind: OperationKind, text: &str, asked: u64, answered: u64) -> RecordedOperation {
+fn recorded(kind: OperationKind, text: &str, asked: u64, answered: u64) -> RecordedOperation {
     let text = (text != "-").then(|| text.to_owned());
     RecordedOperation { kind, text, asked, answered: (answered > 0).then_some(answered) }
 }
@@ -70,7 +70,7 @@ fn judged_by(checker: &mut KeyHistory, history: &[RecordedOperation]) -> Verdict
 
 /// Tries every order of every choice of the operations that may or may not have taken effect.
 pub(super) fn brute_force(history: &[RecordedOperation]) -> bool {
-    fn goes_on(history: &[RecordedOperation], done: u32, value: Option<&str>) -> bool {
+    fn has_order(history: &[RecordedOperation], done: u32, value: Option<&str>) -> bool {
         let left = || history.iter().enumerate().filter(|(at, _)| done >> at & 1 == 0);
         if left().all(|(_, operation)| operation.answered.is_none()) {
             return true;
@@ -83,16 +83,16 @@ pub(super) fn brute_force(history: &[RecordedOperation]) -> bool {
             let text = operation.text.as_deref();
             let longer = appended(value, text.unwrap_or_default());
             match operation.kind {
-                Write => goes_on(history, done | 1 << at, text),
-                Append => goes_on(history, done | 1 << at, Some(&longer)),
-                Read => text == value && goes_on(history, done | 1 << at, value),
+                Write => has_order(history, done | 1 << at, text),
+                Append => has_order(history, done | 1 << at, Some(&longer)),
+                Read => text == value && has_order(history, done | 1 << at, value),
             }
         })
     }
     // An unanswered read constrains nothing.
     let seen: Vec<RecordedOperation> =
         history.iter().filter(|operation| operation.kind != Read || operation.answered.is_some()).cloned().collect();
-    goes_on(&seen, 0, None)
+    has_order(&seen, 0, None)
 }
 
 /// A random history. Most reads return the value of some valid order, and about a quarter return an arbitrary value.
@@ -168,7 +168,7 @@ fn it_agrees_with_an_exhaustive_search_on_twenty_thousand_small_histories() {
 }
 
 #[test]
-fn a_violation_is_seen_with_the_very_answer_that_makes_it_one() {
+fn a_violation_is_reported_at_the_first_answer_that_causes_it() {
     let mut seen = 0;
     for seed in 0..2_000 {
         let history = random_history(seed, 6);
@@ -198,9 +198,9 @@ fn a_violation_is_seen_with_the_very_answer_that_makes_it_one() {
 #[test]
 fn histories_from_the_literature_are_judged_as_they_are_there() {
     let (write, append, read) = (
-        |text, asked, answered| lived(Write, text, asked, answered),
-        |text, asked, answered| lived(Append, text, asked, answered),
-        |text, asked, answered| lived(Read, text, asked, answered),
+        |text, asked, answered| recorded(Write, text, asked, answered),
+        |text, asked, answered| recorded(Append, text, asked, answered),
+        |text, asked, answered| recorded(Read, text, asked, answered),
     );
     // Examples from Herlihy and Wing (1990), adapted from a queue to a register.
     let table: [(&str, Vec<RecordedOperation>, bool); 12] = [
@@ -243,16 +243,16 @@ fn histories_from_the_literature_are_judged_as_they_are_there() {
 }
 
 #[test]
-fn a_read_that_took_long_is_judged_by_all_that_it_overlapped_and_no_more() {
+fn a_long_read_may_return_exactly_the_values_that_it_overlaps() {
     // The long read overlaps all operations but the first, so it may return any value that the key had meanwhile.
     let around = |text| {
         vec![
-            lived(Write, "1", 1, 2),
-            lived(Read, text, 3, 12),
-            lived(Write, "2", 4, 5),
-            lived(Read, "2", 6, 7),
-            lived(Append, "3", 8, 9),
-            lived(Read, "23", 10, 11),
+            recorded(Write, "1", 1, 2),
+            recorded(Read, text, 3, 12),
+            recorded(Write, "2", 4, 5),
+            recorded(Read, "2", 6, 7),
+            recorded(Append, "3", 8, 9),
+            recorded(Read, "23", 10, 11),
         ]
     };
     for (text, expected) in [("1", true), ("2", true), ("23", true), ("-", false), ("13", false), ("3", false)] {
@@ -263,18 +263,18 @@ fn a_read_that_took_long_is_judged_by_all_that_it_overlapped_and_no_more() {
 
 #[test]
 fn the_check_restarts_after_a_violation() {
-    let (verdict, mut checker) = judged(&[lived(Write, "1", 1, 2), lived(Read, "2", 3, 4)]);
+    let (verdict, mut checker) = judged(&[recorded(Write, "1", 1, 2), recorded(Read, "2", 3, 4)]);
     assert!(matches!(verdict, Verdict::Violated(_)));
-    assert_eq!(judged_by(&mut checker, &[lived(Read, "7", 5, 6), lived(Read, "7", 7, 8)]), Verdict::Ok);
-    assert!(matches!(judged_by(&mut checker, &[lived(Read, "8", 9, 10)]), Verdict::Violated(_)));
+    assert_eq!(judged_by(&mut checker, &[recorded(Read, "7", 5, 6), recorded(Read, "7", 7, 8)]), Verdict::Ok);
+    assert!(matches!(judged_by(&mut checker, &[recorded(Read, "8", 9, 10)]), Verdict::Violated(_)));
 }
 
 #[test]
 fn a_read_gives_the_order_of_forty_overlapping_appends() {
     let backwards: String = (0..40).rev().map(|at| format!("<{at}>")).collect();
     for (shown, holds) in [(format!("w{backwards}"), true), (format!("w{backwards}<7>"), false)] {
-        let mut history: Vec<_> = (0..40).map(|at| lived(Append, &format!("<{at}>"), at + 1, 0)).collect();
-        history.extend([lived(Write, "w", 100, 101), lived(Read, &shown, 102, 103)]);
+        let mut history: Vec<_> = (0..40).map(|at| recorded(Append, &format!("<{at}>"), at + 1, 0)).collect();
+        history.extend([recorded(Write, "w", 100, 101), recorded(Read, &shown, 102, 103)]);
         let verdict = judged(&history).0;
         assert!(if holds { verdict == Verdict::Ok } else { matches!(verdict, Verdict::Violated(_)) }, "{verdict:?}");
     }

@@ -7,7 +7,7 @@ use crate::world::node::Node;
 
 /// A term in which a server started an election.
 #[derive(Clone, Copy, Debug)]
-struct Contest {
+struct Election {
     term: Term,
     /// The candidates of this term, one bit per server.
     candidates: u64,
@@ -16,7 +16,7 @@ struct Contest {
 
 /// A server's state at the previous update.
 #[derive(Clone, Copy, Debug)]
-struct Sight {
+struct LastSeen {
     up: bool,
     /// The last entry of the server's log; `None` while it is down.
     last: Option<EntryId>,
@@ -26,8 +26,8 @@ struct Sight {
 #[derive(Clone, Debug, Default)]
 pub(super) struct Counters {
     /// The elections, sorted by term.
-    contests: Vec<Contest>,
-    sights: Vec<Sight>,
+    elections: Vec<Election>,
+    last_seen: Vec<LastSeen>,
     crashes: i64,
     overwritten: i64,
     /// The highest committed index, and when it last rose.
@@ -38,7 +38,7 @@ pub(super) struct Counters {
 
 impl Counters {
     /// Updates the counters from the world's current state. Repeating this for the same state changes nothing.
-    pub(super) fn look(&mut self, world: &World) {
+    pub(super) fn update(&mut self, world: &World) {
         if world.committed() > self.committed {
             (self.committed, self.committed_at) = (world.committed(), world.now());
         }
@@ -47,30 +47,30 @@ impl Counters {
             if let Some(server) = server
                 && let Role::Candidate { .. } | Role::Leader(_) = server.role()
             {
-                self.stands(server.current_term(), at, server.is_leader());
+                self.record_candidate(server.current_term(), at, server.is_leader());
             }
-            let sight = Sight { up: node.is_up(), last: server.map(|server| server.log().last()) };
-            let Some(before) = self.sights.get_mut(at) else {
-                self.sights.push(sight);
+            let current = LastSeen { up: node.is_up(), last: server.map(|server| server.log().last()) };
+            let Some(before) = self.last_seen.get_mut(at) else {
+                self.last_seen.push(current);
                 continue;
             };
-            self.crashes += i64::from(before.up && !sight.up);
+            self.crashes += i64::from(before.up && !current.up);
             // Any truncation removes the last entry, so checking the previous last entry is enough.
             if let (Some(last), Some(log)) = (before.last, server.map(Server::log)) {
                 self.overwritten += i64::from(last.index > log.base().index && !log.has(last));
             }
-            *before = sight;
+            *before = current;
         }
     }
 
-    fn stands(&mut self, term: Term, server: usize, leads: bool) {
-        let at = self.contests.partition_point(|contest| contest.term < term);
-        if self.contests.get(at).is_none_or(|contest| contest.term != term) {
-            self.contests.insert(at, Contest { term, candidates: 0, led: false });
+    fn record_candidate(&mut self, term: Term, server: usize, leads: bool) {
+        let at = self.elections.partition_point(|election| election.term < term);
+        if self.elections.get(at).is_none_or(|election| election.term != term) {
+            self.elections.insert(at, Election { term, candidates: 0, led: false });
         }
-        let contest = &mut self.contests[at];
-        contest.candidates |= 1_u64.checked_shl(server as u32).unwrap_or(0);
-        contest.led |= leads;
+        let election = &mut self.elections[at];
+        election.candidates |= 1_u64.checked_shl(server as u32).unwrap_or(0);
+        election.led |= leads;
     }
 
     /// The time since the highest committed index last rose, or since the start.
@@ -89,13 +89,14 @@ impl Counters {
 
     /// The number of terms that have had a leader.
     pub(super) fn elections(&self) -> i64 {
-        self.contests.iter().filter(|contest| contest.led).count() as i64
+        self.elections.iter().filter(|election| election.led).count() as i64
     }
 
     /// The number of past terms with several candidates and no leader (P§5.2).
     pub(super) fn split_votes(&self, world: &World) -> i64 {
         let now = world.nodes.iter().filter_map(Node::server).map(Server::current_term).max().unwrap_or_default();
-        let is_split = |contest: &&Contest| !contest.led && contest.term < now && contest.candidates.count_ones() > 1;
-        self.contests.iter().filter(is_split).count() as i64
+        let is_split =
+            |election: &&Election| !election.led && election.term < now && election.candidates.count_ones() > 1;
+        self.elections.iter().filter(is_split).count() as i64
     }
 }

@@ -110,7 +110,7 @@ impl Watch<'_> {
                 world.violation.as_ref().is_some_and(|violation| violation.property == *property)
             }
             Goal::Reach(expression) => {
-                self.seen.look(world);
+                self.seen.update(world);
                 expression.holds(world, &self.seen)
             }
         }

@@ -35,8 +35,8 @@ pub(super) fn parse(text: &str, scope: Scope) -> Result<Parsed, Box<FieldError>>
         scope,
     };
     parser.each.extend(matches!(scope, Scope::Lesson { server: true, .. }).then_some("S"));
-    let condition = parser.either()?.truth()?;
-    if parser.here().what != What::End {
+    let condition = parser.disjunction()?.truth()?;
+    if parser.here().kind != TokenKind::End {
         return Err(parser.wrong("an operator such as and, or the end"));
     }
     let text = source(&parser.tokens[..parser.next]);
@@ -44,7 +44,7 @@ pub(super) fn parse(text: &str, scope: Scope) -> Result<Parsed, Box<FieldError>>
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum What {
+enum TokenKind {
     Number,
     Word,
     Text,
@@ -56,7 +56,7 @@ enum What {
 /// A token and the character position at which it starts, counted from 1.
 #[derive(Clone, Copy, Debug)]
 struct Token<'a> {
-    what: What,
+    kind: TokenKind,
     text: &'a str,
     at: usize,
 }
@@ -67,25 +67,25 @@ fn tokens(text: &str) -> Vec<Token<'_>> {
     let (mut rest, mut at) = (text, 1);
     while let Some(first) = rest.chars().next() {
         let upto = |is_in: &dyn Fn(char) -> bool| rest.find(|character| !is_in(character)).unwrap_or(rest.len());
-        let (what, length) = match first {
+        let (kind, length) = match first {
             _ if first.is_whitespace() => (None, upto(&char::is_whitespace)),
             '\'' | '"' => match quoted_length(rest, first) {
-                Some(length) => (Some(What::Text), length),
-                None => (Some(What::UnclosedText), rest.len()),
+                Some(length) => (Some(TokenKind::Text), length),
+                None => (Some(TokenKind::UnclosedText), rest.len()),
             },
-            '0'..='9' => (Some(What::Number), upto(&|character| character.is_ascii_digit())),
+            '0'..='9' => (Some(TokenKind::Number), upto(&|character| character.is_ascii_digit())),
             _ if first.is_ascii_alphabetic() || first == '_' => {
-                (Some(What::Word), upto(&|character| character.is_ascii_alphanumeric() || character == '_'))
+                (Some(TokenKind::Word), upto(&|character| character.is_ascii_alphanumeric() || character == '_'))
             }
-            _ if ["!=", "<=", ">="].iter().any(|sign| rest.starts_with(sign)) => (Some(What::Symbol), 2),
-            _ => (Some(What::Symbol), first.len_utf8()),
+            _ if ["!=", "<=", ">="].iter().any(|sign| rest.starts_with(sign)) => (Some(TokenKind::Symbol), 2),
+            _ => (Some(TokenKind::Symbol), first.len_utf8()),
         };
         let (text, behind) = rest.split_at(length);
-        tokens.extend(what.map(|what| Token { what, text, at }));
+        tokens.extend(kind.map(|kind| Token { kind, text, at }));
         at += text.chars().count();
         rest = behind;
     }
-    tokens.push(Token { what: What::End, text: "", at });
+    tokens.push(Token { kind: TokenKind::End, text: "", at });
     tokens
 }
 
@@ -152,7 +152,7 @@ fn wrong_at(found: &str, at: usize, expected: impl Into<String>) -> Box<FieldErr
 }
 
 /// Whether `name` can be a fold's variable: it starts with a capital letter and is not a server name.
-fn may_stand_for_each(name: &str) -> bool {
+fn is_variable_name(name: &str) -> bool {
     name.starts_with(|first: char| first.is_ascii_uppercase()) && server_named(name).is_none()
 }
 
@@ -194,7 +194,7 @@ impl<'a> Parser<'a> {
     /// Consumes the next token if its text is `text`, and returns whether it did.
     fn takes(&mut self, text: &str) -> bool {
         let here = self.here();
-        let is_it = here.what != What::End && here.text == text;
+        let is_it = here.kind != TokenKind::End && here.text == text;
         self.next += usize::from(is_it);
         is_it
     }
@@ -209,9 +209,9 @@ impl<'a> Parser<'a> {
 
     /// The error for an unexpected current token.
     fn wrong(&self, expected: &str) -> Box<FieldError> {
-        let Token { what, text, at } = self.here();
-        match what {
-            What::End => wrong_at("cut off", at, expected),
+        let Token { kind, text, at } = self.here();
+        match kind {
+            TokenKind::End => wrong_at("cut off", at, expected),
             _ => wrong_at(&quoted(text), at, expected),
         }
     }
@@ -228,11 +228,11 @@ impl<'a> Parser<'a> {
         read
     }
 
-    fn either(&mut self) -> Result<Read, Box<FieldError>> {
-        self.truths("or", Operator::Or, Self::every)
+    fn disjunction(&mut self) -> Result<Read, Box<FieldError>> {
+        self.truths("or", Operator::Or, Self::conjunction)
     }
 
-    fn every(&mut self) -> Result<Read, Box<FieldError>> {
+    fn conjunction(&mut self) -> Result<Read, Box<FieldError>> {
         self.truths("and", Operator::And, Self::negation)
     }
 
@@ -297,19 +297,19 @@ impl<'a> Parser<'a> {
     }
 
     fn single(&mut self) -> Result<Read, Box<FieldError>> {
-        let Token { what, text, at } = self.here();
-        let typed = match what {
-            What::Number => {
+        let Token { kind, text, at } = self.here();
+        let typed = match kind {
+            TokenKind::Number => {
                 let number = text.parse().ok().filter(|&number: &u64| number <= EXACT);
                 let Some(number) = number else { return Err(self.wrong("a number up to 2^53 - 1")) };
                 self.next += 1;
                 Typed::Number(Part::Number(number as i64))
             }
-            What::Symbol if text == "(" => self.parenthesized(Self::either)?.typed,
-            What::Text | What::UnclosedText => Typed::Text(Text::Literal(Some(self.literal()?))),
-            What::Word if self.takes("none") => Typed::Text(Text::Literal(None)),
-            What::Word => self.operand(text)?,
-            _ => return Err(self.what_may_begin()),
+            TokenKind::Symbol if text == "(" => self.parenthesized(Self::disjunction)?.typed,
+            TokenKind::Text | TokenKind::UnclosedText => Typed::Text(Text::Literal(Some(self.literal()?))),
+            TokenKind::Word if self.takes("none") => Typed::Text(Text::Literal(None)),
+            TokenKind::Word => self.operand(text)?,
+            _ => return Err(self.expected_operand()),
         };
         Ok(Read { typed, at })
     }
@@ -326,10 +326,10 @@ impl<'a> Parser<'a> {
 
     /// Parses a text in quotes and returns its content.
     fn literal(&mut self) -> Result<String, Box<FieldError>> {
-        let Token { what, text, at } = self.here();
-        match what {
-            What::Text => {}
-            What::UnclosedText => return Err(wrong_at("an unclosed text", at, "a closing quote")),
+        let Token { kind, text, at } = self.here();
+        match kind {
+            TokenKind::Text => {}
+            TokenKind::UnclosedText => return Err(wrong_at("an unclosed text", at, "a closing quote")),
             _ => return Err(self.wrong("a text in quotes")),
         }
         self.next += 1;
@@ -360,7 +360,7 @@ impl<'a> Parser<'a> {
         Ok(typed)
     }
 
-    fn what_may_begin(&self) -> Box<FieldError> {
+    fn expected_operand(&self) -> Box<FieldError> {
         let (quantities, folds) = (names(QUANTITIES), names(FOLDS));
         let quantities = quantities + &self.lesson_names(false);
         self.wrong(&format!("a number, a server such as S1, one of {quantities}, {folds}, not, violated, a text in quotes, none, or a parenthesis"))
@@ -388,7 +388,7 @@ impl<'a> Parser<'a> {
                 Which::This(server)
             }
             (None, Some(depth)) => Which::Each(depth),
-            (None, None) => return Err(self.what_may_begin()),
+            (None, None) => return Err(self.expected_operand()),
         };
         self.next += 1;
         if !self.takes(".") {
@@ -424,7 +424,7 @@ impl<'a> Parser<'a> {
     fn fold(&mut self, fold: Fold) -> Result<Typed, Box<FieldError>> {
         self.expect("(")?;
         let name = self.here();
-        if !may_stand_for_each(name.text) || self.each.contains(&name.text) {
+        if !is_variable_name(name.text) || self.each.contains(&name.text) {
             return Err(self.wrong("an unused variable name that begins with a capital letter, such as S"));
         }
         if self.each.len() == EACH_MAX {
@@ -434,7 +434,7 @@ impl<'a> Parser<'a> {
         self.expect(":")?;
         let depth = self.each.len();
         self.each.push(name.text);
-        let read = self.within(Self::either)?;
+        let read = self.within(Self::disjunction)?;
         let is_of_numbers = matches!(fold, Fold::Max | Fold::Min);
         let part = if is_of_numbers { read.number()? } else { read.truth()? };
         self.each.pop();

@@ -49,7 +49,7 @@ impl Replay {
         let mut world = World::new(Scenario { inputs: Vec::new(), ..scenario })?;
         world.observe(false);
         let mut seen = Counters::default();
-        seen.look(&world);
+        seen.update(&world);
         Ok(Self { world, inputs, seen })
     }
 
@@ -107,7 +107,7 @@ impl Replay {
             world.pass_to(Time(to.time_us));
             return false;
         }
-        self.seen.look(world);
+        self.seen.update(world);
         true
     }
 }

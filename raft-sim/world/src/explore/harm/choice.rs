@@ -32,7 +32,7 @@ pub(super) struct LateCounts(BTreeMap<[u8; 5], u32>);
 
 /// The probabilities for the moves of one run. Each run draws its own, and disables some classes of moves.
 pub(super) struct Chooser {
-    chance: Rng,
+    rng: Rng,
     classes: [(Class, u32); 11],
     /// The chances, in thousandths, that a move has a missing reply, few rounds, only a minority of receivers, or
     /// duplicated replies.
@@ -43,8 +43,8 @@ pub(super) struct Chooser {
 }
 
 impl Chooser {
-    pub(super) fn new(config: &SearchConfig, mut chance: Rng) -> Self {
-        let mut pick = |weights: &[u32]| weights[chance.below(weights.len())];
+    pub(super) fn new(config: &SearchConfig, mut rng: Rng) -> Self {
+        let mut pick = |weights: &[u32]| weights[rng.below(weights.len())];
         let allowed = config.weights;
         let classes = [
             (Class::Elect, allowed.time_out, pick(&[2, 4])),
@@ -62,7 +62,7 @@ impl Chooser {
         let classes = classes.map(|(class, allowed, weight)| (class, if allowed > 0 { weight } else { 0 }));
         let (unanswered, brief, minority) = (pick(&[0, 150, 300]), pick(&[200, 500, 800]), pick(&[150, 400]));
         let duplicated = if allowed.duplicate > 0 { pick(&[0, 0, 200]) } else { 0 };
-        Self { chance, classes, unanswered, brief, minority, duplicated }
+        Self { rng, classes, unanswered, brief, minority, duplicated }
     }
 
     /// Draws the next move. Returns `None` if the drawn class has no possible move.
@@ -70,27 +70,25 @@ impl Chooser {
         let up = run.world().servers().iter().filter_map(|node| node.server());
         let (leaders, others): (Vec<&Server>, Vec<&Server>) = up.clone().partition(|server| server.is_leader());
         let all: Vec<&Server> = up.collect();
-        let (class, _) = self.classes[self.chance.weighted(&self.classes.map(|(_, weight)| weight))?];
-        let (config, chance) = (run.field.config(), &mut self.chance);
+        let (class, _) = self.classes[self.rng.weighted(&self.classes.map(|(_, weight)| weight))?];
+        let (config, rng) = (run.sim.config(), &mut self.rng);
         let (server, trigger) = match class {
             Class::Late => return self.late_move(run, late),
-            Class::Elect => (*chance.one_of(&others)?, Trigger::Elect([1, 3, 3][chance.below(3)])),
-            Class::Heartbeat => (*chance.one_of(&leaders)?, Trigger::Heartbeat),
-            Class::Write => (*chance.one_of(&leaders)?, Trigger::Write),
-            Class::Read => (*chance.one_of(&leaders)?, Trigger::Read),
-            Class::Restart => (*chance.one_of(&all)?, Trigger::Restart),
+            Class::Elect => (*rng.one_of(&others)?, Trigger::Elect([1, 3, 3][rng.below(3)])),
+            Class::Heartbeat => (*rng.one_of(&leaders)?, Trigger::Heartbeat),
+            Class::Write => (*rng.one_of(&leaders)?, Trigger::Write),
+            Class::Read => (*rng.one_of(&leaders)?, Trigger::Read),
+            Class::Restart => (*rng.one_of(&all)?, Trigger::Restart),
             Class::Compact => {
-                (*chance.one_of(&all).filter(|it| it.last_applied() > it.log().base().index)?, Trigger::Compact)
+                (*rng.one_of(&all).filter(|it| it.last_applied() > it.log().base().index)?, Trigger::Compact)
             }
             Class::SetVoters => {
-                let leader = *chance.one_of(&leaders)?;
+                let leader = *rng.one_of(&leaders)?;
                 (leader, Trigger::SetVoters(self.other_voters(config, leader)))
             }
-            Class::Transfer => (*chance.one_of(&others)?, Trigger::TransferFrom(chance.one_of(&leaders)?.id())),
-            Class::SetClock => (*chance.one_of(&leaders)?, Trigger::SetClock(config.slowest_rate_ppm())),
-            Class::Wait => {
-                (*chance.one_of(&all)?, Trigger::Wait(config.timeout_us_min() / (1 + chance.below(2) as u64)))
-            }
+            Class::Transfer => (*rng.one_of(&others)?, Trigger::TransferFrom(rng.one_of(&leaders)?.id())),
+            Class::SetClock => (*rng.one_of(&leaders)?, Trigger::SetClock(config.slowest_rate_ppm())),
+            Class::Wait => (*rng.one_of(&all)?, Trigger::Wait(config.timeout_us_min() / (1 + rng.below(2) as u64))),
         };
         let is_local = matches!(class, Class::Restart | Class::Compact | Class::SetClock | Class::Wait);
         let count = if is_local { 0 } else { self.receiver_count(config, class) };
@@ -101,35 +99,35 @@ impl Chooser {
     fn receiver_count(&mut self, config: &SearchConfig, class: Class) -> usize {
         let (others, enough) = (config.all_servers() as usize - 1, config.servers as usize / 2);
         let minority = if class == Class::Elect { self.minority / 2 } else { self.minority };
-        if self.chance.permille(minority) {
-            self.chance.below(enough)
-        } else if self.chance.permille(800) {
+        if self.rng.permille(minority) {
+            self.rng.below(enough)
+        } else if self.rng.permille(800) {
             enough
         } else {
-            enough + 1 + self.chance.below(others.saturating_sub(enough))
+            enough + 1 + self.rng.below(others.saturating_sub(enough))
         }
     }
 
     fn with_receivers(&mut self, run: &Run, server: ServerId, trigger: Trigger, count: usize) -> Move {
-        let mut others: Vec<ServerId> = run.field.config().servers().filter(|&other| other != server).collect();
+        let mut others: Vec<ServerId> = run.sim.config().servers().filter(|&other| other != server).collect();
         let (mut receivers, mut repliers) = (Servers::default(), Servers::default());
         for _ in 0..count.min(others.len()) {
-            let receiver = others.swap_remove(self.chance.below(others.len()));
+            let receiver = others.swap_remove(self.rng.below(others.len()));
             receivers = receivers.with(receiver);
-            if !self.chance.permille(self.unanswered) {
+            if !self.rng.permille(self.unanswered) {
                 repliers = repliers.with(receiver);
             }
         }
-        let rounds = if self.chance.permille(self.brief) { [1, 1, 2][self.chance.below(3)] } else { Move::ALL_ROUNDS };
-        let duplicates = self.chance.permille(self.duplicated);
+        let rounds = if self.rng.permille(self.brief) { [1, 1, 2][self.rng.below(3)] } else { Move::ALL_ROUNDS };
+        let duplicates = self.rng.permille(self.duplicated);
         Move { receivers, repliers, rounds, duplicates, ..Move::unheard(run.moves.len() as u32 + 1, server, trigger) }
     }
 
     /// The leader's voters with one server added or removed, or sometimes two.
     fn other_voters(&mut self, config: &SearchConfig, leader: &Server) -> Servers {
         let mut voters: Servers = leader.configuration().voters().iter().copied().collect();
-        for _ in 0..if self.chance.permille(400) { 2 } else { 1 } {
-            let server = ServerId(1 + self.chance.below(config.all_servers() as usize) as u32);
+        for _ in 0..if self.rng.permille(400) { 2 } else { 1 } {
+            let server = ServerId(1 + self.rng.below(config.all_servers() as usize) as u32);
             voters = if voters.has(server) { voters.without(server) } else { voters.with(server) };
         }
         voters
@@ -139,16 +137,15 @@ impl Chooser {
     fn late_move(&mut self, run: &Run, late: &mut LateCounts) -> Option<Move> {
         let messages: Vec<_> = run.world().messages().filter_map(|it| Some((it, situation(run, it)?))).collect();
         let rarity = |(_, situation): &(_, [u8; 5])| MILLION / (1 + late.0.get(situation).unwrap_or(&0));
-        let (message, situation) = messages[self.chance.weighted(&messages.iter().map(rarity).collect::<Vec<_>>())?];
+        let (message, situation) = messages[self.rng.weighted(&messages.iter().map(rarity).collect::<Vec<_>>())?];
         *late.0.entry(situation).or_default() += 1;
         let name = run.name_of(message);
         if name.kind.is_reply() {
-            let count =
-                if self.chance.permille(500) { 0 } else { self.receiver_count(run.field.config(), Class::Late) };
+            let count = if self.rng.permille(500) { 0 } else { self.receiver_count(run.sim.config(), Class::Late) };
             return Some(self.with_receivers(run, name.to, Trigger::Late(name), count));
         }
         let mut late = self.with_receivers(run, name.from, Trigger::Late(name), 0);
-        if self.chance.permille(700) {
+        if self.rng.permille(700) {
             late.receivers = late.receivers.with(name.to);
             late.repliers = late.receivers;
         }

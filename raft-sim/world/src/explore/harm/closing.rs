@@ -52,7 +52,7 @@ fn crashes_of_rivals(start: &Run, moves: &[Move], leader: ServerId) -> Vec<Cue> 
     let read = Cue::AnyRead.resolve(&run);
     run.perform(read);
     let is_rival = |&id: &ServerId| id != leader && run.server(id).is_some_and(raft_core::Server::is_leader);
-    let rivals = run.field.config().servers().filter(is_rival);
+    let rivals = run.sim.config().servers().filter(is_rival);
     rivals.zip(read.id..).map(|(rival, id)| Cue::Named(Move::unheard(id, rival, Trigger::Crash), None)).collect()
 }
 

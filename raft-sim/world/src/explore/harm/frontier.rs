@@ -52,7 +52,7 @@ impl Danger {
 /// A coarse hash of a state: the servers' roles and logs, and the progress of clients and clocks.
 fn kind_of_state(run: &Run) -> u64 {
     let world = run.world();
-    let waited = run.field.waited_us() / run.field.config().timeout_us_min();
+    let waited = run.sim.waited_us() / run.sim.config().timeout_us_min();
     let is_slow = |node: &Node| node.clock().rate_ppm() != MILLION && node.server().is_some_and(Server::is_leader);
     let mut hasher = Fingerprint::new();
     (abstract_state(world), world.acknowledged_writes().len().min(2), world.reads.is_empty()).hash(&mut hasher);
@@ -94,10 +94,10 @@ impl Frontier {
     }
 
     /// Picks a state to continue from, or `None` for a new run. A new run is as likely as each danger level.
-    pub(super) fn pick(&mut self, chance: &mut Rng) -> Option<&Run> {
-        let danger = chance.below(self.starts.len() + 1);
+    pub(super) fn pick(&mut self, rng: &mut Rng) -> Option<&Run> {
+        let danger = rng.below(self.starts.len() + 1);
         let starts = self.starts.values_mut().nth(danger)?;
-        let sample = [(); SAMPLE].map(|()| chance.below(starts.len()));
+        let sample = [(); SAMPLE].map(|()| rng.below(starts.len()));
         let best =
             sample.into_iter().min_by_key(|&position| starts[position].uses + starts[position].run.moves.len())?;
         starts[best].uses += 1;

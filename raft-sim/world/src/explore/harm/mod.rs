@@ -125,15 +125,15 @@ impl Search {
         let (mut frontier, mut late) = (Frontier::default(), LateCounts::default());
         let end = epoch.runs + RUNS;
         while epoch.runs < end && !epoch.has_enough() {
-            let mut chance = Rng::of_run(self.seed, epoch.number, epoch.runs);
+            let mut rng = Rng::of_run(self.seed, epoch.number, epoch.runs);
             epoch.runs += 1;
-            let start = frontier.pick(&mut chance);
+            let start = frontier.pick(&mut rng);
             let draws = if start.is_some() { DRAWS_FROM_FRONTIER } else { DRAWS_FROM_START };
             match start {
                 Some(start) => run.resume(start),
                 None => run.reset(),
             }
-            let mut chooser = Chooser::new(config, chance);
+            let mut chooser = Chooser::new(config, rng);
             for _ in 0..draws {
                 let Some(next) = chooser.draw(&run, &mut late).filter(|_| run.moves.len() < MOVES_MAX) else {
                     continue;

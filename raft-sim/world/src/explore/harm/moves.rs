@@ -117,7 +117,7 @@ impl Move {
 /// A world that is driven by moves, and continues after a violation.
 #[derive(Clone, Debug)]
 pub(super) struct Run {
-    pub(super) field: SteppedWorld,
+    pub(super) sim: SteppedWorld,
     pub(super) moves: Vec<Move>,
     /// For each move, the number of its first message.
     first_messages: Vec<u64>,
@@ -127,23 +127,23 @@ pub(super) struct Run {
 
 impl Run {
     pub(super) fn new(config: &Arc<SearchConfig>, version: u32) -> Result<Self, ScenarioError> {
-        let field = SteppedWorld::in_version(config.clone(), version)?.judging_harm();
-        Ok(Self { field, moves: Vec::new(), first_messages: Vec::new(), steps: None })
+        let sim = SteppedWorld::in_version(config.clone(), version)?.judging_harm();
+        Ok(Self { sim, moves: Vec::new(), first_messages: Vec::new(), steps: None })
     }
 
     pub(super) const fn world(&self) -> &World {
-        self.field.world()
+        self.sim.world()
     }
 
     pub(super) fn reset(&mut self) {
-        self.field.begin_anew();
+        self.sim.reset();
         self.moves.clear();
         self.first_messages.clear();
     }
 
     /// Continues from the state of another run of the same configuration.
     pub(super) fn resume(&mut self, other: &Self) {
-        self.field.go_where(&other.field);
+        self.sim.copy_from(&other.sim);
         self.moves.clone_from(&other.moves);
         self.first_messages.clone_from(&other.first_messages);
     }
@@ -227,7 +227,7 @@ impl Run {
 
     /// Waits until slow disks have finished the saves that hold back the messages of these servers.
     fn await_saves(&mut self, servers: Servers) {
-        let config = self.field.config();
+        let config = self.sim.config();
         let save_us = u64::from(config.disk_steps) * config.step_us();
         let waiting = self.world().servers().iter().filter(|node| servers.has(node.id()) && !node.held.is_empty());
         if let Some(saves) = waiting.map(|node| node.saves_under_way() as u64).max().filter(|_| save_us > 0) {
@@ -241,7 +241,7 @@ impl Run {
             |run: &Self| run.in_flight(|sent| sent.id() >= first && is_open(sent.message().from, sent.message().to));
         if twice {
             for slot in due(self) {
-                let step = self.field.duplicate(slot);
+                let step = self.sim.duplicate(slot);
                 self.record(step);
             }
         }
@@ -280,12 +280,12 @@ impl Run {
     }
 
     fn act(&mut self, action: &Action) -> bool {
-        let step = self.field.perform(action);
+        let step = self.sim.perform(action);
         self.record(step)
     }
 
     fn deliver(&mut self, slot: u32) -> bool {
-        let step = self.field.deliver(slot);
+        let step = self.sim.deliver(slot);
         self.record(step)
     }
 
@@ -293,7 +293,7 @@ impl Run {
     fn record(&mut self, step: Option<Action>) -> bool {
         let was_possible = step.is_some();
         if let Some(steps) = &mut self.steps {
-            steps.extend(self.field.passed_in_vain().into_iter().chain(step));
+            steps.extend(self.sim.take_wasted_time().into_iter().chain(step));
         }
         was_possible
     }

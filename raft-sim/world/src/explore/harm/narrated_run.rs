@@ -107,7 +107,7 @@ impl NarratedRun {
             actions.extend(own_actions);
         }
 
-        let mut timed = TimedRun::new(start.field.clone(), &actions)?;
+        let mut timed = TimedRun::new(start.sim.clone(), &actions)?;
         timed.world.judge_harm();
         timed.world.continue_after_violation();
         let mut steps = Vec::new();

@@ -73,7 +73,7 @@ impl Shrinker {
 
     /// Renumbers the servers in order of appearance, if the run still does the harm.
     fn renumber(&mut self) {
-        let config = self.run.field.config();
+        let config = self.run.sim.config();
         let mut order: Vec<ServerId> = Vec::new();
         let named = self.best.iter().flat_map(|next| [next.server].into_iter().chain(next.receivers.iter()));
         for server in named.chain(config.servers()) {

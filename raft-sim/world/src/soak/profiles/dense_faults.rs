@@ -10,16 +10,16 @@ use crate::soak::random_faults::Intensities;
 use crate::util::draw_domains;
 
 /// The length of a quiet period. A client without an answer retries after half a second, and may need several retries.
-pub(super) const CALM_US: u64 = 6_000_000;
+pub(super) const QUIET_US: u64 = 6_000_000;
 
 /// The maximum number of entries in flight to a server, and the longest save on a slow disk. Saving all these entries
 /// one by one must take less than a quiet period.
 const IN_FLIGHT_MAX: u64 = 64;
 const BAD_DISK_US_MAX: u64 = 40_000;
-const _: () = assert!(IN_FLIGHT_MAX * BAD_DISK_US_MAX < CALM_US);
+const _: () = assert!(IN_FLIGHT_MAX * BAD_DISK_US_MAX < QUIET_US);
 
 /// Added to the key of each random draw, so that the draws differ from those of `Plan::Swarm` with the same seed.
-const OF_A_HUNT: u64 = 1_000;
+const HUNT_KEY_OFFSET: u64 = 1_000;
 
 struct Hunt(u64);
 
@@ -34,7 +34,8 @@ pub(super) fn conditions(seed: u64) -> (u32, WorldOptions, Option<Intensities>) 
 
 impl Hunt {
     fn one_of(&self, what: u64, choices: &[u64]) -> u64 {
-        choices[draw_between(0, choices.len() as u64 - 1, &[self.0, draw_domains::PLAN, OF_A_HUNT + what]) as usize]
+        choices
+            [draw_between(0, choices.len() as u64 - 1, &[self.0, draw_domains::PLAN, HUNT_KEY_OFFSET + what]) as usize]
     }
 
     fn is(&self, what: u64) -> bool {
@@ -55,7 +56,7 @@ impl Hunt {
         let slack = self.one_of(27, &[4, 12, 40]);
         let election_timeout_us_min = (slack * (delay_us_max + delay_tail_us) + 4 * disk_us_max).max(20_000);
         // 0 enables neither CheckQuorum nor leases, 1 enables CheckQuorum, and 2 enables both.
-        let holds_on = self.one_of(5, &[0, 1, 2]);
+        let lease_level = self.one_of(5, &[0, 1, 2]);
         let client_keys = self.one_of(6, &[0, 1, 2]) as u32;
         WorldOptions {
             election_timeout_us_min,
@@ -84,8 +85,8 @@ impl Hunt {
             snapshot_every: self.one_of(22, &[0, 0, 3, 20]),
             noop_on_election: self.is(23),
             pre_vote: self.one_of(24, &[0, 0, 1]) == 1,
-            check_quorum: holds_on > 0,
-            lease_reads: holds_on == 2,
+            check_quorum: lease_level > 0,
+            lease_reads: lease_level == 2,
             clock_drift_ppm_max: self.one_of(26, &[100_000, 500_000, 1_000_000]) as u32,
             disk_us_min: 0,
             disk_us_max,
@@ -126,7 +127,7 @@ impl Hunt {
             clock_drift_ppm_max: options.clock_drift_ppm_max,
             clock_jump_every_us,
             storm_us: 4_000_000,
-            calm_us: CALM_US,
+            calm_us: QUIET_US,
             lasts_us_min: timeout_us / 4,
             lasts_us_max: self.one_of(122, &[4, 20]) * timeout_us,
             bad_ppm_max: 500_000,

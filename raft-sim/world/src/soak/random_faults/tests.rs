@@ -54,7 +54,7 @@ fn every_fault_is_over_in_time_and_could_be_an_input_of_a_scenario() {
 }
 
 #[test]
-fn no_fault_begins_in_a_calm_or_lasts_into_it() {
+fn no_fault_is_active_in_a_quiet_period() {
     let every = 100_000;
     let (storm_us, calm_us) = (3_000_000, 2_000_000);
     let all = Intensities {
@@ -97,7 +97,7 @@ fn more_of_one_kind_leaves_the_others_as_they_were() {
 }
 
 #[test]
-fn there_are_never_more_than_a_scenario_may_hold() {
+fn the_number_of_inputs_stays_within_the_limit_of_a_scenario() {
     let endless = Intensities { crash_every_us: 1, ..Intensities::default() };
     assert!(random_inputs(1, 5, u64::MAX, &endless).len() <= Scenario::INPUTS_MAX);
 }
