@@ -11,7 +11,7 @@ use raft_sim::{
 
 const UNTIL_US: u64 = 6_000_000;
 
-/// Crashes, partitions, bad links, changes of members, snapshots and reads.
+/// A scenario with random crashes, partitions, bad links, membership changes, snapshots and reads.
 fn stormy(seed: u64) -> Scenario {
     let options = WorldOptions {
         loss_ppm: 50_000,

@@ -133,7 +133,7 @@ fn figure_7_all_followers_end_with_the_leaders_log() {
         let by = |happening: &EventKind| matches!(happening, EventKind::Decision { server: by, event: Event::AppendRefused { .. }, .. } if by.0 == server);
         scene.0.events_since(0).filter(|record| by(&record.happening)).count()
     };
-    // The appends that (a) to (f) reject, when each reports the first index of its conflicting term (P§5.3, end).
+    // Rejected appends per follower, (a) to (f). Conflict hints let the leader skip whole terms (P§5.3, end).
     assert_eq!([2, 3, 4, 5, 6, 7].map(refusals), [1, 1, 0, 0, 2, 2]);
     let leaders = drawn[0].to_vec();
     for server in [2, 3, 6, 7] {

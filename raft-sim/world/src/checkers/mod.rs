@@ -234,7 +234,7 @@ impl Checkers {
         self.on
     }
 
-    /// The properties that these checks, and that of the clients' `history`, have examined.
+    /// The properties whose checks have run, including the linearizability check of `history`.
     pub const fn examined(&self, history: &ClientHistory) -> Examined {
         let mut examined = self.examined;
         if history.counts().answered > 0 {

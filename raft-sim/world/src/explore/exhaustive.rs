@@ -1,9 +1,9 @@
 //! Exhaustive search: checks every order of steps in a small world, up to a depth limit.
 //!
 //! The search is breadth-first. After level n, all states reachable in n steps are known, so the first violation found
-//! is a shortest one. A state is stored as a 64-bit hash ([`StateHasher`]). A state on the frontier is also stored as its
-//! path, one byte per step, which is replayed to expand it. The frontier is sorted by path, so each path shares most of
-//! its steps with the previous one.
+//! is a shortest one. A state is stored as a 64-bit hash ([`StateHasher`]). A state on the frontier is also stored as
+//! its path, one byte per step, which is replayed to expand it. The frontier is sorted by path, so each path shares
+//! most of its steps with the previous one.
 //!
 //! A level is split into chunks that depend only on earlier levels. Their results are merged in order, so the outcome
 //! is the same for any number of workers.

@@ -19,7 +19,7 @@ pub struct Harm {
     pub kind: HarmKind,
 }
 
-/// What went wrong. Commands are texts such as `x=1`; `None` is an entry that changes no value.
+/// The kind of harm, with its details. Commands are texts such as `x=1`; `None` is an entry that changes no value.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(tag = "kind", rename_all = "snake_case")]
 #[non_exhaustive]

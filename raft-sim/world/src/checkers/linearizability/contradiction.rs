@@ -88,7 +88,7 @@ fn relaxed<'a>(problem: &Problem<'a>, is_named: &[bool], work: &mut Work) -> Res
             relaxed.add(Item { is_required: false, ..item });
             let shown_by = |&read: &usize| occurrences(problem.items[read].operation.text(), item.operation.text());
             let shown: usize = reads.iter().map(shown_by).sum();
-            // Of several equal changes, naming the latest is enough.
+            // Among equal writes or appends, only the latest needs the freely placed copies.
             let is_repeated =
                 || problem.items[at + 1..].iter().any(|later| later.operation.has_effect_of(item.operation));
             if shown > 0 && !is_repeated() {

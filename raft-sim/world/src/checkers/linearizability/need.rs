@@ -6,13 +6,13 @@ use crate::util::kv_store::VALUE_BYTES_MAX;
 /// All lengths above the limit behave alike, so this one length represents them.
 const TOO_LONG: usize = VALUE_BYTES_MAX + 1;
 
-/// What an append does to a long value.
+/// The behaviour of an append on a long value.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[doc(hidden)]
 pub enum Appends {
-    /// It replaces a value that would exceed [`VALUE_BYTES_MAX`], as in the simulator's store.
+    /// The append replaces a value that would exceed [`VALUE_BYTES_MAX`], as in the simulator's store.
     Wrap,
-    /// It always extends the value.
+    /// The append always extends the value.
     Grow,
 }
 

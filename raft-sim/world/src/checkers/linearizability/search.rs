@@ -32,7 +32,7 @@ struct Point<'a> {
     need: Need<'a>,
     /// The earliest answer among the placed operations. An operation requested after this tick cannot precede them.
     deadline: u64,
-    /// The latest request of an optional operation that can still be placed.
+    /// The latest request tick among the optional operations that can still be placed.
     last_optional: u64,
     /// The operations that may come just before this point and were not tried yet, the most promising last.
     untried: Vec<usize>,
