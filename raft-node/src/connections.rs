@@ -54,15 +54,15 @@ impl Flag {
 /// Accepts clients. While all connection slots are taken, one accepted client waits, and the rest stay in the backlog.
 pub(crate) struct ClientListener {
     listener: TcpListener,
-    places: Arc<Semaphore>,
+    slots: Arc<Semaphore>,
     /// Set while a client waits for a connection slot.
     pub(crate) crowded: Flag,
 }
 
 impl ClientListener {
     pub(crate) fn new(listener: TcpListener) -> Self {
-        let places = Arc::new(Semaphore::new(CLIENTS_MAX.min(spare_files() / 2)));
-        Self { listener, places, crowded: Flag::default() }
+        let slots = Arc::new(Semaphore::new(CLIENTS_MAX.min(spare_files() / 2)));
+        Self { listener, slots, crowded: Flag::default() }
     }
 }
 
@@ -74,14 +74,14 @@ impl Listener for ClientListener {
         let (stream, address) = Listener::accept(&mut self.listener).await;
         // Ignore a failure: the connection also works without `TCP_NODELAY`.
         let _ = stream.set_nodelay(true);
-        self.crowded.set(self.places.available_permits() == 0);
-        let _place = self.places.clone().acquire_owned().await.ok();
+        self.crowded.set(self.slots.available_permits() == 0);
+        let _slot = self.slots.clone().acquire_owned().await.ok();
         self.crowded.set(false);
 
         let mut ticks = interval_at(Instant::now() + TICK, TICK);
         ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
         let (crowded, awaits_answer) = (self.crowded.clone(), Flag::default());
-        (ClientStream { stream, ticks, silence: Duration::ZERO, crowded, awaits_answer, _place }, address)
+        (ClientStream { stream, ticks, silence: Duration::ZERO, crowded, awaits_answer, _slot }, address)
     }
 
     fn local_addr(&self) -> io::Result<SocketAddr> {
@@ -106,7 +106,7 @@ pub(crate) struct ClientStream {
     silence: Duration,
     crowded: Flag,
     awaits_answer: Flag,
-    _place: Option<OwnedSemaphorePermit>,
+    _slot: Option<OwnedSemaphorePermit>,
 }
 
 impl ClientStream {

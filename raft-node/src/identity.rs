@@ -160,7 +160,7 @@ impl Identity {
     }
 
     /// Whether the two identities belong to different clusters, of which at least one began with a recovery.
-    pub(crate) fn is_parted_by_recovery_from(&self, other: &Self) -> bool {
+    pub(crate) fn is_split_by_recovery_from(&self, other: &Self) -> bool {
         let differ = matches!((&self.origin, &other.origin), (Some(ours), Some(theirs)) if ours != theirs);
         differ && (self.is_recovered() || other.is_recovered())
     }

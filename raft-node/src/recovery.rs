@@ -152,7 +152,7 @@ pub fn restore(settings: &Settings, backup: &Path) -> Result<(), Error> {
     let is_replaceable = Identity::read(&settings.dir).is_ok();
     ensure!(is_replaceable, "{folder} has an identity.json of another kind; expected an empty folder");
     let keys = store.len();
-    found(settings, &dir, store, EntryId { index, term: Term(1) })?;
+    found_cluster(settings, &dir, store, EntryId { index, term: Term(1) })?;
     report_new_cluster(settings, keys);
     report(format_args!("restored the backup of index {index}. Start the server without --restore"));
     warn_of_peers(settings)
@@ -176,7 +176,7 @@ pub fn recover(settings: &Settings) -> Result<(), Error> {
             let is_later_cluster = survivor.identity.as_ref().is_some_and(Identity::is_recovered);
             warning = is_later_cluster.then(|| survivor.explain_position());
         }
-        found(settings, &dir, survivor.store, position)?;
+        found_cluster(settings, &dir, survivor.store, position)?;
     }
     report_new_cluster(settings, keys);
     let EntryId { index, term } = position;
@@ -194,7 +194,7 @@ pub fn recover(settings: &Settings) -> Result<(), Error> {
     warn_of_peers(settings)
 }
 
-fn found(settings: &Settings, dir: &LockedDir, mut store: Store, source: EntryId) -> Result<(), Error> {
+fn found_cluster(settings: &Settings, dir: &LockedDir, mut store: Store, source: EntryId) -> Result<(), Error> {
     let server = ServerId(settings.id);
     let members = Configuration::of_voters([server])?;
     let recovery = Recovery { source, peers: settings.other_peers() };

@@ -97,7 +97,7 @@ impl Asker {
     /// Asks `peer`, and then its cluster's voters. A minority of another cluster is not a rival: it only answers 503.
     async fn find_rival(self, own: Identity, peer: ServerId, address: String) -> Option<Rival> {
         let first = self.introduction_of(peer, &address).await?;
-        if !own.is_parted_by_recovery_from(&first.identity) {
+        if !own.is_split_by_recovery_from(&first.identity) {
             return None;
         }
         let mut standing = first.standing()?;

@@ -8,7 +8,7 @@ use crate::support::{Cluster, PATIENCE, wait_for};
 
 const FILES_MAX: usize = 64;
 /// The number of clients that a server with this file limit serves at a time.
-const PLACES: usize = 16;
+const SLOTS: usize = 16;
 const HALF_A_HEAD: &str = "PUT /kv/x HTTP/1.1\r\nHost: local";
 const HALF_A_BODY: &str = "PUT /kv/x HTTP/1.1\r\nHost: localhost\r\nContent-Length: 9\r\n\r\nhalf";
 const WHOLE_REQUEST: &str = "GET /status HTTP/1.1\r\nHost: localhost\r\n\r\n";
@@ -75,10 +75,10 @@ fn a_snapshot_opens_its_file_while_both_ports_are_crowded() {
 
 #[test]
 #[ignore = "slow"]
-fn silent_clients_give_their_places_to_a_new_one() {
+fn idle_clients_are_closed_when_a_new_one_needs_a_slot() {
     let cluster = single_server("places");
     let texts = ["", HALF_A_HEAD, HALF_A_BODY, WHOLE_REQUEST].into_iter().cycle();
-    let silent: Vec<_> = texts.take(PLACES).map(|text| connect(&cluster.http_address(1), text)).collect();
+    let silent: Vec<_> = texts.take(SLOTS).map(|text| connect(&cluster.http_address(1), text)).collect();
     assert_eq!(cluster.get(1, "x").as_deref(), Some("whole"));
     let is_closed = |mut stream: &TcpStream| {
         stream.set_nonblocking(true).unwrap();
@@ -94,7 +94,7 @@ fn an_answer_ends_its_connection_only_while_another_client_waits() {
     assert!(!read_answer(&mut connect(&address, WHOLE_REQUEST)).contains("connection: close"));
     wait_for("an answer that ends its connection", || {
         let mut first = connect(&address, "");
-        let _others: Vec<_> = (0..PLACES).map(|_| connect(&address, "")).collect();
+        let _others: Vec<_> = (0..SLOTS).map(|_| connect(&address, "")).collect();
         first.write_all(WHOLE_REQUEST.as_bytes()).ok()?;
         wait_until_closed(first).contains("connection: close").then_some(())
     });
@@ -129,7 +129,7 @@ fn idle_and_half_sent_requests_are_closed_without_an_effect() {
 
 #[test]
 #[ignore = "slow"]
-fn a_client_that_waits_for_its_answer_keeps_its_place() {
+fn a_client_that_waits_for_its_answer_keeps_its_slot() {
     let cluster = single_server("waiting");
     // S2 does not run, so the answer takes 20 election timeouts.
     let address = cluster.peer_address(2);

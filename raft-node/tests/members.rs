@@ -30,7 +30,7 @@ fn a_removal_that_would_leave_no_live_majority_is_refused() {
 }
 
 #[test]
-fn a_removed_follower_and_a_removed_leader_say_so_and_end() {
+fn a_removed_follower_and_a_removed_leader_report_it_and_exit() {
     let mut cluster = Cluster::prepare("removed", 3);
     // A snapshot is due directly after each removal.
     (1..=3).for_each(|id| cluster.start_with(id, cluster.command(id, &[("--log-entries-max", "1")])));

@@ -502,7 +502,7 @@ mod tests {
     }
 
     #[test]
-    fn every_command_explains_itself() {
+    fn every_command_has_a_help_text() {
         for command in ["play", "test", "build", "dist", "serve", "setup"] {
             let Request::Help(text) = parsed(&format!("{command} --help")).unwrap() else { unreachable!() };
             assert!(text.contains(&format!("Usage: cargo xtask {command}")), "{text}");

@@ -21,7 +21,7 @@ const PROGRAM_CRATES: [&str; 2] = ["raft-node", "raft-cli"];
 
 /// The packages that cargo-semver-checks compares. raft-sim has a stable API too, but consists of re-exports, which the
 /// tool does not follow. The programs in tests/releases/ name each of its public paths instead.
-const CALLED: [&str; 2] = ["--package", "raft-core"];
+const SEMVER_CHECKED_PACKAGES: [&str; 2] = ["--package", "raft-core"];
 
 /// Cargo's arguments that compile the published crates, except `left_out`, from their packed sources.
 fn as_packed(left_out: &[&str]) -> Vec<&'static str> {
@@ -58,14 +58,14 @@ pub(crate) fn compile_as_packed(tools: &Tools) -> Result<(), Error> {
 }
 
 /// Checks that the public API's changes since a git revision follow semantic versioning.
-pub(crate) fn change_as_versioned(tools: &Tools, revision: &str) -> Result<(), Error> {
+pub(crate) fn check_semver(tools: &Tools, revision: &str) -> Result<(), Error> {
     let program = semver_checks()?;
     step(&format!("Compare the public API with {revision} ({SEMVER_CHECKS})"), |step| {
         let mut compare = Command::new(program);
         // Cargo passes a subcommand its own name as the first argument, so do the same.
         compare
             .arg("semver-checks")
-            .args(CALLED)
+            .args(SEMVER_CHECKED_PACKAGES)
             .args(["--baseline-rev", revision])
             .current_dir(tools.workspace.root());
         step.run(&mut compare)?.ok().map(drop)
@@ -92,11 +92,11 @@ fn semver_checks() -> Result<PathBuf, Error> {
 
 fn rustc_in_use() -> Option<String> {
     let output = Command::new("rustc").arg("--version").stdin(Stdio::null()).output().ok()?;
-    version_said(&String::from_utf8_lossy(&output.stdout))
+    parse_rustc_version(&String::from_utf8_lossy(&output.stdout))
 }
 
 /// Extracts the version from a text such as `rustc 1.95.0 (59807616e 2026-04-14)`.
-fn version_said(text: &str) -> Option<String> {
+fn parse_rustc_version(text: &str) -> Option<String> {
     text.strip_prefix("rustc ")?.split_whitespace().next().map(str::to_owned)
 }
 
@@ -105,9 +105,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_version_in_use_is_known_from_what_the_compiler_says() {
-        assert_eq!(version_said("rustc 1.95.0 (59807616e 2026-04-14)\n").as_deref(), Some("1.95.0"));
-        assert_eq!(version_said("").as_deref(), None);
+    fn the_active_version_is_parsed_from_the_output_of_rustc() {
+        assert_eq!(parse_rustc_version("rustc 1.95.0 (59807616e 2026-04-14)\n").as_deref(), Some("1.95.0"));
+        assert_eq!(parse_rustc_version("").as_deref(), None);
         assert!(rustc_in_use().is_some());
     }
 }

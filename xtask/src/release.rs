@@ -93,7 +93,7 @@ pub(crate) fn make(tools: &Tools, since: Option<&str>) -> Result<(), Error> {
     let crates = step("Pack the crates (cargo package)", |step| pack(tools, step))?;
     promises::compile_as_packed(tools)?;
     match since {
-        Some(revision) => promises::change_as_versioned(tools, revision)?,
+        Some(revision) => promises::check_semver(tools, revision)?,
         None => println!("The public API check is skipped. Enable it with `--since REV`."),
     }
     tools.site_with_go(Build::Shipped)?;
@@ -103,7 +103,7 @@ pub(crate) fn make(tools: &Tools, since: Option<&str>) -> Result<(), Error> {
     })?;
     let package = workspace.scratch().join("npm");
     step("Pack the site for npm (npm pack)", |step| {
-        empty(&package)?;
+        remove_dir(&package)?;
         let mut npm = npm::npm(&workspace.web(), &["run", "pack", "--", "--out"]);
         step.run(npm.arg(&package))?.ok().map(drop)
     })?;
@@ -119,7 +119,7 @@ pub(crate) fn make(tools: &Tools, since: Option<&str>) -> Result<(), Error> {
         programs.push(workspace.target().join(PROFILE).join(executable(program)));
     }
     let files = step("Copy the artifacts to release/ and write checksums", |_| {
-        empty(&release)?;
+        remove_dir(&release)?;
         copy_all(&workspace.dist(), &release.join("site"))?;
         copy_all(&package, &release.join("npm"))?;
         copy_into(&wheel, &release.join("python"))?;
@@ -212,7 +212,7 @@ fn copy_all(from: &Path, to: &Path) -> Result<(), Error> {
     Ok(())
 }
 
-fn empty(dir: &Path) -> Result<(), Error> {
+fn remove_dir(dir: &Path) -> Result<(), Error> {
     if dir.exists() { std::fs::remove_dir_all(dir).map_err(|cause| Error::file("empty", dir, cause)) } else { Ok(()) }
 }
 
@@ -232,7 +232,7 @@ mod tests {
     use crate::workspace::Workspace;
 
     #[test]
-    fn a_release_is_listed_whole_with_known_hashes() {
+    fn every_file_of_a_release_is_listed_with_its_hashes() {
         let root = std::env::temp_dir().join(format!("raft-xtask-release-{}", std::process::id()));
         let (from, to) = (root.join("from"), root.join("to"));
         std::fs::create_dir_all(from.join("sub")).unwrap();
@@ -283,8 +283,8 @@ mod tests {
         for member in folders.concat() {
             let Ok(manifest) = std::fs::read_to_string(member.join("Cargo.toml")) else { continue };
             let name = manifest.lines().find_map(|line| line.strip_prefix("name = \"")?.strip_suffix('"')).unwrap();
-            let is_kept = manifest.lines().any(|line| line == "publish = false");
-            assert_eq!(PUBLISHED.contains(&name), !is_kept, "{name}");
+            let is_unpublished = manifest.lines().any(|line| line == "publish = false");
+            assert_eq!(PUBLISHED.contains(&name), !is_unpublished, "{name}");
         }
     }
 }

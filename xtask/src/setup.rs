@@ -16,7 +16,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 /// second thread that needs the result waits for the first.
 type Memo<T> = OnceLock<Result<T, Error>>;
 
-fn recall<T: Clone>(memo: &Memo<T>, find: impl FnOnce() -> Result<T, Error>) -> Result<T, Error> {
+fn cached<T: Clone>(memo: &Memo<T>, find: impl FnOnce() -> Result<T, Error>) -> Result<T, Error> {
     memo.get_or_init(find).clone()
 }
 
@@ -126,15 +126,15 @@ impl Tools {
     }
 
     pub(crate) fn wasm(&self) -> Result<Toolchain, Error> {
-        recall(&self.memos.wasm, || toolchain::for_wasm(&self.workspace))
+        cached(&self.memos.wasm, || toolchain::for_wasm(&self.workspace))
     }
 
     pub(crate) fn bare_metal(&self) -> Result<BareMetal, Error> {
-        recall(&self.memos.bare_metal, || toolchain::for_bare_metal(&self.workspace, &self.wasm()?))
+        cached(&self.memos.bare_metal, || toolchain::for_bare_metal(&self.workspace, &self.wasm()?))
     }
 
     pub(crate) fn bindgen(&self) -> Result<Bindgen, Error> {
-        recall(&self.memos.bindgen, || {
+        cached(&self.memos.bindgen, || {
             let expects_wasm_tests = self.expects_wasm_tests.load(Ordering::Relaxed);
             let companions = if expects_wasm_tests { WASM_TEST_PROGRAMS.as_slice() } else { &[] };
             Ok(Bindgen { program: cargo_tools::find_or_compile(&self.workspace, Program::Generator, companions)? })
@@ -142,7 +142,7 @@ impl Tools {
     }
 
     pub(crate) fn wasm_pack(&self) -> Result<WasmPack, Error> {
-        recall(&self.memos.wasm_pack, || {
+        cached(&self.memos.wasm_pack, || {
             let companions = [WASM_TEST_PROGRAMS.as_slice(), &[Program::Generator]].concat();
             let find = |program| cargo_tools::find_or_compile(&self.workspace, program, &companions);
             Ok(WasmPack { program: find(Program::WasmPack)?, wasm_bindgen: find(Program::WasmBindgen)? })
@@ -150,29 +150,29 @@ impl Tools {
     }
 
     pub(crate) fn go(&self) -> Result<Go, Error> {
-        recall(&self.memos.go, Go::find_or_install)
+        cached(&self.memos.go, Go::find_or_install)
     }
 
     pub(crate) fn web_packages(&self) -> Result<(), Error> {
-        recall(&self.memos.web_packages, || npm::ensure(&self.workspace.web(), "the page"))
+        cached(&self.memos.web_packages, || npm::ensure(&self.workspace.web(), "the page"))
     }
 
     fn browser_test_packages(&self) -> Result<(), Error> {
-        recall(&self.memos.browser_test_packages, || npm::ensure(&self.workspace.browser_tests(), "the browser tests"))
+        cached(&self.memos.browser_test_packages, || npm::ensure(&self.workspace.browser_tests(), "the browser tests"))
     }
 
     fn lint_packages(&self) -> Result<(), Error> {
-        recall(&self.memos.lint_packages, || npm::ensure(&self.workspace.lint(), "the linter"))
+        cached(&self.memos.lint_packages, || npm::ensure(&self.workspace.lint(), "the linter"))
     }
 
     /// The `python` that has MkDocs, Sphinx and pytest.
     pub(crate) fn python_environment(&self) -> Result<PathBuf, Error> {
-        recall(&self.memos.python_environment, || python::environment(&self.workspace))
+        cached(&self.memos.python_environment, || python::environment(&self.workspace))
     }
 
     /// The folder with Ruff and mypy.
     pub(crate) fn python_linters(&self) -> Result<PathBuf, Error> {
-        recall(&self.memos.python_linters, python::linters)
+        cached(&self.memos.python_linters, python::linters)
     }
 
     fn pandoc(&self) -> Result<(), Error> {
@@ -193,7 +193,7 @@ impl Tools {
     }
 
     pub(crate) fn browser(&self) -> Result<Browser, Error> {
-        recall(&self.memos.browser, || {
+        cached(&self.memos.browser, || {
             if let Some(browser) = find_browser() {
                 return Ok(browser);
             }
@@ -211,7 +211,7 @@ impl Tools {
 
     /// Installs Firefox and WebKitGTK on Linux. Returns Firefox's driver if there is a Firefox.
     pub(crate) fn other_browsers(&self) -> Result<Option<PathBuf>, Error> {
-        recall(&self.memos.other_browsers, || {
+        cached(&self.memos.other_browsers, || {
             let has = |names: &[&str]| programs::find_program(names).is_some();
             let firefox = ["firefox-esr", "firefox"];
             if cfg!(target_os = "linux") && !(has(&firefox) && has(&["WebKitWebDriver"]) && has(&["Xvfb"])) {
@@ -223,7 +223,7 @@ impl Tools {
     }
 
     pub(crate) fn site(&self, build: Build) -> Result<(), Error> {
-        recall(&self.memos.site[build as usize], || match build {
+        cached(&self.memos.site[build as usize], || match build {
             Build::Quick => site::build_quick(self),
             Build::Shipped => site::build(self),
         })
@@ -232,12 +232,12 @@ impl Tools {
     /// Builds the quick site and then the starter. They cannot overlap, as cargo writes both engines to the same file.
     pub(crate) fn quick_site_and_starter(&self) -> Result<(), Error> {
         self.site(Build::Quick)?;
-        recall(&self.memos.starter, || site::build_starter(self))
+        cached(&self.memos.starter, || site::build_starter(self))
     }
 
     /// Adds Go's compiler to the site's folder `go`.
     pub(crate) fn go_compiler(&self, build: Build) -> Result<(), Error> {
-        recall(&self.memos.go_compiler[build as usize], || self.go()?.add_to_site(&self.workspace, build))
+        cached(&self.memos.go_compiler[build as usize], || self.go()?.add_to_site(&self.workspace, build))
     }
 
     /// Builds the site with Go's compiler, which tests and releases require.

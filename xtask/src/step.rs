@@ -14,7 +14,7 @@ use std::thread::JoinHandle;
 use std::time::{Duration, Instant};
 
 /// The time limit of a command. It exceeds any real run on two cores, and keeps a hung browser from blocking a build.
-pub(crate) const PATIENCE: Duration = Duration::from_secs(90 * 60);
+pub(crate) const COMMAND_TIMEOUT: Duration = Duration::from_secs(90 * 60);
 
 /// The number of a failed command's last output lines that its error includes.
 const REPEATED_LINES_MAX: usize = 200;
@@ -102,7 +102,7 @@ impl Step {
 
     /// Runs a command to its end with an empty standard input, and captures its output.
     pub(crate) fn run(&self, command: &mut Command) -> Result<Finished, Error> {
-        self.run_within(PATIENCE, command)
+        self.run_within(COMMAND_TIMEOUT, command)
     }
 
     /// Like [`Self::run`], but kills the command after `limit`.
@@ -113,7 +113,7 @@ impl Step {
     /// Like [`Self::run`], for a command that may start a browser: the processor time of its orphans counts too.
     pub(crate) fn run_with_orphans(&self, command: &mut Command) -> Result<Finished, Error> {
         match reaper::around(command) {
-            Some(mut reaper) => self.run_as(command_line(command), PATIENCE, &mut reaper),
+            Some(mut reaper) => self.run_as(command_line(command), COMMAND_TIMEOUT, &mut reaper),
             None => self.run(command),
         }
     }
@@ -258,7 +258,7 @@ mod tests {
     }
 
     #[test]
-    fn a_failed_command_says_what_was_run_and_what_came_back() {
+    fn a_failed_command_reports_its_command_line_and_output() {
         let mut rustc = Command::new("rustc");
         rustc.arg("--no-such-option").env("SOME_VARIABLE", "7");
         let error = Step::default().run(&mut rustc).unwrap().ok().unwrap_err().to_string();

@@ -27,8 +27,8 @@ const DEBIAN_WASM_LIBRARY: &str = "/usr/lib/rustlib/wasm32-unknown-unknown/lib";
 const CARRIER: &str = "carries_the_standard_library";
 
 /// The time limit of rustup's download. It is short if Debian's packages are a fallback, and long otherwise.
-const DOWNLOAD_PATIENCE: Duration = Duration::from_secs(60);
-const DOWNLOAD_PATIENCE_WITHOUT_FALLBACK: Duration = Duration::from_secs(10 * 60);
+const DOWNLOAD_TIMEOUT: Duration = Duration::from_secs(60);
+const DOWNLOAD_TIMEOUT_WITHOUT_FALLBACK: Duration = Duration::from_secs(10 * 60);
 
 /// The toolchain with which cargo compiles for a target.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -73,7 +73,7 @@ pub(crate) fn for_wasm(workspace: &Workspace) -> Result<Toolchain, Error> {
         return Ok(debian);
     }
     let fallback = apt::is_usable();
-    match rustup_adds(WASM, if fallback { DOWNLOAD_PATIENCE } else { DOWNLOAD_PATIENCE_WITHOUT_FALLBACK }) {
+    match rustup_adds(WASM, if fallback { DOWNLOAD_TIMEOUT } else { DOWNLOAD_TIMEOUT_WITHOUT_FALLBACK }) {
         Ok(()) if probe.passes(&mut Command::new("rustc")) => return Ok(Toolchain::InUse),
         _ if fallback => {}
         Ok(()) => {
@@ -82,7 +82,7 @@ pub(crate) fn for_wasm(workspace: &Workspace) -> Result<Toolchain, Error> {
                 "put rustup's directory (~/.cargo/bin) in front of other Rust compilers on PATH",
             ));
         }
-        Err(error) => return Err(by_hand(&error)),
+        Err(error) => return Err(manual_install_error(&error)),
     }
     make_debian_toolchain(workspace, &probe)?;
     if debian_passes(&probe, &debian) {
@@ -108,7 +108,7 @@ pub(crate) fn for_bare_metal(workspace: &Workspace, wasm: &Toolchain) -> Result<
         // Building `core` takes only seconds, so it is built with each crate instead of being installed.
         return Ok((wasm.clone(), ["-Zbuild-std=core,alloc"].as_slice()));
     }
-    rustup_adds(BARE, DOWNLOAD_PATIENCE_WITHOUT_FALLBACK)?;
+    rustup_adds(BARE, DOWNLOAD_TIMEOUT_WITHOUT_FALLBACK)?;
     Ok(in_use)
 }
 
@@ -154,7 +154,7 @@ fn rustup_adds(target: &str, limit: Duration) -> Result<(), Error> {
     })?
 }
 
-fn by_hand(refusal: &Error) -> Error {
+fn manual_install_error(refusal: &Error) -> Error {
     Error::missing(
         format!("{refusal}\nRust's standard library for {WASM}"),
         format!(

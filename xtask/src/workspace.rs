@@ -154,7 +154,7 @@ dependencies = [
 "#;
 
     #[test]
-    fn the_oldest_rust_is_what_the_workspace_says() {
+    fn the_oldest_rust_is_read_from_the_workspace_manifest() {
         assert_eq!(rust_version_in("[workspace.package]\nedition = \"2024\"\nrust-version = \"1.95\"\n"), Some("1.95"));
         assert_eq!(rust_version_in("rust-version.workspace = true\n"), None);
     }

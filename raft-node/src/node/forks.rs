@@ -89,7 +89,7 @@ impl<O: Observer> Node<O> {
     pub(super) fn check_for_fork(&mut self, mismatch: &Mismatch) -> Result<(), Error> {
         let (own, peer, theirs) = (self.server.id(), mismatch.peer, &mismatch.theirs);
         let (identity, standing) = (self.peers.handshakes.identity(), self.standing());
-        if !identity.is_parted_by_recovery_from(theirs) {
+        if !identity.is_split_by_recovery_from(theirs) {
             return Ok(());
         }
         let is_empty_founder = !identity.is_recovered() && !standing.has_changes && standing.voters.contains(&own);

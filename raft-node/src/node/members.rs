@@ -115,7 +115,7 @@ impl<O: Observer> Node<O> {
             return Ok(());
         };
         voters.insert(position, server);
-        let accepted = match self.make_way(server, &voters) {
+        let accepted = match self.prepare_change(server, &voters) {
             Ok(()) => self.step(Input::Propose(command))?,
             Err(rejected) => Err(rejected),
         };
@@ -142,7 +142,7 @@ impl<O: Observer> Node<O> {
             };
         }
         let voters: Vec<_> = configuration.voters().iter().copied().filter(|&voter| voter != server).collect();
-        match self.make_way(server, &voters) {
+        match self.prepare_change(server, &voters) {
             Ok(()) => {
                 let (stage, since) = (Stage::Confirming, self.clock.now());
                 self.membership.request = Some(Requested { voters, stage, since, reply, refusal: None });
@@ -153,7 +153,7 @@ impl<O: Observer> Node<O> {
 
     /// Checks that adding or removing `server` can start, before anything is logged. Cancels a pending addition if its
     /// learner is silent or is the server to remove.
-    fn make_way(&mut self, server: ServerId, voters: &[ServerId]) -> Result<(), Rejected> {
+    fn prepare_change(&mut self, server: ServerId, voters: &[ServerId]) -> Result<(), Rejected> {
         let (now, change) = (self.clock.now(), Change::to_voters(voters.to_vec()));
         if !self.server.is_leader() {
             return Err(Rejected::NotLeader { leader: self.server.leader() });

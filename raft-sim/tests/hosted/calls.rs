@@ -72,7 +72,7 @@ fn a_call_to_an_unreachable_server_fails_late() {
 }
 
 #[test]
-fn a_paused_caller_gets_the_end_later_and_a_restarted_one_never() {
+fn a_paused_caller_gets_the_result_later_and_a_restarted_one_never() {
     assert_eq!(ends_after(&[(1, on("pause", 1)), (900, on("resume", 1))]), [(900_000, "reply")]);
     assert_eq!(ends_after(&[(20, on("crash", 1)), (30, on("restart", 1))]), []);
     assert_eq!(ends_after(&[(1, on("crash", 2)), (20, on("crash", 1)), (30, on("restart", 1))]), []);

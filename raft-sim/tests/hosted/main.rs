@@ -142,7 +142,7 @@ fn a_replay_and_the_check_of_its_trace_find_the_same_violation() {
 }
 
 #[test]
-fn a_search_passes_over_a_missing_save() {
+fn a_search_can_ignore_a_missing_save() {
     let mut lab = Lab::new(Bug::LogNotSaved);
     let mut search = Search::measure(&mut lab, 3, Profile::General).unwrap();
     let failure = first_failure(&search, &mut lab);

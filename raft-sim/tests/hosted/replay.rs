@@ -42,7 +42,7 @@ fn a_stall_is_shown_again_unless_a_later_action_interrupts_the_check() {
 }
 
 #[test]
-fn stretches_and_branches_equal_the_run_from_its_start() {
+fn continued_and_branched_replays_equal_a_replay_from_the_start() {
     let (search, failure) = failing(Bug::NextIndexStays);
     let whole =
         |schedule: &Schedule| Replayer::new(search.cluster).lines(&mut Lab::new(Bug::None), schedule, 0).unwrap();

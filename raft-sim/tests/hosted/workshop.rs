@@ -38,7 +38,7 @@ fn a_situation_catches_each_bug_in_the_stage_that_teaches_its_rule() {
 }
 
 #[test]
-fn the_schedule_of_every_situation_repeats_it_after_a_way_through_json() {
+fn the_schedule_of_every_situation_reproduces_it_after_a_json_round_trip() {
     let mut lab = Lab::new(Bug::None);
     let workshop = Workshop::measure(&mut lab).unwrap();
     for (stage, test) in STAGES.iter().flat_map(|stage| stage.tests(3, Some(1)).map(move |test| (stage, test))) {

@@ -143,7 +143,7 @@ fn run_while_installing(tools: &Tools, checks: &[&Check], selection: &Selection)
         // Ignore a failed installation here. Each check that needs the tool reports the error.
         let start = |need| scope.spawn(move || measure(|| tools.install(need)).1);
         let installations: Vec<_> = needs.into_iter().map(start).collect();
-        let mut rows = run_in_order(checks, selection.tier, |check| one(tools, check, selection));
+        let mut rows = run_in_order(checks, selection.tier, |check| run_check(tools, check, selection));
         for (payer, time) in payers.into_iter().zip(installations.into_iter().map(join)) {
             rows.iter_mut().filter(|row| row.name == payer).for_each(|row| row.processor += time);
         }
@@ -183,7 +183,7 @@ fn join<T>(thread: ScopedJoinHandle<'_, T>) -> T {
     thread.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic))
 }
 
-fn one(tools: &Tools, check: &Check, selection: &Selection) -> Row {
+fn run_check(tools: &Tools, check: &Check, selection: &Selection) -> Row {
     let began = Instant::now();
     let (mut counts, mut failures) = (None, Vec::new());
     let (result, processor) = measure(|| {

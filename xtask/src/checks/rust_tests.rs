@@ -160,7 +160,7 @@ mod tests {
     use crate::cargo_tree::libraries;
 
     #[test]
-    fn wasm_pack_gets_the_words_of_the_readme() {
+    fn wasm_pack_gets_the_arguments_of_the_readme() {
         let line = include_str!("../../../README.md").lines().find_map(|line| line.strip_prefix("wasm-pack ")).unwrap();
         assert_eq!(line.split_whitespace().take_while(|word| *word != "#").collect::<Vec<_>>(), WASM_PACK_TEST);
     }

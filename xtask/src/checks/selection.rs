@@ -248,7 +248,7 @@ mod tests {
     }
 
     #[test]
-    fn each_listed_start_matches_a_test_file() {
+    fn each_listed_prefix_matches_a_test_file() {
         for start in FEATURES.iter().flat_map(|(_, starts)| starts.iter()) {
             let files = [UNIT_TESTS, USER_CODE_TESTS, BROWSER_TESTS]
                 .map(|suite| [Tier::First, Tier::Slow].map(|tier| selected(tier, Scope::All, &suite)).concat())

@@ -77,7 +77,7 @@ fn rows(file: &Path) -> Vec<String> {
 }
 
 #[test]
-fn only_what_the_page_loads_counts_as_its_script() {
+fn each_download_counts_only_the_files_that_it_loads() {
     let names = ["first load", "classic script", "single file", "figure", "trace module"];
     assert_eq!(bytes_of("page", names), [1_111, 50_000, 27, 11_000, 100_000]);
 }
@@ -88,7 +88,7 @@ fn each_essay_is_weighed_in_its_larger_language() {
 }
 
 #[test]
-fn a_missed_budget_is_said_with_both_numbers() {
+fn a_missed_budget_is_reported_with_the_size_and_the_limit() {
     let folder = Folder::new("missed", &[("sizes.tsv", "figure\t9001\nessay\t9000\nfile\t9500\n")]);
     let mut report = report(&folder.0.join("sizes.tsv"), &[("figure", 9_001), ("essay", 9_000), ("file", 9_500)]);
     report.downloads[2].gzipped = false;
@@ -143,7 +143,7 @@ fn a_reason_stays_until_its_download_needs_another() {
 }
 
 #[test]
-fn a_site_without_a_module_is_not_within_budget_but_wrong() {
+fn a_site_without_a_module_is_an_error() {
     for (file, complaint) in
         [("raft_wasm_bg-A.wasm", "contains no wasm module"), ("raft_wasm_lesson_bg-A.wasm", "no raft_wasm_lesson_bg")]
     {

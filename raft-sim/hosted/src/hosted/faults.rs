@@ -38,7 +38,7 @@ fn link(profile: Profile, timeout_us: u64, delays_ms: [u64; 3]) -> LinkSetting {
     LinkSetting { delay_us_min, delay_us_max, delay_tail_us, ..LinkSetting::default() }
 }
 
-pub(super) fn calm_link(profile: Profile, timeout_us: u64) -> LinkSetting {
+pub(super) fn reliable_link(profile: Profile, timeout_us: u64) -> LinkSetting {
     link(profile, timeout_us, if profile == Profile::Lab { [1, 2, 0] } else { [3, 8, 0] })
 }
 

@@ -159,7 +159,7 @@ impl HostedWorld<'_> {
     fn has_lasted(&self, watch: &Watch) -> bool {
         let us_min = if self.cluster.profile == Profile::Lab { LAB_STABLE_US_MIN } else { 0 };
         let stable_us = us_min.max(TIMEOUTS_STABLE * watch.timeout_us);
-        watch.reign.is_some_and(|(_, since)| self.state.now.since(since) >= stable_us)
+        watch.leader_since.is_some_and(|(_, since)| self.state.now.since(since) >= stable_us)
     }
 
     fn unstable(&self, watch: &Watch) -> Option<Stall> {

@@ -13,7 +13,7 @@ use serde::Serialize;
 use super::failure::Failure;
 use super::journal::Journal;
 use super::program::{Program, ProgramError};
-use super::progress::calming_inputs;
+use super::progress::fault_ending_inputs;
 use super::schedule::Schedule;
 use super::search::Search;
 use super::world::HostedWorld;
@@ -71,10 +71,10 @@ impl Search {
         while search.runs < runs && severity(&search.found) < Some(Severity::Client) {
             let mut world = lenient.world(program, &failure.schedule)?;
             world.follow(&failure.schedule.inputs, 0, failure.at)?;
-            let mut sequel = Sequel { world, timeout_us: self.timeout_us, number: search.runs, draws: 0 };
-            sequel.run()?;
-            search.cut_short += u64::from(sequel.world.state.has_ended);
-            let found = sequel.harm(&failure.schedule);
+            let mut continuation = Continuation { world, timeout_us: self.timeout_us, number: search.runs, draws: 0 };
+            continuation.run()?;
+            search.cut_short += u64::from(continuation.world.state.has_ended);
+            let found = continuation.harm(&failure.schedule);
             if severity(&found) > severity(&search.found) {
                 search.found = found;
             }
@@ -85,14 +85,14 @@ impl Search {
 }
 
 /// One continuation of the failed run: different majorities elect leaders in turn, and every leader gets commands.
-struct Sequel<'a> {
+struct Continuation<'a> {
     world: HostedWorld<'a>,
     timeout_us: u64,
     number: u64,
     draws: u64,
 }
 
-impl Sequel<'_> {
+impl Continuation<'_> {
     fn run(&mut self) -> Result<(), ProgramError> {
         let everyone = Vec::from_iter((1..=self.world.cluster.servers).map(ServerId));
         if self.number % 4 == 3 && self.world.cluster.checks_disks {
@@ -104,7 +104,7 @@ impl Sequel<'_> {
         if self.below(2) == 0 {
             self.propose()?;
         }
-        for input in calming_inputs(self.world.cluster, self.timeout_us, &[]) {
+        for input in fault_ending_inputs(self.world.cluster, self.timeout_us, &[]) {
             self.world.apply(input)?;
         }
         for _ in 0..ROUNDS {

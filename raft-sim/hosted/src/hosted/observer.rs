@@ -29,11 +29,11 @@ pub(super) struct Observed {
 }
 
 /// An impossible claim in a report, as a text and as the `detail` of an error.
-pub(super) struct Untrue(pub(super) String, pub(super) Value);
+pub(super) struct ImpossibleReport(pub(super) String, pub(super) Value);
 
-type Result<T = ()> = std::result::Result<T, Untrue>;
+type Result<T = ()> = std::result::Result<T, ImpossibleReport>;
 
-impl From<String> for Untrue {
+impl From<String> for ImpossibleReport {
     fn from(text: String) -> Self {
         Self(text, Value::Null)
     }
@@ -180,7 +180,7 @@ impl Observed {
         {
             let command = command.unwrap_or_default();
             let text = format!("it applied {command:?} at index {index}, where its log has {logged:?}");
-            return Err(Untrue(text, ErrorDetail::Impossible { index, found: command, logged }.into()));
+            return Err(ImpossibleReport(text, ErrorDetail::Impossible { index, found: command, logged }.into()));
         }
         self.applied = index;
         events.push(applied(index));

@@ -14,7 +14,7 @@ use serde_json::{Value, json};
 
 use super::cluster::{Cluster, Profile};
 use super::failure::Symptom;
-use super::faults::calm_link;
+use super::faults::reliable_link;
 use super::goal::Goal;
 use super::observer::Observed;
 use super::program::{Ends, Report, Role};
@@ -28,7 +28,7 @@ const PROBE: &str = "y=";
 /// The check of progress, from the end of the faults until it has a result.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Watch {
-    pub(super) looks_at: Time,
+    pub(super) next_check_at: Time,
     began: Time,
     pub(super) timeout_us: u64,
     pub(super) allowed_us: u64,
@@ -39,7 +39,7 @@ pub(super) struct Watch {
     /// For programs whose logs are unknown: the first index at which a server has applied a probe.
     pub(super) applied_probe: Option<Index>,
     /// The term of the present leader, and the time at which it was first seen.
-    pub(super) reign: Option<(Term, Time)>,
+    pub(super) leader_since: Option<(Term, Time)>,
     pub(super) rounds: BTreeMap<ServerId, Rounds>,
     /// Since the watch began: the number of elections won, the range of new terms, and each link's last send time.
     pub(super) leaders: u64,
@@ -131,9 +131,9 @@ fn is_among(among: &[ServerId], server: ServerId) -> bool {
 
 /// The inputs that end all faults except crashes. If `among` is not empty, cuts and walls stay, and so do the clock
 /// settings of the servers outside it.
-pub(super) fn calming_inputs(cluster: Cluster, timeout_us: u64, among: &[ServerId]) -> Vec<Input> {
+pub(super) fn fault_ending_inputs(cluster: Cluster, timeout_us: u64, among: &[ServerId]) -> Vec<Input> {
     let ids = || (1..=cluster.servers).map(ServerId);
-    let link = calm_link(cluster.profile, timeout_us);
+    let link = reliable_link(cluster.profile, timeout_us);
     let mut inputs = Vec::from_iter(among.is_empty().then_some(Input::Heal {}));
     for server in ids() {
         inputs.extend(ids().filter(|&to| to != server).map(|to| link.on(server, to)));
@@ -152,17 +152,17 @@ impl HostedWorld<'_> {
         goal: Goal,
         among: Vec<ServerId>,
     ) {
-        for input in calming_inputs(self.cluster, timeout_us, &among) {
+        for input in fault_ending_inputs(self.cluster, timeout_us, &among) {
             match input {
                 // Show this input, because the page's diagram draws a pause until it sees the `resume`.
-                Input::Resume { server } if self.host(server).paused.is_some() => self.act_openly(&input),
+                Input::Resume { server } if self.host(server).paused.is_some() => self.act_and_show(&input),
                 _ => _ = self.act(&input),
             }
         }
         for server in (1..=self.cluster.servers).map(ServerId) {
             let is_needed = !leaves_minority_down || self.running().count() <= self.state.hosts.len() / 2;
             if is_needed && self.host(server).phase == Phase::Down {
-                self.act_openly(&Input::Restart { server });
+                self.act_and_show(&Input::Restart { server });
             }
         }
         let entries = if goal == Goal::AppliedUnread {
@@ -174,7 +174,7 @@ impl HostedWorld<'_> {
         // A server may wait for a call that was lost before the faults ended.
         let allowed_us = allowed_us.saturating_add(self.lost_call_us_max - self.lost_call_us_max % timeout_us);
         let now = self.state.now;
-        let watch = Watch { looks_at: now, began: now, timeout_us, allowed_us, goal, among, ..Watch::default() };
+        let watch = Watch { next_check_at: now, began: now, timeout_us, allowed_us, goal, among, ..Watch::default() };
         self.state.watch = Some(watch);
     }
 
@@ -201,12 +201,12 @@ impl HostedWorld<'_> {
     }
 
     /// Ends the watch if there is progress, or if the time is over.
-    pub(super) fn look_for_progress(&mut self) {
+    pub(super) fn check_progress(&mut self) {
         self.propose_to_new_leader();
         let Some(mut watch) = self.state.watch.take() else { return };
         let term = self.leader_among(&watch.among).map(|leader| leader.term);
-        if term != watch.reign.map(|(term, _)| term) {
-            watch.reign = term.map(|term| (term, self.state.now));
+        if term != watch.leader_since.map(|(term, _)| term) {
+            watch.leader_since = term.map(|term| (term, self.state.now));
         }
         // A snapshot may later hide a probe's entry, so check every time whether it is committed.
         for Probe { entry, is_committed, .. } in &mut watch.probes {
@@ -218,7 +218,7 @@ impl HostedWorld<'_> {
             let pattern = self.pattern(stall, &watch);
             return self.report(Symptom::Stall { stall, pattern, waited_us: watch.allowed_us }, Ends::Nothing);
         }
-        watch.looks_at = self.state.now.plus(watch.timeout_us.div_ceil(4));
+        watch.next_check_at = self.state.now.plus(watch.timeout_us.div_ceil(4));
         self.state.watch = Some(watch);
     }
 
@@ -232,7 +232,7 @@ impl HostedWorld<'_> {
         // A leader may append a command some time after receiving it, or drop it.
         let is_dropped = |probe: &Probe| last < probe.entry.index && now.since(probe.at) >= timeout_us;
         if probes.last().is_none_or(|probe| probe.entry.term < term || is_dropped(probe)) {
-            self.act_openly(&Input::Propose { value: format!("{PROBE}{term}"), server: Some(id) });
+            self.act_and_show(&Input::Propose { value: format!("{PROBE}{term}"), server: Some(id) });
             let index = self.host(id).seen.last().index.max(last.plus(1));
             if let Some(watch) = &mut self.state.watch {
                 watch.probes.push(Probe { entry: EntryId { index, term }, at: now, is_committed: false });
@@ -241,7 +241,7 @@ impl HostedWorld<'_> {
     }
 
     /// Applies an input that is not in the schedule, and lists it on the page.
-    fn act_openly(&mut self, input: &Input) {
+    fn act_and_show(&mut self, input: &Input) {
         self.show(|now| input_line(now, input));
         self.act(input);
     }

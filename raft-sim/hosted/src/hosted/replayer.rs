@@ -47,7 +47,7 @@ impl Replayer {
         schedule: &Schedule,
         known: usize,
     ) -> Result<Vec<ShownLine>, ProgramError> {
-        let leads_there = |state: &State| state.written <= known && state.is_on_the_way(schedule);
+        let leads_there = |state: &State| state.written <= known && state.is_reached_by(schedule);
         let state = self.present.take().filter(leads_there).or_else(|| {
             self.checkpoints.retain(|checkpoint| leads_there(&checkpoint.state));
             let Checkpoint { state, image } = self.checkpoints.last()?;
@@ -105,7 +105,7 @@ impl Replayer {
 
 impl State {
     /// Whether a run of the schedule passes through this state.
-    fn is_on_the_way(&self, Schedule { inputs, time_us, .. }: &Schedule) -> bool {
+    fn is_reached_by(&self, Schedule { inputs, time_us, .. }: &Schedule) -> bool {
         let next_us = inputs.get(self.actions.len()).map_or(*time_us, |next| next.at_us);
         inputs.starts_with(&self.actions) && self.now.0 <= next_us
     }

@@ -10,7 +10,7 @@ use super::lab_failure::LabFailure;
 impl Symptom {
     /// The risk of this symptom. `None` for a stall, or for an error in the code that no rule explains.
     pub(super) fn risk(&self, cause: Option<Departure>, clue: Option<&StepClue>) -> Option<Risk> {
-        if self.is_own_fault() {
+        if self.has_own_line() {
             return self.own_risk();
         }
         let of_rule = clue.and_then(StepClue::rule).map(Risk::without).or_else(|| Some(cause?.kind.risk()));
@@ -21,7 +21,7 @@ impl Symptom {
 
     /// Whether the Go host has traced this failure to a line of its own. An earlier wrong step may then be a different
     /// bug, so naming that step's rule would mislead.
-    fn is_own_fault(&self) -> bool {
+    fn has_own_line(&self) -> bool {
         self.lab_failure().is_some_and(LabFailure::has_own_line)
     }
 

@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 use super::cause::{Cause, cause_of};
 use super::cluster::{Cluster, Profile};
 use super::failure::{Failure, Symptom};
-use super::faults::{Faults, calm_link, empty_schedule};
+use super::faults::{Faults, empty_schedule, reliable_link};
 use super::goal::Goal;
 use super::journal::{Journal, Judge};
 use super::lab_failure::LabFailure;
@@ -146,7 +146,7 @@ impl Search {
 
     /// Returns the election timeout of isolated servers, and whether one of them has saved.
     pub(super) fn isolate(program: &mut dyn Program, cluster: Cluster) -> Result<(u64, bool), ProgramError> {
-        let schedule = Schedule::new(0, calm_link(cluster.profile, TIMEOUT_US_DEFAULT));
+        let schedule = Schedule::new(0, reliable_link(cluster.profile, TIMEOUT_US_DEFAULT));
         let mut world = Self::new(cluster, TIMEOUT_US_DEFAULT).world(program, &schedule)?;
         world.apply(Input::Partition { groups: (1..=cluster.servers).map(|id| vec![ServerId(id)]).collect() })?;
         let longest_us = longest_silence_us(&mut world)?;
@@ -284,7 +284,7 @@ fn events_of<'a>(world: &'a HostedWorld<'_>) -> &'a [Event] {
 /// Continues the run until the progress check has a result.
 pub(super) fn await_progress(world: &mut HostedWorld<'_>) -> Result<(), ProgramError> {
     while let Some(watch) = world.state.watch.as_ref().filter(|_| !world.state.has_ended) {
-        world.run_until(watch.looks_at)?;
+        world.run_until(watch.next_check_at)?;
     }
     Ok(())
 }

@@ -182,7 +182,7 @@ pub(super) fn suspects(
             let repeated = typical_event(judge, began, timeout_us, stall, pattern).and_then(|(position, subject)| {
                 let comparison = Focus::on(CONDITION).reading(&["lastLogTerm"]);
                 let refusal = refused_vote(judge, position).map(|clue| (clue, comparison));
-                let hurry = || Some((hurried_election(judge, position, timeout_us)?, Focus::on(subject)));
+                let hurry = || Some((premature_election(judge, position, timeout_us)?, Focus::on(subject)));
                 match refusal.or_else(hurry) {
                     Some((clue, focus)) => Suspect::of_clue(judge, (position, clue), focus),
                     None => Suspect::of_event(judge, MarkKind::Cause, position, Focus::on(subject)),
@@ -208,7 +208,7 @@ pub(super) fn suspects(
 }
 
 /// Returns a clue if the event at `position` delivers a heartbeat, and the receiver starts an election soon after.
-fn hurried_election(judge: &Judge, position: usize, timeout_us: u64) -> Option<StepClue> {
+fn premature_election(judge: &Judge, position: usize, timeout_us: u64) -> Option<StepClue> {
     let heartbeat =
         arrivals(judge).into_iter().find(|it| it.position == position && it.is_from_leader && !it.is_old)?;
     let (server, arrived) = (heartbeat.to, judge.events[position].at);

@@ -6,9 +6,9 @@ use raft_sim_world::internal::{Change, MILLION, Net, Network, NetworkInputs, Que
 use raft_sim_world::{InFlight, Input, Link, Position, Stage, Wall};
 
 use super::cluster::Cluster;
-use super::faults::calm_link;
+use super::faults::reliable_link;
 use super::messages::Parcel;
-use super::progress::calming_inputs;
+use super::progress::fault_ending_inputs;
 use super::schedule::{Action, LinkSetting};
 
 /// The faults that are in force in a hosted run.
@@ -43,8 +43,8 @@ impl Wiring {
         match *action {
             _ if action.check(self.cluster.servers).is_err() => {}
             Action::EndFaults { timeout_us, ref among, .. } => {
-                self.usual_link = calm_link(self.cluster.profile, timeout_us);
-                calming_inputs(self.cluster, timeout_us, among).iter().for_each(|input| self.act(input));
+                self.usual_link = reliable_link(self.cluster.profile, timeout_us);
+                fault_ending_inputs(self.cluster, timeout_us, among).iter().for_each(|input| self.act(input));
             }
             Action::Input(ref input) => self.act(input),
             Action::FireTimer { .. } | Action::Tear { .. } => {}

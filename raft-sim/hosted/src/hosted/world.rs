@@ -19,7 +19,7 @@ use super::cluster::{Cluster, Profile, SERVERS_MAX};
 use super::failure::Symptom;
 use super::journal::{Journal, ShownLine};
 use super::messages::{Arrival, MESSAGES_MAX, Parcel};
-use super::observer::{Observed, Untrue};
+use super::observer::{ImpossibleReport, Observed};
 use super::program::{Command, Ends, Outgoing, Program, ProgramError, Report, Role, Trouble};
 use super::progress::Watch;
 use super::schedule::{Action, LOST_CALL_US_MAX, Schedule, TimedAction};
@@ -135,12 +135,12 @@ impl<'a> HostedWorld<'a> {
         while !self.state.has_ended {
             let state = &mut self.state;
             let (queued, failing) = (state.queue.next().map(|(at, _)| at), state.calls.next_failure_at());
-            let watched = state.watch.as_ref().map(|watch| watch.looks_at);
+            let watched = state.watch.as_ref().map(|watch| watch.next_check_at);
             let next = [queued, failing, watched].into_iter().flatten().min().filter(|&at| at <= until);
             state.now = state.now.max(next.unwrap_or(until));
             if next.is_none() {
                 break;
-            } else if self.is_at_limit() && !self.awaits_stall_unseen() {
+            } else if self.is_at_limit() && !self.is_watching_without_lines() {
                 let text = format!("the run has more than {} events", self.cluster.profile.events_max());
                 self.report(Symptom::Error { server: ServerId(1), text, detail: self.excess("limit") }, Ends::Run);
             } else if next == queued {
@@ -148,7 +148,7 @@ impl<'a> HostedWorld<'a> {
             } else if next == failing {
                 self.state.calls.take_failure().into_iter().for_each(|call| self.arrive(Arrival::Failure(call)));
             } else {
-                self.look_for_progress();
+                self.check_progress();
             }
         }
         self.result()
@@ -160,7 +160,7 @@ impl<'a> HostedWorld<'a> {
         if self.state.has_ended {
             return Ok(());
         }
-        self.end_unseen_watch();
+        self.end_watch_without_lines();
         let action = action.into();
         self.state.actions.push(TimedAction { at_us: self.state.now.0, input: action.clone() });
         // The page shows only inputs, so represent other actions by their closest input.
@@ -230,7 +230,7 @@ impl<'a> HostedWorld<'a> {
     }
 
     pub(super) fn show(&mut self, line: impl FnOnce(Time) -> ShownLine) {
-        if self.awaits_stall_unseen() {
+        if self.is_watching_without_lines() {
             return;
         }
         if let Journal::Shown(lines) = &mut self.journal {
@@ -265,7 +265,7 @@ impl<'a> HostedWorld<'a> {
         if self.state.has_ended {
             return;
         }
-        self.end_unseen_watch();
+        self.end_watch_without_lines();
         let ends = ends == Ends::Run || !self.is_shown();
         match &mut self.journal {
             Journal::Judged(judge) => judge.symptom = Some(symptom),
@@ -283,14 +283,14 @@ impl<'a> HostedWorld<'a> {
 
     /// Whether a shown lab run has exceeded its limit while checking progress. A shown run has more lines than a search
     /// has events, so to reach a stall that a search found, it continues without writing lines until the check ends.
-    fn awaits_stall_unseen(&self) -> bool {
+    fn is_watching_without_lines(&self) -> bool {
         let is_watched = self.cluster.profile == Profile::Lab && self.is_shown() && self.state.watch.is_some();
         is_watched && self.is_at_limit() && self.state.steps < UNSEEN_STEPS_MAX
     }
 
     /// Ends a progress check that runs without writing lines, because an action or a symptom must be written.
-    fn end_unseen_watch(&mut self) {
-        if self.awaits_stall_unseen() {
+    fn end_watch_without_lines(&mut self) {
+        if self.is_watching_without_lines() {
             self.state.watch = None;
         }
     }
@@ -409,13 +409,15 @@ impl<'a> HostedWorld<'a> {
         self.take_unread_commands(server, &report);
         let asides = Asides::of(&report, &mut self.state.reports_votes);
         let mut states = std::mem::take(&mut report.earlier).into_iter().chain([report]).filter(|it| !it.unread);
-        if let Err(Untrue(text, detail)) = states.try_for_each(|report| self.take_state(server, report, &asides)) {
+        if let Err(ImpossibleReport(text, detail)) =
+            states.try_for_each(|report| self.take_state(server, report, &asides))
+        {
             self.report(Symptom::Error { server, text, detail }, Ends::Run);
         }
         trouble.into_iter().for_each(|trouble| self.fail(server, trouble));
     }
 
-    fn take_state(&mut self, server: ServerId, mut report: Report, asides: &Asides) -> Result<(), Untrue> {
+    fn take_state(&mut self, server: ServerId, mut report: Report, asides: &Asides) -> Result<(), ImpossibleReport> {
         report.check(server, self.cluster.servers)?;
         if let Some(note) = report.note.take() {
             self.show(|now| ShownLine { note: Some(note), ..ShownLine::at(now, server) });

@@ -174,7 +174,7 @@ impl<'a> Plan<'a> {
     ) -> Result<Closing<'a>, ProgramError> {
         let mut moves = self.moves.clone();
         let mut running = Vec::new();
-        let run = player::play_on(handlers, story, &side.schedule, |player| {
+        let run = player::play_further(handlers, story, &side.schedule, |player| {
             for next in &mut moves {
                 match next {
                     Move::Crash(server) => player.crash(*server)?,

@@ -18,7 +18,7 @@ pub(super) fn consequences(history: &[Call], calls: &[Call]) -> Vec<Consequence>
         let own = [
             role(call, so_far),
             refusal(call, &calls[at + 1..]).filter(|it| !is_of_later_candidate(it, calls)),
-            forgetting(call),
+            lost_term_or_vote(call),
             snapshot(call),
             stores(call),
             keeps_own(call),
@@ -191,7 +191,7 @@ fn is_of_later_candidate(refusal: &Consequence, calls: &[Call]) -> bool {
     calls.iter().find(|call| call.campaigns()).is_some_and(|first| first.server != *candidate)
 }
 
-fn forgetting(&Call { server, ref before, ref after, .. }: &Call) -> Option<Consequence> {
+fn lost_term_or_vote(&Call { server, ref before, ref after, .. }: &Call) -> Option<Consequence> {
     let term = after.term < before.term;
     let vote = after.term <= before.term && before.vote.is_some() && after.vote.is_none();
     (term || vote).then_some(Consequence::Forgets { server, term, vote })
@@ -251,11 +251,11 @@ fn confirmation(calls: &[Call], at: usize) -> Option<Consequence> {
         return None;
     }
     let leader = commit.server;
-    let is_told = |call: &Call| stores_command(call) || snapshot(call).or_else(|| keeps_own(call)).is_some();
+    let is_mentioned = |call: &Call| stores_command(call) || snapshot(call).or_else(|| keeps_own(call)).is_some();
     // Skip the first call, which the sentence's opening already describes.
     let received = calls[1..=at].iter().filter(|call| call.server == leader);
     let mut servers: Vec<ServerId> = received.filter_map(acknowledger).collect();
-    servers.retain(|&server| !calls.iter().any(|call| call.server == server && is_told(call)));
+    servers.retain(|&server| !calls.iter().any(|call| call.server == server && is_mentioned(call)));
     servers.sort_unstable();
     servers.dedup();
     (!servers.is_empty()).then_some(Consequence::Confirms { servers, leader })

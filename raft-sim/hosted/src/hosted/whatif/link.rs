@@ -38,8 +38,8 @@ impl Link {
     /// one of their entries. `receiver` is `None` if it is down.
     pub(super) fn undelivered(&self, from: ServerId, to: ServerId, receiver: Option<&Observed>) -> Option<Undelivered> {
         let is_lacking = |&id: &EntryId| receiver.is_some_and(|seen| id.index > seen.snapshot_index() && !seen.has(id));
-        let is_told = !self.follows_arrival || self.commands.iter().any(is_lacking);
-        is_told.then_some(Undelivered::new(from, to, self.is_delayed, self.follows_arrival))
+        let is_mentioned = !self.follows_arrival || self.commands.iter().any(is_lacking);
+        is_mentioned.then_some(Undelivered::new(from, to, self.is_delayed, self.follows_arrival))
     }
 }
 

@@ -168,8 +168,8 @@ impl Side {
         let time_us = steps.last().map_or(run.schedule.time_us, |last| last.at.0);
         let is_quiet = |at: &&Time| run.quiet_from.is_some_and(|began| **at >= began);
         let leaders = run.record.wins.iter().filter(is_quiet).count() as u64;
-        let is_restless = matches!(ending, Ending::Progress { .. }) && leaders >= REPEATS_MIN;
-        let pattern = is_restless.then_some(Pattern::LeadersReplaced { leaders });
+        let keeps_changing_leader = matches!(ending, Ending::Progress { .. }) && leaders >= REPEATS_MIN;
+        let pattern = keeps_changing_leader.then_some(Pattern::LeadersReplaced { leaders });
         Self { schedule: Schedule { time_us, ..run.schedule }, steps, ending, pattern }
     }
 }

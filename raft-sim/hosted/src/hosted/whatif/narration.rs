@@ -53,12 +53,12 @@ pub(super) fn episode_ends(run: &Run, ended: Option<Time>, timeout_us: u64) -> V
 
 /// The sentences of a run. The quiet period's last sentence lasts until `ended`, unless that time has already passed.
 pub(super) fn narrate(story: &Story, run: &Run, episode_ends: &[u64], ended: Option<Time>) -> Vec<StoryStep> {
-    let mut narrator = Narrator { calls: &run.record.calls, told: Vec::new() };
+    let mut narrator = Narrator { calls: &run.record.calls, sentences: Vec::new() };
     let (steps, rest) = run.steps.split_at(story.steps.len());
     story.steps.iter().zip(steps).for_each(|(step, played)| narrator.step(step, played));
     let down = story.quiet.iter().flat_map(|quiet| &quiet.down);
     for (opening, played) in down.map(|&server| Opening::Crash { server }).chain([Opening::Quiet]).zip(rest) {
-        narrator.tell(played.end, Some(opening), Vec::new());
+        narrator.add_sentence(played.end, Some(opening), Vec::new());
     }
     if let Some(began) = run.quiet_from {
         for (at, &us) in episode_ends.iter().enumerate() {
@@ -67,23 +67,23 @@ pub(super) fn narrate(story: &Story, run: &Run, episode_ends: &[u64], ended: Opt
             narrator.episode(began, end.max(narrator.now().plus(1)));
         }
     }
-    let mut told = narrator.told;
-    let end = told.last().map_or(Time::ZERO, |last| last.at);
+    let mut sentences = narrator.sentences;
+    let end = sentences.last().map_or(Time::ZERO, |last| last.at);
     for (at, property) in violations(story, run, end) {
-        if let Some(step) = told.iter_mut().find(|step| step.at >= at) {
+        if let Some(step) = sentences.iter_mut().find(|step| step.at >= at) {
             step.add_violation(property);
         }
     }
-    told
+    sentences
 }
 
 /// Adds a sentence for each closing step of a run.
-pub(super) fn narrate_closing(told: &mut Vec<StoryStep>, run: &Run, moves: &[Move<'_>]) {
-    let mut narrator = Narrator { calls: &run.record.calls, told: std::mem::take(told) };
+pub(super) fn narrate_closing(sentences: &mut Vec<StoryStep>, run: &Run, moves: &[Move<'_>]) {
+    let mut narrator = Narrator { calls: &run.record.calls, sentences: std::mem::take(sentences) };
     for (&next, played) in moves.iter().zip(&run.steps) {
         narrator.closing_step(next, played);
     }
-    *told = narrator.told;
+    *sentences = narrator.sentences;
 }
 
 /// The first violation of each property up to a time.
@@ -121,12 +121,12 @@ fn assumes_own_vote(violation: &Violation, calls: &[Call], servers: u32) -> bool
 
 struct Narrator<'a> {
     calls: &'a [Call],
-    told: Vec<StoryStep>,
+    sentences: Vec<StoryStep>,
 }
 
 impl<'a> Narrator<'a> {
     fn now(&self) -> Time {
-        self.told.last().map_or(Time::ZERO, |last| last.at)
+        self.sentences.last().map_or(Time::ZERO, |last| last.at)
     }
 
     /// The calls up to a time, and those among them that follow the last sentence.
@@ -135,8 +135,8 @@ impl<'a> Narrator<'a> {
         (history, &history[history.partition_point(|call| call.at <= self.now())..])
     }
 
-    fn tell(&mut self, at: Time, opening: Option<Opening>, consequences: Vec<Consequence>) {
-        self.told.push(StoryStep::new(at, opening, consequences, Vec::new()));
+    fn add_sentence(&mut self, at: Time, opening: Option<Opening>, consequences: Vec<Consequence>) {
+        self.sentences.push(StoryStep::new(at, opening, consequences, Vec::new()));
     }
 
     fn step(&mut self, step: &Step, played: &Played) {
@@ -181,7 +181,7 @@ impl<'a> Narrator<'a> {
         following.extend(played.delayed.iter().map(|&server| Consequence::AnswerDelayed { server }));
         following.dedup();
         let undelivered = played.undelivered.clone();
-        self.told.push(StoryStep::new(played.end, opening, following, undelivered));
+        self.sentences.push(StoryStep::new(played.end, opening, following, undelivered));
     }
 
     fn closing_step(&mut self, next: Move<'_>, played: &Played) {
@@ -209,7 +209,7 @@ impl<'a> Narrator<'a> {
             }
         };
         let undelivered = played.undelivered.clone();
-        self.told.push(StoryStep::new(end, opening, following, undelivered));
+        self.sentences.push(StoryStep::new(end, opening, following, undelivered));
     }
 
     fn wait_until(&self, end: Time) -> Opening {
@@ -234,7 +234,7 @@ impl<'a> Narrator<'a> {
         };
         let quiet_calls = &history[history.partition_point(|call| call.at < began)..];
         following.extend(client::wait(quiet_calls, self.now(), end));
-        self.tell(end, opening, following);
+        self.add_sentence(end, opening, following);
     }
 }
 

@@ -113,12 +113,13 @@ pub(super) fn play<G: Guest>(
     let mut player = Player::new(world, story);
     player.begin()?;
     story.steps.iter().try_for_each(|step| player.perform(step))?;
-    let quiet_from = story.quiet.as_ref().map(|quiet| player.be_quiet(quiet, pace, quiet_us_min)).transpose()?;
+    let quiet_from =
+        story.quiet.as_ref().map(|quiet| player.run_quiet_period(quiet, pace, quiet_us_min)).transpose()?;
     Ok(Run { quiet_from, ..player.finish(schedule, record.take()) })
 }
 
 /// Replays a run, and then adds the steps of `more`. The result's `steps` has only the added steps.
-pub(super) fn play_on<G: Guest>(
+pub(super) fn play_further<G: Guest>(
     handlers: &mut Handlers<G>,
     story: &Story,
     schedule: &Schedule,
@@ -418,7 +419,7 @@ impl<'a> Player<'a> {
     }
 
     /// Runs the quiet period, and returns the time at which it began.
-    fn be_quiet(
+    fn run_quiet_period(
         &mut self,
         quiet: &Quiet,
         Pace { timeout_us, stretch }: Pace,
@@ -437,15 +438,15 @@ impl<'a> Player<'a> {
         while !self.world.state.has_ended {
             let state = &mut self.world.state;
             let Some(watch) = &mut state.watch else { break };
-            let (looks_at, waited_us) = (watch.looks_at, watch.looks_at.since(began));
+            let (next_check_at, waited_us) = (watch.next_check_at, watch.next_check_at.since(began));
             let is_busy = state.written - written > BUSY_EVENTS && waited_us >= BUSY_TIMEOUTS * timeout_us * stretch;
-            let reign_us = watch.reign.map_or(0, |(_, since)| looks_at.since(since));
-            let is_looping = reign_us >= LOOP_TIMEOUTS * timeout_us * stretch
+            let leading_us = watch.leader_since.map_or(0, |(_, since)| next_check_at.since(since));
+            let is_looping = leading_us >= LOOP_TIMEOUTS * timeout_us * stretch
                 && state.hosts.iter().any(|host| host.refused.1 >= LOOP_REFUSALS);
             if is_busy || is_looping {
                 watch.allowed_us = waited_us;
             }
-            self.world.run_until(looks_at)?;
+            self.world.run_until(next_check_at)?;
         }
         self.world.run_until(began.plus(us_min)).map(|()| began)
     }

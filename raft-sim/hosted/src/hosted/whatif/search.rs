@@ -250,8 +250,8 @@ impl<G: Guest> WhatIfSearch<G> {
     /// Keeps a comparison if it is more severe than the findings so far.
     fn keep(&mut self, rafts: &mut WhatIf<G>, comparison: Comparison) -> Result<(), ProgramError> {
         let is_fatal = comparison.changed.ending.is_fatal();
-        let (size, is_news) = (comparison.story.servers, comparison.verdict > self.findings.verdict);
-        if is_news
+        let (size, is_more_severe) = (comparison.story.servers, comparison.verdict > self.findings.verdict);
+        if is_more_severe
             && !is_fatal
             && size < COURSE_SERVERS
             && self.servers.contains(&COURSE_SERVERS)

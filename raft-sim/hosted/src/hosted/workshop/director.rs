@@ -14,7 +14,7 @@ use raft_sim_world::{Fate, InFlight, Input};
 
 use super::SERVERS;
 use super::stages::Situation;
-use crate::hosted::faults::calm_link;
+use crate::hosted::faults::reliable_link;
 use crate::hosted::goal::Goal;
 use crate::hosted::observer::Observed;
 use crate::hosted::program::{Outgoing, Program, ProgramError};
@@ -24,7 +24,7 @@ use crate::hosted::world::HostedWorld;
 
 pub(super) const ALL: &[u32] = &[1, 2, 3, 4, 5];
 /// The number of election timeouts for which a situation waits for something that a correct Raft need not do.
-const HOPE_TIMEOUTS: u64 = 6;
+const OPTIONAL_WAIT_TIMEOUTS: u64 = 6;
 const ELECTION_ATTEMPTS: u32 = 7;
 
 /// Selects messages by their sender and their content.
@@ -86,7 +86,7 @@ impl Director<'_> {
         seed: u64,
     ) -> Result<(Director<'a>, Schedule), ProgramError> {
         let &Search { timeout_us, goal, cluster, .. } = search;
-        let calm = LinkSetting { in_order: true, ..calm_link(cluster.profile, timeout_us) };
+        let calm = LinkSetting { in_order: true, ..reliable_link(cluster.profile, timeout_us) };
         let schedule = Schedule::new(seed, LinkSetting { duplicate_ppm: if duplicates { MILLION } else { 0 }, ..calm });
         let world = search.world(program, &schedule)?;
         Ok((Director { world, timeout_us, goal, rule: None, seen: 0, latest: BTreeMap::new(), proposals: 0 }, schedule))
@@ -95,7 +95,7 @@ impl Director<'_> {
     /// Waits until a server sends. Returns the time and its last message.
     pub(super) fn next_message(&mut self, id: u32) -> Option<(Time, Outgoing)> {
         self.latest.remove(&id);
-        self.hope(|this| this.latest.contains_key(&id));
+        self.try_wait_for(|this| this.latest.contains_key(&id));
         Some((self.world.state.now, self.latest.remove(&id)?))
     }
 
@@ -199,7 +199,7 @@ impl Director<'_> {
     /// Proposes commands, and waits until a group has them. Returns the last one.
     pub(super) fn copy(&mut self, leader: u32, group: &[u32], count: u64) -> String {
         let command = self.propose(leader, count);
-        self.hope(|this| group.iter().all(|&id| this.server(id).has_command(&command)));
+        self.try_wait_for(|this| group.iter().all(|&id| this.server(id).has_command(&command)));
         self.settle();
         command
     }
@@ -229,8 +229,8 @@ impl Director<'_> {
     }
 
     /// Waits for something that a correct Raft need not do. If it does not happen, the situation goes on without it.
-    pub(super) fn hope(&mut self, is_done: impl Fn(&Self) -> bool) {
-        self.wait(HOPE_TIMEOUTS * self.timeout_us, is_done);
+    pub(super) fn try_wait_for(&mut self, is_done: impl Fn(&Self) -> bool) {
+        self.wait(OPTIONAL_WAIT_TIMEOUTS * self.timeout_us, is_done);
     }
 
     /// Waits for a few round trips.

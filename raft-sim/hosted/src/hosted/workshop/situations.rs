@@ -293,7 +293,7 @@ pub(super) fn old_entry(d: &mut Director<'_>) {
     d.split(&[]);
     d.propose(5, 1);
     d.elect(1, &[1, 2, 3]);
-    d.hope(|d| d.server(3).has_command(&old));
+    d.try_wait_for(|d| d.server(3).has_command(&old));
     d.settle();
     d.elect(5, WITHOUT_1);
 }
@@ -340,7 +340,7 @@ pub(super) fn compaction(d: &mut Director<'_>) {
     d.rule = Some(Rule::HoldFirst(|_, message| message.to.0 == 2 && message.entries > Some(0)));
     d.copy(1, ALL, 1);
     d.copy(1, ALL, 2);
-    d.hope(|d| d.server(1).applied.min(d.server(2).applied) >= Index(3));
+    d.try_wait_for(|d| d.server(1).applied.min(d.server(2).applied) >= Index(3));
     if d.server(1).applied > Index::ZERO {
         d.compact(&[1, 2]);
         d.release();

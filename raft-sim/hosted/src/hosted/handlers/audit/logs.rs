@@ -48,7 +48,7 @@ fn append(step: &Step<'_>, request: Request<'_>) -> Option<Broken> {
     });
     if log.last() < index {
         // If this step shortened the log, the trace's checks explain the failure instead.
-        let is_false = !states_its_match(step.reply()?) && log.last() >= old_log.last();
+        let is_false = !has_own_match_index(step.reply()?) && log.last() >= old_log.last();
         is_false.then_some((
             Clue::NotStored { server, index },
             Focus::on(CONDITION),
@@ -68,7 +68,7 @@ fn append(step: &Step<'_>, request: Request<'_>) -> Option<Broken> {
 }
 
 /// Whether a reply has a number besides `term`. Such a reply may acknowledge fewer entries than the request had.
-fn states_its_match(reply: &Value) -> bool {
+fn has_own_match_index(reply: &Value) -> bool {
     reply.as_object().is_some_and(|fields| fields.iter().any(|(name, value)| name != "term" && value.is_number()))
 }
 
@@ -84,7 +84,7 @@ fn install(step: &Step<'_>, request: Request<'_>) -> Option<Broken> {
         return drops.then_some((Clue::SuffixDropped { server, index }, Focus::on("log"), &[WrongLog]));
     }
     let is_declined = step.answers("success", false) || request.fields["done"] == false;
-    let is_needed = index > before.commit && !log.covers(index, term) && !states_its_match(step.reply()?);
+    let is_needed = index > before.commit && !log.covers(index, term) && !has_own_match_index(step.reply()?);
     (is_needed && !is_declined).then_some((Clue::SnapshotIgnored { server, index }, Focus::on(CONDITION), DAMAGE))
 }
 

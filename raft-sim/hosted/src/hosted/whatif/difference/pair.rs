@@ -54,7 +54,8 @@ fn candidates<'a>(
     let candidate = |(at, pass): (usize, &'a Pass<'a>)| {
         let twin = counterpart(pass, other);
         let differs = acts(pass)
-            && twin.map_or_else(|| !is_idle(pass, own), |twin| !acts_alike(pass, twin) && !may_pass_on(pass, twin));
+            && twin
+                .map_or_else(|| !is_idle(pass, own), |twin| !acts_alike(pass, twin) && !may_only_delegate(pass, twin));
         Candidate { pair: pair(pass, twin), moment: (pass.outcomes_before, at), differs }
     };
     early.enumerate().map(candidate).collect()
@@ -72,7 +73,7 @@ fn acts_alike(acting: &Pass<'_>, twin: &Pass<'_>) -> bool {
 
 /// Whether a line may merely call the edited line that really differs: both passes have the same values, condition,
 /// assignments and number of outcomes.
-fn may_pass_on(pass: &Pass<'_>, twin: &Pass<'_>) -> bool {
+fn may_only_delegate(pass: &Pass<'_>, twin: &Pass<'_>) -> bool {
     let (own, other) = (pass.shown(), twin.shown());
     pass.outcomes.len() == twin.outcomes.len()
         && own.values == other.values
