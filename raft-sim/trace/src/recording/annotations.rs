@@ -1,6 +1,6 @@
-//! Lines by which the program that drives a growing recording adds what a trace cannot say. The checks ignore them.
+//! Annotation lines, with which the producer of a growing recording adds facts that a trace lacks. Checks ignore them.
 //!
-//! - `{"route":{"message":7,"arrives_us":900}}` plans the arrival of a sent message. It may have the lanes `entries`
+//! - `{"route":{"message":7,"arrives_us":900}}` plans the arrival of a sent message. It may have the numbers `entries`
 //!   and `verdict`, and `fields` as the text of a JSON object.
 //! - `{"aside":{"unstored":7}}`: the next reply accepts entries that the log lacks.
 //! - `{"aside":{"unrecorded_vote":2}}`: the next reply grants a vote that `votedFor` lacks.
@@ -48,7 +48,7 @@ impl Fields {
 impl Recording {
     pub(super) fn annotate(&mut self, line: &[u8], source: Source) -> Result<(), Box<FieldError>> {
         if self.viewed_max == 0 {
-            // Only the numbers of events matter.
+            // Nothing is kept for viewing, so only count the event.
             self.total += u32::from(line.starts_with(RECORD));
             return Ok(());
         }
@@ -60,7 +60,7 @@ impl Recording {
         record.map_or(Ok(()), |record| self.add_given(record, source))
     }
 
-    /// Takes a fact about the next event: a candidate's missing vote, or a fact for the search for causes.
+    /// Handles an `aside` about the next event: a candidate's missing self-vote, or a hint for finding wrong steps.
     fn aside(&mut self, fields: &Fields) -> Result<(), Box<FieldError>> {
         if let Some(has_voted) = fields.get::<bool>("own_vote")? {
             self.next_lacks_own_vote = !has_voted;
@@ -82,7 +82,7 @@ impl Recording {
         send.map(|(_, &send)| send).ok_or_else(|| invalid_field("message", id, "the number of a sent message"))
     }
 
-    /// Announces the arrival and content of a message.
+    /// Handles a `route`, which sets the arrival time and content of a sent message.
     fn route(&mut self, route: &Fields) -> Result<(), Box<FieldError>> {
         let (send, arrives_at) = (self.send_of(route)?, Time(route.need("arrives_us")?));
         let (entries, verdict) = (route.get("entries")?, route.get::<u32>("verdict")?);

@@ -13,7 +13,7 @@ use super::sight::{Elected, Sight};
 use crate::trace::Observed;
 use crate::trace::log_tree::{Place, START};
 
-/// The events that last changed parts of a server.
+/// The numbers of the events that last changed each part of a server's state.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Origins {
     pub(super) role: Number,
@@ -40,20 +40,20 @@ pub(super) struct Server {
     pub(super) applied: Index,
     pub(super) base: Place,
     pub(super) last: Place,
-    /// When an append last replaced entries, and the end of the log before that.
+    /// The time at which an append last replaced entries, and the end of the log before that append.
     pub(super) replaced: Option<(Time, Place)>,
     pub(super) disk: Disk,
     /// The latest known leader, with its term.
     pub(super) leader: Option<(Term, ServerId)>,
-    /// From the latest `configuration` event since the server's start.
+    /// The configuration in the latest `configuration` event since the server's start.
     pub(super) configuration: Option<Arc<Configuration>>,
-    /// The term of its latest election, and the answers in it.
+    /// The term of the server's latest election. `granted` and `refused` have the replies in it.
     campaign: Term,
-    /// Whether it is known not to have voted for itself in this term, although its requests imply that.
+    /// Whether an annotation says that the candidate has not voted for itself, although its requests imply a vote.
     lacks_own_vote: bool,
     pub(super) granted: Vec<(ServerId, Number)>,
     pub(super) refused: Vec<ServerId>,
-    /// A leader's matchIndex and nextIndex by follower, and the nextIndex of followers that are not listed.
+    /// A leader's matchIndex and nextIndex by follower. `first_next` is the nextIndex of unlisted followers.
     pub(super) progress: Vec<(ServerId, Index, Index)>,
     pub(super) first_next: Index,
     /// The latest received message.
@@ -62,7 +62,6 @@ pub(super) struct Server {
 }
 
 impl Server {
-    /// A follower that starts from a disk.
     pub(super) fn start(disk: Disk, commit: Index, number: Number) -> Self {
         Self {
             up: true,
@@ -122,7 +121,7 @@ impl Server {
         }
     }
 
-    /// A winner's own vote counts even if no save or message has shown it yet.
+    /// The votes of an election winner. Its own vote is included even if no save or message has shown it yet.
     pub(super) fn votes_at_win(&self, id: ServerId, term: Term) -> Box<[(ServerId, Number)]> {
         let is_uncounted = self.term == term && self.vote == Some(id) && self.granted.iter().all(|vote| vote.0 != id);
         is_uncounted.then_some((id, self.origins.vote)).into_iter().chain(self.granted.iter().copied()).collect()
@@ -165,9 +164,9 @@ pub(super) struct Cluster {
     pub(super) servers: Vec<Server>,
     pub(super) leader_changes: u64,
     pub(super) commits: u64,
-    /// The furthest entry that any server has reported as committed.
+    /// The entry with the highest index that any server has reported as committed.
     pub(super) committed: Place,
-    /// What an ordinary log shows of each server, and its latest election.
+    /// For an ordinary log, the knowledge about each server. `elected` is the latest election.
     pub(super) sights: Vec<Sight>,
     pub(super) elected: Elected,
 }
@@ -200,7 +199,7 @@ impl Cluster {
             }
             Kind::Candidate { lacks_own_vote, .. } => {
                 server.lacks_own_vote = lacks_own_vote;
-                // A log may not show the new term.
+                // An ordinary log may omit the new term, so clear the previous election's votes here.
                 if setup.is_log && server.campaign == server.term {
                     server.granted.clear();
                 }
@@ -214,7 +213,7 @@ impl Cluster {
             }
             Kind::StepDown(..) => server.set_role(RoleName::Follower, number),
             Kind::Append { last, leader, .. } => {
-                // A bare truncation may be a restart. Only an append over entries is known to be a leader's.
+                // Mark entries as replaced only if others overwrite them. A bare truncation may come from a restart.
                 if !logs.contains(last, server.last) && !logs.contains(server.last, last) {
                     server.replaced = Some((event.at, server.last));
                 }
@@ -277,7 +276,7 @@ impl Cluster {
         }
     }
 
-    /// Records a vote. With `counts`, the candidate has it at once, because the trace cannot show its arrival.
+    /// Records a vote. With `counts`, the candidate receives it at once, because the trace cannot show its arrival.
     fn vote(&mut self, id: ServerId, term: Term, candidate: ServerId, number: Number, counts: bool) {
         if self.get(candidate).is_none() {
             return;
@@ -287,7 +286,7 @@ impl Cluster {
             return;
         }
         if term == voter.term {
-            // `candidate` events are optional.
+            // `candidate` events are optional, so a first vote for itself also starts an election.
             if candidate == id && voter.campaign != term && voter.vote.is_none() {
                 voter.start_election(id, number);
             }

@@ -99,7 +99,7 @@ pub(super) enum Kind {
     Note(Box<str>),
     /// An index into the recording's violations.
     Violated(usize),
-    /// A ready record from the program that drives a growing recording.
+    /// A complete event record from a `record` annotation.
     Given {
         fields: Vec<(Text, ValueTree)>,
         is_input: bool,
@@ -116,7 +116,7 @@ impl Event {
         }
     }
 
-    /// The last of the entries that this event gives to its server.
+    /// The last log entry after this event, if the event writes the server's log.
     pub(super) fn log_end(&self) -> Option<Place> {
         match self.kind {
             Kind::Append { last, .. } | Kind::Snapshot(last) => Some(last),

@@ -8,7 +8,6 @@ use super::Recording;
 use super::event::{Event, Kind, Number};
 use super::records::Fields;
 
-/// The largest number of events in an explanation.
 const REASONS_MAX: usize = 200;
 
 impl Recording {
@@ -20,7 +19,7 @@ impl Recording {
         self.event(number).filter(|_| number <= self.position)?;
         let mut reasons: Vec<(Number, Option<usize>, bool)> = vec![(number, None, true)];
         let mut place = 0;
-        // Only the main line is followed. Each of the other causes can be explained in turn.
+        // Expand only the first cause of each event. The caller can ask separately about the others.
         while let Some(&(number, _, true)) = reasons.get(place) {
             let next = reasons.len();
             for cause in self.causes(number, entry).into_iter().flatten() {
@@ -47,7 +46,7 @@ impl Recording {
         causes.extend(self.reasons_of(number, event).into_iter().map(Some));
         match event.kind {
             Kind::Leader(_, ref votes) => {
-                // In a log, a candidate's own vote is the line that starts its election.
+                // In an ordinary log, omit the candidate's own vote. It is the line that starts the election.
                 let shown = votes.iter().filter(|vote| !self.setup.is_log || vote.0 != event.server);
                 causes.extend(shown.map(|vote| Some(vote.1)));
             }
@@ -59,7 +58,7 @@ impl Recording {
                         let last = self.event(copy).and_then(Event::log_end);
                         last.is_some_and(|last| self.logs.contains(last, entry))
                     });
-                    // The latest copy comes first.
+                    // Keep the servers' appends sorted, the latest first.
                     causes.insert(1 + causes[1..].partition_point(|&other| other > copy), copy);
                 }
             }

@@ -1,4 +1,4 @@
-//! The groups of a recorded cluster.
+//! The groups of servers that can reach each other in a recorded cluster.
 
 use raft_core::{RoleName, ServerId};
 use raft_sim_world::internal::{Connections, Running};
@@ -7,8 +7,8 @@ use raft_sim_world::partition::Group;
 use super::Recording;
 
 impl Recording {
-    /// Like [`World::groups`](raft_sim_world::World::groups), at the viewed moment. The caller knows what a trace lacks: which links
-    /// are open, which of them deliver any message, and which servers are paused.
+    /// Like [`World::groups`](raft_sim_world::World::groups), at the viewed moment. The caller supplies what a trace
+    /// lacks: which links are open, which of them deliver any message, and which servers are paused.
     #[must_use]
     pub fn groups(
         &self,

@@ -5,7 +5,7 @@ use serde::Serialize;
 
 use crate::trace::{Clock, Content, RecordedFailure};
 
-/// The input of a recording, and the stretch of it that can be viewed.
+/// The input of a recording, and the range of its events that can be viewed.
 #[derive(Serialize)]
 pub(super) struct Info<'a> {
     pub(super) format: &'static str,
@@ -16,19 +16,19 @@ pub(super) struct Info<'a> {
     /// The names that members log at their start, where `names` has an id or an address.
     pub(super) member_names: &'a [Option<String>],
     pub(super) observed: Vec<&'static str>,
-    /// A file may hold several runs, such as one per test.
+    /// The number of the shown run, from 1. A file may hold several runs, such as one per test.
     pub(super) run: u32,
     pub(super) runs: u32,
     /// Empty unless the files are ordinary logs.
     pub(super) run_names: &'a [String],
     pub(super) clock: &'a Clock,
     pub(super) failures: &'a [RecordedFailure],
-    /// The ordinary lines of a long log that have no event.
+    /// The number of notes (lines without a known meaning) that were omitted because the log is too long.
     pub(super) notes_left_out: u64,
     pub(super) lines: u64,
     pub(super) lines_used: u64,
     pub(super) events: u32,
-    /// The stretch that can be viewed.
+    /// The first event that can be viewed.
     pub(super) first_event: u32,
     pub(super) last_event: u32,
     pub(super) start_us: Time,

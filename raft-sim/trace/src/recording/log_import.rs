@@ -12,7 +12,7 @@ use crate::trace::{
 
 /// Lines of different servers that are this close can be in either order.
 const SAME_MOMENT_US: u64 = 1_000_000;
-/// Keeps the import linear if many lines have one time.
+/// The maximum look-ahead in `writes_soon`, which keeps the import linear if many lines have the same time.
 const LINES_AHEAD_MAX: usize = 1_000;
 
 /// Whether a trace comes from ordinary logs, directly or through `raft-sim convert`.
@@ -29,7 +29,7 @@ pub(super) const fn changes_picture(statement: Statement) -> bool {
     matches!(statement, Statement::Became(..) | Statement::LeaderIs(..) | Statement::VoteFrom(..))
 }
 
-/// Whether a server has a line right after the event at `position`.
+/// Whether a server writes a line within `SAME_MOMENT_US` after the event at `position`.
 fn writes_soon(trace: &Trace, position: usize, id: ServerId) -> bool {
     let until = trace.event(position).map_or(Time::ZERO, |event| event.at.plus(SAME_MOMENT_US));
     let following = (position..position + LINES_AHEAD_MAX).map_while(|next| trace.event(next));
@@ -42,7 +42,7 @@ pub(super) struct LogImport {
     kept: Vec<bool>,
     /// The position of each server's last line.
     last_lines: Vec<Option<usize>>,
-    /// For each position so far, the number of its event, or of the last one before it if it was left out.
+    /// The event number for each trace position so far. An omitted position has the previous event's number.
     numbers: Vec<Number>,
     next_statement: usize,
 }
@@ -56,7 +56,7 @@ impl LogImport {
             }
         }
         let mut table = trace.leadership_table();
-        // Violations and the ends of leaderships are added to the events.
+        // Reserve room for the events that the import adds: violations and inferred step-downs.
         let room = (viewed_max as usize).saturating_sub(trace.findings.len() + last_lines.len());
         let kept = thinning::kept(trace, &mut table, &last_lines, room);
         Self { table, kept, last_lines, numbers: Vec::with_capacity(trace.len()), next_statement: 0 }
@@ -66,14 +66,13 @@ impl LogImport {
         self.table.has_times && !trace.has_time(line)
     }
 
-    /// Adds the event at the next position, unless it is left out.
     pub(super) fn add(&mut self, recording: &mut Recording, trace: &Trace, position: usize) {
         let Some(event) = trace.event(position) else { return };
         let ahead = &trace.statements[self.next_statement..];
         let own = &ahead[..ahead.iter().take_while(|stated| stated.position <= position).count()];
         self.next_statement += own.len();
         let statement = own.first().map(|stated| stated.statement);
-        // The first line is the origin of times, even if it is left out.
+        // Convert the time even if the event is omitted, because the first call sets the origin of times.
         let (at, server) = (recording.local_time(event.at), event.server.unwrap_or(NO_SERVER));
         let ends_nothing = event.assumed
             && matches!(event.fact, Some(TraceEvent::StepDown(_)))
@@ -83,10 +82,10 @@ impl LogImport {
         } else if !ends_nothing {
             let is_untimed = self.is_untimed(trace, event.source);
             let has_more = event.fact.is_some() || statement.is_some() || is_untimed;
-            // An assumed restart comes from a line of the server itself.
+            // Do not mark an inferred restart as assumed, because the server's own line proves it.
             let assumed = event.assumed && !matches!(event.fact, Some(TraceEvent::Restart(..)));
             let logged = has_more.then(|| Box::new(Logged { assumed, is_untimed, statement, ..Logged::default() }));
-            // The page has the lines of a log. A converted log has them only in its events.
+            // The web page has the text of an original log. Store the text only for a log converted to `raft_trace`.
             let text = trace.text(position).filter(|_| event.fact.is_none() && trace.format == Format::RaftTrace);
             recording.add_event(event, text.unwrap_or_default(), logged);
         }
@@ -124,7 +123,7 @@ impl LogImport {
         }
     }
 
-    /// Gives the leaderships to the recording, in its numbers and its time.
+    /// Stores the leaderships in the recording, converted to its event numbers and its time.
     pub(super) fn finish(self, recording: &mut Recording) {
         let (mut table, origin) = (self.table, recording.origin.unwrap_or_default());
         table.for_each_place(|place| {
@@ -149,7 +148,7 @@ impl Recording {
         self.latest.shown(id, self.setup.omits_terms)
     }
 
-    /// Applies the next event to the latest state, and notes in it how the servers of a log look before and after.
+    /// Applies the next event to the latest state. For a log, stores in the event how it changes the displayed servers.
     pub(super) fn apply_latest(&mut self, event: &mut Event) {
         let all =
             |this: &Self| (1..=this.latest.servers.len() as u32).map(|id| this.shown_latest(ServerId(id))).collect();
@@ -179,7 +178,7 @@ impl Recording {
         let unnamed = &leaderships.before_unnamed_leaders;
         let unnamed =
             unnamed.get(unnamed.partition_point(|outage| outage.start.at_us.plus(outage.duration_us) < event.at));
-        // A server can also campaign or step down while the leader stays.
+        // Use only an outage that has begun, because a server can also campaign or step down without causing one.
         let has_begun = |outage: &&Outage| event.at.plus(SAME_MOMENT_US) >= outage.start.at_us;
         let outage = outage.iter().chain(unnamed).filter(has_begun).min_by_key(|outage| outage.start.position);
         let reasons =

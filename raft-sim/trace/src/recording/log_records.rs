@@ -1,6 +1,6 @@
-//! The fields that the records of an ordinary log have beside those of any trace.
+//! The additional fields in the event records of an ordinary log.
 //!
-//! `lanes` lists the servers that look different after the event. A term of 0 is unknown.
+//! `lanes` lists the servers whose displayed state the event changes. Term 0 means that the term is unknown.
 
 use raft_core::{ServerId, Term};
 use raft_sim_world::format::value::ValueTree;
@@ -30,7 +30,7 @@ fn lane(id: ServerId, [before, after]: [Shown; 2]) -> ValueTree {
     Fields::default().number("server", id.0).value("before", shown(before)).value("after", shown(after)).into()
 }
 
-/// Adds `states`, and the `other` server that the statement names.
+/// Adds the field `states` with the kind of statement, and `other` with the server that it names.
 fn stated(fields: Fields, statement: Statement) -> Fields {
     let (states, other) = match statement {
         Statement::Clue(clue, other) => return fields.data("states", &clue).data("other", &other),
@@ -51,7 +51,7 @@ impl Recording {
         if let Some(&reason) = self.reasons_of(number, event).first().filter(|_| event.cause == 0) {
             fields = fields.replace("cause", ValueTree::Whole(reason.into()));
         }
-        // A candidate's own vote and a gap add nothing to a line.
+        // A self-vote or the start of a gap in the log does not count as a further event of the same line.
         let adds =
             |next: &Event| !next.starts_gap() && !matches!(next.kind, Kind::Vote(_, voted) if voted == next.server);
         let is_of_line = |next: &Event| next.source == event.source && adds(next);

@@ -9,9 +9,9 @@ use crate::trace::log_tree::{LogTree, Place, START};
 
 #[derive(Default)]
 pub(super) struct Logs {
-    /// Its "line" of an entry is the number of the event that first appended it.
+    /// All entries. The tree's `line` of an entry is the number of the event that first appended it.
     pub(super) tree: LogTree,
-    /// By place: the latest configuration up to that entry.
+    /// For each node of the tree, the latest configuration up to that entry.
     configurations: Vec<Option<Arc<Configuration>>>,
 }
 
@@ -34,7 +34,6 @@ impl Logs {
         self.tree.find(id).unwrap_or_else(|| self.tree.behind(START, id.index, Entry::noop(id.term), number.into()))
     }
 
-    /// Appends entries to the log that ends at `last`, and returns the new end.
     pub(super) fn append(&mut self, mut last: Place, entries: &[Entry], number: Number) -> Place {
         for entry in entries {
             let configuration = match &entry.payload {

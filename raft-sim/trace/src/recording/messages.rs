@@ -10,7 +10,7 @@ use crate::trace::Observed;
 /// The assumed delay of messages if the trace shows none.
 const DELAY_US_DEFAULT: u64 = 5_000;
 
-/// The kinds of messages, in the order of the frame's numbers for them.
+/// The kinds of messages. Their order gives the numbers that the web page receives for drawing.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[allow(missing_docs)] // They are the variants of `raft_core::Body`.
 #[non_exhaustive]
@@ -97,7 +97,7 @@ pub(super) struct Label {
 pub enum MessageState {
     /// In flight.
     Travels,
-    /// Held at its place.
+    /// Paused in flight.
     Held,
     /// Lost.
     Lost,
@@ -110,19 +110,19 @@ pub enum MessageState {
 pub(super) struct Message {
     pub(super) label: Label,
     pub(super) to: ServerId,
-    /// Its number in the trace.
+    /// The message's number in the trace.
     pub(super) id: Option<u64>,
-    /// Its name, if that is not the name of its kind.
+    /// The message's name, if it differs from the name of its kind.
     pub(super) name: Option<Box<str>>,
     pub(super) matched: Option<Index>,
     pub(super) entries: Option<u32>,
     pub(super) accepts: Option<bool>,
-    /// Its announced fields, as the text of a JSON object. Few are ever read, so they are parsed on demand.
+    /// The fields from a `route` annotation, as JSON text. Few are ever read, so they are parsed on demand.
     pub(super) fields: Option<Box<str>>,
-    /// The announced time of arrival, or else that of the first `receive`.
+    /// The arrival time from a `route` annotation, or else the time of the first `receive`.
     pub(super) arrives_at: Option<Time>,
     pub(super) received: Number,
-    /// Announced changes of its state.
+    /// The state changes from annotations, such as a loss.
     pub(super) changes: Vec<Change>,
 }
 
@@ -235,7 +235,7 @@ impl Recording {
         })
     }
 
-    /// Each inferred message arrives at the event that proves it, and does not leave before that event's cause.
+    /// Infers messages from wins and appends. Each arrives at that event, and is not sent before the event's cause.
     fn inferred_messages(&self) -> Vec<RecordedMessage> {
         let mut messages = Vec::new();
         for number in self.position..self.position + IN_FLIGHT_MAX {

@@ -68,11 +68,11 @@ use store::Block;
 pub struct RecordedViolation {
     /// The evidence, in the recording's time.
     pub violation: Violation,
-    /// The number of its `violated` record, which follows the violating event.
+    /// The number of the `violated` record, which follows the violating event.
     pub event: u32,
     /// The violating line.
     pub source: Source,
-    /// A defect of the trace that could also explain it.
+    /// A defect of the trace that could also explain the violation.
     pub doubt: Option<Gap>,
     /// The likely cause, in the recording's time. Its position is the number of its record.
     pub cause: Option<Departure>,
@@ -86,9 +86,8 @@ struct Setup {
     configuration_from: ConfigurationFrom,
     /// The bits of [`unknown`] that all servers have.
     unknown: u32,
-    /// Whether the input is an ordinary log.
     is_log: bool,
-    /// Whether that log has no line when a follower moves to another term.
+    /// Whether the log lacks a line for a follower's change of term.
     omits_terms: bool,
 }
 
@@ -112,35 +111,35 @@ impl Setup {
     }
 }
 
-/// The events of a trace and a viewed moment. Events are numbered from 1; each violation counts as one more.
+/// The events of a trace, with a movable viewed moment. Events are numbered from 1, and each violation adds an event.
 #[derive(Default)]
 pub struct Recording {
     setup: Setup,
     logs: Logs,
-    /// The viewable stretch. Every block but the last is full.
+    /// The viewable events, which are a window of a long trace. Every block but the last is full.
     blocks: Vec<Block>,
     start: Time,
     end: Time,
     viewed_max: u32,
-    /// The event that the stretch must contain.
+    /// The event that the viewable window must contain.
     focus: Option<Number>,
     /// The trace's time that is shown as 0.
     origin: Option<Time>,
 
-    /// The number of all events and the time of the last, including those outside the stretch.
+    /// The number of events, including those outside the viewable window. `last_at` is the time of the last.
     total: Number,
     last_at: Time,
     /// The time of each server's last event, by the server's number.
     last_lines: Vec<Option<Time>>,
     is_complete: bool,
-    /// The state at the end of the stretch.
+    /// The state at the end of the viewable window.
     latest: Cluster,
-    /// The sends of the stretch, by message number and receiver.
+    /// The `send` events in the viewable window, by message number and receiver.
     sends: BTreeMap<(u64, ServerId), Number>,
-    /// Sorted.
+    /// The delays of the first received messages, sorted for the median.
     delays_us: Vec<u64>,
     violations: Vec<RecordedViolation>,
-    /// Present while a violation that is viewed can still follow.
+    /// The search for wrong steps. Present only while a violation may still need its cause.
     departures: Option<WrongSteps>,
     /// Set by an annotation: the next candidate has not voted for itself.
     next_lacks_own_vote: bool,
@@ -149,14 +148,14 @@ pub struct Recording {
     commit_count: u64,
     last_commit_mark: Time,
 
-    /// Of an ordinary log.
+    /// The leaderships, if the input is an ordinary log.
     leaderships: Option<Leaderships>,
     leadership_table: Option<LeadershipTable>,
-    /// What the events state that are reasons for a change of leader.
+    /// The events that explain a change of leader, each with its kind of reason.
     reason_kinds: BTreeMap<Number, ReasonKind>,
     notes_left_out: u64,
 
-    /// The viewed moment, and the state there.
+    /// The number of the last event up to the viewed moment. `now` is the viewed time, and `cluster` the state there.
     position: Number,
     now: Time,
     cluster: Cluster,
@@ -212,14 +211,14 @@ impl Recording {
         list.cause(&list.stuck(follower))?.departure()
     }
 
-    /// The starts and ends of the leaderships, up to the end of the viewable stretch.
+    /// The starts and ends of the leaderships, up to the last viewable event.
     #[doc(hidden)]
     #[must_use]
     pub fn lead_changes(&self) -> &[LeadChange] {
         self.lead_changes.list()
     }
 
-    /// The number of commits by leaders, up to the end of the viewable stretch.
+    /// The number of commits by leaders, up to the last viewable event.
     #[must_use]
     pub const fn commit_count(&self) -> u64 {
         self.commit_count

@@ -12,7 +12,7 @@ pub enum Mode {
     File,
     /// Ordered `raft_trace` lines that can be viewed while more arrive. [`Limits::SMALL`] limits their bytes and number.
     Growing,
-    /// The same lines, checked without keeping anything to view.
+    /// Ordered `raft_trace` lines that are only checked, without keeping anything to view.
     Check,
 }
 
@@ -22,15 +22,15 @@ pub enum Mode {
 pub struct Options {
     /// The kind of input.
     pub mode: Mode,
-    /// How files are read. By default, [`Limits::PAGE`] applies and invalid lines are skipped.
+    /// The options for reading files. By default, [`Limits::PAGE`] applies and invalid lines are skipped.
     pub load: LoadOptions,
-    /// The number of events that can be viewed, 200,000 by default. Up to 1,023 more are kept.
-    /// Of a longer ordinary log, notes are left out first.
+    /// The number of events that can be viewed, 200,000 by default. Up to 1,023 more are kept. If an ordinary log is
+    /// longer, lines without a known meaning are omitted first.
     pub viewed_max: u32,
     /// The event to keep in view in a longer trace. By default the first violation, or else the end.
     pub around: Option<u32>,
-    /// The run to show, from 1, if a file has several. By default the first with a violation, or else a trace's
-    /// last and a log's largest.
+    /// The run to show, from 1, if a file has several. The default is the first run with a violation. If there is none,
+    /// it is the last run of a trace, or the largest run of ordinary logs.
     pub run: Option<u32>,
 }
 

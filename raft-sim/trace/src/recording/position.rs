@@ -30,7 +30,7 @@ impl Recording {
         self.now
     }
 
-    /// The end of the viewable stretch.
+    /// The end of the viewable time range.
     #[must_use]
     pub const fn end(&self) -> Time {
         self.end
@@ -96,12 +96,12 @@ impl Recording {
             .map_or(self.last(), |block| block.after + block.events.partition_point(is_earlier) as u32)
     }
 
-    /// The latest viewable event up to `from` that fits.
+    /// The latest viewable event up to number `from` for which `fits` is true.
     pub(super) fn find_back(&self, from: Number, fits: &dyn Fn(&Event) -> bool) -> Option<Number> {
         (self.dropped() + 1..from.min(self.last()) + 1).rfind(|&number| self.event(number).is_some_and(fits))
     }
 
-    /// Goes to the moment right after an event, or to the nearest end of the viewable stretch.
+    /// Goes to the moment right after an event, or to the nearest end of the viewable range.
     pub fn seek_event(&mut self, number: u32) {
         let target = number.clamp(self.dropped(), self.last());
         let Some(block) = self.blocks.get(self.slot(target).map_or(0, |(block, _)| block)) else { return };
@@ -116,7 +116,7 @@ impl Recording {
         self.now = self.event(target).map_or(self.start, |event| event.at);
     }
 
-    /// Goes to a moment, or to the nearest end of the viewable stretch.
+    /// Goes to a moment, or to the nearest end of the viewable range.
     pub fn seek(&mut self, Moment { time_us, events }: Moment) {
         let all = self.events_before(time_us.saturating_add(1));
         self.seek_event(self.events_before(time_us).saturating_add(events).min(all));
@@ -147,7 +147,7 @@ impl Recording {
         Played { reached: played.any, ..played }
     }
 
-    /// Whether the next record is the first violation that this event shows. The two are one step.
+    /// Whether event `number` is directly followed by a violation that it caused. The two are played as one step.
     fn shows_violation(&self, number: Number) -> bool {
         self.event(number + 1).is_some_and(|next| matches!(next.kind, Kind::Violated(_)) && next.cause == number)
     }

@@ -1,4 +1,4 @@
-//! Reads one recorded message. A recording has no server to ask, so nothing is predicted.
+//! Describes one recorded message. Unlike in a simulation, the receiver's reaction cannot be predicted.
 
 use raft_sim_world::format::value::ValueTree;
 
@@ -30,8 +30,8 @@ impl Recording {
         Some(traced.into())
     }
 
-    /// The message that this event sent, up to the viewed moment: its ends, name and fields, its status, and the record
-    /// of its end. The status is null if the trace does not show what becomes of it.
+    /// Describes the message that event `send` sent, as of the viewed moment: sender, receiver, name, fields, status,
+    /// and the record of its delivery or loss. The status is null if the trace does not show the outcome.
     #[must_use]
     pub fn read_message(&self, send: u32) -> Option<ValueTree> {
         let message = self.message(send).filter(|_| send <= self.position)?;

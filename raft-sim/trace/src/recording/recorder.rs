@@ -19,7 +19,7 @@ const SLICE_EVENTS: usize = 10_000;
 enum Stage {
     Reading(Box<Loader>),
     Checking(Box<TraceCheck>),
-    /// With the number of events that are in the recording.
+    /// The checked trace, the number of its events stored so far, and the import state if it is an ordinary log.
     Storing(Box<Trace>, usize, Option<Box<LogImport>>),
     AwaitingHeader,
     Ordered(Box<OrderedCheck>),
@@ -57,7 +57,7 @@ pub struct Recorder {
     summary: Summary,
     /// The accepted lines of a growing recording, for [`Recorder::cut`].
     kept: Vec<Box<[u8]>>,
-    /// For ordered input: the start of an incomplete line, and the bytes of all accepted lines.
+    /// The start of an incomplete line of ordered input. `bytes` is the size of all accepted lines.
     partial: Vec<u8>,
     bytes: u64,
 }
@@ -80,7 +80,8 @@ impl Recorder {
         Self::in_stage(options, Stage::Reading(loader))
     }
 
-    /// A recorder in [`Mode::Growing`]. With [`push_ordered`](Self::push_ordered), it links none of the readers of logs.
+    /// A recorder in [`Mode::Growing`]. Using only this and [`push_ordered`](Self::push_ordered) keeps the log parsers
+    /// out of the binary.
     #[must_use]
     pub fn growing(options: Options) -> Self {
         Self::in_stage(Options { mode: Mode::Growing, ..options }, Stage::AwaitingHeader)
@@ -309,7 +310,7 @@ impl Recorder {
         check.harm(&events)
     }
 
-    /// The numbers of client operations in the whole input.
+    /// The counts of client operations from the linearizability check of the whole input.
     #[must_use]
     pub fn linearizability(&self) -> Linearizability {
         if let Stage::Ordered(check) = &self.stage { check.linearizability() } else { self.summary.linearizability }
@@ -321,7 +322,7 @@ impl Recorder {
         self.recording.leadership_table.as_ref()
     }
 
-    /// Describes the input and the viewable stretch, as plain data.
+    /// Describes the input and the viewable range of events, as plain data.
     #[must_use]
     pub fn info(&self) -> ValueTree {
         let Self { summary, recording, .. } = self;

@@ -38,7 +38,7 @@ impl Fields {
         self.optional(name, Some(number.into()))
     }
 
-    /// A number for which 0 means none.
+    /// Adds a number, or null for 0.
     fn nonzero(self, name: &'static str, number: u32) -> Self {
         self.optional(name, (number > 0).then_some(number.into()))
     }
@@ -151,7 +151,8 @@ impl Recording {
         }
     }
 
-    /// A trace states the entries that a server keeps after a conflicting snapshot as an append.
+    /// Whether an append directly follows a snapshot. A trace records entries kept after a conflicting snapshot that
+    /// way.
     fn follows_snapshot(&self, number: Number, event: &Event) -> bool {
         let previous = self.event(number.saturating_sub(1));
         previous
@@ -179,7 +180,7 @@ impl Recording {
             Kind::Leader(term, ref votes) => {
                 let all = (1..=self.latest.servers.len() as u32).map(ServerId);
                 let mut voters: Vec<_> = all.filter(|&id| votes.iter().any(|vote| vote.0 == id)).collect();
-                // A log may show only some of the votes and servers. A trace may show no vote but the winner's own.
+                // Omit a list of voters that is probably incomplete: a minority in a log, or just one vote in a trace.
                 let most_unsure = if self.setup.is_log { (self.latest.servers.len() / 2).max(1) } else { 1 };
                 if voters.len() <= most_unsure {
                     voters.clear();

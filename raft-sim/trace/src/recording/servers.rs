@@ -10,7 +10,7 @@ use super::sight::Known;
 use crate::trace::Observed;
 use crate::trace::log_tree::{Place, START};
 
-/// Bits for the values of a server that a trace does not show.
+/// Bit flags for the parts of a server's state that a trace does not show.
 pub mod unknown {
     /// The role.
     pub const ROLE: u32 = 1;
@@ -34,11 +34,11 @@ pub mod unknown {
     pub const SILENT: u32 = 512;
     /// The role and the term come from other servers' lines.
     pub const INFERRED: u32 = 1_024;
-    /// Whether a server that is down has crashed or was shut down.
+    /// The server is down, but it is unknown whether it crashed or was shut down.
     pub const END: u32 = 2_048;
 }
 
-/// A running server counts as silent from this long after its last line.
+/// The time after its last line from which a running server counts as silent.
 const SILENT_AFTER_US: u64 = 1_000_000;
 
 /// A server at the viewed moment. A crashed server has the values of its disk.
@@ -77,7 +77,7 @@ pub struct RecordedServer<'a> {
     pub configuration: Option<&'a Configuration>,
     /// A leader's followers with matchIndex and nextIndex, if the trace has `progress`.
     pub followers: Option<Vec<(ServerId, Index, Index)>>,
-    /// Its position on the stage.
+    /// Its position on the canvas.
     pub position: Position,
     /// Bits of [`unknown`].
     pub unknown: u32,
@@ -138,7 +138,7 @@ impl Recording {
         Some(if self.setup.is_log { self.as_logged(recorded) } else { recorded })
     }
 
-    /// Leaves out what an ordinary log does not show at this moment.
+    /// Marks as unknown the values that an ordinary log does not show at this moment.
     fn as_logged<'a>(&self, mut server: RecordedServer<'a>) -> RecordedServer<'a> {
         let shown = self.cluster.shown(server.id, self.setup.omits_terms);
         (server.up, server.term) = (!shown.down, shown.term.unwrap_or_default());
@@ -158,7 +158,7 @@ impl Recording {
         if shown.term.is_none() {
             server.unknown |= unknown::TERM;
         }
-        // Without the members, the votes of a candidate cannot be counted.
+        // A log does not list the members, so a candidate's votes cannot be compared with a majority.
         if shown.term.is_none() || server.role == RoleName::Candidate {
             server.unknown |= unknown::VOTE;
         }
@@ -199,8 +199,8 @@ impl Recording {
         }
     }
 
-    /// The voters whose matchIndex at this leader has reached an entry of its own term, against the quorum of its
-    /// configuration. Returns `None` for any other entry, and if the trace has no `progress`.
+    /// Tallies the voters that hold an entry of this leader's own term, by its matchIndex, against its quorum. Returns
+    /// `None` for any other entry, and if the trace has no `progress`.
     #[must_use]
     pub fn confirmations(&self, leader: ServerId, index: Index) -> Option<Tally> {
         let server = self.server(leader)?;
@@ -211,7 +211,7 @@ impl Recording {
         Some(server.configuration?.tally(|id| if id == leader { has_saved } else { has_confirmed(id) }))
     }
 
-    /// `first` is at least 1.
+    /// The entries from index `first`, which must be at least 1, up to the entry `last`.
     fn entries_between(&self, first: Index, last: Place) -> Vec<(EntryId, &Payload)> {
         let (mut entries, tree) = (Vec::new(), &self.logs.tree);
         let mut place = last;
@@ -223,7 +223,7 @@ impl Recording {
         entries
     }
 
-    /// Moves a server on the stage, for all moments. Does nothing if there is no such server.
+    /// Moves a server on the canvas, for all moments. Does nothing if there is no such server.
     pub fn move_server(&mut self, id: ServerId, x: u32, y: u32) {
         if self.latest.get(id).is_some() {
             self.moved.resize(self.latest.servers.len(), None);

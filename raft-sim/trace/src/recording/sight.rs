@@ -1,4 +1,4 @@
-//! What an ordinary log shows of each server. Unlike a trace, it has gaps and leaves out roles and terms.
+//! Tracks how much an ordinary log reveals about each server. Unlike a trace, a log has gaps and omits roles and terms.
 
 use raft_core::{RoleName, ServerId, Term, Time};
 use raft_sim_world::internal::index_of;
@@ -7,17 +7,17 @@ use super::cluster::Cluster;
 use super::event::{Event, Kind, Number};
 use crate::trace::{ServerRole, Statement};
 
-/// The source of what is known about a server's role.
+/// The source of the knowledge about a server's role.
 #[derive(Clone, Copy, PartialEq, Eq, Default)]
 pub(super) enum Known {
-    /// No line has shown a role yet, or a leadership has ended unseen.
+    /// No line has shown a role yet, or a leadership has ended without a line.
     #[default]
     Nothing,
     /// The server writes no line from this time to its restart.
     NotSince(Time),
-    /// Other servers' lines.
+    /// The role is inferred from other servers' lines.
     Inferred,
-    /// Its own lines.
+    /// The server's own lines state the role.
     Stated,
 }
 
@@ -28,7 +28,7 @@ pub(super) struct Sight {
     term_stated: Number,
 }
 
-/// A server as a log shows it.
+/// A server's displayed state. `None` marks a value that the log does not show.
 #[derive(Clone, Copy, PartialEq, Eq, Default)]
 pub(super) struct Shown {
     pub(super) down: bool,
@@ -36,16 +36,16 @@ pub(super) struct Shown {
     pub(super) term: Option<Term>,
 }
 
-/// What an event of a log has beside its kind. A note without a statement has none of it.
+/// The additional data of an event from an ordinary log. A timestamped line without a known meaning has none.
 #[derive(Default)]
 pub(super) struct Logged {
     pub(super) assumed: bool,
-    /// Whether its line lacks a time, although other lines have one.
+    /// Whether the event's line lacks a timestamp, although other lines have one.
     pub(super) is_untimed: bool,
     pub(super) statement: Option<Statement>,
-    /// The event's server before and after it.
+    /// The displayed state of the event's server before and after the event.
     pub(super) own: [Shown; 2],
-    /// The other servers that look different after it.
+    /// The other servers whose displayed state the event changes.
     pub(super) others: Vec<(ServerId, [Shown; 2])>,
 }
 
@@ -53,12 +53,12 @@ pub(super) struct Logged {
 #[derive(Clone, Copy, Default)]
 pub(super) struct Elected {
     pub(super) number: Number,
-    /// Zero if it is unknown.
+    /// The term that was won, or 0 if it is unknown.
     pub(super) term: Term,
 }
 
 impl Elected {
-    /// Whether it came after the event `number`, which stated `term`.
+    /// Whether this election is later than event `number` in `term`. Compares the terms if both are known.
     pub(super) fn is_after(self, term: Option<Term>, number: Number) -> bool {
         match term {
             Some(term) if self.term != Term::ZERO => self.term > term,
@@ -75,7 +75,7 @@ impl Event {
 }
 
 impl Cluster {
-    /// Notes what an event of a log shows, after it has changed the server.
+    /// Updates the knowledge about a server from a log event. Call it after the event is applied to the server.
     pub(super) fn see(&mut self, number: Number, event: &Event) {
         let id = event.server;
         let Some(logged) = event.logged.as_ref().filter(|_| self.get(id).is_some()) else { return };
@@ -84,7 +84,7 @@ impl Cluster {
             logged.statement,
             Some(Statement::Became(..) | Statement::Started(_) | Statement::LeaderIs(..) | Statement::Voted(..))
         );
-        // A note changes no role, so it can only confirm a follower.
+        // A note event changes no role, so it can only confirm that the server is a follower.
         let follows = match logged.statement {
             Some(Statement::Became(role, _)) => role == ServerRole::Follower,
             Some(Statement::LeaderIs(leader, _)) => leader != id,
@@ -126,7 +126,7 @@ impl Cluster {
         }
     }
 
-    /// A server of a log. With `omits_terms`, the log has no line when a follower moves to another term.
+    /// A server's displayed state. With `omits_terms`, the log has no line when a follower moves to another term.
     pub(super) fn shown(&self, id: ServerId, omits_terms: bool) -> Shown {
         let Some((server, sight)) = self.get(id).map(|server| (server, self.sights[index_of(id)])) else {
             return Shown::default();

@@ -1,7 +1,7 @@
-//! Stores events in blocks with checkpoints, and limits them to the stretch that can be viewed.
+//! Stores the viewable window of events in blocks with checkpoints.
 //!
-//! Each block has a copy of the servers before it, so a seek replays at most one block. A log is its last entry in a
-//! shared tree, which keeps the copies small.
+//! Each block has a copy of the servers' state at its start, so a seek replays at most one block. A log is stored as
+//! its last entry in a shared tree, which keeps the copies small.
 
 use raft_core::{RoleName, ServerId, Term, Time};
 use raft_sim_world::Mark;
@@ -17,7 +17,7 @@ use crate::trace::{self, Departure, Finding, Source, Statement};
 /// The number of events between two checkpoints.
 const BLOCK_EVENTS: u32 = 1_024;
 
-/// A trace whose first event is later than this has a clock with another origin, such as 1970.
+/// If the first event is later than this, the clock has another origin such as 1970, and times start at that event.
 const FIRST_EVENT_US_MAX: u64 = 10_000_000;
 
 /// A change of role that has no event of its own, as when a candidate hears from the leader.
@@ -29,7 +29,7 @@ pub(super) struct RoleChange {
 }
 
 pub(super) struct Block {
-    /// The number of events before this block, and the state after them.
+    /// The number of events before this block. `checkpoint` is the state after them.
     pub(super) after: Number,
     pub(super) checkpoint: Cluster,
     pub(super) events: Vec<Event>,
@@ -39,7 +39,7 @@ pub(super) struct Block {
 }
 
 impl Recording {
-    /// The number of events before the viewable stretch.
+    /// The number of events before the viewable window.
     pub(super) fn dropped(&self) -> Number {
         self.blocks.first().map_or(0, |block| block.after)
     }
@@ -64,7 +64,7 @@ impl Recording {
         if let Kind::Send(message) = &self.event(send)?.kind { Some(message) } else { None }
     }
 
-    /// The message of a send, which is now known to be in flight up to `until`.
+    /// The message that event `send` sent. Also records that its block has a message in flight up to `until`.
     pub(super) fn message_mut(&mut self, send: Number, until: Time) -> Option<&mut Message> {
         let (block, index) = self.slot(send)?;
         let block = self.blocks.get_mut(block)?;
@@ -72,7 +72,7 @@ impl Recording {
         if let Kind::Send(message) = &mut block.events.get_mut(index)?.kind { Some(message) } else { None }
     }
 
-    /// Converts a time of the trace. The result is never before the last event.
+    /// Converts a time of the trace to the recording's time. The result is never before the last event.
     pub(super) fn local_time(&mut self, at: Time) -> Time {
         let origin = *self.origin.get_or_insert(if at.0 > FIRST_EVENT_US_MAX { at } else { Time::ZERO });
         Time(at.since(origin)).max(self.last_at)
@@ -116,7 +116,7 @@ impl Recording {
         self.violations.push(RecordedViolation { violation, event: self.total, source, doubt: finding.doubt, cause });
     }
 
-    /// Whether the stretch is complete. At least a quarter of it lies after the event in focus.
+    /// Whether the viewable window is complete. At least a quarter of it then lies after the `focus` event.
     fn is_full(&self) -> bool {
         let is_past = |focus: Number| self.total >= focus.saturating_add(self.viewed_max / 4).max(self.viewed_max);
         self.viewed_max == 0 || self.focus.is_some_and(is_past)
@@ -134,7 +134,7 @@ impl Recording {
 
     pub(super) fn add(&mut self, mut event: Event) {
         let (is_full, after) = (self.is_full(), self.total);
-        // An assumed event of a log is no line of its server.
+        // An inferred event must not count as its server's last line.
         let is_assumed = event.logged.as_ref().is_some_and(|logged| logged.assumed);
         self.count(event.at, if is_assumed { NO_SERVER } else { event.server });
         if is_full {
@@ -168,7 +168,7 @@ impl Recording {
         }
     }
 
-    /// Commits are thinned out as in a simulated run.
+    /// Adds the event's timeline mark, if it has one. Marks of commits are thinned out as in a simulated run.
     fn add_mark(&mut self, event: &Event) {
         let Some(mark) = event.mark() else { return };
         if mark == Mark::Commit {

@@ -1,22 +1,21 @@
-//! Chooses the events of a long log that are viewed. Notes are left out first, so that all elections remain.
+//! Chooses which events of a long log are kept for viewing. Notes (lines without a state change) are dropped first.
 
 use raft_core::Time;
 
 use crate::trace::{LeadershipTable, Outage, Trace};
 
-/// A note this long before a time without a leader may explain it.
+/// A note up to this long before an outage may explain it.
 const NEAR_US: u64 = 30_000_000;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Rank {
-    /// A fact, a line that the leaderships or a failure name, or the last line of a server.
+    /// A state change, a line that the table of leaderships or a failure refers to, or a server's last line.
     Needed,
     /// A note near a change of leader.
     Near,
     Other,
 }
 
-/// All times without a leader, in order.
 pub(super) fn outages(table: &LeadershipTable) -> impl Iterator<Item = &Outage> {
     table.rows.iter().filter_map(|row| row.outage.as_ref())
 }
@@ -37,7 +36,7 @@ pub(super) fn kept(
     for wanted in [Rank::Near, Rank::Other] {
         let count = ranks.iter().filter(|&&rank| rank == wanted).count();
         let taken = room.min(count);
-        // Spreads the kept notes evenly.
+        // Spread the kept notes evenly, as in Bresenham's algorithm.
         let mut credit = 0;
         for (is_kept, _) in kept.iter_mut().zip(&ranks).filter(|&(_, &rank)| rank == wanted) {
             credit += taken;

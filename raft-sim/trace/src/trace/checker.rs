@@ -1,4 +1,4 @@
-//! Facts, one after the other: what each server is by them, and what the checkers say.
+//! Applies trace events in order: tracks each server's state and runs the safety checkers.
 
 mod clients;
 mod disks;
@@ -24,13 +24,13 @@ use super::log_tree::{Place, START};
 use super::report::Evidence;
 use super::server_states::{ServerRole, ServerState, ServerStates};
 
-/// What a line cannot say.
+/// The result of applying a line. The error names the field that is invalid or contradicts earlier lines.
 pub(super) type Taken = Result<(), Box<FieldError>>;
 
 /// The Pre-Vote messages of etcd/raft and raft-rs. They carry the proposed term instead of the sender's, and promise nothing.
 const PRE_VOTES: [&str; 4] = ["MsgPreVote", "MsgPreVoteResp", "MsgRequestPreVote", "MsgRequestPreVoteResponse"];
 
-/// Takes facts.
+/// Tracks the servers' states through a trace, and passes each event to the safety checkers.
 #[derive(Debug)]
 pub(super) struct TraceChecker {
     observed: Vec<Observed>,
@@ -39,13 +39,13 @@ pub(super) struct TraceChecker {
     committed: Committed,
     checkers: Checkers,
     history: ClientHistory,
-    /// The lines by which terms were won.
+    /// The number of the line in which each term was won.
     won: SortedMap<Term, u64>,
-    /// Up to where each leader knows each follower's log to match.
+    /// The matchIndex for each pair of a leader and a follower.
     progress: SortedMap<(ServerId, ServerId), Index>,
-    /// The highest commit index that a sender had when it sent each server a message.
+    /// For each receiver, the highest commit index that any server had when it sent that receiver a message.
     heard_commit: SortedMap<ServerId, Index>,
-    /// The latest number of each client's, and the lines by which its operations were asked for.
+    /// Each client's latest sequence number. `asked` has the line number of each request.
     clients: SortedMap<u32, u64>,
     asked: BTreeMap<Which, u64>,
     pub(super) moments: ServerStates,
@@ -55,7 +55,7 @@ pub(super) struct TraceChecker {
 }
 
 impl TraceChecker {
-    /// Judges what follows these first lines.
+    /// Creates a checker from the header and the `begin` lines. With `keeps`, it records the states at every line.
     pub(super) fn new(
         header: &Header,
         configuration_from: ConfigurationFrom,
@@ -103,7 +103,7 @@ impl TraceChecker {
             judge.checkers.without_own_term_commit();
         }
         if !given.is_empty() {
-            // Only in the simulator's own traces are the logs known to be complete, and their commands to be the store's.
+            // Only the simulator's own traces are known to have complete logs that hold key-value store commands.
             let mut history = None;
             if header.is_simulated() {
                 judge.checkers.initial_state_is_complete(&beginnings);
@@ -111,7 +111,8 @@ impl TraceChecker {
             }
             judge.history = history.unwrap_or_else(|| ClientHistory::with_unknown_values(&beginnings, limits));
         }
-        // Entries that stand in one server's log and are the last of another's snapshot are the same.
+        // Add the shortest snapshots first. The last entry of a longer snapshot may be in another server's log, and
+        // both must become the same node of the log tree.
         let mut by_base: Vec<_> = given.iter().map(|(id, (line, begin))| (begin.snapshot.index, *id, *line)).collect();
         by_base.sort_unstable();
         for (_, id, line) in by_base {
@@ -126,13 +127,13 @@ impl TraceChecker {
         Ok(judge)
     }
 
-    /// The last entry of a snapshot.
+    /// Finds a snapshot's last entry in the log tree, or adds a placeholder for it.
     fn base(&mut self, id: EntryId, line: u64) -> Place {
         let known = self.moments.forest.find(id);
         known.unwrap_or_else(|| self.moments.forest.behind(START, id.index, Entry::noop(id.term), line))
     }
 
-    /// The last of these entries, behind another.
+    /// Adds `entries` to the log tree after the node `behind`, and returns the last node.
     fn grow(&mut self, behind: Place, from: Index, entries: Vec<Entry>, line: u64) -> Place {
         let numbered = (from.0..).map(Index).zip(entries);
         numbered.fold(behind, |last, (index, entry)| self.moments.forest.behind(last, index, entry, line))
@@ -160,7 +161,6 @@ impl TraceChecker {
         self.checkers.examined(&self.history)
     }
 
-    /// Discards the record of all that was examined since `earlier`.
     pub(super) const fn reset_examined(&mut self, earlier: Examined) {
         self.checkers.reset_examined(earlier);
     }
@@ -178,12 +178,12 @@ impl TraceChecker {
         self.committed.last()
     }
 
-    /// Whether the servers that `count` are a quorum for `server`.
+    /// Whether the servers for which `count` is true form a quorum in `server`'s configuration.
     pub(super) fn is_quorum(&self, server: ServerId, count: &dyn Fn(ServerId) -> bool) -> bool {
         self.checkers.is_quorum(server, self.configuration_from, count)
     }
 
-    /// Asks the checkers, with what the disks hold, unless they have found something already.
+    /// Runs a check with a view of the disks, unless a violation has ended all checks.
     fn ask(&mut self, what: impl FnOnce(&mut Checkers, &Known<'_>) -> Check) -> Check {
         if self.evidence.is_some() {
             return Ok(());
@@ -193,7 +193,7 @@ impl TraceChecker {
         what(checkers, &Known { saves, forest: &moments.forest, states, committed })
     }
 
-    /// Keeps the first violation, with the lines that belong to it.
+    /// If `check` is the first violation of its property, records it with the numbers of the related lines.
     fn look(&mut self, line: u64, check: Check) {
         let Err(violation) = check else { return };
         if !self.recovery.is_new(violation.property) {
@@ -225,7 +225,7 @@ impl TraceChecker {
         configuration.members().into_iter().try_for_each(|server| self.known(field, server))
     }
 
-    /// The entry that a line names as the last one of a log.
+    /// Finds the entry that a line's `field` names as the end of a log. Fails if it was never appended.
     fn place(&self, field: &str, id: EntryId) -> Result<Place, Box<FieldError>> {
         let expected = "a previously appended entry, as [index, term]";
         self.moments
@@ -234,7 +234,7 @@ impl TraceChecker {
             .ok_or_else(|| invalid_field(field, format!("[{}, {}]", id.index, id.term), expected))
     }
 
-    /// Takes a line, or says what is wrong with it; it has then changed nothing.
+    /// Applies a line. An invalid line returns an error and changes nothing.
     pub(super) fn take(&mut self, line: u64, Line { at: now, fact }: Line) -> Taken {
         if let Some(missing) = fact.observed().filter(|&observed| !self.observes(observed)) {
             let expected = format!("\"{}\" in the header's `observed`", missing.name());
@@ -376,7 +376,7 @@ impl TraceChecker {
             }
             TraceEvent::Crash(_, disk) => {
                 self.write(id, disk)?;
-                // Without saves, only this shows that a restart in an earlier term has lost something.
+                // Without `save` events, only the crash's term can prove that a restart has lost a saved term.
                 if let Some((term, _)) = disk.term.filter(|_| !self.observes(Observed::Save)) {
                     self.checkers.traced_saved_term(id, term);
                 }
@@ -392,7 +392,7 @@ impl TraceChecker {
         })
     }
 
-    /// What a server's disk holds of its promises, if the trace says.
+    /// The term, vote and last index on a server's disk; `None` if the trace has no `save` events.
     fn held(&self, state: &ServerState) -> Option<Held> {
         let last = self.moments.forest.id(state.disk_last).index;
         self.observes(Observed::Save).then_some(Held { term: state.disk_term, vote: state.disk_vote, last })
@@ -405,7 +405,7 @@ impl TraceChecker {
         }
     }
 
-    /// What stands for a state.
+    /// Hashes an event's `state` text. The text must be present if and only if the header lists `state`.
     fn digest(&self, state: Option<String>) -> Result<Option<u64>, Box<FieldError>> {
         if state.is_some() != self.observes(Observed::State) {
             let (found, expected) = match state {
@@ -459,11 +459,11 @@ impl TraceChecker {
         };
         let check = self.ask_logs(|checkers, _| write(checkers));
         let check = self.recover_log(line, id, check, &write);
-        // Behind a hole nothing can stand, which the checkers have found by now.
+        // An append that would leave a hole in the log is not stored. The check above has already rejected it.
         if let Some(before) = self.moments.forest.at(state.last, from.previous()) {
             self.states[index_of(id)].last = self.grow(before, from, entries, line);
         }
-        // Of whoever was removed and is added again a leader knows nothing.
+        // Discard the progress of removed servers, because a leader starts afresh with a server that is added again.
         if let (Some(members), ServerRole::Leader) = (members, state.role) {
             self.progress.retain(|(leader, follower), _| *leader != id || members.is_member(*follower));
         }
@@ -488,7 +488,7 @@ impl TraceChecker {
         Ok(check)
     }
 
-    /// Notes what a line commits, as entries of a log.
+    /// Records that `line` commits the entries up to `index` of the log that ends at `last`.
     fn commit(&mut self, line: u64, last: Place, index: Index) {
         let known = self.committed.last();
         let Some(mut place) = self.moments.forest.at(last, index) else { return };
@@ -501,7 +501,7 @@ impl TraceChecker {
         self.committed.places.extend(new.into_iter().rev());
     }
 
-    /// A server's disk holds this now.
+    /// Updates a server's disk with the fields that `disk` has.
     fn write(&mut self, id: ServerId, disk: OnDisk) -> Taken {
         let last = disk.last.map(|last| self.place("last", last)).transpose()?;
         let this = &mut self.states[index_of(id)];
@@ -526,7 +526,7 @@ impl TraceChecker {
         let base = snapshot.unwrap_or_default();
         let as_before = if self.observes(Observed::Save) { state.disk_last } else { state.last };
         let last = match disk.last {
-            // A log that is nothing but a snapshot ends with it.
+            // The log is empty apart from its snapshot, whose last entry may never have been appended.
             Some(last) if last == base => self.base(base, line),
             Some(last) => self.place("last", last)?,
             None => as_before,

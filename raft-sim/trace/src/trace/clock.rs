@@ -1,4 +1,4 @@
-//! Shows the times of a trace as its lines wrote them.
+//! Formats the times of a trace in the style of its input lines.
 
 use raft_core::Time;
 use serde::Serialize;
@@ -8,7 +8,7 @@ use super::duration::SECOND_US;
 const DAY_S: u64 = 86_400;
 const MONTHS: [&str; 12] = ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"];
 
-/// How much of a date the times of a trace have.
+/// The parts of a date that a trace's times include.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum ClockKind {
@@ -26,11 +26,11 @@ pub enum ClockKind {
 /// The meaning of a trace's times.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize)]
 pub struct Clock {
-    /// How much of a date they have.
+    /// The parts of a date that the times include.
     pub kind: ClockKind,
-    /// The offset from UTC in which they are shown: that of the earliest line. `None` if it names no zone.
+    /// The offset from UTC for display, taken from the earliest line. `None` if that line names no zone.
     pub zone_minutes: Option<i32>,
-    /// The step between the times of changes of role: 1,000,000 for whole seconds. 0 if it is not known.
+    /// The resolution of the timestamps on role changes: 1,000,000 for whole seconds, or 0 if unknown.
     pub resolution_us: u64,
 }
 
@@ -64,7 +64,7 @@ impl Clock {
     }
 }
 
-/// The year, month and day of a number of days since 1970. Years start in March here, so a leap day is their last.
+/// Converts days since 1970 to a year, month and day. The calculation starts years in March, so leap days come last.
 pub(super) const fn date(days: u64) -> (u64, u64, u64) {
     const ERA_DAYS: u64 = 146_097;
     let (era, of_era) = ((days + 719_468) / ERA_DAYS, (days + 719_468) % ERA_DAYS);

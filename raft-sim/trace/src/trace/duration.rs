@@ -1,4 +1,4 @@
-//! Rounds the durations between the lines of a trace, so that each stays true.
+//! Rounds the durations between trace lines for display. Lower bounds round down, and upper bounds round up.
 
 use serde::Serialize;
 
@@ -14,7 +14,7 @@ const DAY_US: u64 = 24 * HOUR_US;
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
 pub struct RoundedDuration {
-    /// How the real duration relates to `text`.
+    /// The relation of the real duration to `text`.
     pub relation: Relation,
     /// The difference of the lines' times, before rounding.
     pub us: u64,
@@ -22,22 +22,22 @@ pub struct RoundedDuration {
     pub text: String,
 }
 
-/// How a real duration relates to the one that is shown.
+/// The relation of a real duration to the displayed value.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Relation {
-    /// It is measured, and rounded down.
+    /// The duration was measured, and is rounded down.
     About,
-    /// It is measured, and shorter than the smallest step.
+    /// The duration was measured, and is shorter than the smallest value that can be displayed.
     Under,
-    /// It is no shorter.
+    /// The displayed value is a lower bound.
     AtLeast,
-    /// It is no longer.
+    /// The displayed value is an upper bound.
     AtMost,
 }
 
 impl Clock {
-    /// The time between two lines.
+    /// Rounds a duration that was measured between two lines.
     #[must_use]
     pub fn measured(self, us: u64) -> RoundedDuration {
         let step_us = self.step_us(us);
@@ -46,19 +46,19 @@ impl Clock {
         RoundedDuration { relation, us, text: self.duration_text(shown_us) }
     }
 
-    /// A lower bound from the sum of `spans` times between two lines; `None` if it rounds to 0.
+    /// Rounds a lower bound. `us` is the sum of `spans` measured intervals. Returns `None` if it rounds to 0.
     pub(super) fn at_least(self, us: u64, spans: u64) -> Option<RoundedDuration> {
         let bound_us = us.saturating_sub(self.error_us(spans));
         let shown_us = bound_us - bound_us % self.step_us(bound_us);
         (shown_us > 0).then(|| RoundedDuration { relation: Relation::AtLeast, us, text: self.duration_text(shown_us) })
     }
 
-    /// In a log with whole seconds, each time between two lines can be wrong by a second.
+    /// The possible error of a sum of `spans` intervals. With timestamps in whole seconds, each can be off by a second.
     pub(super) const fn error_us(self, spans: u64) -> u64 {
         if self.resolution_us >= SECOND_US { self.resolution_us.saturating_mul(spans) } else { 0 }
     }
 
-    /// An upper bound from the sum of `spans` times between two lines.
+    /// Rounds an upper bound. `us` is the sum of `spans` measured intervals.
     pub(super) fn at_most(self, us: u64, spans: u64) -> RoundedDuration {
         let bound_us = us.saturating_add(self.error_us(spans)).max(1);
         let step_us = self.step_us(bound_us);
@@ -66,7 +66,7 @@ impl Clock {
         RoundedDuration { relation: Relation::AtMost, us, text }
     }
 
-    /// The value of the last digit that is shown of a duration.
+    /// The unit of the last displayed digit of a duration.
     const fn step_us(self, us: u64) -> u64 {
         match us {
             DAY_US.. => HOUR_US,

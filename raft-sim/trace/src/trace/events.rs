@@ -23,22 +23,22 @@ pub struct Event {
     pub at: Time,
     /// The server that acts; `None` for clients.
     pub server: Option<ServerId>,
-    /// What happened; `None` for a note, which is a line of text without a known meaning.
+    /// The content of the event; `None` for a note, which is a line of text without a known meaning.
     pub fact: Option<TraceEvent>,
-    /// Where it was read. One line can yield several events.
+    /// The input line. One line can yield several events.
     pub source: Source,
-    /// Whether a converter inferred it.
+    /// Whether a converter inferred the event.
     pub assumed: bool,
 }
 
 impl Event {
-    /// Whether a property may hold because of this event. A converter's inference is no evidence, but a leader that
-    /// another server's line names is.
+    /// Whether this event counts towards the verdict that a property holds. Inferred events do not count, except for
+    /// the election of a leader that another server's line names.
     pub(super) const fn is_evidence(&self) -> bool {
         !self.assumed || matches!(self.fact, Some(TraceEvent::Leader(..)))
     }
 
-    /// Whether the values of log entries, and so the configurations in them, are unknown.
+    /// Whether a converter inferred log entries in this event. Their values, and so any configurations, are unknown.
     pub(super) const fn assumes_entries(&self) -> bool {
         self.assumed
             && matches!(self.fact, Some(TraceEvent::Append(..) | TraceEvent::Begin(..) | TraceEvent::Configuration(..)))
@@ -50,7 +50,7 @@ pub(super) type EventId = u32;
 
 const CHUNK_EVENTS: usize = 4_096;
 
-/// Events in the order of reading. One growing vector would need up to three times the memory.
+/// The events in reading order, stored in chunks. A single growing vector would need up to three times the memory.
 #[derive(Debug, Default)]
 pub(super) struct Events {
     chunks: Vec<Vec<Event>>,

@@ -1,4 +1,4 @@
-//! Passes the events of a trace to the judge of harm.
+//! Finds the harm that follows from a violation in a trace, such as a lost write.
 
 use std::collections::BTreeMap;
 
@@ -9,10 +9,10 @@ use raft_sim_world::{Harm, Operation, OperationKind, Property, Wanted};
 use super::{Event, Finding, OrderedCheck, Trace, TraceEvent};
 
 impl Trace {
-    /// The first harm of the highest severity that the trace shows. It needs `apply` events to compare commands, and
-    /// `acknowledge` or `answer` events to know of a lost write.
+    /// The first harm of the highest severity that the trace shows. Comparing commands needs `apply` events, and
+    /// detecting a lost write needs `acknowledge` or `answer` events.
     ///
-    /// `None` also if the trace has no certain violation, or if a converter has inferred entries.
+    /// Also returns `None` if there is no violation, a violation is in doubt, or a converter has inferred entries.
     #[must_use]
     pub fn harm(&self) -> Option<Harm> {
         harm_of(self.events(), &self.findings, self.assumed)
@@ -43,7 +43,8 @@ fn harm_of<'a>(events: impl Iterator<Item = &'a Event>, findings: &[Finding], is
     pass.judge.harm().cloned()
 }
 
-/// The harm in a run without clients. A leader answers a write when it applies an entry of its own term.
+/// Finds the harm in a run without client events. A write counts as acknowledged when a leader applies it in the
+/// entry's own term.
 #[doc(hidden)]
 pub fn harm_of_hosted(events: &[super::Event]) -> Option<Harm> {
     let (mut pass, mut won) = (Pass::default(), std::collections::BTreeSet::new());
@@ -124,7 +125,7 @@ impl<'a> Pass<'a> {
         log.extend((from.0..).map(Index).zip(entries));
     }
 
-    /// The entries in memory are on the disk only if the trace says so. Otherwise they count as unknown.
+    /// Keeps the log up to `last`, the end that the restart states. Without it, all entries count as unknown.
     fn restart(&mut self, server: ServerId, last: Option<EntryId>) {
         let kept = last.filter(|&last| self.has(server, last)).map_or(Index::ZERO, |last| last.index);
         self.write(server, kept.next(), &[]);

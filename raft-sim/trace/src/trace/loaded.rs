@@ -22,14 +22,14 @@ pub struct Trace {
     pub header: Header,
     /// The servers' own names, S1 first. There may be fewer names than servers.
     pub names: Vec<String>,
-    /// The names that the members of a cluster log at their start, where [`names`](Self::names) has an id or an address.
-    /// S1 comes first, and there may be fewer than servers.
+    /// The name that each server logs at its start, if [`names`](Self::names) has only an id or an address for it. S1
+    /// comes first, and the list may be shorter than the number of servers.
     pub member_names: Vec<Option<String>>,
-    /// How much of Raft's state the trace records.
+    /// The extent of Raft's state that the trace records.
     pub content: Content,
     /// Whether a converter inferred log entries.
     pub assumed: bool,
-    /// Which run of the file this is, from 1. See [`Loader::select_run`](super::Loader::select_run).
+    /// The number of this run within the file, from 1. See [`Loader::select_run`](super::Loader::select_run).
     pub run: u32,
     /// The number of runs in the file.
     pub runs: u32,
@@ -47,20 +47,20 @@ pub struct Trace {
     pub silent: Vec<ServerId>,
     /// The first violation of each property, in order.
     pub findings: Vec<Finding>,
-    /// The numbers of client operations.
+    /// The counts of client operations from the linearizability check.
     pub linearizability: Linearizability,
-    /// The meaning of the times.
+    /// The kind, zone and resolution of the times.
     pub clock: Clock,
-    /// What the lines of an ordinary log state, in order. Their [`text`](Self::text) is kept, but that of clues only up
-    /// to a quarter of the limit of bytes.
+    /// The statements in the lines of an ordinary log, in order. Each keeps its [`text`](Self::text), but the texts of
+    /// clues may take at most a quarter of the byte limit.
     pub statements: Vec<Stated>,
     /// The panics and failures that the input itself records.
     pub failures: Vec<RecordedFailure>,
-    /// What each run of the input is, such as the name of its Raft group. Empty unless the input is an ordinary log.
+    /// A name for each run in the input, such as its Raft group. Empty unless the input is an ordinary log.
     pub run_names: Vec<String>,
-    /// In the order of the files.
+    /// The lines without a timestamp, sorted by file and line.
     pub(super) untimed: Vec<Untimed>,
-    /// The position of the first answer that the check of Linearizability could not decide.
+    /// The position of the first client answer that the linearizability check could not decide.
     pub(super) first_undecided: Option<usize>,
     pub(super) full_header: FullHeader,
     pub(super) verdicts: Vec<PropertyVerdict>,

@@ -1,28 +1,28 @@
-//! All entries that ever stood in a log, each behind the one before it: so a log is its last entry, and two logs share
-//! what they have in common.
+//! A tree of all entries that were ever in a log. Each entry points to its predecessor, so the last entry identifies a
+//! whole log, and logs share their common prefix.
 
 use std::collections::BTreeMap;
 
 use raft_core::{Entry, EntryId, Index, Log, Payload, Term};
 
-/// Where an entry stands among all. Zero is before the first entry of any log.
+/// The index of a node in a [`LogTree`].
 pub(crate) type Place = u32;
 
-/// Before the first entry.
+/// The root, which precedes the first entry of every log.
 pub(crate) const START: Place = 0;
 
 #[derive(Clone, Debug)]
 struct Node {
     parent: Place,
-    /// Some entry further up: by these any entry of a log is found in a few leaps.
+    /// A jump pointer to an ancestor, so that a search along a log takes logarithmic time.
     leap: Place,
     id: EntryId,
     payload: Payload,
-    /// The line by which it came.
+    /// The number of the trace line that added the entry.
     line: u64,
 }
 
-/// The entries.
+/// The entries of all logs, each linked to its predecessor.
 #[derive(Clone, Debug)]
 pub(crate) struct LogTree {
     nodes: Vec<Node>,
@@ -42,7 +42,6 @@ impl LogTree {
         &self.nodes[place as usize]
     }
 
-    /// How many entries there are.
     #[cfg(test)]
     const fn len(&self) -> usize {
         self.nodes.len() - 1
@@ -64,13 +63,12 @@ impl LogTree {
         self.node(place).parent
     }
 
-    /// The entry with this index and term, if there is one in any log.
     pub(crate) fn find(&self, id: EntryId) -> Option<Place> {
         self.by_id.get(&(id.index, id.term)).copied()
     }
 
-    /// The entry behind another, which is added if it is not there. A log may begin behind a snapshot, of which nobody has the
-    /// entries: `parent` is then the start, and the index any.
+    /// Finds or adds `entry` as a child of `parent`. For the last entry of a snapshot whose earlier entries are
+    /// unknown, `parent` is `START`, and `index` can have any value.
     pub(crate) fn behind(&mut self, parent: Place, index: Index, entry: Entry, line: u64) -> Place {
         let id = EntryId { index, term: entry.term };
         if let Some(known) = self.find(id)
@@ -88,8 +86,8 @@ impl LogTree {
         place
     }
 
-    /// The first entry, from a log's last one on down, for which `is` holds; the start if it does for none. It must hold
-    /// for all below one for which it does.
+    /// Searches backwards from `last` for the first entry that satisfies `is`, or returns `START`. If `is` holds for an
+    /// entry, it must hold for all earlier entries.
     pub(crate) fn descend(&self, last: Place, is: impl Fn(Place) -> bool) -> Place {
         let mut place = last;
         while place != START && !is(place) {
@@ -99,13 +97,13 @@ impl LogTree {
         place
     }
 
-    /// The entry at an index of the log that ends here, unless the log does not reach there or begins behind it.
+    /// The entry at `index` in the log that ends at `last`; `None` if that log ends earlier or starts later.
     pub(crate) fn at(&self, last: Place, index: Index) -> Option<Place> {
         let found = self.descend(last, |place| self.id(place).index <= index);
         (self.id(found).index == index).then_some(found)
     }
 
-    /// The log that ends here, behind an entry that stands in it.
+    /// Builds the log from the entry after `base` up to `last`.
     pub(crate) fn log(&self, base: EntryId, last: Place) -> Log {
         let mut places = Vec::new();
         let mut place = last;

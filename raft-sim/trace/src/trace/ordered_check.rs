@@ -15,7 +15,7 @@ use super::{
     TraceEvent,
 };
 
-/// The checker numbers events like lines after a header.
+/// The line number of the first event. The checker numbers events as if the header were line 1.
 const FIRST_LINE: u64 = 2;
 
 /// The first violation of a property.
@@ -24,7 +24,7 @@ const FIRST_LINE: u64 = 2;
 pub struct Finding {
     /// The position of the violating event in the causal order, from 0.
     pub position: usize,
-    /// Its line.
+    /// The input line of the violating event.
     pub source: Source,
     /// The evidence.
     pub violation: Violation,
@@ -42,12 +42,12 @@ pub struct OrderedCheck {
     pub(super) findings: Vec<Finding>,
     /// Properties that are not checked although the header would allow it.
     pub(super) excluded: Vec<(Property, Gap)>,
-    /// Whether any entries are assumed.
+    /// Whether a converter inferred any log entries.
     pub(super) assumed: bool,
     begins: Vec<(u64, Time, ServerId, Begin)>,
     accepted: usize,
     has_server_events: bool,
-    /// The position of the first answer that the check of Linearizability could not decide.
+    /// The position of the first client answer that the linearizability check could not decide.
     pub(super) first_undecided: Option<usize>,
     lines: u32,
     now: Time,
@@ -98,7 +98,6 @@ impl OrderedCheck {
         push().map_err(|error| error.at(source))
     }
 
-    /// The time of the latest event.
     pub(super) const fn now(&self) -> Time {
         self.now
     }
@@ -113,13 +112,13 @@ impl OrderedCheck {
             Some(TraceEvent::Begin(server, begin)) if self.begins.len() == self.accepted => {
                 check_begin(&self.header.base, &self.begins, server, &begin)?;
                 self.begins.push((line, event.at, server, *begin));
-                // The initial states are checked together, so each one replaces the result so far.
+                // The initial states are checked together, so each `begin` rebuilds the checker and its findings.
                 let FullHeader { base, configuration_from, .. } = &self.header;
                 self.checker = TraceChecker::new(base, *configuration_from, self.begins.clone(), false)?;
                 self.checker.continue_after_violations();
                 self.findings.clear();
             }
-            // In a log, this is a leader whose term is not known.
+            // In an ordinary log, term 0 marks a leader whose term is unknown. Do not check that election.
             Some(TraceEvent::Leader(server, Term::ZERO)) if self.header.content == Content::Elections => {
                 check_range("server", server.0.into(), 1, self.checker.servers() as u64)?;
             }
@@ -159,7 +158,7 @@ impl OrderedCheck {
         })
     }
 
-    /// Why the events so far give the check of `property` nothing to do.
+    /// The reason, if any, why the events so far contain nothing to check for `property`.
     fn missing_events(&self, property: Property) -> Option<Gap> {
         self.checker.examined().lacks(property).map(|need| match need {
             Need::Answer => Gap::NoAnswers,
@@ -190,7 +189,7 @@ impl OrderedCheck {
         &self.findings
     }
 
-    /// The numbers of client operations so far.
+    /// The counts of client operations from the linearizability check so far.
     #[must_use]
     pub const fn linearizability(&self) -> Linearizability {
         self.checker.linearizability()
@@ -209,7 +208,7 @@ impl OrderedCheck {
         let ended = self.checker.recovery.ended.iter().find(|(ended, _)| *ended == property).map(|&(_, cause)| cause);
         let continues_in_part = matches!(property, Property::StateMachineSafety | Property::TermsNeverFall);
         let cause = ended.or(self.checker.logs_lost_by().filter(|_| continues_in_part));
-        // A check that has ended does not see the facts that follow, so it is undecided rather than without work.
+        // A check that ended early has missed the later events. Report it as undecided, not as having nothing to check.
         let missing = self.missing_events(property).filter(|_| cause.is_none());
         if let Some(gap) = self.excludes(property).or(missing) {
             return PropertyVerdict { property, verdict: Outcome::NotChecked, gaps: vec![gap] };

@@ -125,7 +125,6 @@ impl fmt::Display for TraceError {
 impl std::error::Error for TraceError {}
 
 enum Stage {
-    /// No header has been read yet.
     Empty,
     /// The header and the servers' initial states so far.
     Begins(Header, Vec<(u64, Time, ServerId, Begin)>),
@@ -187,7 +186,7 @@ impl Reader {
         self.parse(text, true).or_else(|error| self.stop(error))
     }
 
-    /// Takes a line. `terminated` is false for a last line without a line ending.
+    /// Parses and checks a line. `terminated` is false for a last line without a line ending.
     fn parse(&mut self, text: &[u8], terminated: bool) -> Result<(), TraceError> {
         self.line += 1;
         self.count(text.len() + 1)?;
@@ -218,7 +217,7 @@ impl Reader {
         }
     }
 
-    /// Takes a line while the header is still missing. Only lines that belong to no trace can be skipped.
+    /// Parses a line before the header is known. An event or an invalid header always refuses the trace.
     fn header(&mut self, text: &[u8], tree: Result<ValueTree, Why>) -> Result<(), TraceError> {
         let line = self.line;
         if tree.as_ref().is_ok_and(|tree| Line::from_tree(tree.clone()).is_ok()) {
@@ -241,7 +240,7 @@ impl Reader {
         }
     }
 
-    /// Takes all lines of `input`, holding at most one line's limit in memory.
+    /// Reads all lines of `input`. The buffer is never much larger than `Limits::line_bytes`.
     fn read_all(&mut self, mut input: impl BufRead) -> Result<(), TraceError> {
         let bytes_max = self.limits.line_bytes as u64 + 2;
         let mut part = Vec::new();

@@ -1,14 +1,14 @@
 //! The meaning of the fields and columns in which log collectors export a line.
 
-/// What a field holds. Of two fields that name the server, the earlier kind is the more precise one.
+/// The content of a field. If two fields name the server, the earlier variant is the more precise.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(super) enum Meaning {
-    /// The line, or the message of a program that writes JSON itself.
+    /// The log line, or the message text if the program itself logs JSON.
     Message,
     Time,
     Pod,
     Host,
-    /// A word that some collectors use for the host, and some programs for a peer.
+    /// A field such as `server` or `node`. Some collectors use it for the host, and some programs for a peer.
     Server,
     File,
     Program,
@@ -17,7 +17,7 @@ pub(super) enum Meaning {
     Labels,
 }
 
-/// In lower case and without separators. Among those of one meaning, the earlier ones are preferred.
+/// Known field names, in lower case and without separators. Earlier names of the same meaning are preferred.
 const NAMES: [(Meaning, &[&str]); 9] = [
     (Meaning::Message, &["log", "textpayload", "raw", "message", "line", "logline", "logmessage", "logentry"]),
     (Meaning::Message, &["body", "content", "msg", "text"]),
@@ -40,7 +40,7 @@ pub(super) fn without_unit(name: &str) -> &str {
     parts.map(|(before, _)| before).filter(|before| !before.is_empty()).unwrap_or(name)
 }
 
-/// The meaning of a field with its rank, lowest first. `name` may be a path, as in `kubernetes.pod.name`.
+/// The meaning of a field, and its rank (the lowest is preferred). `name` may be a path, as in `kubernetes.pod.name`.
 pub(super) fn meaning_of(parent: &str, name: &str) -> Option<(Meaning, usize)> {
     let mut path = without_unit(name).rsplit('.').chain(parent.rsplit('.'));
     let name = match (path.next()?, path.next()) {

@@ -1,4 +1,4 @@
-//! How serious a finding is: the rule that it breaks, and what a Raft without that rule can do.
+//! Rates a finding by the rule that it breaks, and by the damage that a Raft without that rule can do.
 //!
 //! No search is involved, so the same fault is equally serious in every implementation and every run.
 
@@ -10,15 +10,15 @@ use serde::{Deserialize, Serialize};
 
 use super::{DepartureKind, Saved};
 
-/// What a fault can lead to. The run that shows the fault may end before that.
+/// The damage that a fault can lead to. The run that shows the fault may end before the damage occurs.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Risk {
-    /// The broken rule; `None` if the finding does not single one out.
+    /// The broken rule; `None` if the finding does not identify a single rule.
     pub rule: Option<Rule>,
-    /// The ending of the rule's story, or else what the failed check protects against.
+    /// The damage in the rule's counterexample. Without a rule, the damage that the violated property prevents.
     pub damage: Damage,
-    /// Whether the page has the rule's story, at `?break=` and the rule's name.
+    /// Whether the web page has a story (a narrated counterexample) for the rule, at `?break=` and the rule's name.
     pub has_story: bool,
 }
 
@@ -42,15 +42,15 @@ pub enum Damage {
 }
 
 impl Risk {
-    /// The risk of a violation: by its likely cause, or else by the violation itself. `None` if no damage is known,
-    /// as for a commit index that falls.
+    /// The risk of a violation, derived from its likely cause if there is one. `None` if no damage is known, as for a
+    /// commit index that decreases.
     #[must_use]
     pub fn of(violation: &Violation, cause: Option<DepartureKind>) -> Option<Self> {
         let of_rule = cause.map(DepartureKind::risk).or_else(|| rule_of(violation.kind()?).map(Self::without));
         of_rule.or_else(|| damage_of(violation.property).map(Self::of_unknown_rule))
     }
 
-    /// The risk of a Raft without a rule. A test compares it with the ending of each rule's story.
+    /// The risk of a Raft without `rule`. A test compares this table with the damage in each rule's counterexample.
     #[must_use]
     pub const fn without(rule: Rule) -> Self {
         let damage = match rule {
@@ -63,7 +63,7 @@ impl Risk {
             | Rule::ReadContextIsUnique
             | Rule::LeaseEndsWithTransfer
             | Rule::LeaseRespectsDrift => Damage::StaleRead,
-            // These two have no story. Their tests violate State Machine Safety and Log Matching.
+            // These two rules have no story on the page. Their tests violate State Machine Safety and Log Matching.
             Rule::AckBoundedByLog => Damage::WrongState,
             Rule::SnapshotEdgeChecked => Damage::DifferentLogs,
             Rule::QuorumIsMoreThanHalf
@@ -110,7 +110,7 @@ impl Risk {
 }
 
 impl DepartureKind {
-    /// The risk of the step, by the rule that forbids it.
+    /// The risk of this departure, derived from the rule that forbids it.
     #[doc(hidden)]
     pub const fn risk(self) -> Risk {
         Risk::without(match self {
@@ -134,7 +134,7 @@ impl DepartureKind {
             Self::SnapshotKeptConflict { .. } => Rule::SnapshotEdgeChecked,
             Self::SnapshotWentBack { .. } => Rule::OlderSnapshotIgnored,
             Self::FalseAcknowledgement { .. } => Rule::EntriesPersistedBeforeAck,
-            // Several rules can keep a conflict, and an older term can come with any message.
+            // No single rule fits: several bugs can keep a conflicting entry, and any message can carry an older term.
             Self::KeptConflict { .. } | Self::OlderTermAdopted { .. } => {
                 return Risk::of_unknown_rule(Damage::LostWrite);
             }
@@ -142,7 +142,7 @@ impl DepartureKind {
     }
 }
 
-/// Some violations are the broken rule itself. The others can follow from several.
+/// The rule that a violation breaks directly; `None` if several different rules could be the cause.
 const fn rule_of(violation: ViolationKind) -> Option<Rule> {
     Some(match violation {
         ViolationKind::VotedTwice { .. } => Rule::OneVotePerTerm,

@@ -1,4 +1,4 @@
-//! What a line of an ordinary log states, in terms that all systems share.
+//! The meaning of a line of an ordinary log, in a form that all supported systems share.
 
 use raft_core::{ServerId, Term};
 use serde::Serialize;
@@ -9,53 +9,53 @@ use super::{ServerRole, Source};
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum Statement<S = ServerId> {
-    /// Its Raft starts, in this term from its disk.
+    /// The writer's Raft starts, with the term that it read from disk.
     Started(Option<Term>),
-    /// Its process begins an orderly shutdown.
+    /// The writer begins an orderly shutdown.
     Stopping,
-    /// Its process ends with a panic or a fatal error.
+    /// The writer ends with a panic or a fatal error.
     Panicked,
-    /// It takes a role.
+    /// The writer takes a role.
     Became(ServerRole, Option<Term>),
-    /// It votes for a candidate. Pre-Votes do not count.
+    /// The writer votes for a candidate. Pre-Votes do not count.
     Voted(S, Term),
-    /// It has received the vote of a server.
+    /// The writer has received a server's vote.
     VoteFrom(S, Option<Term>),
-    /// It follows a leader.
+    /// The writer follows a leader.
     LeaderIs(S, Option<Term>),
-    /// It no longer follows a leader. The term is its own, which may be higher than the leader's.
+    /// The writer has lost its leader. The term is the writer's own, which may be higher than the leader's.
     LeaderLost(Option<S>, Option<Term>),
-    /// Something that can explain a change of leader, with the other server that it concerns.
+    /// A possible reason for a change of leader, with the other server that it concerns.
     Clue(Clue, Option<S>),
-    /// It leaves a term that a server has led, which may be itself.
+    /// The writer leaves a term whose leader was the given server, possibly the writer itself.
     Led(S, Term),
-    /// Only a server in a certain state writes the line. It can follow a [`Clue`] of the same line.
+    /// The line reveals the writer's state. The same line can also yield a [`Clue`] before this statement.
     Proves(Proof<S>, Option<Term>),
 }
 
-/// What a line proves about its writer without being a change of its role.
+/// A fact about the writer's state, from a line that reports no change of role.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum Proof<S = ServerId> {
-    /// It leads.
+    /// The writer is the leader.
     Leads,
-    /// It has a leader, which may be itself.
+    /// The writer knows a leader, possibly itself.
     HasLeader(Option<S>),
-    /// It had no leader even before its timer ran out.
+    /// The writer had no leader even before its election timer expired.
     HadNoLeader,
-    /// It has won an election. Like the following ones, the line comes from another thread, and may be late.
+    /// The writer has won an election. For this and the next three variants, another thread logs the line, maybe late.
     HasWon,
-    /// It has sent a message as the leader.
+    /// The writer has sent a message as the leader.
     HasLed,
-    /// It has led, and has stepped down.
+    /// The writer was the leader, and has stepped down.
     HasSteppedDown,
-    /// It has asked for a vote or a Pre-Vote.
+    /// The writer has asked for a vote or a Pre-Vote.
     HasCampaigned,
-    /// Nothing: it repeats gossip.
+    /// The line only repeats gossip from other servers, and proves nothing about the writer.
     Nothing,
 }
 
-/// Something that can explain a change of leader.
+/// A possible reason for a change of leader.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
@@ -64,7 +64,7 @@ pub enum Clue {
     Timeout,
     /// The writer starts an election or a Pre-Vote. The line does not say why.
     Campaign,
-    /// The writer hands the leadership over, or is asked to take it.
+    /// The writer transfers leadership, or is asked to take it.
     Transfer,
     /// The writer gives up the leadership, because it has not heard from a majority.
     LostQuorum,
@@ -96,7 +96,7 @@ pub enum Clue {
     VoteRefused,
     /// A write to the disk failed.
     DiskError,
-    /// The writer starts no election, because it is no voter.
+    /// The writer starts no election, because it is not a voter.
     NotVoter,
 }
 
@@ -116,7 +116,7 @@ impl<S> Proof<S> {
 }
 
 impl<S> Statement<S> {
-    /// The same statement with other names. It is `None` if it needs a server that `rename` does not know.
+    /// Converts the server names with `rename`. Returns `None` if `rename` does not know a server that is required.
     pub(super) fn rename<T>(self, mut rename: impl FnMut(S) -> Option<T>) -> Option<Statement<T>> {
         Some(match self {
             Self::Started(term) => Statement::Started(term),
@@ -134,7 +134,7 @@ impl<S> Statement<S> {
     }
 }
 
-/// A statement at its place in a trace.
+/// A statement with its writer and its position in a trace.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Stated {
     /// The position of the line's first event that belongs to its writer.
@@ -145,11 +145,11 @@ pub struct Stated {
     pub statement: Statement,
 }
 
-/// A line of a log without a time. The time of its events only gives them an order.
+/// A log line without a timestamp. Its events get an artificial time that only orders them.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) struct Untimed {
     pub(super) source: Source,
-    /// The nearest lines with a time that were written before it and after it.
+    /// The nearest timestamped lines before and after this line.
     pub(super) previous: Option<Source>,
     pub(super) next: Option<Source>,
 }

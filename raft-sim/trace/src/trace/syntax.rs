@@ -3,7 +3,6 @@
 use raft_sim_world::internal::quoted;
 use serde_json::Error;
 
-/// The reason for skipping an incomplete last line.
 pub(super) const CUT_OFF: &str = "the last line is cut off, as when the writing process is killed";
 
 /// Whether `text` is the beginning of a JSON object whose end is missing.
@@ -17,7 +16,7 @@ pub(super) fn resembles_header(text: &[u8]) -> bool {
     text.windows(FIELD.len()).any(|window| window == FIELD)
 }
 
-/// What was found instead of a JSON object.
+/// Describes the content of a line that is not a JSON object, for an error message.
 pub(super) fn describe(text: &[u8], error: &Error) -> String {
     if is_cut_off(text, error) {
         return format!("a line that is cut off after column {}", text.len());

@@ -17,7 +17,7 @@ use super::{Content, Observed, Source, Verdict};
 pub enum Gap {
     /// The trace lacks an event.
     NotObserved {
-        /// Its name; for an optional event, that in the header's `observed`.
+        /// The event's name. An optional event has the name that the header's `observed` uses.
         event: &'static str,
     },
     /// The trace has no votes.
@@ -38,14 +38,14 @@ pub enum Gap {
     SkippedLines,
     /// The check ended at the violation of a property that it relies on.
     AfterViolation {
-        /// That property.
+        /// The violated property.
         property: Property,
     },
     /// The linearizability search reached its limit.
     SearchLimit,
     /// The client events come from several files, so their order in real time is unknown.
     ClientClocks,
-    /// By the clocks, a commit precedes its saves. This was treated as clock skew.
+    /// A commit has an earlier timestamp than the saves that it needs. This was treated as clock skew.
     CommitOrder {
         /// The first such commit.
         source: Source,
@@ -68,9 +68,9 @@ pub enum Gap {
     },
     /// Some of the [skipped lines](Self::SkippedLines) are invalid or incomplete events, which may hide a violation.
     SkippedEvents,
-    /// No recorded fact has given the check anything to examine.
+    /// The trace has no event that the check could examine.
     NothingToCheck {
-        /// A fact that would.
+        /// The kind of event that the check needs.
         need: Need,
     },
 }
@@ -88,7 +88,7 @@ impl fmt::Display for Gap {
 }
 
 impl Gap {
-    /// The description without values.
+    /// A description of the gap without its field values.
     const fn phrase(self) -> &'static str {
         match self {
             Self::NotObserved { .. } | Self::NothingToCheck { .. } => "events that the trace lacks",
@@ -113,7 +113,7 @@ impl Gap {
         }
     }
 
-    /// Whether the check gave up on events that it had. Other gaps are data that it never had.
+    /// Whether the check gave up on events in the input. The other gaps are data that the input lacks.
     #[must_use]
     pub const fn is_undecided(self) -> bool {
         matches!(
@@ -142,7 +142,7 @@ pub struct PropertyVerdict {
     pub property: Property,
     /// The result.
     pub verdict: Outcome,
-    /// If it holds, the parts that were not checked. If it was not checked, the reason.
+    /// If the property holds, the parts that were not checked. If it was not checked at all, the reason.
     pub gaps: Vec<Gap>,
 }
 
@@ -169,7 +169,7 @@ impl PropertyVerdict {
                 None => gap.phrase(),
             }
         };
-        // The words for the skipped lines include these events.
+        // `SkippedEvents` always comes with `SkippedLines`, whose text covers both.
         let parts = self.gaps.iter().filter(|&&gap| gap != Gap::SkippedEvents).map(part);
         match self.verdict {
             Outcome::Holds => Verdict::Holds { but: parts.collect() },
@@ -211,11 +211,11 @@ impl FullHeader {
     }
 }
 
-/// The verdicts on the runs of a file that were checked, and then discarded because they have no violation.
+/// The verdicts on the earlier runs of a file, which were checked and discarded because they have no violation.
 #[derive(Default, Debug)]
 pub(super) struct EarlierRuns {
     pub(super) conclusion: Option<Conclusion>,
-    /// The undecided properties, each with its first such run.
+    /// The undecided properties, each with the first run in which it was undecided.
     undecided: Vec<(Property, u32)>,
 }
 
@@ -229,7 +229,7 @@ impl EarlierRuns {
         }
     }
 
-    /// Makes a verdict on the last run undecided if that on an earlier run is.
+    /// Marks the last run's verdict as undecided if the property was undecided in an earlier run. A violation stays.
     pub(super) fn amend(&self, last: &mut PropertyVerdict) {
         let Some(run) = self.undecided_run(last.property) else { return };
         match last.verdict {

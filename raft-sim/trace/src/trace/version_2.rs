@@ -10,7 +10,7 @@ use serde::Serialize;
 use super::reader::checked_header;
 use super::{Event, Header, Line, Source, TraceEvent};
 
-/// How much of Raft's state a trace records.
+/// The extent of Raft's state that a trace records.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Content {
@@ -42,20 +42,18 @@ pub(super) struct FullHeader {
     pub(super) one_clock: bool,
 }
 
-/// The fields of an event that are only for people.
+/// The fields of an event that are only displayed, never checked.
 #[derive(Debug, Default)]
 pub(super) struct Annotation {
     pub(super) source: Option<String>,
     pub(super) text: Option<String>,
 }
 
-/// A field of an object.
 pub(super) fn member<'a>(tree: &'a ValueTree, name: &str) -> Option<&'a ValueTree> {
     let ValueTree::Fields(fields) = tree else { return None };
     fields.iter().find(|(known, _)| known == name).map(|(_, value)| value)
 }
 
-/// Moves the named fields into an object of their own.
 fn split_off(tree: &mut ValueTree, names: &[&str]) -> Object {
     Object::of(ValueTree::Fields(match tree {
         ValueTree::Fields(fields) => fields.extract_if(.., |(name, _)| names.contains(&&**name)).collect(),
@@ -87,7 +85,6 @@ impl FullHeader {
         added.finish().map(|()| header)
     }
 
-    /// Reads an event of a trace with this header.
     pub(super) fn event(&self, mut tree: ValueTree, source: Source) -> Result<(Event, Annotation), Box<FieldError>> {
         let mut event = Event { at: Time::ZERO, server: None, fact: None, source, assumed: false };
         let mut annotation = Annotation::default();

@@ -1,6 +1,6 @@
-//! What clients ask, and what they are answered.
+//! Passes client requests and answers to the linearizability check.
 //!
-//! An append extends the value. Only in the simulator's own traces does it replace a value that would exceed 256 bytes.
+//! An append extends the value. In the simulator's own traces, it replaces a value that would exceed 256 bytes.
 
 use raft_core::Time;
 use raft_sim_world::internal::invalid_field;

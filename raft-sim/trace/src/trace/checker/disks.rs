@@ -1,4 +1,4 @@
-//! What is committed by a trace, and what the disks hold.
+//! The committed entries of a trace, and the checkers' view of the disks.
 
 use raft_core::{EntryId, Index, ServerId};
 use raft_sim_world::internal::{Disks, index_of};
@@ -6,12 +6,12 @@ use raft_sim_world::internal::{Disks, index_of};
 use super::super::log_tree::{LogTree, Place};
 use super::super::server_states::ServerState;
 
-/// What is committed, as entries of the forest.
+/// The committed entries, as nodes of the log tree.
 #[derive(Debug)]
 pub(super) struct Committed {
-    /// What was committed as the trace begins, which nobody looks at.
+    /// The highest commit index in the initial state. Entries up to this index are not tracked.
     pub(super) begun: Index,
-    /// What stands behind that, and the lines by which it was committed.
+    /// The committed entries after `begun`. `lines` has the number of the line that first committed each.
     pub(super) places: Vec<Place>,
     pub(super) lines: Vec<u64>,
 }
@@ -34,7 +34,7 @@ impl Committed {
     }
 }
 
-/// What the disks hold by the trace. All of them hold everything if it does not say.
+/// The disks as the trace records them. Without `save` events, every disk is assumed to hold every entry.
 pub(super) struct Known<'a> {
     pub(super) saves: bool,
     pub(super) forest: &'a LogTree,
@@ -53,7 +53,8 @@ impl Disks for Known<'_> {
     }
 }
 
-/// The disks while a line commits: what it commits is not among the committed entries yet, but stands in its server's log.
+/// The disks during the check of a commit. The new entries are not in `Committed` yet, so they are looked up in the
+/// committing server's log, which ends at `last`.
 pub(super) struct Committing<'a> {
     pub(super) disks: &'a Known<'a>,
     pub(super) last: Place,

@@ -1,4 +1,4 @@
-//! Servers that are in the middle of their lives as a trace begins.
+//! Initial states, for traces that begin while the servers are already running.
 //!
 //! Entries of terms up to the highest initial term may come from any server. A key's value is unknown until a client
 //! writes or reads it. If a later snapshot ends among entries that only an initial snapshot covers, those entries are
@@ -49,7 +49,7 @@ pub(super) fn covered_by_snapshots(servers: &[Beginning]) -> Vec<EntryId> {
     logs().filter_map(last_covered).collect()
 }
 
-/// What the checkers are told of a server as it begins.
+/// Converts a server's `begin` event, if it has one, to the initial state for the checkers.
 pub(super) fn beginning(id: ServerId, first: &Configuration, given: Option<&Begin>) -> Beginning {
     let unknown = Configuration::unknown();
     let own = if first.is_member(id) { first } else { &unknown };

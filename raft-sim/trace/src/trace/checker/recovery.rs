@@ -29,7 +29,7 @@ pub(crate) struct Recovery {
     /// Whether the checkers' copies of the logs are out of date.
     pub(super) logs_lost: bool,
     violated: Vec<Property>,
-    /// First occurrences that the caller has not taken yet.
+    /// The first violation of each property, until the caller takes it.
     pub(crate) found: Vec<Evidence>,
     /// Each property whose check has ended, with the violated property that ended it.
     pub(crate) ended: Vec<(Property, Property)>,
@@ -77,7 +77,8 @@ impl TraceChecker {
         if self.recovery.logs_lost { Ok(()) } else { self.ask(check) }
     }
 
-    /// Completes the change of a log that `check` has rejected. Returns `check` if the checks end at the first violation.
+    /// Forces through a log `change` that failed `check`, so that checking can continue. If the checker stops at the
+    /// first violation, returns `check` instead.
     pub(super) fn recover_log(
         &mut self,
         line: u64,
@@ -99,18 +100,17 @@ impl TraceChecker {
         Ok(())
     }
 
-    /// The violated property after which only some checks continue.
+    /// The violated property that made the checkers' copies of the logs unusable, if any.
     pub(crate) fn logs_lost_by(&self) -> Option<Property> {
         self.recovery.ended.last().filter(|_| self.recovery.logs_lost).map(|&(_, cause)| cause)
     }
 
-    /// Checks and records a new commit index.
     pub(super) fn check_commit(&mut self, line: u64, now: Time, server: ServerId, index: Index) -> Check {
         let (last, from) = (self.states[index_of(server)].last, self.configuration_from);
         let mut check = if self.recovery.logs_lost {
             self.compare_commit(now, server, index)
         } else {
-            // The entries that this line commits are still looked up in the server's log.
+            // The newly committed entries are not in `self.committed` yet, so look them up in the server's log.
             self.ask(|checkers, disks| {
                 checkers.traced_commit(now, server, index, from, &Committing { disks, last, index })
             })
@@ -142,7 +142,8 @@ impl TraceChecker {
         check
     }
 
-    /// Compares the last commonly committed entry by its value, which does not rely on Log Matching.
+    /// Compares the server's entry at `index`, or at the highest committed index if that is lower, with the committed
+    /// entry. It compares values too, so it does not rely on Log Matching.
     fn compare_commit(&self, now: Time, server: ServerId, index: Index) -> Check {
         let (tree, state) = (&self.moments.forest, &self.states[index_of(server)]);
         let index = index.min(self.committed.last());

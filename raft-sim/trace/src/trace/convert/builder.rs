@@ -14,15 +14,15 @@ use crate::trace::{
     Source, Statement, TraceEvent,
 };
 
-/// A server according to the events so far.
+/// A server's state after the events so far.
 #[derive(Default)]
 pub(super) struct Server {
     pub(super) term: Term,
     pub(super) role: ServerRole,
     pub(super) vote: Option<ServerId>,
-    /// Its votes and messages, with their terms.
+    /// The events of its votes and sent messages, with their terms.
     sent: Vec<(Term, EventId)>,
-    /// Its vote before a restart, if that may not have been saved.
+    /// The server's last vote before a restart, which may not have been saved.
     unsaved_vote: Option<(Term, ServerId)>,
 }
 
@@ -33,27 +33,27 @@ pub(crate) struct Builder {
     pub(in crate::trace) notable: Notable,
     pub(crate) failures: Vec<RecordedFailure>,
     pub(crate) clock: Clock,
-    /// Each with its writer and the first event of its line.
+    /// The statements of a log, each with the first event of its line and its writer.
     pub(in crate::trace) statements: Vec<(EventId, ServerId, Statement)>,
     pub(in crate::trace) untimed: Vec<Untimed>,
-    /// The name of each file, and the run to choose. Ordinary logs need them at their end.
+    /// The name of each file. Like `selected_run`, it is set just before the converter's `finish`.
     pub(crate) file_names: Vec<String>,
     pub(crate) selected_run: Option<u32>,
-    /// What only the end of ordinary logs shows: the chosen run with the names of all, the file of each line that
-    /// belongs to no server, the reasons for skipping lines, and an error that ended the conversion.
+    /// The chosen run and the names of all runs. The log converter's `finish` sets this and the next three fields: the
+    /// file of each line without a server, the skipped lines, and an error that ended the conversion.
     pub(crate) runs: Option<(u32, Vec<String>)>,
     pub(crate) unused_lines: Vec<u32>,
     pub(crate) skipped: Vec<(Source, String)>,
     pub(crate) refusal: Option<LoadError>,
     /// For each server, the name that it gives itself.
     pub(crate) member_names: Vec<Option<String>>,
-    /// The header of the events so far, if the current line starts another run.
+    /// Set to the header of the finished run if the current line starts another run.
     pub(in crate::trace) ended_run: Option<FullHeader>,
     /// Whether the current line lacks its line ending.
     pub(crate) may_be_cut_off: bool,
     pub(super) source: Source,
     time: Time,
-    /// The midnights so far in a file whose times have no date.
+    /// The number of midnights passed so far in a file whose times have no date.
     days: u64,
     first_of_line: EventId,
     names: Vec<String>,
@@ -78,7 +78,6 @@ impl Builder {
         Self { limits: options.limits, keep_text: options.keep_text, except: options.except.clone(), ..Self::default() }
     }
 
-    /// A builder with the same limits and exceptions, and no events.
     pub(super) fn empty_copy(&self) -> Self {
         Self { limits: self.limits, except: self.except.clone(), ..Self::default() }
     }
@@ -106,7 +105,7 @@ impl Builder {
         if self.entries > at_most { Err(LoadError::limit(at_most, "entries in total")) } else { Ok(()) }
     }
 
-    /// Sets the time of the current line. A line without one is 1 ms after the previous line.
+    /// Sets the time of the current line. A line without a time is placed 1 ms after the previous line.
     pub(super) fn set_time(&mut self, time_us: Option<u64>) {
         let time_us = match time_us {
             Some(of_day) if of_day < DAY_US => {
@@ -202,7 +201,7 @@ impl Builder {
         }
     }
 
-    /// Makes a server the leader of a term that may be later than its known one.
+    /// Makes a server the leader of an unknown term, which the event states as term 0.
     pub(super) fn lead_in_unknown_term(&mut self, server: ServerId) {
         if std::mem::replace(&mut self.servers[index_of(server)].role, ServerRole::Leader) != ServerRole::Leader {
             self.push(TraceEvent::Leader(server, Term::ZERO));
@@ -221,13 +220,13 @@ impl Builder {
         self.push(TraceEvent::Vote(server, term, candidate));
     }
 
-    /// Adds a message of which only the kind is known.
+    /// Adds a `send` event whose content is unknown apart from its kind.
     pub(super) fn send(&mut self, server: ServerId, to: ServerId, kind: &str, number: u64) {
         let (term, kind) = (self.state(server).term, Some(kind.to_owned()));
         self.push(TraceEvent::Send { server, to, term, vote: None, matched: None, kind, message: Some(number) });
     }
 
-    /// Restarts a server, after an assumed crash if it is running. `log` is its snapshot and its last entry.
+    /// Restarts a server, after an inferred crash if it is running. `log` has the ends of its snapshot and its log.
     pub(super) fn restart(
         &mut self,
         server: ServerId,
@@ -242,7 +241,8 @@ impl Builder {
         self.push(TraceEvent::Restart(server, snapshot, OnDisk { term: Some((term, vote)), last }));
     }
 
-    /// Prepares a restart in `term` for a library that logs votes and messages before it saves and sends them.
+    /// Before a restart in `term`, discards the votes and messages of later terms. Some libraries log these before they
+    /// save and send them, so they may never have left the server.
     pub(super) fn discard_unsaved(&mut self, server: ServerId, term: Term) {
         self.retract(server, Term(term.0 + 1));
         let state = &mut self.servers[index_of(server)];
@@ -252,7 +252,7 @@ impl Builder {
         });
     }
 
-    /// Keeps a server's votes and messages so far, whatever a later restart shows.
+    /// Makes a server's votes and messages so far final, so that a later restart cannot retract them.
     pub(super) fn forget_sent(&mut self, server: ServerId) {
         self.servers[index_of(server)].sent.clear();
     }
@@ -272,7 +272,7 @@ impl Builder {
         Ok(())
     }
 
-    /// Renumbers the servers in the order of their names. Only for the events of logs, which have no configurations.
+    /// Renumbers the servers in the order of their names. It updates only election events, so use it only for logs.
     pub(super) fn sort_servers(&mut self) {
         let names = self.names.clone();
         let rank = |name: &String| names.iter().filter(|&other| (other.len(), other) <= (name.len(), name)).count();
@@ -299,7 +299,7 @@ impl Builder {
         }
     }
 
-    /// The header for the events, assuming that they have no logs.
+    /// The header for the events so far, assuming that they include no log entries.
     pub(super) fn header(&self) -> Result<FullHeader, LoadError> {
         if self.names.is_empty() {
             return Err(LoadError::new(LoadErrorKind::Empty, "at least one server", "none"));
@@ -322,7 +322,7 @@ impl Builder {
         })
     }
 
-    /// Keeps a line of a log that becomes no event, if a report should quote it.
+    /// Records a warning or other notable line that has no event, so that a report can quote it.
     pub(super) fn keep_unplaced(&mut self, source: Source, wording: Option<WordingId>, text: Option<&str>) {
         let Some(wording) = wording else { return };
         self.notable.unplaced.push((source, wording));

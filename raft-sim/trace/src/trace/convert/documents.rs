@@ -1,8 +1,8 @@
-//! Recognizes JSON that holds the lines of a log in an unknown form. Read as text, it would give a false account.
+//! Recognizes JSON documents that wrap log lines in an unknown form. Reading them as text would give wrong results.
 
 use super::{Format, dialect, log};
 
-/// The string of JSON at the start of `text`, with its quotes, and the rest.
+/// Splits `text` into its leading JSON string, including the quotes, and the rest.
 pub(super) fn split_string(text: &str) -> Option<(&str, &str)> {
     let mut is_escaped = false;
     let length = text.strip_prefix('"')?.bytes().position(|byte| {
@@ -13,12 +13,12 @@ pub(super) fn split_string(text: &str) -> Option<(&str, &str)> {
     Some(text.split_at(length + 2))
 }
 
-/// Whether any system's wording is in the text.
+/// Whether the text contains a known log message of any supported system.
 pub(in crate::trace) fn is_about_raft(text: &str) -> bool {
     Format::LOGS.into_iter().any(|format| dialect::parse(format, text).statement.is_some())
 }
 
-/// Whether a line is a part of indented JSON. A string alone is one only if it `follows_part`.
+/// Whether a line is part of indented JSON. A bare string counts only if the previous line was such a part.
 pub(in crate::trace) fn is_part(line: &str, follows_part: bool) -> bool {
     match split_string(line) {
         Some((_, "" | ",")) => follows_part,
@@ -27,9 +27,9 @@ pub(in crate::trace) fn is_part(line: &str, follows_part: bool) -> bool {
     }
 }
 
-/// Whether a line is a whole document, as opposed to the record of one line.
+/// Whether a line is a JSON document with many log lines, as opposed to a record of one log line.
 pub(in crate::trace) fn is_document(line: &str) -> bool {
-    // This spares nearly all lines the work below. Docker's records end their one line with `\n`.
+    // A fast test that rejects nearly all lines. A Docker record has one `\n`, so only a second one counts.
     let has_list = line.contains('"') && ["[{", "[\"", "[ "].iter().any(|start| line.contains(start));
     let has_several_lines = line.contains("\\n") && line.matches("\\n").nth(1).is_some();
     if !has_list && !has_several_lines {
@@ -39,11 +39,11 @@ pub(in crate::trace) fn is_document(line: &str) -> bool {
     holds_lines(&inner) || (holds_lines(line) && !is_about_raft(&inner))
 }
 
-/// Whether JSON has a line about Raft in a list, or several in one string. It may be cut off, so it is not parsed.
+/// Whether JSON has a Raft log line in a list, or several in one string. It is only scanned, as it may be cut off.
 fn holds_lines(text: &str) -> bool {
     let Some(start) = text.find(['{', '[']) else { return false };
     let (before, mut rest) = text.split_at(start);
-    // TiKV's lines have `["message"] [field=1]`, and any message can end with JSON.
+    // Reject TiKV's `["message"] [field=1]`, and log messages that merely end with JSON.
     let is_json = rest.trim_start_matches(['{', '[', ' ']).starts_with('"') && !rest.contains("\"] [");
     if !is_json || is_about_raft(before) {
         return false;

@@ -39,7 +39,7 @@ struct Message {
     number: Option<u64>,
 }
 
-/// One line. Servers have etcd's ids.
+/// One line of the trace, with etcd's ids for the servers.
 struct Row {
     source: Source,
     time_us: u64,
@@ -93,7 +93,7 @@ impl EtcdTla {
         }))
     }
 
-    /// Pairs equal messages in their order. Where some were lost, the times decide which.
+    /// Matches receives with sends of identical messages, in order. If some were lost, the times decide.
     fn number_messages(&mut self) {
         let keyed =
             |(position, row): (usize, &Row)| Some((row.message.as_ref()?.hash, row.step == Step::Receive, position));
@@ -104,7 +104,7 @@ impl EtcdTla {
             for &(.., send) in sends {
                 self.set_number(send, send);
             }
-            // Backwards, so that no earlier receive takes the only send that precedes a later one.
+            // Match the latest receive first, so that an earlier one cannot take the only send that precedes it.
             for (earlier, &(.., receive)) in receives.iter().enumerate().rev() {
                 let in_time =
                     sends.partition_point(|&(.., send)| self.rows[send].time_us <= self.rows[receive].time_us);

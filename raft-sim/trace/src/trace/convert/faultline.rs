@@ -11,10 +11,10 @@ use crate::trace::{LoadError, LoadErrorKind, RecordedFailure, ServerRole, TraceE
 
 #[derive(Default)]
 pub(super) struct Faultline {
-    /// The nodes that are not clients, by node id and by Raft id.
+    /// The servers by faultline's node id. `raft_ids` has them by Raft id. Clients are omitted.
     nodes: SortedMap<u64, ServerId>,
     raft_ids: SortedMap<u64, ServerId>,
-    /// The receivers of the messages between servers.
+    /// The receiver of each message between servers, by message number.
     receivers: SortedMap<u64, ServerId>,
 }
 
@@ -51,7 +51,7 @@ impl Faultline {
             "etcdraft.boot" => {
                 let saved = Term(number("hs_term")?);
                 if is_down {
-                    // Messages were given the term in memory, which can be ahead of their own.
+                    // Sends were recorded with the term in memory, which can be ahead of the message's real term.
                     out.discard_unsaved(server, saved);
                     out.restart(server, saved, vote(), None);
                 }

@@ -22,7 +22,7 @@ pub(crate) fn is_cut_off(line: &[u8]) -> bool {
     serde_json::from_slice::<ValueTree>(text).is_err_and(|error| syntax::is_cut_off(text, &error))
 }
 
-/// The object in a line if it has one of the fields `markers`, or `None` for other output. A damaged object is an error.
+/// Parses the JSON object in a line. Returns `None` if it has none of the fields `markers`, and an error if damaged.
 pub(super) fn object(line: &[u8], markers: &[&str]) -> Result<Option<ValueTree>, LoadError> {
     if line.starts_with(b"#") || line.starts_with(b"//") {
         return Ok(None);
@@ -30,7 +30,7 @@ pub(super) fn object(line: &[u8], markers: &[&str]) -> Result<Option<ValueTree>,
     let text = without_prefix(line);
     let is_marked =
         |part: &[u8]| part.split(|&byte| byte == b'"').any(|word| markers.iter().any(|name| name.as_bytes() == word));
-    // A marker in the prefix is the rest of a damaged object.
+    // A marker before the first brace means that the object has lost its start. Parse the whole line to report that.
     match parse_json(if is_marked(&line[..line.len() - text.len()]) { line } else { text }) {
         Ok(tree) => Ok(markers.iter().any(|name| member(&tree, name).is_some()).then_some(tree)),
         Err(error) if line.starts_with(b"{\"") || line.contains(&0) || is_marked(line) => Err(error),
@@ -77,7 +77,7 @@ impl<'a> Field<'a> {
             .ok_or_else(|| self.error("a whole number from 0 on"))
     }
 
-    /// The text, or the digits of a fraction. Anything else is empty.
+    /// The value of a string, or the digits of a fractional number. Any other value gives an empty string.
     pub(super) fn text(self) -> &'a str {
         match self.value {
             Some(ValueTree::Text(text)) => text,

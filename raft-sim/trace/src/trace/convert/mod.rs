@@ -1,6 +1,6 @@
-//! The formats, their detection and their converters. `docs/trace-formats.md` describes them.
+//! The input formats, their detection and their converters. `docs/trace-formats.md` describes them.
 //!
-//! A converter must not cause a violation: what a format leaves open is omitted or marked as assumed.
+//! A converter must never cause a violation. Data that a format lacks is omitted, or inferred and marked `assumed`.
 
 mod builder;
 mod dialect;
@@ -56,7 +56,7 @@ pub enum Format {
 
 /// Turns the lines of one format into events.
 pub(super) trait Converter {
-    /// Converts a line that is not blank. Returns `false` for other output.
+    /// Converts a line that is not blank. Returns `false` if the line does not belong to the format.
     fn line(&mut self, line: &[u8], out: &mut Builder) -> Result<bool, LoadError>;
 
     /// Completes the events after the last file, and returns their header. The default suits text.
@@ -98,7 +98,7 @@ impl Format {
         !self.is_log() && self != Self::Text
     }
 
-    /// The format of `line`, if it replaces the `current` one. Logs often surround a trace, so only they are replaced.
+    /// The format of `line`, if it should replace `current`. Text often surrounds a JSON trace, so JSON is final.
     pub(super) fn detect(line: &[u8], current: Option<Self>) -> Option<Self> {
         if current.is_some_and(Self::is_json) {
             return None;
@@ -106,7 +106,7 @@ impl Format {
         let line = text::plain(line);
         let is_json = line.contains('"');
         let has = |parts: &[&str]| is_json && parts.iter().all(|part| line.contains(part));
-        // One log does not replace another.
+        // One log format never replaces another.
         let opened = current.is_none_or(|format| !format.is_log()).then(|| log::open(line.trim_ascii()).text);
         let mut preferred = Self::ALL.iter().map(|&(_, format)| format).take_while(|&format| Some(format) != current);
         preferred.find(|format| match format {

@@ -19,11 +19,10 @@ pub(super) struct Moirae {
     receivers: SortedMap<u64, ServerId>,
     /// Each node's role and vote. A patch omits them if only the term changes.
     states: Vec<(ServerRole, Option<ServerId>)>,
-    /// Whether the nodes' states have terms.
     has_terms: bool,
 }
 
-/// The term of a message's sender. A Pre-Vote has a proposed term instead.
+/// The term of a message's sender; `None` for a Pre-Vote, which carries a proposed term.
 fn sender_term(message: Field<'_>) -> Option<Term> {
     let is_pre_vote =
         message.get("type").text().to_ascii_lowercase().contains("pre") || message.get("preVote").is_true();
@@ -103,7 +102,7 @@ impl Converter for Moirae {
             "send" => {
                 let (number, to) = (number.number()?, to?);
                 self.receivers.insert(number, to);
-                // The patch with a new term follows the messages of that term.
+                // The state patch with a new term follows that term's messages, so take the term from here.
                 if let Some(term) = sender_term(record.get("msg")).filter(|&term| term > out.state(server).term) {
                     out.set_term(server, term);
                 }

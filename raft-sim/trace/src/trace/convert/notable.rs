@@ -1,6 +1,6 @@
-//! Recognizes the lines that a report quotes: warnings, errors, and lines about leaders that no dialect understands.
+//! Recognizes the lines that a report quotes: warnings, errors, and unrecognised lines about leaders.
 //!
-//! They can fill a whole log, so a line keeps only the number of its wording.
+//! Such lines can fill a whole log, so each stores only the id of its wording (its text without numbers and names).
 
 use std::collections::BTreeMap;
 use std::num::NonZeroU16;
@@ -9,45 +9,45 @@ use super::dialect::Parsed;
 use super::{time, wording};
 use crate::trace::{Clue, Source, Statement};
 
-/// A line has its level among this many words, or among the larger number if it is in capitals.
+/// The number of leading words that are searched for a log level. A level in capitals has the larger limit below.
 const HEAD_WORDS: usize = 5;
 const PREFIXED_HEAD_WORDS: usize = 16;
 /// Limits the memory for a log in which every line is different.
 const WORDINGS_MAX: usize = 10_000;
-/// These always come with a line that is understood.
+/// Messages that always accompany a recognised line, and so are not reported as unrecognised.
 const ROUTINE: [&str; 2] = ["Attempting durable transition", "Update peers from leader"];
 
-/// Counted from 1.
+/// The position of a wording in `Notable::wordings`, counted from 1.
 pub(in crate::trace) type WordingId = NonZeroU16;
 
-/// What decides the lists that a line is in.
+/// The properties of a line that decide in which lists of a report it appears.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(in crate::trace) struct Kind {
-    /// Errors are warnings too.
+    /// Whether the line is a warning or an error.
     pub(in crate::trace) is_warning: bool,
     pub(in crate::trace) is_error: bool,
-    /// Whether it is an error or about leaders, and was not understood.
+    /// Whether the line is unrecognised, and is an error or mentions leaders.
     pub(in crate::trace) is_unrecognised: bool,
-    /// Whether it is an error that was understood as a clue.
+    /// Whether the line is an error that was recognised as a [`Clue`].
     pub(in crate::trace) is_known_error: bool,
 }
 
-/// The notable lines of a log.
+/// The warnings, errors and unrecognised lines about leaders in a log.
 #[derive(Default, Debug)]
 pub(in crate::trace) struct Notable {
     ids: BTreeMap<(Option<u64>, Kind), WordingId>,
-    /// Each with its first line in the files. Beyond the limit, the lines of a kind share a wording without one.
+    /// Each wording with its first line. After `WORDINGS_MAX`, new wordings share one entry per kind, without a line.
     wordings: Vec<(Kind, Option<(Source, String)>)>,
-    /// By the id of each line's last event.
+    /// The wording of each notable line, indexed by the id of the line's last event.
     pub(in crate::trace) of_events: Vec<Option<WordingId>>,
     /// The lines that have no event, because their time or their server is unknown.
     pub(in crate::trace) unplaced: Vec<(Source, WordingId)>,
-    /// How much later than its own time a line's event is, to keep its writer's order. Sorted.
+    /// The delay that was added to a line's time to keep its writer's lines in order. Sorted by line.
     pub(in crate::trace) delays_us: Vec<(Source, u64)>,
 }
 
 impl Notable {
-    /// The wording of a line, if it is notable.
+    /// The id of a line's wording, which is added if it is new. `None` if no report would quote the line.
     pub(super) fn read(&mut self, source: Source, line: &str, parsed: &Parsed<'_>) -> Option<WordingId> {
         let kind = Kind::of(line, parsed.statement)?;
         let hash = Some(wording::hash(line, parsed.writer))
@@ -72,15 +72,15 @@ impl Kind {
         let is_known_error = matches!(statement, Some(Statement::Clue(clue, _)) if is_error || clue == Clue::DiskError);
         let is_warning = is_error || is_known_error || level.starts_with(['W', 'w']);
         let is_unrecognised = statement.is_none() && (is_error || is_about_leaders(line));
-        // Panics have their own list.
+        // Panics are reported separately, as recorded failures.
         let is_notable = (is_warning || is_unrecognised) && statement != Some(Statement::Panicked);
         is_notable.then_some(Self { is_warning, is_error, is_unrecognised, is_known_error })
     }
 }
 
-/// A text that starts with the line's first level. A message can quote another one.
+/// The text that starts at the line's first log level. Later levels may be quotations in the message.
 fn level(line: &str) -> Option<&str> {
-    // Kubernetes starts its own lines like `I0102`, and their messages often with "Error".
+    // Skip Kubernetes's own lines, which start like `I0102`. Their messages often begin with "Error".
     let is_klog = matches!(line.as_bytes(), [b'I' | b'W' | b'E', b'0' | b'1', _, _, _, b' ', ..]);
     let head = if is_klog || line.starts_with('{') { "" } else { line };
     let mut before = "";
@@ -102,7 +102,7 @@ fn level(line: &str) -> Option<&str> {
     Some(line.split_once("level\":")?.1)
 }
 
-/// Whether a line without a time still looks like one of a log, and not like a note.
+/// Whether a line has a log level. Without a timestamp, that distinguishes a log line from a user's note.
 pub(super) fn has_level(line: &str) -> bool {
     level(line).is_some()
 }
@@ -122,7 +122,7 @@ fn is_about_leaders(line: &str) -> bool {
         let word = word.trim_matches(|sign: char| !sign.is_alphabetic()).to_ascii_lowercase();
         word.starts_with("leader") || ["election", "elected", "quorum"].contains(&&*word)
     };
-    // The first test spares most lines the others.
+    // The cheap substring test rejects most lines.
     ["eader", "lect", "uorum"].iter().any(|part| line.contains(part))
         && words(line).any(is_keyword)
         && !ROUTINE.iter().any(|phrase| line.contains(phrase))

@@ -1,4 +1,4 @@
-//! `raft_trace` itself, in one file or in one per server.
+//! Reads the native format `raft_trace`, from one file or from one file per server.
 
 use super::{Builder, Converter, json};
 use crate::trace::version_2::{FullHeader, member};
@@ -8,11 +8,11 @@ use crate::trace::{Event, LoadError, LoadErrorKind, Source, TraceEvent, syntax};
 pub(super) struct RaftTrace {
     header: Option<FullHeader>,
     latest_header: Source,
-    /// One bit for each server with an event so far, and for each whose latest event precedes the latest header.
+    /// A bit set of the servers with events. `seen_before_header` has those with no event since the latest header.
     seen: u64,
     seen_before_header: u64,
     has_client_events: bool,
-    /// A header after events of clients only. The next event shows whether it starts a run, or a server's lines.
+    /// A second header that follows only client events. The next event shows whether it starts a new run.
     undecided_header: Option<FullHeader>,
 }
 
@@ -21,7 +21,7 @@ fn missing_header() -> LoadError {
 }
 
 impl RaftTrace {
-    /// A further header starts the next run, unless it may belong to the next server's lines.
+    /// Handles a header. A repeated header starts the next run, unless it may only introduce another server's lines.
     fn add_header(&mut self, header: FullHeader, out: &mut Builder) -> Result<(), LoadError> {
         let Some(first) = &self.header else {
             self.header = Some(header);
@@ -44,7 +44,7 @@ impl RaftTrace {
         Ok(())
     }
 
-    /// The loader then passes the current line again, as a part of the next run.
+    /// Ends the current run. The loader then converts the current line again, as part of the next run.
     fn end_run(&mut self, next_header: Option<FullHeader>, out: &mut Builder) {
         out.ended_run = std::mem::replace(self, Self { header: next_header, ..Self::default() }).header;
     }

@@ -1,4 +1,4 @@
-//! Lines with a server's whole state. The events are the differences between them.
+//! Reads lines that each hold a server's whole state, and derives events from the differences between them.
 
 use raft_core::{Entry, EntryId, Index, Payload, ServerId, Term};
 use raft_sim_world::SortedMap;
@@ -62,7 +62,6 @@ fn entry_id(field: Field<'_>, find: &dyn Fn(u64) -> Option<EntryId>) -> Result<E
     }
 }
 
-/// Adds the events that turn the log of `old` into that of `new`.
 fn change_log(server: ServerId, old: &State, new: &State, out: &mut Builder) -> Result<(), LoadError> {
     if new.base != old.base {
         out.push(TraceEvent::Snapshot(server, new.base));

@@ -8,7 +8,7 @@ use raft_sim_world::internal::{EXACT, invalid_field, quoted};
 use super::{Builder, Converter, time};
 use crate::trace::LoadError;
 
-/// A line as text, with the spaces of a web page as ordinary ones. A byte 0xA0 alone is Windows' no-break space.
+/// Decodes a line, and replaces the special spaces of web pages. A lone 0xA0 is the no-break space of Windows-1252.
 fn with_plain_spaces(line: &[u8]) -> Cow<'_, str> {
     let is_space = |sign: char| matches!(sign, '\u{a0}' | '\u{2002}'..='\u{200a}' | '\u{202f}');
     let is_invisible = |sign: char| matches!(sign, '\u{200b}' | '\u{2060}' | '\u{feff}');
@@ -51,7 +51,6 @@ pub(super) fn value_of<'a>(line: &'a str, key: &str) -> Option<&'a str> {
     rest.split([' ', '\t', '"', ',', ']', '}', '\\']).next().filter(|value| !value.is_empty())
 }
 
-/// The term after `key`.
 pub(super) fn term_of(line: &str, key: &str) -> Option<Term> {
     value_of(line, key)?.parse().ok().filter(|&term| term <= EXACT).map(Term)
 }
@@ -60,7 +59,7 @@ fn is_number(word: &str) -> bool {
     !word.is_empty() && word.bytes().all(|byte| byte.is_ascii_digit())
 }
 
-/// The time and the server of `004136 VOTE S1 ...` (tenths of a millisecond) and of `21:23:35.420175 [1] ...`.
+/// Parses the time and server in `004136 VOTE S1 ...` (in tenths of a millisecond) or `21:23:35.420175 [1] ...`.
 pub(super) fn split(line: &str) -> Option<(u64, &str)> {
     let mut words = line.split_ascii_whitespace();
     let (first, second, third) = (words.next()?, words.next()?, words.next()?);
@@ -72,7 +71,7 @@ pub(super) fn split(line: &str) -> Option<(u64, &str)> {
     Some((time::clock_us(line)?, server.strip_prefix('[')?.strip_suffix(']').filter(|server| is_number(server))?))
 }
 
-/// Adds the groups that a regular expression has matched. Returns whether they name a server.
+/// Adds a note from the captures of a user's regular expression. Returns whether they name a server.
 pub(crate) fn matched_line(out: &mut Builder, time: &str, server: &str, text: &str) -> Result<bool, LoadError> {
     let (time, server) = (time.trim_ascii(), server.trim_ascii());
     let time_us = time::number_us(time).or_else(|| time::clock_us(time));

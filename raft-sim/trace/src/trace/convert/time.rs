@@ -9,9 +9,9 @@ pub(super) use crate::trace::duration::SECOND_US;
 
 pub(super) const DAY_US: u64 = 86_400 * SECOND_US;
 const MONTHS: &[u8] = b"JanFebMarAprMayJunJulAugSepOctNovDec";
-/// The most bytes before a time at the start of a line, as in `raft2026/04/20` and `time="2026-04-20`.
+/// The maximum length of a marker before a leading timestamp, as in `raft2026/04/20` and `time="2026-04-20`.
 const MARK_BYTES_MAX: usize = 6;
-/// The most bytes before a line's own time.
+/// The maximum number of bytes before a line's own timestamp.
 const PREFIX_BYTES_MAX: usize = 48;
 
 fn digits(bytes: &[u8]) -> Option<u64> {
@@ -23,7 +23,7 @@ fn split_digits(bytes: &[u8]) -> (&[u8], &[u8]) {
     bytes.split_at(bytes.iter().take_while(|byte| byte.is_ascii_digit()).count())
 }
 
-/// The millionths of a decimal fraction at the start, and the rest.
+/// Parses a leading decimal fraction such as `.25` as millionths, and returns it with the remaining bytes.
 fn fraction(bytes: &[u8]) -> (u64, &[u8]) {
     let [b'.' | b',', rest @ ..] = bytes else { return (0, bytes) };
     let (places, rest) = split_digits(rest);
@@ -54,9 +54,10 @@ fn days_of(year: u64, month: u64, day: u64) -> Option<u64> {
     (year * 365 + year / 4 - year / 100 + year / 400 + (153 * month + 2) / 5 + day).checked_sub(719_469)
 }
 
-/// A date that ends one character before the end, with its length: `2026-04-20T`, `2026/04/20 `, `Apr 20 ` or `I0420 `.
+/// Parses a date and one separator at the end of `before`: `2026-04-20T`, `2026/04/20 `, `Apr 20 ` or `I0420 `. Returns
+/// the days since 1970, the kind of date, and its length in bytes.
 fn date_before(before: &[u8]) -> Option<(u64, ClockKind, usize)> {
-    // Any leap year will do for a date without one.
+    // A date without a year is put in 1972, a leap year, so that February 29 is valid.
     let without_year = |month, day, length| Some((days_of(1972, month, day)?, ClockKind::WithoutYear, length));
     match *before {
         [.., a, b, c, d, b'-' | b'/', e, f, b'-' | b'/', g, h, _] => {
@@ -78,7 +79,7 @@ pub(super) fn in_nearest_year(time_us: u64, reference_us: u64) -> u64 {
     (year - 1..=year + 1).filter_map(in_year).min_by_key(|us| us.abs_diff(reference_us)).unwrap_or(time_us)
 }
 
-/// The minutes of a time zone at the start, and the rest: `Z`, ` UTC`, `+0800` or ` -05:00`.
+/// Parses a leading time zone (`Z`, ` UTC`, `+0800` or ` -05:00`) as minutes, and returns it with the rest.
 fn zone(after: &[u8]) -> Option<(i32, &[u8])> {
     if let Some(rest) = after.strip_prefix(b"Z").or_else(|| after.strip_prefix(b" UTC")) {
         return Some((0, rest));
@@ -92,17 +93,17 @@ fn zone(after: &[u8]) -> Option<(i32, &[u8])> {
     Some((if sign == b'-' { -minutes } else { minutes }, rest))
 }
 
-/// A time as a line writes it.
+/// A parsed timestamp.
 #[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
 pub(super) struct Stamp {
-    /// In UTC if it has a zone.
+    /// The time in microseconds, converted to UTC if the timestamp has a zone.
     pub(super) us: u64,
     pub(super) kind: ClockKind,
     pub(super) zone_minutes: Option<i32>,
     pub(super) has_fraction: bool,
 }
 
-/// The first `hh:mm:ss` within `within` bytes, with the date, fraction and zone around it, and the bytes that all take.
+/// Finds the first `hh:mm:ss` within `within` bytes. Returns it with its date, fraction and zone, and their byte range.
 fn find(text: &str, within: usize) -> Option<(Stamp, Range<usize>)> {
     let bytes = text.as_bytes();
     (0..bytes.len().min(within)).find_map(|start| {
@@ -137,7 +138,7 @@ pub(super) fn at_start(line: &str) -> bool {
     find(line, MARK_BYTES_MAX + 12).is_some_and(|(_, place)| line.get(..place.start).is_some_and(is_mark))
 }
 
-/// The time that is the first word of a line, and the rest after a space. `journalctl -o short-full` adds a weekday and a zone.
+/// Splits a line into its leading timestamp and the rest. Skips the weekday and zone of `journalctl -o short-full`.
 pub(super) fn leading(line: &str) -> Option<(Stamp, &str)> {
     let (stamp, place) = find(line, 16)?;
     let rest = line.get(place.end..)?.strip_prefix(' ')?;
@@ -157,7 +158,7 @@ fn of_field(value: &str) -> Option<Stamp> {
     Some(Stamp { us, kind: ClockKind::Dated, zone_minutes: Some(0), has_fraction: value.len() > 10 })
 }
 
-/// The days up to a date such as `Jul 4, 2026 @ ` or `4 July 2026 `.
+/// Parses a date such as `Jul 4, 2026 @ ` or `4 July 2026 ` as days since 1970.
 fn days_in_words(date: &str) -> Option<u64> {
     let words = date.split(|sign: char| !sign.is_ascii_alphanumeric()).map(str::as_bytes);
     let month = words.clone().find_map(|word| MONTHS.chunks(3).position(|name| word.starts_with(name)))?;
@@ -165,7 +166,7 @@ fn days_in_words(date: &str) -> Option<u64> {
     days_of(number(4..5)?, month as u64 + 1, number(1..3)?)
 }
 
-/// The time that a collector or an export gives to a line. `04/07/2026` can be two days, so it gives none.
+/// Parses the timestamp that a collector or an export adds to a line. `04/07/2026` is ambiguous, and gives `None`.
 pub(super) fn of_column(value: &str) -> Option<Stamp> {
     if number_us(value).is_some() {
         return of_field(value).filter(|_| [10, 13, 16, 19].contains(&split_digits(value.as_bytes()).0.len()));
@@ -186,7 +187,7 @@ pub(super) fn of_column(value: &str) -> Option<Stamp> {
     Some(Stamp { us, kind: ClockKind::Dated, zone_minutes, ..stamp })
 }
 
-/// Whether `word` is the level of a line, with the marks around it.
+/// Whether `word` is a log level, ignoring brackets, quotes and `level=`.
 pub(super) fn is_level(word: &str) -> bool {
     const LEVELS: [&str; 17] = [
         "trace", "trc", "debug", "debg", "dbg", "info", "inf", "notice", "warn", "warning", "wrn", "error", "erro",
@@ -196,7 +197,7 @@ pub(super) fn is_level(word: &str) -> bool {
     LEVELS.iter().any(|level| word.eq_ignore_ascii_case(level))
 }
 
-/// Whether the text after a time goes on as the head of a line does: with a level, or with JSON.
+/// Whether the text after a timestamp continues like a log line, with a level or with JSON.
 fn continues_head(rest: &str) -> bool {
     let words = rest.trim_start_matches([']', '"']).split_ascii_whitespace();
     match words.clone().next() {
@@ -216,7 +217,7 @@ pub(super) fn starts_message(line: &str) -> bool {
     at_start(line) && find(line, usize::MAX).is_some_and(|(_, place)| line.get(place.end..).is_some_and(has_message))
 }
 
-/// Whether a line is only a time, as a log viewer shows it above each line. Its zone is often not that of the log.
+/// Whether a line is only a timestamp, as log viewers show above each line. Its zone often differs from the log's.
 pub(super) fn stands_alone(line: &str) -> bool {
     let is_of_time = |word: &str| {
         let is_zone = word.len() <= 4 && word.bytes().all(|byte| byte.is_ascii_uppercase());
@@ -228,7 +229,7 @@ pub(super) fn stands_alone(line: &str) -> bool {
         && clock_us(line).is_some()
 }
 
-/// Whether only levels, tags in brackets and the key of the time stand before a time.
+/// Whether the text before a timestamp has only levels, tags in brackets, punctuation and a key such as `time=`.
 fn is_head(before: &str) -> bool {
     let is_key = |word: &str| ["time=", "ts=", "t=", "timestamp="].contains(&word.trim_end_matches('"'));
     let is_tag = |word: &str| word.starts_with('[') && word.ends_with(']');
@@ -236,9 +237,9 @@ fn is_head(before: &str) -> bool {
     before.split_ascii_whitespace().all(|word| is_level(word) || is_key(word) || is_tag(word) || is_mark(word))
 }
 
-/// The time in a line of JSON that its program wrote.
+/// The timestamp field of a line that the program itself wrote as JSON.
 fn of_json(line: &str) -> Option<Stamp> {
-    // The quotes have backslashes where an unknown field holds the line.
+    // The quotes are escaped if the line is nested in a string field of an unknown wrapper.
     let of_key = |key: &str| {
         let rest = line.match_indices(key).find_map(|(at, _)| {
             line[at + key.len()..].trim_start_matches('\\').strip_prefix('"')?.trim_ascii_start().strip_prefix(':')
@@ -252,9 +253,9 @@ fn of_json(line: &str) -> Option<Stamp> {
     usual.or_else(|| ["\"time", "\"timestamp", "\"T"].iter().find_map(|key| of_column(of_key(key)?)))
 }
 
-/// The time of a log line: a field for it, or else the time in its head. An unknown prefix may have a poorer one.
+/// The time of a log line, from a JSON field or its start. A full date is preferred to an unknown prefix's time.
 ///
-/// A date inside a message is not the line's time. `is_message` tells whether a text still states what the line does.
+/// A date inside a message is not the line's time. `is_message` tests whether a text contains the line's message.
 pub(super) fn of_line(line: &str, is_message: impl Fn(&str) -> bool) -> Option<Stamp> {
     if let Some(stamp) = line.contains("{\"").then(|| of_json(line)).flatten() {
         return Some(stamp);

@@ -1,6 +1,6 @@
-//! What the repeats of a message have in common: its words without numbers, ids, addresses and paths.
+//! Hashes the wording of a message: its words without numbers, ids, addresses and paths. Repeats have equal hashes.
 //!
-//! In doubt a word counts. That can split a group, but it does not join two meanings.
+//! A doubtful word is included. That can split a group of repeats, but never merges two different messages.
 
 use std::hash::Hasher;
 
@@ -19,7 +19,7 @@ fn varies(word: &str) -> bool {
     word.bytes().any(|byte| matches!(byte, b'0'..=b'9' | b'/' | b'\\' | b'>'))
 }
 
-/// The quoted value that starts at `at` and counts as one word: that of a field, or NATS's `'account > stream'`.
+/// The quoted value at `at` that counts as one word: a field's value, or NATS's `'account > stream'`.
 fn value_at(line: &str, at: usize) -> Option<&str> {
     let (before, rest) = line.split_at(at);
     if let Some(name) = rest.strip_prefix('\'') {
@@ -29,7 +29,7 @@ fn value_at(line: &str, at: usize) -> Option<&str> {
     if SENTENCES.iter().any(|name| field.ends_with(name)) { None } else { Some(split_string(rest)?.0) }
 }
 
-/// The hash of a line's wording. `writer` is the id that the line gives to its server, which may have no digit.
+/// The hash of a line's wording. `writer` is the server's id, which is skipped even if it has no digit.
 pub(super) fn hash(line: &str, writer: Option<&str>) -> u64 {
     let (mut hasher, mut at) = (Fingerprint::new(), 0);
     while let Some(first) = line.as_bytes().get(at) {

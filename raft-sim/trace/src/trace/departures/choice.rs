@@ -1,4 +1,4 @@
-//! Chooses the wrong step that explains a failure, for traces and for all hosted programs.
+//! Chooses the wrong step that explains a failure, in a trace or in a user's program that the simulator runs.
 //!
 //! A bug usually repeats, and one wrong step leads to others. So the earliest step that concerns the failure gives the
 //! kind of fault, and the occurrence of that kind that is closest to the failure is the cause.
@@ -10,25 +10,25 @@ use raft_sim_world::{Property, Violation, ViolationKind};
 
 use super::wrong_step::{Consequence, Span, WrongStep};
 
-/// A fault without lasting damage explains a stall only if one server has made it this often.
+/// A fault without lasting damage explains a stall only if one server makes it at least this many times.
 const REPEATS_MIN: usize = 3;
 
-/// A failure, as far as the choice of its cause depends on it.
+/// The description of a failure from which its cause is chosen.
 #[derive(Default)]
 #[doc(hidden)]
 pub struct Effect {
-    /// A step fits if it can lead to one of these.
+    /// A wrong step fits the failure if it can lead to one of these consequences.
     pub kinds: Vec<Consequence>,
-    /// The servers at which it shows.
+    /// The servers at which the failure appears.
     pub servers: Vec<ServerId>,
     pub terms: Span<Term>,
     pub indexes: Option<Span<Index>>,
     pub reach: Reach,
-    /// Set for a lack of progress.
+    /// Set if the failure is a stall.
     pub waiting: Option<Waiting>,
 }
 
-/// How far from a failure its cause can be.
+/// The wrong steps that may be chosen as the cause. A step fits if it can lead to one of `Effect::kinds`.
 #[derive(Clone, Copy, PartialEq, Eq, Default)]
 #[doc(hidden)]
 pub enum Reach {
@@ -39,7 +39,7 @@ pub enum Reach {
     Fitting,
     /// Any departure in the failure's term.
     OwnTerm,
-    /// Any departure, if nothing is closer.
+    /// Any fitting step or departure. Steps that concern the failure's term or index are preferred.
     Anywhere,
 }
 
@@ -47,9 +47,9 @@ pub enum Reach {
 #[derive(Clone, Copy)]
 #[doc(hidden)]
 pub struct Waiting {
-    /// The end of the faults.
+    /// The time at which the injected faults ended.
     pub from: Time,
-    /// A fault that no longer occurs from this time on has stopped.
+    /// A wrong step counts as repeating only if it still occurs at or after this time.
     pub late_from: Time,
 }
 
@@ -62,7 +62,7 @@ impl Effect {
             Property::ElectionSafety => (Consequence::TwoLeaders, Reach::OwnTerm),
             Property::OneVotePerTerm => (Consequence::TwoLeaders, Reach::OwnServer),
             Property::TermsNeverFall if indexes.is_empty() => (Consequence::WrongTerm, Reach::OwnServer),
-            // The terms within a log have fallen.
+            // A violation with indexes means that the terms of the entries in a log decrease.
             Property::TermsNeverFall => (Consequence::WrongLog, Reach::Fitting),
             Property::OwnTermCommit => (Consequence::EarlyCommit, Reach::OwnServer),
             Property::DurableBeforeSent if is_term_unsaved => (Consequence::UnsavedTerm, Reach::OwnServer),
@@ -71,7 +71,7 @@ impl Effect {
             _ if is_out_of_order => (Consequence::WrongApply, Reach::OwnServer),
             _ => (Consequence::WrongLog, Reach::Anywhere),
         };
-        // The first server has broken the rule. The others are, for example, those that it voted for.
+        // With `OwnServer`, the first server broke the rule. The others are bystanders, such as its candidates.
         let count = if reach == Reach::OwnServer { 1 } else { servers.len() };
         Self {
             kinds: vec![kind],
@@ -90,14 +90,14 @@ impl Effect {
         let candidates = || steps.iter().filter(|step| rank(step) == Some(best));
         let first = candidates().min_by_key(|step| step.order())?;
         if self.waiting.is_some_and(|waiting| first.at >= waiting.from) {
-            // The rest of a stall only repeats its beginning.
+            // During a stall, later steps only repeat the first one.
             return Some(first);
         }
         let alike = candidates().filter(|step| step.fault.is_like(first.fault));
         alike.min_by_key(|step| (Reverse(self.closeness(step)), step.order()))
     }
 
-    /// Whether a step concerns the failure, and whether its kind fits. `None` if it cannot be the cause.
+    /// Ranks a step by whether it concerns the failure, then by whether it fits. `None` if it cannot be the cause.
     fn rank(&self, step: &WrongStep, repeating: &[&WrongStep]) -> Option<(bool, bool)> {
         let fits = self.fits(step, repeating);
         let concerns = self.concerns(step) || (fits && self.is_during_stall(step));
@@ -118,7 +118,7 @@ impl Effect {
         if is_about_term {
             return self.terms.overlaps(step.terms);
         }
-        // An entry can be harmed in its own term and in each later one. Damage to a log outlasts its term.
+        // A step in the entry's term or a later one can harm it. So can an earlier step that damaged this server's log.
         let has_damaged = step.leads_to.contains(&Consequence::StuckServer) && self.servers.contains(&step.server);
         step.terms.last >= self.terms.first || has_damaged
     }
@@ -128,7 +128,7 @@ impl Effect {
         step.leads_to.iter().filter(|kind| self.kinds.contains(kind)).any(|kind| match kind {
             Consequence::NoCampaign => is_own,
             Consequence::StuckServer => is_own || (step.is_proven() && self.is_during_stall(step)),
-            // A leader counts only the answers of its own term.
+            // A leader counts only the replies of its own term.
             Consequence::Miscount => is_own && self.terms.overlaps(step.terms) && self.concerns(step),
             _ if self.waiting.is_some() => self.is_during_stall(step) && repeating.iter().any(|it| it.repeats(step)),
             _ => true,
@@ -139,7 +139,7 @@ impl Effect {
         self.waiting.is_some_and(|waiting| step.at >= waiting.from)
     }
 
-    /// One step for each server and kind of fault that repeats until the end of a stall.
+    /// The faults that repeat until the end of a stall, as one step per server and kind.
     fn repeating<'a>(&self, steps: &'a [WrongStep]) -> Vec<&'a WrongStep> {
         let Some(Waiting { from, late_from }) = self.waiting else { return Vec::new() };
         let mut late: Vec<&WrongStep> = Vec::new();
@@ -152,12 +152,12 @@ impl Effect {
         late
     }
 
-    /// Compares the occurrences of one kind of fault. The greatest is the closest.
+    /// A key that orders the occurrences of one kind of fault. The greatest key is closest to the failure.
     fn closeness(&self, step: &WrongStep) -> (bool, bool, bool, Term, usize) {
         let is_in_term = step.terms.overlaps(Span::at(self.terms.last));
-        // A log is repaired again and again, so its latest damage counts. Within a term, a vote is lost only once.
+        // Logs get repaired, so the latest damage counts. A vote is lost only once per term, so there the first counts.
         let recency = if step.leads_to.contains(&Consequence::TwoLeaders) { 0 } else { step.position };
-        // A leader commits up to the end of the answer that it counts. Later answers may still be in flight.
+        // A leader commits up to the last index in the reply that it counts. Later replies may still be in flight.
         let ends_there = self.indexes.zip(step.indexes).is_some_and(|(failed, claimed)| failed.last == claimed.last);
         let is_counted = ends_there && step.leads_to.contains(&Consequence::Miscount);
         (is_in_term, self.servers.contains(&step.server), is_counted, step.terms.last, recency)

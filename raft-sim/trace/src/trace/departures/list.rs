@@ -9,16 +9,16 @@ use super::wrong_step::{Consequence, Fault, Span, WrongStep};
 use super::{Departure, DepartureKind as Kind};
 use crate::trace::{Event, Header};
 
-/// This many of the latest steps are always kept. The list is thinned whenever as many have been added.
+/// The number of latest steps that are always kept. Older steps are thinned out after this many additions.
 const RECENT_STEPS: usize = 4_096;
 
-/// What the host of a server knows about a reply, and a trace cannot state. The checks never see it.
+/// A fact about a reply that only the harness running the server knows. Traces and the safety checks lack it.
 #[derive(Clone, Copy, Debug)]
 #[doc(hidden)]
 pub enum Aside {
-    /// It grants a vote to this candidate, and votedFor has another value.
+    /// The reply grants a vote to this candidate, but votedFor has another value.
     UnrecordedVote(ServerId),
-    /// It accepts a request up to this entry, which the log lacks.
+    /// The reply accepts entries up to this index, but the log ends before it.
     Unstored(Index),
 }
 
@@ -37,15 +37,15 @@ impl WrongSteps {
         Self { rules: Rules::new(header), steps: Vec::new(), full_at: 2 * RECENT_STEPS, aside: None }
     }
 
-    /// Takes a fact about the next event.
+    /// Attaches `aside` to the next event.
     pub const fn announce(&mut self, aside: Aside) {
         self.aside = Some(aside);
     }
 
-    /// Takes the next event. A departure at this event gets `position` as its own.
+    /// Checks the next event. `position` is its index in the trace.
     pub fn take(&mut self, position: usize, event: &Event) {
         let Some(mut found) = self.rules.take(position, event, self.aside.take()) else { return };
-        // A follower commits before it answers. If the answer is false, the commit only follows from that.
+        // A follower commits before it replies. If the reply is wrong too, report it in place of that commit.
         let is_its_commit = |last: &mut WrongStep| {
             (last.server, last.at) == (found.server, found.at)
                 && matches!(last.fault, Fault::Departure(Kind::CommitBeyondMatch { .. }))
@@ -65,7 +65,7 @@ impl WrongSteps {
         self.steps.push(step);
     }
 
-    /// Of the older steps, keeps the first and the last of each kind and server.
+    /// Thins out the steps before the latest `RECENT_STEPS`, keeping the first and the last of each kind and server.
     fn thin(&mut self) {
         let recent = self.steps.split_off(self.steps.len() - RECENT_STEPS);
         for step in std::mem::take(&mut self.steps) {
@@ -93,7 +93,7 @@ impl WrongSteps {
         Some(*misleading.filter(|earlier| earlier.position <= step.position).unwrap_or(step))
     }
 
-    /// A wrong step as a failure of its own, if a false message of another server would excuse it.
+    /// Describes `step` as a failure with its own cause, if another server's false message could have provoked it.
     fn misled(&self, step: &WrongStep) -> Option<Effect> {
         let (kind, servers, indexes) = match step.departure()?.kind {
             Kind::VoteForOlderLog { candidate, .. } => (Consequence::UndeservedVote, vec![candidate], None),
@@ -111,7 +111,7 @@ impl WrongSteps {
             effect.terms = self.terms_of(&effect.servers);
         }
         match violation.kind() {
-            // It lists the servers that have the entry, and the fault lies with the others.
+            // This violation lists the servers that have the entry, but the suspects are those that lack it.
             Some(ViolationKind::CommittedWithoutQuorum { leader, index, .. }) => {
                 effect.servers = self.lacking(leader, index);
                 effect.servers.push(leader);
@@ -128,7 +128,7 @@ impl WrongSteps {
         effect
     }
 
-    /// The failure of a follower that does not get its next entry.
+    /// Describes the failure of a follower that never receives its next entry.
     pub fn stuck(&self, server: ServerId) -> Effect {
         Effect {
             kinds: vec![Consequence::StuckServer, Consequence::Miscount],
@@ -140,7 +140,7 @@ impl WrongSteps {
         }
     }
 
-    /// The present terms of some servers.
+    /// The range of the current terms of `servers`.
     pub fn terms_of(&self, servers: &[ServerId]) -> Span<Term> {
         let terms = Vec::from_iter(servers.iter().map(|&server| self.rules.standing(server).term));
         Span::around(&terms).unwrap_or_default()

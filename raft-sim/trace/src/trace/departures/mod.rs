@@ -59,7 +59,7 @@ pub enum Saved {
     Log,
 }
 
-/// The ways to depart from the rules. Each displays as a sentence without its subject.
+/// The kinds of departure from Raft's rules. `Display` writes a sentence without its subject, the server.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[serde(tag = "kind", rename_all = "snake_case")]
 #[non_exhaustive]
@@ -89,9 +89,9 @@ pub enum DepartureKind {
     LeadershipKept { term: Term },
 }
 
-/// The departure in `events` that can explain a violation, and is closest to its server, term and index.
+/// Finds the departure in `events` that can explain a violation, and is closest to its server, term and index.
 ///
-/// Pass the events up to the failure, in causal order. Without a violation, as for a lack of progress, it is the first.
+/// Pass the events up to the failure, in causal order. Without a violation, as in a stall, returns the first departure.
 pub fn likely_cause<'a>(
     header: &Header,
     events: impl IntoIterator<Item = &'a Event>,
@@ -133,7 +133,7 @@ impl DepartureKind {
         }
     }
 
-    /// Whether it concerns saving or restoring persistent state.
+    /// Whether the departure concerns saving or restoring persistent state.
     #[must_use]
     pub const fn is_about_saving(self) -> bool {
         matches!(self, Self::NotSaved { .. } | Self::RestoredDifferently { .. })

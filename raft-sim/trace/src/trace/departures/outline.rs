@@ -15,7 +15,7 @@ impl Outline {
         self.ends.last().copied().unwrap_or(self.base)
     }
 
-    /// `None` beyond the log's end, and before the snapshot's last entry.
+    /// The term of an entry; `None` beyond the log's end, and before the snapshot's last entry.
     pub(super) fn term_at(&self, index: Index) -> Option<Term> {
         if index <= self.base.index {
             return (index == self.base.index).then_some(self.base.term);
@@ -23,12 +23,12 @@ impl Outline {
         self.ends.get(self.ends.partition_point(|end| end.index < index)).map(|end| end.term)
     }
 
-    /// A snapshot counts as having all that it covers.
+    /// Whether the log has `entry`. Every index before the snapshot's last entry counts as a match.
     pub(super) fn has(&self, entry: EntryId) -> bool {
         entry.index < self.base.index || self.term_at(entry.index) == Some(entry.term)
     }
 
-    /// Replaces everything from `from` on.
+    /// Replaces the entries at and after `from`.
     pub(super) fn write(&mut self, from: Index, entries: &[Entry]) {
         let kept = Index(from.0.saturating_sub(1));
         let cut = self.term_at(kept).filter(|_| kept > self.base.index).map(|term| EntryId { index: kept, term });
@@ -40,7 +40,7 @@ impl Outline {
         }
     }
 
-    /// Discards the whole log unless it has the snapshot's last entry.
+    /// Installs a snapshot that ends at `base`. Later entries stay only if the log has `base`.
     pub(super) fn compact(&mut self, base: EntryId) {
         let stays = self.term_at(base.index) == Some(base.term);
         self.ends.retain(|end| stays && end.index > base.index);

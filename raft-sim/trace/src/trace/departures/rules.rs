@@ -1,4 +1,4 @@
-//! Follows the servers through a trace, and compares each event with the rules.
+//! Tracks each server's state through a trace, and compares each event with Raft's rules.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,7 +11,7 @@ use super::wrong_step::{Consequence, Fault, Span, WrongStep};
 use super::{Departure, DepartureKind as Kind, Saved};
 use crate::trace::{Event, Header, Observed, OnDisk, TraceEvent};
 
-/// The most messages, and the most terms, that are remembered. The oldest go first.
+/// The maximum size of each map of messages, leaders' logs and candidates. The lowest key is discarded first.
 const REMEMBERED_MAX: usize = 20_000;
 
 #[derive(Clone, Copy)]
@@ -22,7 +22,7 @@ struct Sent {
     term: Term,
     vote: Option<ServerId>,
     matched: Option<Index>,
-    /// Servers may ignore the term of a request for votes (D§4.2.3, D§9.6).
+    /// Whether the receiver must adopt `term`. It may ignore the term of a vote request or Pre-Vote (D§4.2.3, D§9.6).
     term_binds: bool,
 }
 
@@ -33,18 +33,18 @@ struct Disk {
     last: EntryId,
 }
 
-/// What a server has done and received in its current term.
+/// A server's actions and received messages in its current term.
 #[derive(Clone, Default)]
 struct InTerm {
     campaigns: bool,
     leads: bool,
-    /// The time at which it entered this term, if it was a leader until then.
+    /// The time at which the server entered this term, if it was a leader until then.
     led_until: Option<Time>,
     vote: Option<ServerId>,
     voters: BTreeSet<ServerId>,
     got_old_vote: bool,
     old_acknowledgement: Index,
-    /// The arrival of a higher term.
+    /// The position, time and term of a received message with a higher term, which the server must adopt.
     higher: Option<(usize, Time, Term)>,
 }
 
@@ -53,28 +53,28 @@ struct Server {
     term: Term,
     in_term: InTerm,
     log: Outline,
-    /// The log at the latest save, and the one that a snapshot has just replaced.
+    /// The log at the latest save. `replaced` is the log that a snapshot has just discarded.
     saved_log: Outline,
     replaced: Option<(Time, Outline)>,
     applied: Index,
     disk: Disk,
-    /// The latest message, with the time of its arrival.
+    /// The latest message received, with the time of its arrival.
     received: Option<(Time, Sent)>,
 }
 
-/// A server at one moment.
+/// A server's current term and log length.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Standing {
-    /// Its term, or that of its disk if that is higher.
+    /// The term in memory or on disk, whichever is higher.
     pub(super) term: Term,
-    /// The end of its log.
+    /// The last index of the log.
     pub(super) last: Index,
 }
 
 pub(super) struct Rules {
     servers: Vec<Server>,
     sees_saves: bool,
-    /// False once the members are not simply all servers.
+    /// Whether a quorum is simply a majority of all servers. False once the trace has any configuration.
     knows_majority: bool,
     sees_votes_arrive: bool,
     committed: Index,
@@ -98,7 +98,7 @@ impl Rules {
         }
     }
 
-    /// Follows an event, and returns what is wrong with it.
+    /// Applies an event, and returns the wrong step that it reveals, if any.
     pub(super) fn take(&mut self, position: usize, event: &Event, aside: Option<Aside>) -> Option<WrongStep> {
         let id = event.fact.as_ref()?.server();
         let (before, committed) = (id.map(|id| self.standing(id)).unwrap_or_default(), self.committed);
@@ -106,7 +106,7 @@ impl Rules {
         let (position, at, server) = found.map_or((position, event.at, id?), |it| (it.position, it.at, it.server));
         let mut terms = Span::between(before.term, self.servers.get(index_of(id?))?.term);
         if let Some(TraceEvent::Send { term, .. }) = event.fact {
-            // A late reply belongs to the term of its request too.
+            // A late reply carries an earlier term, so include that term in the range.
             terms.first = terms.first.min(term);
         }
         let kind = match (found.map(|found| found.kind), aside) {
@@ -164,8 +164,8 @@ impl Rules {
         kind.map(|kind| Departure { position, at, server: id, kind }).or(unsaved).filter(|_| !event.assumed)
     }
 
-    /// The reply on which a leader commits an entry that too few have saved, if its sender has the entry unsaved.
-    /// This finds a missing save also where replies do not state their index.
+    /// Finds a follower that acknowledged an unsaved entry, when the leader commits that entry without a majority of
+    /// saved copies. This detects a missing save even if replies do not state their index.
     fn unsaved_acknowledgement(&self, id: ServerId, now: Time, fact: &TraceEvent) -> Option<Departure> {
         let &TraceEvent::Commit(_, index) = fact else { return None };
         let leader = Some(&self.servers[index_of(id)]).filter(|server| server.in_term.leads && self.sees_saves)?;
@@ -269,7 +269,7 @@ impl Rules {
         wrong_vote.or(wrong_answer).or(part.map(|(_, part)| Kind::NotSaved { part }))
     }
 
-    /// A follower that acknowledges an index must have its leader's entries up to there.
+    /// Checks that a follower that acknowledges `index` has its leader's entries up to that index.
     fn acknowledgement(&self, id: ServerId, term: Term, index: Index) -> Option<Kind> {
         let log = &self.servers.get(index_of(id)).filter(|server| server.term == term)?.log;
         let leader = self.leader_logs.get(&term).filter(|leader| index <= leader.last().index)?;
@@ -281,7 +281,7 @@ impl Rules {
     }
 
     fn vote(&mut self, id: ServerId, term: Term, candidate: ServerId) -> Option<Kind> {
-        // A late message of an earlier term says nothing about the present log.
+        // Skip a late vote of an earlier term, because the log may have changed since.
         let server = self.servers.get_mut(index_of(id)).filter(|server| server.term == term)?;
         let (earlier, own_last) = (server.in_term.vote.replace(candidate), server.log.last());
         if let Some(voted_for) = earlier {
@@ -295,7 +295,7 @@ impl Rules {
         }
         let &candidate_last = self.candidates.get(&(term, candidate))?;
         let is_older = (candidate_last.term, candidate_last.index) < (own_last.term, own_last.index);
-        // With a slow disk, the voter may have got entries between its decision and its message.
+        // With a slow disk, the voter may receive entries of this term between deciding and sending its vote.
         (is_older && own_last.term < term).then_some(Kind::VoteForOlderLog { candidate, candidate_last, own_last })
     }
 
@@ -309,12 +309,12 @@ impl Rules {
             return None;
         }
         if let Some((_, sent)) = server.received.filter(|&(when, sent)| when == at && sent.term < term) {
-            // A message has no entry of a later term. Other work may run in its step, after waiting for a lock.
+            // A message has no entry newer than its term. Such entries come from other work that waited for a lock.
             let is_from_message = entries.iter().all(|entry| entry.term <= sent.term);
             return is_from_message.then_some(Kind::OlderTermAccepted { term, sender_term: sent.term });
         }
         if let Some((_, sent)) = server.received.filter(|&(when, sent)| when == at && sent.term > term) {
-            // The entries are not those of this term's leader, so its log says nothing about them.
+            // The entries come from a later term's leader, so do not compare them with this term's leader's log.
             return sent.term_binds.then_some(Kind::HigherTermIgnored { term, seen: sent.term });
         }
         let leader = self.leader_logs.get(&term)?;
@@ -407,7 +407,7 @@ impl Server {
         if !sees_saves && term < saved.term {
             return Some(Kind::DiskLost);
         }
-        // A server may start an election in the step in which it starts.
+        // A server may start an election as it restarts. The next term with a vote for itself is therefore no loss.
         let (term, vote) =
             if (term.0, vote) == (saved.term.0 + 1, Some(id)) { (saved.term, saved.vote) } else { (term, vote) };
         let lost =
@@ -416,7 +416,8 @@ impl Server {
     }
 }
 
-/// The entries that a departure affects, by the end of its server's log and the highest commit before it.
+/// The indexes that a departure affects. `last` is the end of the server's log and `committed` is the highest commit
+/// index, both before the departure.
 fn affected(kind: Kind, last: Index, committed: Index) -> Option<Span<Index>> {
     Some(match kind {
         Kind::TruncatedWithoutConflict { index } => Span::between(index, last),

@@ -1,4 +1,4 @@
-//! An item of the list of wrong steps: what it concerns, and what it can lead to.
+//! A server's wrong step, with the terms and entries that it affects and the failures that it can cause.
 
 use raft_core::{Index, ServerId, Term, Time};
 
@@ -13,22 +13,23 @@ pub struct WrongStep {
     pub at: Time,
     pub server: ServerId,
     pub fault: Fault,
-    /// The terms in which it acted, or whose state it lost.
+    /// The terms in which the server acted, or whose state it lost.
     pub terms: Span<Term>,
     /// The entries that it affects, if they are known.
     pub indexes: Option<Span<Index>>,
     pub leads_to: &'static [Consequence],
 }
 
-/// What is wrong with a step, by the source of that knowledge.
+/// The error in a step. The variants differ in how it was detected.
 #[derive(Clone, Copy, Debug)]
 #[doc(hidden)]
 pub enum Fault {
-    /// The events show it.
+    /// A departure that the trace events prove.
     Departure(DepartureKind),
-    /// An answer of success up to an entry that the log lacks. Another field of the reply may limit that claim.
+    /// A success reply up to an index that the log lacks. Another field of the reply may limit that claim.
     Unstored(Index),
-    /// A hosted program has seen it in its messages. `number` finds it among the lapses; alike ones have one `rule`.
+    /// A mistake that was found in the messages of a user's program. `number` is its index in the caller's list of
+    /// lapses. Lapses of the same kind have the same `rule`.
     Lapse { number: usize, rule: usize },
 }
 
@@ -40,35 +41,35 @@ pub enum Consequence {
     TwoLeaders,
     /// Logs that differ, or a lost entry.
     WrongLog,
-    /// Its server's term falls, or is lower than that of a message that it sends.
+    /// The server's term decreases, or is lower than that of a message that it sends.
     WrongTerm,
-    /// Its server's state machine goes back, or skips entries.
+    /// The server's state machine goes back, or skips entries.
     WrongApply,
-    /// Its server commits an entry of an earlier term.
+    /// The server commits an entry of an earlier term.
     EarlyCommit,
-    /// Its server promises a vote or an entry that its disk lacks.
+    /// The server sends a vote or acknowledges an entry that its disk lacks.
     UnsavedPromise,
-    /// Its server sends a message of a term that its disk lacks.
+    /// The server sends a message of a term that its disk lacks.
     UnsavedTerm,
-    /// A vote for its server, although the voter's log is newer.
+    /// The server receives a vote although the voter's log is newer.
     UndeservedVote,
-    /// The leader counts entries that its server lacks.
+    /// The leader counts entries that the server lacks.
     Miscount,
-    /// Its server never catches up again.
+    /// The server never catches up again.
     StuckServer,
-    /// Its server starts no further election.
+    /// The server starts no further election.
     NoCampaign,
-    /// Only if it repeats: no leader is elected, or none lasts.
+    /// If the step repeats, no leader is elected, or none lasts.
     NoLeader,
-    /// Only if it repeats: entries do not reach a follower.
+    /// If the step repeats, entries do not reach a follower.
     NoReplication,
-    /// Only if it repeats: the leader commits nothing.
+    /// If the step repeats, the leader commits nothing.
     NoCommit,
-    /// Only if it repeats: a follower applies too little.
+    /// If the step repeats, a follower falls behind in applying entries.
     Behind,
 }
 
-/// Terms or indexes, including both ends.
+/// An inclusive range of terms or indexes.
 #[derive(Clone, Copy, Debug, Default)]
 #[doc(hidden)]
 pub struct Span<T> {
@@ -95,14 +96,14 @@ impl<T: Copy + Ord> Span<T> {
 }
 
 impl Span<Index> {
-    /// A wrong entry makes the log wrong at every later index.
+    /// All indexes from `first` on, because a wrong entry makes the log wrong at every later index.
     pub const fn onward(first: Index) -> Self {
         Self { first, last: Index(u64::MAX) }
     }
 }
 
 impl WrongStep {
-    /// `None` for a lapse.
+    /// This step as a [`Departure`]; `None` for a [`Fault::Lapse`].
     pub const fn departure(self) -> Option<Departure> {
         let kind = match self.fault {
             Fault::Departure(kind) => kind,
@@ -112,12 +113,13 @@ impl WrongStep {
         Some(Departure { position: self.position, at: self.at, server: self.server, kind })
     }
 
-    /// Whether the events show it. The others may belong to a correct design, and explain only their own consequences.
+    /// Whether the trace events prove the fault. An unproven fault may be part of a correct design, so it explains only
+    /// the failures in `leads_to`.
     pub(super) const fn is_proven(&self) -> bool {
         matches!(self.fault, Fault::Departure(_))
     }
 
-    /// Within a step, a lapse comes first, because it knows the message that was handled.
+    /// The sort key. At the same position, a lapse precedes a departure, because it can name the handled message.
     pub(super) const fn order(&self) -> (usize, bool) {
         (self.position, self.is_proven())
     }

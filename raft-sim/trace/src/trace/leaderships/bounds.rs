@@ -1,4 +1,4 @@
-//! The bounds of an outage, and what the times of lines prove. A line without a time lies between its neighbours.
+//! The bounds of an outage's length. A line without a timestamp is bounded by the nearest lines that have one.
 
 use std::collections::BTreeMap;
 
@@ -20,7 +20,7 @@ pub struct Bound {
     pub to: Place,
 }
 
-/// What the lines show about the length of an outage.
+/// The lower and upper bounds of an outage's length.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize)]
 #[non_exhaustive]
 pub struct Bounds {
@@ -55,7 +55,7 @@ impl Trace {
         self.untimed(line).is_none()
     }
 
-    /// The event of a line that another thread's line has overtaken is later than the line.
+    /// Restores a line's own timestamp. Its event was delayed if another thread logged a later time before it.
     pub(super) fn with_own_time(&self, mut line: Place) -> Place {
         let delays_us = &self.notable.delays_us;
         let delay_us = delays_us.binary_search_by_key(&line.source, |delay| delay.0).map_or(0, |at| delays_us[at].1);
@@ -68,10 +68,10 @@ impl Trace {
     }
 }
 
-/// The times of a trace's lines.
+/// Compares lines by their timestamps, and allows for lines that have none.
 pub(super) struct Times<'a> {
     trace: &'a Trace,
-    /// The neighbours of the lines without a time.
+    /// The places of the timestamped lines that are next to lines without a timestamp.
     neighbours: BTreeMap<Source, Option<Place>>,
 }
 
@@ -79,7 +79,7 @@ impl<'a> Times<'a> {
     pub(super) fn new(trace: &'a Trace) -> Self {
         let sources = trace.untimed.iter().flat_map(|line| [line.previous, line.next]).flatten();
         let mut neighbours: BTreeMap<Source, Option<Place>> = sources.map(|source| (source, None)).collect();
-        // An assumed event can have another time than its line.
+        // Skip inferred events, whose time can differ from their line's.
         for (position, event) in trace.events().enumerate().filter(|(_, event)| !event.assumed) {
             if let Some(place) = neighbours.get_mut(&event.source) {
                 place.get_or_insert(Place { position, at_us: event.at, source: event.source });
@@ -88,7 +88,7 @@ impl<'a> Times<'a> {
         Self { trace, neighbours }
     }
 
-    /// This line, or the next one that has a time.
+    /// Returns `line` if it has a timestamp, or else the next line that has one.
     pub(super) fn at_or_after(&self, line: Place) -> Option<Place> {
         self.trace.untimed(line.source).map_or(Some(line), |untimed| *self.neighbours.get(&untimed.next?)?)
     }
@@ -107,7 +107,8 @@ impl<'a> Times<'a> {
         (from != to).then_some(Bound { us: since_us(to, from), from, to })
     }
 
-    /// Whether `first` cannot be later than `second`. Lines of different servers must be a step of the clock apart.
+    /// Whether `first` is certainly not later than `second`. Lines of different servers must be at least the clock's
+    /// resolution apart.
     pub(super) fn are_in_order(&self, first: Place, second: Place) -> bool {
         let writer = |line: Place| self.trace.event(line.position).map(|event| event.server);
         (writer(first) == writer(second) && first.position <= second.position)

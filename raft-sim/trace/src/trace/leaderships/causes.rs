@@ -1,7 +1,7 @@
-//! The cause of an outage: the old leader's own words, or else how the election began.
+//! Finds the cause of an outage: the reason that the old leader logged, or else the trigger of the election.
 //!
-//! Some causes follow from a missing line. etcd and NATS log each request for an election, so one without a request is
-//! a timeout. hashicorp/raft logs each timeout, so an election without one is a transfer.
+//! Some causes follow from a missing line. etcd and NATS log each request for an election, so an election without a
+//! request is a timeout. hashicorp/raft logs each timeout, so an election without a timeout is a transfer.
 
 use raft_core::ServerId;
 
@@ -13,7 +13,7 @@ use crate::trace::Format;
 pub(super) struct Cause {
     pub(super) kind: ChangeCause,
     pub(super) line: Place,
-    /// Otherwise it follows from this line and the lack of another.
+    /// Whether `line` states the cause. Otherwise the cause is inferred from `line` and the absence of another line.
     pub(super) is_stated: bool,
 }
 
@@ -22,7 +22,7 @@ const fn stated((kind, line): (ChangeCause, Place)) -> Cause {
 }
 
 impl Gap<'_> {
-    /// The cause of the outage between two lines. It `ends_office` if it is the first one after the old leader's end.
+    /// The cause of the outage from `first` to `last`. `ends_office` is true if the old leadership ends in this outage.
     pub(super) fn cause(
         &self,
         first: Place,
@@ -48,7 +48,7 @@ impl Gap<'_> {
     fn own_words(&self, election: Option<Cause>) -> Option<Cause> {
         let office = self.office()?;
         let is_in_time = |&(_, line): &(ChangeCause, Place)| line.at_us <= self.to.at_us;
-        // An offer has taken effect if the step-down follows it. In a trace, only the sender has a line for it.
+        // A transfer succeeded if the leader then stepped down. In a trace, only the sender records it.
         let has_yielded = matches!(office.end, Some((ChangeCause::HigherTerm | ChangeCause::Unknown, _)));
         let is_refuted =
             self.facts.habits.format == Format::EtcdLog && election.is_some_and(|it| it.kind == ChangeCause::Timeout);
@@ -56,7 +56,7 @@ impl Gap<'_> {
         [offer, self.resignation(), office.notice, office.end].into_iter().flatten().find(is_in_time).map(stated)
     }
 
-    /// A leader of KRaft that shuts down resigns, names its successors, and waits for their election.
+    /// Detects a KRaft transfer: a leader that shuts down resigns, names its successors, and waits for their election.
     fn resignation(&self) -> Option<(ChangeCause, Place)> {
         let office = self.office().filter(|it| self.facts.habits.format == Format::Kraft && it.notice.is_some())?;
         let (kind, line) = office.end?;
@@ -65,14 +65,15 @@ impl Gap<'_> {
             .then_some((ChangeCause::Transfer, line))
     }
 
-    /// The successor of a leader of KRaft that resigns logs a timeout too. Only that leader's log tells them apart.
+    /// Whether a KRaft timeout may really be a resignation. The successor logs a timeout in both cases, so only the old
+    /// leader's log can rule that out.
     fn may_be_resignation(&self) -> bool {
         let has_stayed =
             self.office().is_some_and(|office| office.end.is_none_or(|(kind, _)| kind != ChangeCause::Unknown));
         self.facts.habits.format == Format::Kraft && !(has_stayed && self.hides_no_leader())
     }
 
-    /// The first election of a server that had a leader to lose.
+    /// The cause of the first election that a server other than the old leader starts after losing its leader.
     fn first_election(&self, first: Place, last: Place, seen_by: Option<ServerId>) -> Option<Cause> {
         let is_witness =
             |server| seen_by.is_none_or(|it| it == server) && self.old.is_none_or(|it| it.line.leader != server);
@@ -81,7 +82,8 @@ impl Gap<'_> {
         rounds.filter(|round| !round.is_repeat).min_by_key(|round| round.line.position).map(|round| round.cause)
     }
 
-    /// A leader of NATS logs its step-down in a transfer. If a start is its next line, only a timeout can replace it.
+    /// Infers a timeout for NATS. Its leaders log a step-down in a transfer, so a leader that restarts without one
+    /// crashed.
     fn silent_death(&self) -> Option<Cause> {
         let office = self.office()?;
         let has_died = office.end?.0 == ChangeCause::Restart && office.proofs.len() == 1 && !office.has_stepped_down;
@@ -98,7 +100,7 @@ impl Gap<'_> {
         if round.cause.kind == ChangeCause::Transfer || (round.cause.kind == ChangeCause::Unknown && !round.is_repeat) {
             return Some(round.cause);
         }
-        // A leader's own timeout follows its end, and so does not explain it.
+        // If the old leader wins again, its own timeout came after its leadership ended, and so is not the cause.
         let replaces_other = self.old.is_some_and(|old| old.line.leader != winner);
         self.first_election(first, self.to, None)
             .filter(|it| it.kind == ChangeCause::Timeout)

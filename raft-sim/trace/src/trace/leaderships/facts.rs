@@ -1,4 +1,4 @@
-//! What the lines of all servers prove. Rows, outages and causes are derived from this alone.
+//! The facts that the lines of all servers prove. Rows, outages and causes are derived only from these facts.
 
 use std::collections::BTreeMap;
 
@@ -12,22 +12,22 @@ use super::reasons::Hints;
 use super::signs;
 use crate::trace::{Clue, Content, Format, Stated, Statement, Trace};
 
-/// Which events the system logs. Only for these does the lack of a line prove something.
+/// The kinds of events that the system logs. A missing line proves something only for these kinds.
 #[expect(clippy::struct_excessive_bools, reason = "the habits are independent")]
 pub(super) struct Habits {
     pub(super) format: Format,
-    /// Whether a server or its failure can lack lines. A trace has all.
+    /// Whether the input is an ordinary log, in which servers or crashes can be missing. A trace is complete.
     pub(super) is_log: bool,
     /// Whether a server logs each leader that it finds.
     pub(super) names_leaders: bool,
-    /// Whether it logs each timeout, and each request to start an election.
+    /// Whether a server logs each election timeout. `logs_requests` is the same for requests to start an election.
     pub(super) logs_timeouts: bool,
     pub(super) logs_requests: bool,
-    /// Whether a restart would have a line. Old versions and filtered logs have none.
+    /// Whether restarts are logged. Old versions and filtered logs omit them.
     pub(super) logs_starts: bool,
-    /// Whether changes of role have lines. A log of only warnings has none.
+    /// Whether role changes are logged. A log that is filtered to warnings omits them.
     pub(super) logs_roles: bool,
-    /// By how much the time between two lines can be wrong.
+    /// The maximum error of the time between two lines.
     pub(super) error_us: u64,
 }
 
@@ -35,7 +35,7 @@ impl Habits {
     fn of(trace: &Trace) -> Self {
         let format = trace.format;
         let is_timeout = |stated: &Stated| matches!(stated.statement, Statement::Clue(Clue::Timeout, _));
-        // raft-rs, some users of etcd/raft and the streams of NATS have no such lines.
+        // raft-rs, some users of etcd/raft and the streams of NATS do not log finding or losing a leader.
         let is_about_leader = |stated: &Stated| match stated.statement {
             Statement::LeaderIs(..) | Statement::LeaderLost(Some(_), _) => true,
             Statement::LeaderLost(..) | Statement::Became(..) if format == Format::Nats => {
@@ -83,12 +83,12 @@ impl<'a> Facts<'a> {
         self.servers.iter().filter(|(_, history)| history.last_line.is_some())
     }
 
-    /// The server of a log, if no other has lines.
+    /// The only server that has lines in an ordinary log, if there is exactly one.
     pub(super) fn only_writer(&self) -> Option<ServerId> {
         self.writers().map(|(&server, _)| server).next().filter(|_| self.habits.is_log && self.writers().count() == 1)
     }
 
-    /// Whether a server without lines about roles has a spell that only its repeated error continues.
+    /// Whether a leaderless period rests only on repeated hashicorp/raft errors, from a server that logs no roles.
     pub(super) fn joins_errors(&self) -> bool {
         let is_joined = |spell: &Spell| spell.complaint.is_some_and(|latest| latest != spell.first);
         let mut without_roles = self.servers.values().filter(|history| history.first_role.is_none());
@@ -104,7 +104,7 @@ impl<'a> Facts<'a> {
         self.servers.values().filter_map(|history| history.last_line).max_by_key(|line| line.position)
     }
 
-    /// Whether a server's log would have any election that it has won between two lines.
+    /// Whether a server's log covers the time from `from` to `to`, so that it would show any election won in it.
     pub(super) fn covers(&self, history: &History, from: Place, to: Place) -> bool {
         history.first_role.is_some_and(|first| self.times.are_in_order(first, from))
             && history.last_line.is_some_and(|last| last.at_us >= to.at_us)

@@ -1,4 +1,4 @@
-//! The times without a leader that the lines prove between two listed leaders.
+//! Finds the outages that the lines prove between two consecutive known leaders.
 //!
 //! The cluster has no leader while fewer than a majority of its servers may have one. That needs a line that shows the
 //! cluster's size: a list of voters, or a winner's votes. It also has no leader from the old leader's end to the next
@@ -16,7 +16,7 @@ use super::leaders::Leader;
 use super::members::Size;
 use crate::trace::convert::details;
 
-/// The lines from one leader's first line to the next one's. At the ends of the trace, a leader is missing.
+/// The interval from one leader's first line to the next leader's. `old` or `new` is `None` at the ends of the trace.
 pub(super) struct Gap<'a> {
     pub(super) facts: &'a Facts<'a>,
     pub(super) old: Option<Leader<'a>>,
@@ -25,10 +25,10 @@ pub(super) struct Gap<'a> {
     pub(super) to: Place,
 }
 
-/// A time in which the cluster has no working leader, or one server has none.
+/// A period without a working leader, for the whole cluster or only for the server `seen_by`.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Span {
-    /// It `holds` if it lasts until the end of the log.
+    /// The period. Here, `spell.holds` means that it lasts until the end of the log.
     pub(super) spell: Spell,
     pub(super) seen_by: Option<ServerId>,
 }
@@ -60,7 +60,7 @@ impl Gap<'_> {
         self.new?.win()
     }
 
-    /// The old leader's own line by which it no longer leads, unless it was replaced before.
+    /// The line in which the old leader logs the end of its leadership, unless that comes after the new leader.
     pub(super) fn own_end(&self) -> Option<Place> {
         self.office()?.end.map(|(_, line)| line).filter(|line| line.position <= self.to.position)
     }
@@ -90,7 +90,7 @@ impl Gap<'_> {
         self.facts.servers.values().filter_map(start).reduce(earlier).filter(|_| is_first)
     }
 
-    /// That start, if the winner's own line shows until when the cluster had no leader.
+    /// The result of `first_start`, if the first leader also logged its own win, which ends the initial outage.
     fn cluster_start(&self) -> Option<Place> {
         self.first_start().filter(|_| self.win().is_some())
     }
@@ -99,12 +99,12 @@ impl Gap<'_> {
         self.old?.line.term.zip(self.new?.line.term)
     }
 
-    /// Whether the new leader has a lower term. It is then of another cluster, and does not replace the old one.
+    /// Whether the new leader has a lower term. It is then in another cluster, and does not replace the old one.
     fn term_falls(&self) -> bool {
         self.terms().is_some_and(|(old, new)| new < old)
     }
 
-    /// Whether no leader is missing between the two: their terms leave no place, or every log covers the time.
+    /// Whether no unknown leader can lie between `old` and `new`: the terms are consecutive, or all logs cover the gap.
     pub(super) fn hides_no_leader(&self) -> bool {
         let until =
             self.win().and_then(|win| self.facts.servers[&self.new?.line.leader].rounds_in(self.from, win).last());
@@ -114,13 +114,13 @@ impl Gap<'_> {
             || (self.old.is_some_and(|old| old.win().is_some()) && !self.term_falls() && self.all_servers(covers))
     }
 
-    /// The line by which the old leader has lost its role, or too many servers have left its term.
+    /// The first line after which the old leader cannot work: it lost its role, or no majority is left in its term.
     fn old_leader_gone(&self) -> Option<Place> {
         let (old, won) = (self.old?.line, self.old?.win());
         let left = |history: &History| {
             let term = old.term?;
             let &(line, _) = history.terms.get(history.terms.partition_point(|&(_, own)| own <= term))?;
-            // A server that had a higher term before the win may be of another cluster.
+            // Ignore a server whose term was already higher before the old leader won. It may be in another cluster.
             self.facts.times.at_or_after(line).filter(|_| won.is_none_or(|won| won.position < line.position))
         };
         let mut all: Vec<Place> = self.facts.servers.values().filter_map(left).collect();
@@ -133,7 +133,7 @@ impl Gap<'_> {
         by_itself.into_iter().chain(by_majority).reduce(earlier).filter(|line| line.position <= self.to.position)
     }
 
-    /// The times in which single servers have no leader.
+    /// The periods in this gap in which individual servers have no leader.
     pub(super) fn views(&self) -> Vec<Span> {
         let mut views = Vec::new();
         for (&server, history) in &self.facts.servers {
@@ -148,7 +148,7 @@ impl Gap<'_> {
         views
     }
 
-    /// The part of a spell that lies in this gap.
+    /// Clips a server's leaderless period to this gap.
     fn cut(&self, history: &History, mut spell: Spell) -> Option<Spell> {
         let times = &self.facts.times;
         let is_last_line = |line: Place| line == spell.last || times.are_equal(line, spell.last);
@@ -157,7 +157,7 @@ impl Gap<'_> {
                 && (spell.holds || spell.first == spell.last || spell.complaint == Some(spell.last)));
         spell.holds = is_open && spell.found.is_none() && self.new.is_none();
         if spell.first.position < self.from.position {
-            // Every server learns of an election a little late.
+            // Servers learn of a new leader late. Keep an earlier period only if a line in this gap continues it.
             let last_round = history.rounds_in(self.from, spell.last).last().map(|round| round.line);
             last_round.into_iter().chain(spell.complaint).find(|&line| times.are_in_order(self.from, line))?;
             (spell.first, spell.lost) = (later(self.from, times.at_or_after(spell.first)?), None);
@@ -165,7 +165,7 @@ impl Gap<'_> {
         if spell.last.position > self.to.position {
             (spell.last, spell.found) = (earlier(self.to, times.at_or_before(spell.last)?), None);
         }
-        // Its leader has stepped down, and no server has tried to succeed it since.
+        // Start at the old leader's step-down if no server started an election between that and this period.
         if let Some(end) =
             self.own_end().filter(|_| spell.lost.is_some() && spell.lost == self.old.map(|it| it.line.leader))
         {
@@ -178,10 +178,10 @@ impl Gap<'_> {
         (spell.first.position <= spell.last.position).then_some(spell)
     }
 
-    /// The times in which no leader can have worked, in order.
+    /// The periods in which the cluster cannot have had a working leader, in order.
     pub(super) fn outages(&self, views: &[Span]) -> Vec<Span> {
         let mut spans = self.without_majority(views);
-        // Only the winner's own line shows until when it was not elected.
+        // In an ordinary log, only the winner's own line gives the exact end of the outage.
         let has_end = self.win().is_some() || !self.facts.habits.is_log;
         let gone = self.old_leader_gone().filter(|_| has_end && self.hides_no_leader());
         if let Some(mut first) = self.cluster_start().or(gone) {
@@ -195,7 +195,7 @@ impl Gap<'_> {
         spans
     }
 
-    /// The times in which so many servers have no leader that no majority remains.
+    /// The periods in which the servers that may have a leader are fewer than a majority.
     fn without_majority(&self, views: &[Span]) -> Vec<Span> {
         let Some(Size { blocking, .. }) = self.size() else { return Vec::new() };
         let mut edges = Vec::new();
@@ -221,10 +221,10 @@ impl Gap<'_> {
         spans
     }
 
-    /// The most elections that one server has started in a span, without its last one.
+    /// The highest number of elections that one server started in a span, excluding its last, which may have succeeded.
     pub(super) fn failed_elections(&self, Span { spell, seen_by }: Span) -> u32 {
         let times = &self.facts.times;
-        // Within one step of the clock, any server may have been the last to lose the leader.
+        // The start of a cluster's outage is uncertain by the clock's error, so ignore elections that close to it.
         let error_us = if seen_by.is_some() { 0 } else { self.facts.trace.clock.error_us(1) };
         let of_server = |(_, history): (_, &History)| {
             let rounds = history.rounds_in(spell.first, spell.last).iter();
@@ -237,7 +237,7 @@ impl Gap<'_> {
         witnesses.map(of_server).max().unwrap_or(0)
     }
 
-    /// From the last line up to `first` that shows the old leader in its role, to the first line of the new one.
+    /// The upper bound of the outage that starts at `first`: from the old leader's last line in its role until `to`.
     pub(super) fn at_most(&self, first: Place) -> Option<Bound> {
         let times = &self.facts.times;
         if let Some(start) = self.cluster_start() {
@@ -245,7 +245,7 @@ impl Gap<'_> {
                 !self.facts.habits.is_log || self.all_servers(|it| it.starts.first() == it.first_role.as_ref());
             return times.at_most(start, self.to).filter(|_| has_all_starts && !self.is_alone());
         }
-        // A leader that has been replaced keeps its role until it hears of that.
+        // A replaced leader keeps its role until it learns of its successor, so use only its lines before the new win.
         let win = self.win().filter(|_| self.hides_no_leader());
         let has_yielded = self.office()?.offer.is_some() && win.is_some();
         let is_current = |&line: &Place| match win {

@@ -1,6 +1,6 @@
-//! What one server's own lines prove: when it led, when it had no leader, and whom it named.
+//! The history that one server's own lines prove: its leaderships, its leaderless periods, and the leaders it named.
 //!
-//! A state holds until the next line about the state, but only if the system would log its end.
+//! A state lasts until the next line about the server's state, but only if the system would log its end.
 
 mod pauses;
 
@@ -12,39 +12,39 @@ use super::signs::{Sign, Step};
 use super::{ChangeCause, Place};
 use crate::trace::{Clue, Format, Proof};
 
-/// A time in which the server holds the leader's role.
+/// A period in which the server is the leader.
 #[derive(Debug)]
 pub(super) struct Office {
     pub(super) term: Option<Term>,
-    /// The lines that only a leader writes. The first is its election if `is_won`.
+    /// The lines that prove that the server leads. The first is its election if `is_won`.
     pub(super) proofs: Vec<Place>,
     pub(super) is_won: bool,
-    /// The leader that it has followed until then.
+    /// The leader that the server followed just before.
     pub(super) predecessor: Option<ServerId>,
-    /// The last line of its process in this role.
+    /// The last line that the server's process wrote as the leader.
     pub(super) last_line: Place,
-    /// The line that announces its end, and the line by which it has ended.
+    /// The line that announces the end of the leadership, such as a shutdown. `end` is the line by which it has ended.
     pub(super) notice: Option<(ChangeCause, Place)>,
     pub(super) end: Option<(ChangeCause, Place)>,
-    /// Whether that line is its step-down, and no start or campaign after a missing one.
+    /// Whether `end` is a logged step-down, as opposed to a restart or an election that implies a missing one.
     pub(super) has_stepped_down: bool,
-    /// The last line of its shutdown.
+    /// The line that reports the end of the server's shutdown.
     pub(super) exit: Option<Place>,
-    /// Its latest attempt at a transfer, which can fail without a line, and the chosen server.
+    /// The latest attempt at a leadership transfer, with its target. The attempt can fail without a line.
     pub(super) offer: Option<(Place, Option<ServerId>)>,
 }
 
-/// A time in which the server has no leader.
+/// A period in which the server has no leader.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Spell {
     pub(super) first: Place,
     pub(super) last: Place,
-    /// Whether it lasts until the next line about the server's state.
+    /// Whether the period is still open, and lasts until the next line about the server's state.
     pub(super) holds: bool,
-    /// The leader whose loss begins it, and the first one that the server follows afterwards.
+    /// The leader whose loss starts the period. `found` is the first leader that the server follows afterwards.
     pub(super) lost: Option<ServerId>,
     pub(super) found: Option<Mention>,
-    /// Its latest line that only states that there is no leader.
+    /// The latest line in the period that reports having no leader without changing the role.
     pub(super) complaint: Option<Place>,
 }
 
@@ -58,53 +58,52 @@ impl Spell {
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Round {
     pub(super) line: Place,
-    /// A timeout, a transfer, or unknown.
+    /// The trigger: a timeout, a transfer, or unknown.
     pub(super) cause: Cause,
-    /// Whether the server had no leader to lose.
+    /// Whether the server was already without a leader before this round.
     pub(super) is_repeat: bool,
 }
 
-/// A line by which a server has been elected.
+/// A line of `witness` that shows that `leader` was elected.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Mention {
     pub(super) place: Place,
     pub(super) witness: ServerId,
     pub(super) leader: ServerId,
     pub(super) term: Option<Term>,
-    /// Whether the line is about a leader that the witness has had until now.
+    /// Whether the line refers to a leader that the witness already had, as opposed to one that it has just found.
     pub(super) is_past: bool,
 }
 
-/// All lists are in the order of the lines.
+/// The facts from one server's lines. All lists are in line order.
 #[derive(Default)]
 pub(super) struct History {
     pub(super) offices: Vec<Office>,
     pub(super) spells: Vec<Spell>,
     pub(super) rounds: Vec<Round>,
-    /// Those of other servers.
+    /// The lines in which this server names a leader. Its own leaderships are in `offices`.
     pub(super) mentions: Vec<Mention>,
-    /// The lines by which it has reached a higher term.
+    /// Each line that shows a new highest term, with that term.
     pub(super) terms: Vec<(Place, Term)>,
     pub(super) starts: Vec<Place>,
-    /// Its first line about its role. From there to its last line, it would log a win.
+    /// The server's first line about its role. From there to `last_line`, the log would show any election that it won.
     pub(super) first_role: Option<Place>,
     pub(super) last_line: Option<Place>,
-    /// Whether its process has begun an orderly shutdown.
+    /// Whether the server has begun an orderly shutdown.
     pub(super) is_stopping: bool,
     has_exited: bool,
     has_vanished: bool,
-    /// The position of its latest line that shows a leader or a start.
+    /// The position of the server's latest line that shows a leader or a start.
     interrupted_at: Option<usize>,
-    /// That of its current process. It falls if the disk is lost.
+    /// The term since the latest start. It can be lower than before the start if the disk was lost.
     term: Option<Term>,
-    /// Its latest line of an election, while it campaigns, and the term that it asks for.
+    /// The latest step of the election in progress. `asked` is the latest term that the server logged for it.
     step: Option<Step>,
     asked: Option<Term>,
-    /// Its latest line about a state, a higher term or a transfer, and the one before.
+    /// The two latest lines about a role, a higher term, a transfer or a new leader, the most recent first.
     latest: [Option<(Place, Sign)>; 2],
 }
 
-/// A line with its writer.
 #[derive(Clone, Copy)]
 pub(super) struct Line<'a> {
     pub(super) place: Place,
@@ -119,7 +118,7 @@ impl History {
         self.terms[..earlier].last().map(|&(_, term)| term)
     }
 
-    /// The rounds from one line to another, with both.
+    /// The rounds that start between `from` and `to`, inclusive.
     pub(super) fn rounds_in(&self, from: Place, to: Place) -> &[Round] {
         let rounds = &self.rounds[..self.rounds.partition_point(|round| round.line.position <= to.position)];
         &rounds[rounds.partition_point(|round| round.line.position < from.position)..]
@@ -145,7 +144,7 @@ impl History {
                 self.loses_track();
                 self.announces(ChangeCause::Restart, place);
             }
-            // No line shows when the process exits, and it may lead until then.
+            // A log does not show the exact exit, and the server may lead until then. Keep its leadership open.
             Sign::Stopped if habits.is_log => {
                 self.has_exited = true;
                 self.offices.last_mut().into_iter().for_each(|it| it.exit = it.exit.or(Some(place)));
@@ -175,7 +174,7 @@ impl History {
                 self.rounds.last_mut().into_iter().for_each(|it| it.is_repeat = true);
                 self.joins_election_to_spell(line);
             }
-            // A candidate of etcd also refuses votes, with the lease of its last leader.
+            // Trust this only for hashicorp/raft. In etcd, a candidate can also refuse votes under a lease.
             Sign::Proves(Proof::HasLeader(leader), _) if is_hashicorp => {
                 self.loses_track();
                 leader.into_iter().for_each(|leader| self.mentions(line, leader, None, false));
@@ -191,7 +190,7 @@ impl History {
         }
         if sign.is_about_role() {
             self.first_role.get_or_insert(place);
-            // It runs again, even if its start has no line.
+            // A role line after an exit means that the server has restarted, even if the start is not logged.
             self.is_stopping &= !std::mem::take(&mut self.has_exited);
         }
         if sign.is_about_role() || matches!(sign, Sign::Clue(Clue::Transfer | Clue::HigherTerm | Clue::NewLeader, _)) {
@@ -213,13 +212,13 @@ impl History {
         (self.is_stopping, self.has_vanished, self.term) = (false, false, None);
     }
 
-    /// It may have found a leader at any time since its last line without one.
+    /// Closes the leaderless period at its last line, because the server may have found a leader at any time since.
     fn loses_track(&mut self) {
         self.spell().into_iter().for_each(|spell| spell.holds = false);
         (self.step, self.asked) = (None, None);
     }
 
-    /// It may have a leader from this line on.
+    /// Closes the leaderless period at `place`, from which the server may have a leader.
     fn ends_spell(&mut self, place: Place) {
         self.spell().into_iter().for_each(|spell| spell.last = place);
         self.loses_track();
@@ -277,7 +276,7 @@ impl History {
     }
 
     fn announces(&mut self, cause: ChangeCause, place: Place) {
-        // A shutdown can include a transfer or a removal, which says more.
+        // A transfer or a removal during a shutdown is the more specific cause, so it replaces `Restart`.
         let says_less = |office: &&mut Office| office.notice.is_none_or(|(known, _)| known == ChangeCause::Restart);
         if let Some(office) = self.office().filter(says_less) {
             office.proofs.push(place);
@@ -294,13 +293,13 @@ impl History {
 
     fn leaves_role(&mut self, line: Line<'_>, term: Option<Term>) {
         let is_deposed = self.office().is_some_and(|office| office.term.is_some() && term > office.term);
-        // Where starts have no line, a new process may have written this one.
+        // If starts are not logged, a restarted process may have written this line, so it does not prove leadership.
         let cause = if is_deposed { ChangeCause::HigherTerm } else { ChangeCause::Unknown };
         self.steps_down(cause, line.place, line.habits.logs_starts);
     }
 
     fn follows(&mut self, line @ Line { place, habits, .. }: Line<'_>, term: Option<Term>) {
-        // A leader that loses its quorum stays in its term, which only this line states.
+        // A leader that loses its quorum keeps its term, so this line reveals the term of that leadership.
         if let Some(office @ Office { end: Some((ChangeCause::LostQuorum, _)), .. }) =
             self.offices.last_mut().filter(|_| self.first_role.is_none())
         {
@@ -308,7 +307,7 @@ impl History {
         }
         let has_led = self.office().is_some();
         self.leaves_role(line, term);
-        // After a Pre-Vote, KRaft returns to its last leader, and does not log whether that one answers.
+        // After a failed Pre-Vote, KRaft returns to its last leader, and does not log whether that leader answers.
         let returns = habits.format == Format::Kraft && self.step == Some(Step::PreCandidate);
         if habits.names_leaders && !returns && (has_led || self.spell().is_some()) {
             self.has_no_leader(place, true);
@@ -327,7 +326,7 @@ impl History {
     }
 
     fn mentions(&mut self, line: Line<'_>, leader: ServerId, term: Option<Term>, is_past: bool) {
-        // The leader that it has lost can be named after the first lines of the election.
+        // The line that names a lost leader can follow the first lines of the election. Use the start of the outage.
         let place = self.spell().filter(|_| is_past).map_or(line.place, |spell| spell.first);
         let mention = Mention { place, witness: line.writer, leader, term, is_past };
         self.mentions.push(mention);
@@ -338,7 +337,7 @@ impl History {
 
     fn loses(&mut self, line: Line<'_>, leader: Option<ServerId>, term: Option<Term>) {
         let place = line.place;
-        // Kafka's controller reports a term without a leader from another thread.
+        // Kafka's controller logs "no leader" from another thread, so the line may arrive after a leader is known.
         let has_leader = line.habits.format == Format::Kraft
             && matches!(self.latest[0], Some((_, Sign::Names(..) | Sign::Elected { .. })));
         if term.is_some() && (term < self.term || (term == self.term && has_leader)) {
@@ -357,7 +356,7 @@ impl History {
             self.has_no_leader(end, line.habits.names_leaders);
         }
         self.leaves_role(line, term);
-        // It cannot lose a leader twice, so lines are missing.
+        // A second loss of a leader within one leaderless period means that lines are missing.
         if leader.is_some() && self.spell().is_some_and(|spell| spell.lost.is_some()) {
             self.loses_track();
         }
@@ -374,7 +373,7 @@ impl History {
         }
     }
 
-    /// Only a follower has such a timeout.
+    /// Handles a heartbeat timeout. Only a follower has one, so any earlier leaderless period has ended.
     fn times_out(&mut self, line: Line<'_>, leader: Option<ServerId>) {
         self.loses_track();
         self.campaigns(line, Step::Timeout, None);
@@ -383,11 +382,11 @@ impl History {
 
     fn campaigns(&mut self, line: Line<'_>, step: Step, term: Option<Term>) {
         let place = line.place;
-        // Lines of equal times can be swapped. No leader becomes a candidate in its own term.
+        // Ignore a candidacy in a term that the server already leads. Lines with equal timestamps can be swapped.
         if step == Step::Candidate && term.is_some() && self.office().is_some_and(|office| office.term == term) {
             return;
         }
-        // The line of its step-down is missing, so this one does not show that it has led until now.
+        // If the server still counts as leader, its step-down line is missing. End the leadership without a new proof.
         self.office().into_iter().for_each(|office| office.end = Some((ChangeCause::Unknown, place)));
         self.resumes_spell_after_return(line);
         if self.step.is_none_or(|before| step <= before.max(Step::Campaign)) {
@@ -400,14 +399,14 @@ impl History {
         self.has_no_leader(place, true);
         (self.step, self.asked) = (Some(step), term.or(self.asked));
         let is_pre_vote = step == Step::PreCandidate;
-        // A transfer skips the Pre-Vote.
+        // A transfer skips the Pre-Vote, so an election with a Pre-Vote began with a timeout.
         if let Some(round) = self.rounds.last_mut().filter(|_| is_pre_vote && line.habits.logs_requests) {
             round.cause.kind = ChangeCause::Timeout;
         }
         self.extends_spell_to_step_down(term.map(|term| Term(term.0.saturating_add(is_pre_vote.into()))));
     }
 
-    /// A candidate has skipped a term, so lines are missing before its latest round.
+    /// Splits the leaderless period before the latest round. The candidate has skipped a term, so lines are missing.
     fn splits_spell(&mut self) {
         if let ([.., before, latest], Some(spell)) = (&self.rounds[..], self.spells.last_mut()) {
             let line = latest.line;
@@ -416,7 +415,8 @@ impl History {
         }
     }
 
-    /// A former leader that asks for the next term has stayed in its own one, which has no other leader.
+    /// Extends the leaderless period back to the server's step-down if it campaigns for the very next term. It has then
+    /// stayed in its own term, which can have no other leader.
     fn extends_spell_to_step_down(&mut self, asked: Option<Term>) {
         let Some(&Office { term: Some(led), end: Some((cause, end)), .. }) = self.offices.last() else { return };
         let has_run = cause != ChangeCause::Restart && self.starts.last().is_none_or(|it| it.position < end.position);
@@ -429,7 +429,7 @@ impl History {
         }
     }
 
-    /// An election starts by a timeout or on request. Each system logs one of the two, directly before it.
+    /// Creates a round with its trigger, a timeout or a request. Each system logs one of the two just before the round.
     fn round(&mut self, Line { place, habits, .. }: Line<'_>, step: Step) -> Round {
         let is_repeat = self.spell().is_some();
         let (line, kind, is_stated) = match (step, self.latest[0]) {
@@ -437,7 +437,7 @@ impl History {
             (_, Some((request, Sign::Clue(Clue::Transfer, _)))) => (request, ChangeCause::Transfer, true),
             _ if self.last_line.is_none() => (place, ChangeCause::Unknown, false),
             (Step::Candidate, _) if habits.logs_timeouts && !is_repeat => (place, ChangeCause::Transfer, false),
-            // A filter that keeps this first line of an election would also keep the request.
+            // No request precedes the election. A log filter that kept this line would have kept the request too.
             _ if is_repeat || (habits.logs_requests && (step == Step::Campaign || !habits.is_log)) => {
                 (place, ChangeCause::Timeout, false)
             }
@@ -449,7 +449,7 @@ impl History {
 
     fn notes(&mut self, line: Line<'_>, clue: Clue, other: Option<ServerId>) {
         let (place, is_hashicorp) = (line.place, line.habits.format == Format::Hashicorp);
-        // Only a leader writes these lines, but some come from other threads, after its step-down.
+        // Only a leader writes these lines, but another thread may write them after the step-down.
         let may_be_late = matches!(clue, Clue::Resigns | Clue::LateHeartbeat)
             || (is_hashicorp && matches!(clue, Clue::HigherTerm | Clue::Removed));
         if clue == Clue::LostQuorum || (may_be_late && self.offices.is_empty() && self.first_role.is_none()) {
@@ -470,7 +470,7 @@ impl History {
             Clue::Resigns => self.announces(ChangeCause::Transfer, place),
             Clue::Removed if other.is_none_or(|it| it == line.writer) => self.announces(ChangeCause::Removed, place),
             Clue::NoLeader if self.office().is_none() => self.complains(line),
-            // It follows a leader whose name fits no known server.
+            // The server follows a leader whose name matches no known server.
             Clue::NewLeader => {
                 self.leaves_role(line, None);
                 self.ends_spell(place);

@@ -12,11 +12,11 @@ use super::history::{Mention, Office};
 
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Leader<'a> {
-    /// Its election, or else the first line that shows it.
+    /// The election, or else the first line that shows the leader.
     pub(super) line: Mention,
-    /// What its own lines show.
+    /// The leadership as the leader's own lines show it, if they do.
     pub(super) office: Option<&'a Office>,
-    /// Whether `line` has its successor's place, because no earlier line names it.
+    /// Whether `line.place` was copied from the next leader, because no earlier line names this one.
     pub(super) has_line_of_successor: bool,
 }
 
@@ -30,7 +30,7 @@ impl<'a> Leader<'a> {
     }
 }
 
-/// The leaders that replace each other, and the wins that came too late to replace any.
+/// Returns the sequence of leaders, and separately the wins that came after a higher term already had a leader.
 pub(super) fn list<'a>(facts: &'a Facts<'_>) -> (Vec<Leader<'a>>, Vec<Leader<'a>>) {
     let (identified, vague): (Vec<_>, Vec<_>) =
         claims(facts).into_iter().partition(|claim| claim.line.term.is_some() || claim.win().is_some());
@@ -69,9 +69,9 @@ fn claims<'a>(facts: &'a Facts<'_>) -> Vec<Leader<'a>> {
     claims
 }
 
-/// One entry for each leadership, in order of time.
+/// Merges the claims into one entry per leadership, in order of time.
 fn distinct<'a>(facts: &Facts<'_>, mut claims: Vec<Leader<'a>>) -> Vec<Leader<'a>> {
-    // Of two leaders within one step of the clock, the first steps down in that step too.
+    // If two leaders have the same timestamp, the one that steps down earlier comes first.
     let end =
         |claim: &Leader<'_>| claim.office.and_then(|office| office.end).map_or(u64::MAX, |(_, line)| line.at_us.0);
     claims.sort_by_key(|claim| (claim.line.place.at_us, end(claim)));
@@ -87,7 +87,7 @@ fn distinct<'a>(facts: &Facts<'_>, mut claims: Vec<Leader<'a>>) -> Vec<Leader<'a
     leaders
 }
 
-/// A server that has lost its disk can win the same term once more.
+/// Whether `claim` is a second win of the same term after a restart, which can happen if the disk was lost.
 fn wins_again(facts: &Facts<'_>, known: Leader<'_>, claim: Leader<'_>) -> bool {
     let Some((first, second)) = known.win().zip(claim.win()) else { return false };
     let starts = &facts.servers[&claim.line.leader].starts;
@@ -95,8 +95,9 @@ fn wins_again(facts: &Facts<'_>, known: Leader<'_>, claim: Leader<'_>) -> bool {
     next_start.is_some_and(|start| start.position < second.position)
 }
 
-/// Whether a win that follows the leader of a `higher` term is of the same cluster. A frozen candidate can count its votes
-/// that late, and a clock can be ahead. The winner has then campaigned before that leader, or takes its term next.
+/// Whether a win that follows the leader of a `higher` term belongs to the same cluster. A paused candidate can count
+/// its votes late, or its clock can be ahead. In both cases it campaigned before that leader appeared, or its next term
+/// is at least that leader's.
 fn is_overtaken(facts: &Facts<'_>, late: Mention, higher: Mention) -> bool {
     let history = &facts.servers[&late.leader];
     let next_term = history.terms.get(history.terms.partition_point(|&(_, term)| Some(term) <= late.term));
@@ -105,13 +106,13 @@ fn is_overtaken(facts: &Facts<'_>, late: Mention, higher: Mention) -> bool {
         || next_term.is_some_and(|&(_, term)| Some(term) >= higher.term)
 }
 
-/// Orders the leaderships by their terms, and sets the overtaken wins apart.
+/// Sorts the leaderships by term, and returns separately the wins that followed a higher term's leader.
 fn in_order<'a>(facts: &Facts<'_>, by_time: Vec<Leader<'a>>) -> (Vec<Leader<'a>>, Vec<Leader<'a>>) {
-    // After a violation, such as a lost disk, the terms can have fallen.
+    // After a violation, such as a lost disk, terms may decrease. Keep the order of time.
     if !facts.trace.findings.is_empty() {
         return (by_time, Vec::new());
     }
-    // Terms order only the leaders of one part. A part ends at a win without a term, or at one of another cluster.
+    // Split the list into parts, and sort each by term. A win without a term, or in another cluster, starts a new part.
     let (mut parts, mut overtaken, mut highest) = (Vec::<Vec<Leader<'a>>>::new(), Vec::new(), None::<Mention>);
     for leader in by_time {
         let is_late = |higher: &Mention| {
@@ -132,7 +133,7 @@ fn in_order<'a>(facts: &Facts<'_>, by_time: Vec<Leader<'a>>) -> (Vec<Leader<'a>>
     }
     parts.iter_mut().for_each(|part| part.sort_by_key(|leader| leader.line.term));
     let mut leaders = parts.concat();
-    // A server that was away can name a leader after the election of its successor.
+    // A server that was disconnected can name a leader after the election of its successor.
     for number in (1..leaders.len()).rev() {
         let (later, leader) = (leaders[number].line.place, &mut leaders[number - 1]);
         if leader.win().is_none() && later.position < leader.line.place.position {
@@ -157,9 +158,9 @@ fn precedes(facts: &Facts<'_>, Leader { line, office, .. }: Leader<'_>, next: Le
 struct List<'a> {
     facts: &'a Facts<'a>,
     leaders: Vec<Leader<'a>>,
-    /// The numbers of each server's leaderships.
+    /// For each server, the indexes of its entries in `leaders`.
     numbers: BTreeMap<ServerId, Vec<usize>>,
-    /// The number of the leadership that each server has reached at least. A server never returns to an earlier one.
+    /// For each server, the index of the latest leadership that it has seen. It never returns to an earlier one.
     reached: BTreeMap<ServerId, usize>,
 }
 
@@ -177,7 +178,7 @@ impl<'a> List<'a> {
         history.term_before(if line.is_past { earlier.last()?.last } else { line.place })
     }
 
-    /// Whether a line can mean a listed leadership. Its witness has then reached the first such one.
+    /// Whether a line without a term can refer to a listed leadership. If so, updates `reached` to the first match.
     fn may_have(&mut self, Leader { line, office, .. }: Leader<'a>) -> bool {
         if office.is_some() {
             let same = self.leaders.last_mut().filter(|it| it.line.leader == line.leader && it.office.is_none());
@@ -190,13 +191,14 @@ impl<'a> List<'a> {
         let numbers = self.numbers.get(&line.leader).map_or(&[][..], Vec::as_slice);
         let possible = numbers.get(numbers.partition_point(is_over));
         self.reached.extend(possible.map(|&number| (line.witness, number)));
-        // A server whose log covers the time would have logged its election.
+        // If the named leader's own log covers this time, it would show a new election, so the line adds nothing.
         let since = self.leaders.last().map(|last| last.line.place).or((!line.is_past).then_some(line.place));
         let own = self.facts.servers.get(&line.leader).zip(since);
         possible.is_some() || own.is_some_and(|(history, since)| self.facts.covers(history, since, line.place))
     }
 
-    /// Whether a line must mean a later leadership than the last one. A server that was away can mean an earlier one.
+    /// Whether the last listed leadership certainly precedes the line's. A disconnected server can name an older
+    /// leader.
     fn ends_before(&self, Leader { line, office, .. }: Leader<'_>) -> bool {
         let Some(last) = self.leaders.last().map(|last| last.line) else { return true };
         let rounds = self.facts.servers[&line.witness].rounds_in(last.place, line.place);

@@ -1,4 +1,4 @@
-//! How large a cluster is. Unless a line states that, any number of logs can be missing.
+//! Estimates the cluster's size. Unless a line reveals it, the logs of any number of servers can be missing.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -16,9 +16,9 @@ pub(super) struct Majorities {
 
 #[derive(Clone, Copy)]
 pub(super) struct Size {
-    /// There are at most so many servers.
+    /// An upper bound on the number of servers.
     pub(super) servers: usize,
-    /// Without so many of them, no majority remains.
+    /// The number of servers whose absence certainly leaves no majority.
     pub(super) blocking: usize,
 }
 
@@ -32,7 +32,7 @@ impl Majorities {
             match line.statement {
                 Statement::Became(ServerRole::Candidate, _) => _ = votes.insert(line.writer, [line.writer].into()),
                 Statement::VoteFrom(voter, _) => _ = votes.get_mut(&line.writer).map(|votes| votes.insert(voter)),
-                // A candidate wins as soon as it has a majority.
+                // A candidate wins as soon as it has a majority, so its number of votes is the size of a majority.
                 Statement::Became(ServerRole::Leader, _) => {
                     majority = votes.remove(&line.writer).map(|votes| votes.len()).filter(|&count| count > 1);
                 }
@@ -46,17 +46,17 @@ impl Majorities {
                 stated.push((line.position, majority));
             }
         }
-        // Only the first and the last of equal statements matter.
+        // Of each run of equal sizes, keep the first and the last.
         let ends = stated.chunk_by(|one, other| one.1 == other.1).flat_map(|same| [same[0], same[same.len() - 1]]);
         Self { stated: ends.collect(), servers }
     }
 
-    /// The members can change, so this allows for all statements around a time.
+    /// The cluster's size between two lines. Membership can change, so this allows for every size stated around them.
     pub(super) fn between(&self, from: Place, to: Place) -> Option<Size> {
         let first = self.stated.partition_point(|&(position, _)| position <= from.position).saturating_sub(1);
         let last = self.stated.partition_point(|&(position, _)| position < to.position);
         let around = || self.stated.iter().take(last + 1).skip(first).map(|&(_, majority)| majority);
-        // `None` is less than any size.
+        // `None` sorts first, so any unknown size makes the result `None`.
         let least = around().min()??;
         let servers = self.servers.max(2 * around().max()?? - 1);
         Some(Size { servers, blocking: servers + 1 - least })

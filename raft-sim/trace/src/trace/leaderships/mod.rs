@@ -1,4 +1,4 @@
-//! Who led when, why the leader changed, and how long there was none.
+//! Derives from a trace the sequence of leaders, the causes of leader changes, and the outages between leaders.
 
 mod bounds;
 mod causes;
@@ -27,22 +27,22 @@ pub use unused::{Quote, UnusedLines};
 pub struct Leaderships {
     /// In the order of [`LeadershipTable::rows`].
     pub rows: Vec<Leadership>,
-    /// The time without a leader at the end, if the trace ends without one.
+    /// The final outage, if the trace ends without a leader.
     pub ends_without_leader: Option<Outage>,
     /// Whether the trace ends with an orderly shutdown of every server that has lines.
     pub ends_with_shutdown: bool,
-    /// The times without a leader after which no line names the next one. Each ends with its last election.
+    /// The outages after which no line names the next leader. Each ends with its last election.
     pub before_unnamed_leaders: Vec<Outage>,
 }
 
-/// An event of the trace.
+/// The position, time and input line of an event.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 pub struct Place {
-    /// Its position in the trace.
+    /// The event's position in the trace.
     pub position: usize,
-    /// Its time. [`Trace::clock`] shows it.
+    /// The event's time, which [`Trace::clock`] formats.
     pub at_us: Time,
-    /// Its line.
+    /// The event's input line.
     pub source: Source,
 }
 
@@ -59,26 +59,26 @@ pub struct Leadership {
     pub term: Option<Term>,
     /// Whether only other servers' lines show this leadership.
     pub inferred: bool,
-    /// The time without a leader before it. `None` if the trace does not show its start.
+    /// The outage before this leadership. `None` if the trace does not show the outage's start.
     pub before: Option<Outage>,
 }
 
-/// A time without a leader, and its cause. [`TableRow::bounds`] has what is certain about its length.
+/// A time without a leader, and its cause. [`TableRow::bounds`] has the proven bounds of its length.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 pub struct Outage {
-    /// The first line that shows it.
+    /// The first line that shows the outage.
     pub start: Place,
-    /// Whether no line with a time shows it before the next leader. Its duration is then 0, and not a measurement.
+    /// Whether no timestamped line shows the outage before the next leader. `duration_us` is then 0, not a measurement.
     pub start_unknown: bool,
-    /// The time from that line to the next leader, or to the end of the trace.
+    /// The time from `start` to the next leader, or to the end of the trace.
     pub duration_us: u64,
     /// The time since the old leader's last line, if it may have failed unnoticed before `start`.
     pub at_most_us: Option<u64>,
-    /// The elections in it that had no winner.
+    /// The number of elections without a winner during the outage.
     pub failed_elections: u32,
-    /// The old leader's own reason, or else how the election began.
+    /// The reason that the old leader logged, or else the trigger of the election.
     pub cause: ChangeCause,
-    /// Whether no line states that cause. It is then unknown, or follows from the lines by a rule.
+    /// Whether no line states the cause. It is then either unknown or inferred.
     pub cause_inferred: bool,
     /// The lines that state or explain the cause, the most direct first.
     pub reasons: Vec<Reason>,
@@ -93,7 +93,7 @@ pub enum ChangeCause {
     Start,
     /// A follower did not hear from the leader in time.
     Timeout,
-    /// The leader handed its role over.
+    /// The leader transferred its leadership.
     Transfer,
     /// The leader stepped down, because it did not hear from a majority.
     LostQuorum,
@@ -101,7 +101,7 @@ pub enum ChangeCause {
     HigherTerm,
     /// The leader's process stopped or restarted.
     Restart,
-    /// The lines do not show it.
+    /// The lines do not show the cause.
     Unknown,
     /// The leader left the cluster, or was removed from it.
     Removed,
@@ -114,24 +114,24 @@ pub struct Reason {
     pub place: Place,
     /// The server that wrote it.
     pub server: ServerId,
-    /// What it states.
+    /// The meaning of the line.
     pub kind: ReasonKind,
     /// The other server that it concerns.
     pub other: Option<ServerId>,
-    /// The least number of such lines around the outage, of which this is the first.
+    /// A lower bound on the number of such lines around the outage. `place` is the first of them.
     pub count: u32,
-    /// The text of the line. It is empty for a line without a statement, unless all texts were kept.
+    /// The text of the line. It is empty for a line without a recognised meaning, unless all texts were kept.
     pub text: String,
 }
 
-/// What a [`Reason`] states.
+/// The meaning of the line in a [`Reason`].
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum ReasonKind {
     /// The server's election timer ran out.
     Timeout,
-    /// The leadership is handed over.
+    /// Leadership is being transferred.
     Transfer,
     /// The leader has not heard from a majority.
     LostQuorum,
@@ -163,9 +163,9 @@ pub enum ReasonKind {
     VoteRefused,
     /// A write to the disk failed.
     DiskError,
-    /// The server starts no election, because it is no voter.
+    /// The server starts no election, because it is not a voter.
     NotVoter,
-    /// Not given: [`LeadershipTable::warnings`] has the errors without a known meaning.
+    /// Never produced. Errors without a known meaning are in [`LeadershipTable::warnings`].
     Error,
 }
 

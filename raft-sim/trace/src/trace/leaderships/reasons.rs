@@ -9,12 +9,12 @@ use super::{ChangeCause, Outage, Place, Reason, ReasonKind, RowKind, TableRow};
 use crate::trace::Clue;
 
 const REASONS_MAX: usize = 6;
-/// Lines within this time of an outage can concern it. It is longer than any usual election timeout.
+/// The maximum distance of a related line from an outage. It is longer than any usual election timeout.
 pub(super) const NEAR_US: u64 = 30_000_000;
-/// No more lines of other rows are searched, so that many outages in a row take linear time.
+/// The maximum number of hints searched on each side of a row, so that many consecutive outages take linear time.
 const OUTER_HINTS_MAX: usize = 200;
 
-/// A line that may be a reason.
+/// A line that may explain an outage.
 #[derive(Clone, Copy)]
 struct Hint {
     place: Place,
@@ -23,7 +23,6 @@ struct Hint {
     other: Option<ServerId>,
 }
 
-/// All lines that may be reasons, in order.
 #[derive(Default)]
 pub(super) struct Hints(Vec<Hint>);
 
@@ -61,7 +60,7 @@ impl Hints {
 /// The reasons for an outage from `first` to `end`, the most direct first. `since` is the previous row's last line.
 pub(super) fn find(gap: &Gap<'_>, row: &TableRow, outage: &Outage, [since, first, end]: [Place; 3]) -> Vec<Reason> {
     let (trace, all) = (gap.facts.trace, &gap.facts.hints);
-    // Without its election, the first line that shows a leader can follow the trouble that ends it.
+    // If the old leader's election is not logged, its first line can follow the trouble that ends its leadership.
     let earlier = if since == gap.from && gap.old.is_some_and(|old| old.win().is_none()) { OUTER_HINTS_MAX } else { 0 };
     let hints = &all.0[all.before(since).saturating_sub(earlier)..];
     let (until_end, late) = hints.split_at(hints.partition_point(|hint| hint.place.position <= end.position));
@@ -110,7 +109,7 @@ fn of_cause(gap: &Gap<'_>, cause: ChangeCause, place: Place) -> Option<Hint> {
     stated.or(Some(Hint { place, server, kind, other: None }))
 }
 
-/// The old leader's last line, if it has written none about its end.
+/// The old leader's last line, if it fell silent without logging the end of its leadership.
 fn of_silence(gap: &Gap<'_>, first: Place) -> Option<Hint> {
     let (office, server) = (gap.office()?, gap.old?.line.leader);
     let has_words = office.notice.is_some() || (gap.own_end().is_some() && office.has_stepped_down);
@@ -124,7 +123,7 @@ const fn is_delay(kind: ReasonKind) -> bool {
     matches!(kind, ReasonKind::SlowDisk | ReasonKind::LateHeartbeat | ReasonKind::Overload)
 }
 
-/// How directly a hint explains an outage, from 1 down; or `None` if it is unrelated or an effect.
+/// Ranks a hint as an explanation of an outage, with 1 as the most direct. `None` if it is unrelated or an effect.
 fn rank(hint: &Hint, old: Option<ServerId>, outage: &Outage, is_stuck: bool) -> Option<u8> {
     use {ChangeCause as Cause, ReasonKind as Kind};
     let (cause, is_before) = (outage.cause, hint.place.at_us <= outage.start.at_us);

@@ -1,4 +1,4 @@
-//! Chooses which of the proved times without a leader become rows. Any choice is true.
+//! Chooses which outages become table rows. All are proven, so the choice only affects how useful the table is.
 
 use super::bounds::{Bounds, since_us};
 use super::facts::Facts;
@@ -11,7 +11,7 @@ use crate::trace::duration::SECOND_US;
 /// The followers of a failed leader time out within this time of each other: 5 to 10 s in Consul and Vault.
 const SAME_LOSS_US: u64 = 10 * SECOND_US;
 
-/// Spans that overlap, or in which several servers lose the same leader, with the one that is shown.
+/// Spans that overlap, or in which several servers lose the same leader. `shown` represents them in the table.
 #[derive(Clone, Copy)]
 struct Group {
     first: Place,
@@ -24,7 +24,7 @@ impl Group {
         Self { first: shown.spell.first, last: shown.spell.last, shown }
     }
 
-    /// Takes a span that does not begin before the group.
+    /// Whether a span belongs to this group. The span must not begin before the group.
     fn includes(&self, Span { spell, seen_by }: Span) -> bool {
         let shown = self.shown.spell;
         let is_same_loss = spell.lost.is_some()
@@ -46,7 +46,7 @@ pub(super) fn find(facts: &Facts<'_>) -> Vec<TableRow> {
         Gap { facts, old, new, from, to }.add_rows(&mut rows);
         (old, from) = (new, to);
     }
-    // Such a win ends no outage and no leadership, so it stands before the term that has overtaken it.
+    // A win that follows a higher term's leader ends no outage and no leadership. Insert it before that term's row.
     for late in overtaken.into_iter().map(|leader| leader.line) {
         let is_higher = |row: &TableRow| {
             row.kind != RowKind::Resumed && row.term > late.term && row.place.position < late.place.position
@@ -61,7 +61,7 @@ impl Gap<'_> {
         let mut groups = self.groups();
         let last = self.take_last(&mut groups);
         let hides_no_leader = self.hides_no_leader();
-        // The old leader's own words need a row.
+        // If the old leader logged its own end, keep the group that contains that line.
         let mut end = self.shown_end().filter(|_| !hides_no_leader).or(self.own_end().filter(|_| last.is_none()));
         groups.retain(|group| {
             let has_end = end.take_if(|end| end.position <= group.last.position).is_some();
@@ -76,7 +76,7 @@ impl Gap<'_> {
             (Some(new), _) => {
                 let kind = if new.win().is_some() { RowKind::Elected } else { RowKind::ElectedEarlier };
                 let row = TableRow::led(kind, new.line, new.office.is_none());
-                // The outage before a borrowed line is the successor's.
+                // If the line was copied from the next leader, the outage before it belongs to that leader's row.
                 let last = last.filter(|_| !new.has_line_of_successor);
                 rows.push(if let Some(group) = last { self.with_outage(row, group, since) } else { row });
             }
@@ -113,7 +113,8 @@ impl Gap<'_> {
         groups
     }
 
-    /// The line that ends the old leadership or begins its last shutdown, unless a later outage is its sequel.
+    /// The line that ends the old leadership or begins its final shutdown, unless a later outage already covers that
+    /// end.
     fn shown_end(&self) -> Option<Place> {
         let history = self.facts.servers.get(&self.old?.line.leader)?;
         let stop = self.office()?.notice.filter(|_| self.new.is_none() && history.is_stopping);
@@ -129,7 +130,7 @@ impl Gap<'_> {
         (!has_successor && !self.facts.servers.values().any(misses_it) && !stays_without).then_some(end)
     }
 
-    /// Whether the old leader's own log goes on without this server. The end of a server's log is always shown.
+    /// Whether the old leader kept running while this server had no leader. False for a span at the end of the log.
     fn is_only_cut_off(&self, view: Span) -> bool {
         let Some(office) = self.office().filter(|_| !view.spell.holds) else { return false };
         let (first, last) = (view.spell.first, view.spell.last);
@@ -144,7 +145,7 @@ impl Gap<'_> {
         }
     }
 
-    /// Prefers an outage of the cluster, unless one server has campaigned for much longer.
+    /// Chooses the span to show. Prefers an outage of the cluster, unless one server has campaigned for twice as long.
     fn better(&self, one: Span, other: Span) -> Span {
         let rank = |span: &Span| match span.seen_by {
             None => (span.spell.holds, true, span.us().saturating_mul(2)),
@@ -153,18 +154,18 @@ impl Gap<'_> {
         std::cmp::max_by_key(one, other, rank)
     }
 
-    /// The elections of the server whose view this is.
+    /// The elections that the server `seen_by` starts in the span. Empty for an outage of the cluster.
     fn rounds(&self, Span { spell, seen_by }: Span) -> &[Round] {
         seen_by.map_or(&[], |server| self.facts.servers[&server].rounds_in(spell.first, spell.last))
     }
 
-    /// Whether a server loses a leader or an election, or states for some time that it has none.
+    /// Whether a span deserves a row: the server loses a leader or an election, or keeps reporting no leader.
     fn is_news(&self, shown: Span) -> bool {
         let is_stated = shown.spell.complaint.is_some() && shown.us() > 0;
         is_stated || shown.spell.lost.is_some() || !matches!(self.rounds(shown), [] | [Round { is_repeat: true, .. }])
     }
 
-    /// The group that the new leader ends, or the one at the end of the trace.
+    /// Removes and returns the group that the new leader ends, or the group at the end of the trace.
     fn take_last(&self, groups: &mut Vec<Group>) -> Option<Group> {
         if self.new.is_none() {
             let open = groups.iter().rposition(|group| group.shown.spell.holds);
@@ -180,7 +181,7 @@ impl Gap<'_> {
         let (old, found) = (self.old?.line, span.spell.found?);
         let is_same = found.leader == old.leader && found.term.is_none_or(|term| Some(term) == old.term);
         let is_in_time = match self.new {
-            // Within one step of the clock, the line can mean the same server's next leadership.
+            // With equal timestamps, the line can refer to the same server's next leadership.
             Some(new) if new.line.leader == old.leader => self.facts.times.are_in_order(found.place, self.to),
             Some(_) => found.place.position < self.to.position,
             None => true,
@@ -205,7 +206,7 @@ impl Gap<'_> {
         }
     }
 
-    /// `since` is the last line of the previous outage in this gap.
+    /// Adds a group's outage to `row`. `since` is the last line of the previous outage in this gap.
     fn with_outage(&self, mut row: TableRow, Group { first, last, shown }: Group, since: Option<Place>) -> TableRow {
         let shown = if row.kind == RowKind::Elected && self.says_nothing(shown) {
             Span::of_cluster(self.to, self.to)
@@ -220,7 +221,7 @@ impl Gap<'_> {
         let cause = self.cause(first, last, shown.seen_by, ends_office);
         let start = spell.first;
         row.unwatched = !facts.servers.values().any(|history| self.has_run(history, start));
-        // A running follower notices a failure within its timeout, so a bound from a much older line is of no use.
+        // A running follower notices a failure within its timeout, so an upper bound from a much older line is useless.
         let is_stop = cause.is_some_and(|cause| cause.kind == ChangeCause::Restart);
         let at_most = is_change.then(|| self.at_most(start)).flatten();
         let at_most = at_most.filter(|bound| row.unwatched || is_stop || since_us(start, bound.from) <= NEAR_US);
@@ -249,7 +250,7 @@ impl Gap<'_> {
         TableRow { outage: Some(outage), ..row }
     }
 
-    /// Whether one process of a server has run from the old leader's last line until this one.
+    /// Whether a server ran without a restart from the old leader's last line until `until`.
     fn has_run(&self, history: &History, until: Place) -> bool {
         let since = self.office().map_or(self.from, |office| office.last_line);
         let start = history.starts.get(history.starts.partition_point(|start| start.position < since.position));

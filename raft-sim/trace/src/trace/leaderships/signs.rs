@@ -9,38 +9,38 @@ use super::bounds::Times;
 use crate::trace::convert::details;
 use crate::trace::{Clue, Content, Event, Format, Proof, ServerRole, Stated, Statement, Trace, TraceEvent};
 
-/// What a server's line shows.
+/// The meaning of a line for the leadership. "The server" is the writer of the line.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Sign {
-    /// Its process runs. This follows the other signs of each line.
+    /// The server is running. This sign follows the other signs of each line.
     Alive,
     Started(Option<Term>),
-    /// Nothing is known about it until it starts again.
+    /// Nothing is known about the server until it starts again.
     Vanished,
     Stopping,
     Stopped,
     Panicked,
-    /// It wins an election. Some systems say so in a second line too.
+    /// The server wins an election. With `may_repeat`, the line may be a second report of the same win.
     Elected {
         term: Option<Term>,
         may_repeat: bool,
     },
-    /// It follows a leader, which may be itself.
+    /// The server follows the given leader, possibly itself.
     Names(ServerId, Option<Term>),
-    /// This server was elected. The line proves nothing about its writer.
+    /// The given server was elected. The line proves nothing about its writer.
     HeardOf(ServerId, Option<Term>),
     Proves(Proof, Option<Term>),
-    /// It becomes a follower, with this timeout in microseconds.
+    /// The server becomes a follower. The number is its election timeout in microseconds.
     Follows(Option<Term>, Option<u64>),
     Campaigns(Step, Option<Term>),
-    /// It has no leader in this term, and may name the one that it had.
+    /// The server has no leader in this term. The line may name the leader that it lost.
     Lost(Option<ServerId>, Option<Term>),
-    /// It leaves a term that this server has led.
+    /// The server leaves a term that the given server led.
     Led(ServerId, Term),
     Clue(Clue, Option<ServerId>),
 }
 
-/// The lines of one election, in their order. A system writes some of them.
+/// The steps of one election, in order. Each system logs only some of them.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(super) enum Step {
     Timeout,
@@ -50,7 +50,7 @@ pub(super) enum Step {
 }
 
 impl Sign {
-    /// Whether a log with this line has all changes of role. One with only warnings has none.
+    /// Whether this line implies that the log has all role changes. A log that is filtered to warnings has none.
     pub(super) const fn is_about_role(self) -> bool {
         match self {
             Self::Campaigns(step, _) => matches!(step, Step::PreCandidate | Step::Candidate),
@@ -59,7 +59,7 @@ impl Sign {
         }
     }
 
-    /// The term that the writer has reached at least.
+    /// A lower bound on the writer's term.
     pub(super) fn own_term(self, format: Format) -> Option<Term> {
         match self {
             // With Pre-Vote, hashicorp/raft logs the term that it asks for.
@@ -71,7 +71,7 @@ impl Sign {
     }
 }
 
-/// The servers whose lines nothing orders among those of the others, because they have no times, or a win has no place.
+/// The servers whose lines cannot be ordered among the others' lines, because they or their wins lack timestamps.
 pub(super) fn unordered(trace: &Trace) -> Vec<ServerId> {
     if trace.untimed.is_empty() {
         return Vec::new();
@@ -81,7 +81,7 @@ pub(super) fn unordered(trace: &Trace) -> Vec<ServerId> {
     lines().for_each(|(server, _)| *counts.entry(server).or_default() += 1);
     let mut ordered: BTreeSet<ServerId> =
         lines().filter(|(_, event)| trace.has_time(event.source)).map(|it| it.0).collect();
-    // Terms order the lines, and so does a file in which the servers take turns.
+    // Without timestamps, lines can be ordered by their terms, or by a merged file in which the servers alternate.
     let turns = lines().zip(lines().skip(1)).filter(|(one, next)| one.0 != next.0).count();
     let is_merged = turns >= counts.len() && lines().is_sorted_by_key(|(_, event)| event.source);
     if ordered.is_empty() && (is_merged || matches!(trace.format, Format::EtcdLog | Format::Kraft)) {
@@ -96,8 +96,8 @@ pub(super) fn unordered(trace: &Trace) -> Vec<ServerId> {
     counts.into_keys().filter(|server| !ordered.contains(server)).collect()
 }
 
-/// A win without a time stands as early as possible, and only terms can order it among the wins until its next line
-/// with a time. So it has no place if it lacks a term, or one of those wins does.
+/// The servers with a win that cannot be ordered. A win without a timestamp is placed as early as possible. Only terms
+/// can order it among the wins up to its server's next timestamp, so it and all those wins need a term.
 fn winners_without_place(trace: &Trace) -> Vec<ServerId> {
     let win = |(position, event): (usize, &Event)| match event.fact {
         Some(TraceEvent::Leader(winner, term)) if !event.assumed => {
@@ -137,10 +137,10 @@ pub(super) fn for_each(trace: &Trace, left_out: &[ServerId], mut take: impl FnMu
             has_started |= matches!(stated.statement, Statement::Started(_));
             of_statement(trace, stated, event).into_iter().for_each(|sign| take(place, stated.writer, sign));
         }
-        // Statements have the roles and terms, and also those that change no state.
+        // In a log, roles and terms come from the statements, which include lines that change no state.
         let sign = of_event(event).filter(|sign| !is_log || matches!(sign, Sign::Vanished | Sign::Stopped));
         let is_about_others = is_log && matches!(event.fact, Some(TraceEvent::StepDown(_)));
-        // The assumed crash that a start implies has preceded it.
+        // Skip the crash that was inferred from a start line, because it happened before that start.
         sign.filter(|_| !is_about_others && !has_started).into_iter().for_each(|sign| take(place, server, sign));
         if !event.assumed {
             take(place, server, Sign::Alive);
@@ -174,11 +174,11 @@ fn of_statement(trace: &Trace, stated: &Stated, event: &Event) -> Option<Sign> {
             Sign::Elected { term: term.or(of_event), may_repeat: details::may_repeat_win(text) }
         }
         Statement::Became(ServerRole::Candidate, term) => Sign::Campaigns(Step::Candidate, term),
-        // A pre-candidate counts as a follower elsewhere.
+        // The statement reports a pre-candidate as a follower, so check the text.
         Statement::Became(ServerRole::Follower, term) if details::starts_pre_vote(text) => {
             Sign::Campaigns(Step::PreCandidate, term)
         }
-        // Before 3.5, only this epoch shows a start of KRaft.
+        // Before Kafka 3.5, a change to epoch 0 is the only sign that KRaft has started.
         Statement::Became(ServerRole::Follower, term @ Some(Term::ZERO)) => Sign::Started(term),
         Statement::Became(ServerRole::Follower, term) => Sign::Follows(term, details::timeout_us(text)),
         Statement::Became(ServerRole::Down, _) => Sign::Stopped,
@@ -192,7 +192,7 @@ fn of_statement(trace: &Trace, stated: &Stated, event: &Event) -> Option<Sign> {
         }
         Statement::LeaderIs(leader, term) => Sign::Names(leader, term.and_then(known)),
         Statement::LeaderLost(leader, term) => Sign::Lost(leader, term),
-        // A former leader remembers that it has led its term, also after a restart.
+        // A former leader still logs itself as its term's leader, even after a restart. That is no proof that it leads.
         Statement::Led(leader, term) if leader == stated.writer && !text.contains("from Leader") => {
             Sign::HeardOf(leader, Some(term))
         }

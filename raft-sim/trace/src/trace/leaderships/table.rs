@@ -1,4 +1,4 @@
-//! The table of leaderships: its rows, their durations and the totals. The command and the page only add words.
+//! The table of leaderships, with its rows, durations and totals. The CLI and the web page only format it.
 
 use raft_core::{ServerId, Term};
 use serde::Serialize;
@@ -15,26 +15,26 @@ use crate::trace::{Clock, RoundedDuration, Source, Trace};
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
 pub struct LeadershipTable {
-    /// In the order of their lines. A win that a higher term has overtaken stands before that term.
+    /// The rows, in line order. A win that follows a higher term's leader is listed before that leader.
     pub rows: Vec<TableRow>,
-    /// `None` if no outage has a length.
+    /// The sum of the outages; `None` if no outage has a length.
     pub totals: Option<Totals>,
-    /// What the last row shows.
+    /// The state at the end of the trace, from the last row.
     pub ending: Ending,
     /// Whether the trace ends with an orderly shutdown of every server that has lines.
     pub ends_with_shutdown: bool,
     /// Whether any line has a time.
     pub has_times: bool,
-    /// The lines in this table that have no time, in the order of the files. Show their numbers instead.
+    /// The lines in this table that have no timestamp, sorted by file and line. Show their line numbers instead.
     pub untimed: Vec<Source>,
     /// The servers whose lines are left out. They lack times, so their order among the others is unknown.
     pub unordered: Vec<ServerId>,
     /// The only server with lines, if they show an outage. If it was cut off, the others may have had a leader.
     pub only_witness: Option<ServerId>,
-    /// Whether a length may count from one "No cluster leader" error to another, in a log without lines about roles.
+    /// Whether an outage may have been measured between two "No cluster leader" errors in a log without role changes.
     /// Such a log would not show a restart in between, or a leader before that restart.
     pub joins_errors: bool,
-    /// All warnings and errors: at most 1,000 wordings, the most frequent first.
+    /// All warnings and errors, grouped by wording: at most 1,000 groups, the most frequent first.
     pub warnings: UnusedLines,
     /// The lines of `not_recognised` that are not in `warnings`.
     pub about_leaders: UnusedLines,
@@ -48,7 +48,7 @@ pub struct LeadershipTable {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Ending {
-    /// No leader was recognised, and no time without one.
+    /// Neither a leader nor an outage was recognised.
     Empty,
     /// The leader in the last row is the last known one.
     Leader,
@@ -60,13 +60,13 @@ pub enum Ending {
     Shutdown,
 }
 
-/// A leadership with the time without a leader before it, or such a time that no new leader follows.
+/// A leadership with the outage before it, or an outage that no new leader ends.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
 pub struct TableRow {
-    /// What happened at `place`.
+    /// The event at `place`.
     pub kind: RowKind,
-    /// The start of the leadership, or its return. Without a known leader, the start of the outage.
+    /// The line at which the leadership starts or resumes. Without a known leader, the start of the outage.
     pub place: Place,
     /// The leader, if a line names one.
     pub leader: Option<ServerId>,
@@ -78,19 +78,19 @@ pub struct TableRow {
     pub outage: Option<Outage>,
     /// The line that states its cause, or that the cause is inferred from. `None` if the cause is unknown.
     pub cause_line: Option<Place>,
-    /// The bounds of its length.
+    /// The bounds of the outage's length.
     pub bounds: Bounds,
-    /// Whether it may have begun long before its first line, because no running follower would have noticed.
+    /// Whether the outage may have begun long before its first line, because no follower was running to notice it.
     pub unwatched: bool,
     /// The server that had no leader, if the others may have had one. `None` if only one server has lines.
     pub seen_by: Option<ServerId>,
-    /// Its rounded length if the bounds are equal, or else the lower bound.
+    /// The outage's rounded length if the bounds are equal, or else the lower bound.
     pub length: Option<RoundedDuration>,
     /// The rounded upper bound, unless the bounds are equal.
     pub length_max: Option<RoundedDuration>,
 }
 
-/// What happened at the place of a [`TableRow`].
+/// The kind of event that a [`TableRow`] shows.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum RowKind {
@@ -98,7 +98,7 @@ pub enum RowKind {
     Elected,
     /// A line shows a leader that was elected before.
     ElectedEarlier,
-    /// The same server is followed again. Without a term, it may have been elected anew.
+    /// A server follows the same leader again. If the line has no term, that leader may have been re-elected.
     Resumed,
     /// An outage began. No line names the leader after it.
     UnnamedLeader,
@@ -110,7 +110,7 @@ pub enum RowKind {
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
 pub struct Totals {
-    /// The number of rows. Two can be one outage if no leader is known between them.
+    /// The number of rows in the sum. Two rows can be one outage if no leader is known between them.
     pub changes: usize,
     /// The sum of their lengths if all are measured, or else of their lower bounds.
     pub length: Option<RoundedDuration>,
@@ -154,7 +154,7 @@ impl Trace {
 }
 
 impl LeadershipTable {
-    /// The same leaderships and outages, without those that the same leader ends.
+    /// Converts the table to [`Leaderships`], omitting the outages after which the same leader resumes.
     #[must_use]
     pub fn leaderships(&self) -> Leaderships {
         let mut all = Leaderships { ends_with_shutdown: self.ends_with_shutdown, ..Leaderships::default() };
@@ -173,7 +173,7 @@ impl LeadershipTable {
         all
     }
 
-    /// Passes each line that the table refers to.
+    /// Calls `take` for each line that the table refers to.
     pub(crate) fn for_each_place(&mut self, mut take: impl FnMut(&mut Place)) {
         let lists = [&mut self.warnings, &mut self.about_leaders, &mut self.not_recognised, &mut self.other_errors];
         let quotes = lists.into_iter().flat_map(|list| &mut list.quotes);
@@ -229,8 +229,8 @@ impl TableRow {
         (self.length, self.length_max) = rounded(&[bounds], clock);
     }
 
-    /// The length by which outages are ranked: the lower bound, or the upper one if nobody watched.
-    /// A timeout passes before any line shows it, so it adds a second where an upper bound leaves that time.
+    /// The length by which outages are ranked: the lower bound, or the upper bound if the row is `unwatched`. A timeout
+    /// starts before any line shows it, so it adds a second, as far as the upper bound allows.
     #[must_use]
     pub fn weight_us(&self) -> u64 {
         let lower_us = self.bounds.at_least.map_or(0, |bound| bound.us);
@@ -255,7 +255,7 @@ fn rounded(all: &[Bounds], clock: Clock) -> (Option<RoundedDuration>, Option<Rou
         return (Some(clock.measured(lower_us)), None);
     }
     let upper_us = all.iter().try_fold(0, |sum, bounds| Some(bounds.at_most?.us.saturating_add(sum)));
-    // A bound that is shorter than the clock's error must not take from the others.
+    // Skip lower bounds within the clock's error, because subtracting that error would reduce the rest of the sum.
     let proved = || lower().filter(|bound| bound.us > clock.error_us(1));
     (
         clock.at_least(proved().fold(0, |sum, bound| bound.us.saturating_add(sum)), proved().count() as u64),

@@ -17,13 +17,14 @@ const WARNINGS_MAX: usize = 1_000;
 #[derive(Clone, Default, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
 pub struct UnusedLines {
-    /// The number of lines, also of those that no quote stands for.
+    /// The number of lines, including those whose quote was dropped.
     pub count: u64,
-    /// Except in `warnings`: at most 50, and errors and other lines take turns, each with the latest first.
+    /// One quote per wording. Except in `warnings`, there are at most 50, alternating between errors and other lines,
+    /// each with the latest first.
     pub quotes: Vec<Quote>,
 }
 
-/// The lines that have one wording. Those without an event have their own quote.
+/// A group of lines with the same wording. Lines without an event form a separate group.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
 pub struct Quote {
@@ -37,11 +38,11 @@ pub struct Quote {
     pub server: Option<ServerId>,
     /// All writers, in order.
     pub servers: Vec<ServerId>,
-    /// Whether they have the level of an error.
+    /// Whether the lines have the log level of an error.
     pub is_error: bool,
     /// The number of such lines, of all servers.
     pub count: u64,
-    /// The whole example.
+    /// The full text of the example line.
     pub text: String,
 }
 
@@ -86,7 +87,7 @@ impl<'a> Group<'a> {
     }
 }
 
-/// Lines without an event stay apart, so that a group's servers and times hold for all of its lines.
+/// Groups the lines by wording. Lines without an event are grouped separately, because they have no server or time.
 fn groups<'a>(trace: &'a Trace, rows: &[TableRow]) -> Vec<(WordingId, Group<'a>)> {
     let reasons = rows.iter().flat_map(|row| &row.outage).flat_map(|outage| &outage.reasons);
     let reasons: BTreeSet<Source> = reasons.map(|reason| reason.place.source).collect();
@@ -107,7 +108,7 @@ fn groups<'a>(trace: &'a Trace, rows: &[TableRow]) -> Vec<(WordingId, Group<'a>)
     placed.into_iter().chain(unplaced).collect()
 }
 
-/// Errors and other lines take turns, so any start of the list is a fair choice.
+/// Keeps the latest quotes, alternating between errors and other lines, so that any prefix of the list has both.
 fn latest_first(UnusedLines { count, quotes }: UnusedLines) -> UnusedLines {
     let (mut errors, mut others): (Vec<_>, Vec<_>) = quotes.into_iter().partition(|quote| quote.is_error);
     let in_turns = (0..QUOTES_MAX).flat_map(|_| [errors.pop(), others.pop()]).flatten();

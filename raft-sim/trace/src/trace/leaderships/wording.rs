@@ -1,11 +1,11 @@
-//! What a quoted line states, in English. The page has the same sentences.
+//! English sentences for the reasons of an outage. The web page has the same sentences.
 
 use raft_core::ServerId;
 
 use super::ReasonKind;
 
 impl ReasonKind {
-    /// What a line of `server` states, without a full stop. `other` is the peer that the line names.
+    /// Describes a line of `server`, without a full stop. `other` is the peer that the line names.
     #[must_use]
     pub fn sentence(self, server: ServerId, other: Option<ServerId>) -> String {
         let with_peer = |word: &str| other.map(|other| format!(" {word} {other}")).unwrap_or_default();

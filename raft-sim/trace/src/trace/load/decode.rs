@@ -5,7 +5,7 @@ use super::{LoadError, LoadErrorKind};
 /// Converts two bytes to a UTF-16 code unit.
 type ByteOrder = fn([u8; 2]) -> u16;
 
-/// Never occurs in UTF-8. It replaces invalid UTF-16, so that the parser rejects that line and can name it.
+/// A byte that never occurs in UTF-8. It replaces invalid UTF-16, so that the parser rejects and names that line.
 const INVALID: u8 = 0xff;
 
 /// Converts the chunks of one file from UTF-8 or UTF-16 to UTF-8 without a byte-order mark. Invalid text stays invalid.
@@ -13,7 +13,6 @@ const INVALID: u8 = 0xff;
 pub struct Decoder {
     detected: bool,
     order: Option<ByteOrder>,
-    /// Bytes that cannot be decoded yet.
     pending: Vec<u8>,
 }
 
@@ -34,7 +33,7 @@ impl Decoder {
         }
         let Some(order) = self.order else { return Ok(std::mem::take(&mut self.pending)) };
         let mut units: Vec<u16> = self.pending.as_chunks().0.iter().copied().map(order).collect();
-        // A high surrogate waits for its partner.
+        // Keep a trailing high surrogate until the next chunk completes the pair.
         units.pop_if(|unit| (0xd800..0xdc00).contains(unit));
         self.pending.drain(..2 * units.len());
         let mut utf8 = Vec::with_capacity(units.len());

@@ -1,10 +1,10 @@
-//! The latest lines before the format is known.
+//! Buffers the latest lines until the format is known.
 
 use std::collections::VecDeque;
 
 use crate::trace::Source;
 
-/// Older lines count as other output.
+/// The size of the buffer. The oldest lines beyond it are discarded.
 const BYTES_MAX: usize = 16 << 20;
 
 #[derive(Default)]
@@ -13,7 +13,6 @@ pub(super) struct EarlyLines {
     bytes: usize,
 }
 
-/// The memory that a kept line takes.
 const fn cost(line: &[u8]) -> usize {
     line.len() + size_of::<(Source, Box<[u8]>)>()
 }

@@ -55,7 +55,7 @@ impl LoadError {
         Self::new(LoadErrorKind::MixedFiles, "one run of one cluster", &found)
     }
 
-    /// Adds the line, unless the error has one.
+    /// Sets the error's line, unless it is already set.
     pub(crate) fn at(self, source: Source) -> Self {
         Self { source: self.source.or(Some(source)), ..self }
     }

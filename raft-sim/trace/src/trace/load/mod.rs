@@ -28,9 +28,9 @@ const KNOWN_SYSTEMS: &str = "Known logs are those of etcd, raft-rs, TiKV, hashic
 pub struct LoadOptions {
     /// Limits for all files together. `lines` also limits the number of events.
     pub limits: Limits,
-    /// Whether an invalid line refuses the trace.
+    /// The handling of an invalid line.
     pub on_error: OnError,
-    /// Whether other output is invalid in a file that starts with a `raft_trace` line. Elsewhere it is always ignored.
+    /// Whether foreign output is invalid in a file that starts with a `raft_trace` line. Other files may have it.
     pub strict: bool,
     /// The format; `None` detects it from the content.
     pub format: Option<Format>,
@@ -81,7 +81,7 @@ pub struct Loader {
     /// The number of the current run, from 1. A `raft_trace` file can hold several.
     pub(super) run: u32,
     selected_run: Option<u32>,
-    /// The earlier run that is the result.
+    /// The check of an earlier run, once that run has been selected or has a violation.
     result: Option<Box<TraceCheck>>,
     pub(super) earlier_runs: EarlierRuns,
     converter: Option<(Format, Box<dyn Converter>)>,
@@ -135,16 +135,16 @@ impl Loader {
         }
     }
 
-    /// Chooses among the runs in one file, from 1. The default is the first run with a violation, or else the last.
-    /// Of ordinary logs, it is the largest in place of the last.
+    /// Chooses among the runs in one file, from 1. The default is the first run with a violation. If there is none, it
+    /// is the last run of a trace, or the largest run of ordinary logs.
     pub const fn select_run(&mut self, run: u32) {
         self.selected_run = Some(run);
     }
 
-    /// Ends the current file and starts the next. It is optional before the first file.
+    /// Ends the current file and starts the next. The call is optional before the first file.
     ///
     /// # Errors
-    /// Those of [`push`](Self::push), and for more than 1,000 files.
+    /// The same as for [`push`](Self::push), or if there are more than 1,000 files.
     pub fn start_file(&mut self) -> Result<(), LoadError> {
         self.end_file()?;
         self.source = Source { file: self.lines_used.len() as u32, line: 0 };
@@ -154,7 +154,7 @@ impl Loader {
         if self.source.file >= FILES_MAX { Err(LoadError::limit(FILES_MAX.into(), "files")) } else { Ok(()) }
     }
 
-    /// Gives the name or path of the current file. A log that does not name its server is named after it.
+    /// Sets the name or path of the current file. A server that its log does not name gets the file's name.
     pub fn name_file(&mut self, name: &str) {
         if let Some(current) = self.file_names.last_mut() {
             name.clone_into(current);
@@ -218,7 +218,7 @@ impl Loader {
                 (self.run, self.lines, vec![self.lines_used.iter().sum()]);
             return Ok(*check);
         }
-        // Around a trace, all other output is ignored.
+        // Report skipped quotations only for text logs. In a JSON trace, all other output is silently ignored.
         if !self.reads_json() {
             self.unread.splice(..0, std::mem::take(&mut self.quotations.found));
         }
@@ -231,7 +231,7 @@ impl Loader {
         let Some((format, converter)) = self.converter.take().filter(|_| self.lines_used.iter().any(|&used| used > 0))
         else {
             let empty = || LoadError::new(LoadErrorKind::Empty, "a trace", "no line");
-            // Beside text of an unknown system, its binary files are not the problem.
+            // If there is text in an unknown format, report that instead of the binary files next to it.
             self.unread.retain(|unread| self.unknown.is_none() || !unread.why.starts_with(super::unpack::NOT_TEXT));
             let unread = self.unread.into_iter().next().map(|Skipped { source, why }| LoadError {
                 source: Some(source),
@@ -259,7 +259,7 @@ impl Loader {
         }
     }
 
-    /// Takes over what the converter has found only after the last line.
+    /// Collects the problems that the converter found after the last line.
     fn take_late_problems(&mut self) {
         for file in std::mem::take(&mut self.builder.unused_lines) {
             self.lines_used[file as usize] -= 1;
@@ -272,7 +272,7 @@ impl Loader {
         }
     }
 
-    /// Checks a run that another one follows, and keeps it only if it is the result.
+    /// Ends a run because a new header follows. Keeps it if it was selected, or is the first with a violation.
     fn end_run(&mut self, header: FullHeader) -> Result<(), LoadError> {
         let mut ended = Self { run: self.run, ..Self::new(self.options.clone()) };
         std::mem::swap(&mut ended.builder, &mut self.builder);
@@ -328,7 +328,7 @@ impl Loader {
         let mut used = self.convert(&line, terminated);
         if let Some(header) = self.builder.ended_run.take() {
             self.end_run(header)?;
-            // The line that has ended a run belongs to the next one.
+            // The header that ended the previous run starts the next one, so convert it again.
             used = self.convert(&line, terminated);
         }
         line.clear();
@@ -346,7 +346,7 @@ impl Loader {
         if !terminated && self.source.line == 1 && line.contains(&b'\r') {
             let found = "CR alone; save the file with LF or CRLF";
             let error = LoadError::new(LoadErrorKind::Encoding, "lines that end with LF", found);
-            // Without a part of a trace, the verdict could be wrong. Any other file is only named.
+            // Skipping part of a trace could falsify the verdict, so fail. Any other file is only reported as unread.
             if is_of_trace(line) {
                 return Err(error);
             }
@@ -362,7 +362,7 @@ impl Loader {
             if !self.converter.as_ref().is_some_and(|(format, _)| format.is_log()) {
                 return Err(error);
             }
-            // No line of a log about Raft is that long.
+            // A log line about Raft is never this long, so skip the line without failing.
             self.problems.skip(self.source, error.message);
             return Ok(false);
         }
@@ -398,7 +398,7 @@ impl Loader {
         self.converter.as_ref().is_some_and(|(format, _)| format.is_json())
     }
 
-    /// Whether the line only quotes a log. It must not choose the format either.
+    /// Whether the line only quotes a log, as a saved report does. Such a line must not affect format detection either.
     fn is_quotation(&mut self, line: &[u8]) -> bool {
         if quotations::is_json_report(line) {
             if self.unread.last().is_none_or(|last| last.source.file != self.source.file) {
@@ -409,7 +409,8 @@ impl Loader {
         !self.reads_json() && self.quotations.take(self.source, &convert::plain(line)) && !is_of_trace(line)
     }
 
-    /// Chooses the format. A line of a more informative format turns earlier lines into other output, except in a log.
+    /// Detects the format. A more informative format replaces the current one, and discards the events so far. If it is
+    /// a log format, the earlier lines are converted again.
     fn detect(&mut self, line: &[u8]) {
         if self.unknown.is_none() {
             let found = match std::str::from_utf8(line) {
@@ -427,7 +428,7 @@ impl Loader {
             (self.builder, self.problems) = (Builder::new(&self.options), Problems::default());
             self.lines_used.fill(0);
             if format != Format::Text {
-                // In a log, the lines before the first change of role may state its cause.
+                // Convert the buffered lines too, because they may explain the log's first role change.
                 for (source, line) in self.early.take().filter(|_| format.is_log()) {
                     self.builder.start_line(source);
                     self.lines_used[source.file as usize] +=

@@ -1,4 +1,4 @@
-//! Keeps out text that only quotes a log: a saved report of `raft-sim check`, and unknown documents of JSON.
+//! Filters out text that only quotes a log: saved reports of `raft-sim check`, and JSON documents of unknown form.
 
 use super::Skipped;
 use crate::trace::Source;
@@ -7,8 +7,8 @@ use crate::trace::convert::documents;
 const REPORT: &str = "this is a report of `raft-sim check`; the file is not read from here on";
 pub(super) const JSON_REPORT: &str = "this is a report of `raft-sim check --json`, which is not read";
 
-/// The starts of the headlines and headings of a report, also those of earlier versions. The command writes them, and
-/// depends on this crate. So its test `each_headline_and_heading_marks_a_saved_report` compares the two.
+/// The prefixes of a report's headlines and headings, including those of earlier versions. They are copied from
+/// raft-cli, which this crate cannot import. Its test `each_headline_and_heading_marks_a_saved_report` compares them.
 const REPORT_STARTS: [&str; 16] = [
     "The last known leader is S",
     "The log ends without a leader, ",
@@ -28,13 +28,13 @@ const REPORT_STARTS: [&str; 16] = [
     "the input itself records ",
 ];
 
-/// A key that shows whose answer a document is, its name, and the filter of jq that gives its records.
+/// Query responses of log stores: an identifying key, the product's name, and the jq filter that extracts the records.
 const ANSWERS: [(&str, &str, &str); 2] = [
     ("\"hits\"", "Elasticsearch", ".hits.hits[]"),
     ("\"resultType\"", "Loki", ".data.result[] | {labels: .stream} + (.values[] | {ts: .[0], line: .[1]})"),
 ];
 
-/// What the lines so far say about the next one of their file.
+/// The state that the earlier lines of a file leave for classifying the next line.
 #[derive(Default)]
 struct Context {
     file: u32,
@@ -49,7 +49,7 @@ struct Context {
 #[derive(Default)]
 pub(super) struct Quotations {
     context: Context,
-    /// The first line of each kind in each file.
+    /// The first line of a report, and of an unknown JSON document, in each file.
     pub(super) found: Vec<Skipped>,
 }
 
@@ -67,7 +67,7 @@ fn has_number(line: &str, mark: &str, end: &str) -> bool {
 }
 
 impl Quotations {
-    /// Takes each line with its indentation, and returns whether it is no line of a log.
+    /// Returns whether a line belongs to a report or a JSON document. Pass every line, with its indentation.
     pub(super) fn take(&mut self, source: Source, line: &str) -> bool {
         if source.file != self.context.file {
             self.context = Context { file: source.file, ..Context::default() };
@@ -77,7 +77,7 @@ impl Quotations {
 
     fn starts_report(&mut self, source: Source, line: &str) -> bool {
         let context = &mut self.context;
-        // In a part of a report, only the layout shows it: a line with `S1`, and `n1.log:7:` below it.
+        // Recognise a report without headings by its layout: a line with `S1`, and `n1.log:7:` indented below it.
         let is_quote = context.follows_reason && has_indent(line, 6) && has_number(line, ":", ":");
         context.follows_reason = has_indent(line, 2) && has_number(line, " S", " ");
         let text = line.trim_start_matches([' ', '\t', '>']);
@@ -95,7 +95,7 @@ impl Quotations {
         }
         let answer = ANSWERS.iter().find(|(key, ..)| line.contains(key));
         context.answer = answer.map(|&(_, name, filter)| (name, filter)).or(context.answer);
-        // A log can print its settings as indented JSON, which needs no mention.
+        // A log can print its settings as indented JSON. Report such lines only if they are about Raft.
         if !context.has_document && (!is_part || documents::is_about_raft(line)) {
             context.has_document = true;
             let (form, filter) = match context.answer {

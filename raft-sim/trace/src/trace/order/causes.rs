@@ -8,25 +8,25 @@ use crate::trace::{Header, Observed, OnDisk, TraceEvent};
 /// The kinds of causes. Each has a server and two numbers as its key.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 enum Kind {
-    /// Receiver, message number.
+    /// A sent message, keyed by receiver and message number.
     Sent,
-    /// Server.
+    /// A server's join, keyed by server.
     Joined,
-    /// Server, term.
+    /// The start of a term, keyed by server and term.
     EnteredTerm,
-    /// Voter, term, candidate.
+    /// A vote, keyed by voter, term and candidate.
     Voted,
-    /// Term and last index of a leader's append.
+    /// A leader's append, keyed by term and last index.
     Authored,
-    /// Server, term and last index of entries on its disk, or in its log if saves are not observed.
+    /// Entries on disk, or in the log if saves are not observed, keyed by server, term and last index.
     Stored,
-    /// Term and index of a leader's commit.
+    /// A leader's commit, keyed by term and index.
     Committed,
 }
 
 type Key = (Kind, u32, u64, u64);
 
-/// The server in keys that need none.
+/// The placeholder server id for keys without a server.
 const ANY: u32 = 0;
 
 #[derive(Debug, Default)]
@@ -56,7 +56,7 @@ impl Causes {
 
     fn add_lane(&mut self, events: &Events, lane: &[EventId], header: &Header) {
         let saves = header.observed.contains(&Observed::Save);
-        // An excerpt of a log can begin long after its server has entered the first term that it states.
+        // A log excerpt can begin long after the server entered the first term that it shows, so that line is no cause.
         let mut may_be_late = header.observed.len() <= 1;
         let mut leads = None;
         // The last entry of each term in each append that is not saved yet.
@@ -81,7 +81,7 @@ impl Causes {
                     leads = leads.filter(|&led| led == term);
                     let next = lane.get(at + 1).and_then(|&next| events[next].fact.as_ref());
                     let campaigns = matches!(next, Some(TraceEvent::Candidate(_)));
-                    // An assumed term has the time of another server's line, which may follow the votes.
+                    // An inferred term change has the time of another server's line, which may follow the votes.
                     if !events[id].assumed && (!std::mem::take(&mut may_be_late) || campaigns) {
                         add((Kind::EnteredTerm, server, term.0, 0));
                     }
@@ -156,7 +156,7 @@ impl Causes {
         self.first((Kind::Committed, ANY, latest, index.0))
     }
 
-    /// The event that must precede `fact` in any Raft: the author's append of an entry, or the candidacy for a vote.
+    /// The event that must precede `fact` in any Raft: the leader's append of an entry, or the candidacy for a vote.
     pub(super) fn implied(&self, fact: &TraceEvent) -> Option<EventId> {
         match *fact {
             TraceEvent::Append(_, from, ref entries) => {

@@ -3,7 +3,7 @@
 /// The largest latency that is assumed for the fastest messages.
 const LATENCY_US_MAX: i64 = 1 << 20;
 
-/// For each pair of lanes, the shortest time from a cause in one to its effect in the other, by their own clocks.
+/// The shortest time from a cause in one server's lane to its effect in another's, by their uncorrected clocks.
 pub(super) struct Delays {
     lanes: usize,
     shortest_us: Vec<Option<i64>>,
@@ -21,7 +21,8 @@ impl Delays {
         }
     }
 
-    /// The amounts to add to the clocks so that no effect precedes its cause. They are zero if no constant amounts do that.
+    /// The offsets to add to the clocks so that no effect precedes its cause. All are zero if no constant offsets
+    /// exist.
     ///
     /// With `round_trips`, the fastest round trip is split evenly between its messages, as in NTP.
     pub(super) fn offsets_us(&self, round_trips: bool) -> Vec<i64> {
@@ -57,7 +58,7 @@ impl Delays {
     }
 }
 
-/// The lower median of a few values, or 0 of none.
+/// The lower median of a short list, or 0 if it is empty.
 pub(super) fn median(values: &[i64]) -> i64 {
     let covers_half = |value: &i64| 2 * values.iter().filter(|&other| other <= value).count() >= values.len();
     values.iter().copied().filter(covers_half).min().unwrap_or_default()

@@ -1,4 +1,4 @@
-//! Lanes: sequences of events whose order is known. Each server has one, and so have the clients of each file.
+//! Lanes are sequences of events in a known order. There is one per server, and one for the clients of each file.
 
 use raft_sim_world::internal::index_of;
 
@@ -10,11 +10,11 @@ use crate::trace::{Event, LoadError};
 pub(super) struct Lane {
     pub(super) events: Vec<EventId>,
     pub(super) taken: usize,
-    /// The amount added to its clock.
+    /// The offset that is added to this lane's times.
     pub(super) offset_us: i64,
-    /// What its next event waits for.
+    /// The cause that the next event is waiting for.
     pub(super) wait: Option<Wait>,
-    /// Whether numbered messages account for everything that the server has learned so far.
+    /// Whether numbered `receive` events explain everything that the server has learned so far.
     pub(super) has_all_messages: bool,
 }
 
@@ -47,7 +47,7 @@ pub(super) fn split(events: &Events, servers: u32) -> (Vec<Lane>, Vec<Lane>) {
     (of_servers, of_clients)
 }
 
-/// A server's files must continue each other.
+/// Checks that each of a server's files starts no earlier than the previous file ends.
 pub(super) fn check_files_continue(of_servers: &[Lane], events: &Events) -> Result<(), LoadError> {
     for pair in of_servers.iter().flat_map(|lane| lane.events.windows(2)) {
         let (before, after) = (&events[pair[0]], &events[pair[1]]);

@@ -1,10 +1,10 @@
 //! Orders events by their causes and checks them.
 //!
-//! Each server's events are a queue. The earliest head is taken once its causes have been taken. Clocks only choose among
-//! the orders that the causes allow.
+//! Each server's events form a queue, called a lane. The next event is the earliest lane head whose causes have all
+//! been checked. Clocks only choose among the orders that the causes allow.
 //!
-//! All events are read first, so that an event waits only for causes that exist. That takes about 150 bytes each. Clock
-//! offsets are estimated beforehand, and raised whenever a server still has to wait.
+//! All events are read first, so that an event waits only for causes that exist. That takes about 150 bytes per event.
+//! Clock offsets are estimated beforehand, and raised whenever a server still has to wait.
 
 mod causes;
 mod clocks;
@@ -27,7 +27,7 @@ use super::{
     TraceEvent,
 };
 
-/// The properties that the mere absence of another server's event can violate.
+/// The properties that can appear violated merely because another server's events are missing.
 const NEED_ALL_SERVERS: [Property; 2] = [Property::OneAuthorPerTerm, Property::CommittedIsDurable];
 
 /// The check of a loaded trace. It can run in slices, so that a page stays responsive.
@@ -38,7 +38,7 @@ pub struct TraceCheck {
     format: Format,
     events: Events,
     causes: Causes,
-    /// The lanes of `servers` servers, then those of the clients.
+    /// One event queue for each of the `servers` servers, followed by the queues of the clients.
     lanes: Vec<Lane>,
     servers: usize,
     /// The corrected time and the next event of each lane.
@@ -56,7 +56,7 @@ impl TraceCheck {
         header.one_clock |= input.options.one_clock;
         let events = std::mem::take(&mut input.builder.events);
         let (mut lanes, clients) = lanes::split(&events, header.base.servers);
-        // The converter of logs has put their files in order.
+        // The converter of logs has already sorted each server's files.
         if !format.is_log() {
             lanes::check_files_continue(&lanes, &events)?;
         }
@@ -93,7 +93,7 @@ impl TraceCheck {
         Ok(new)
     }
 
-    /// A server without a line can still have events that are inferred from the lines of others.
+    /// The servers without a line of their own. They can still have events that are inferred from others' lines.
     fn silent(&self) -> Vec<ServerId> {
         let initial = (1..=self.check.header().servers).map(ServerId).zip(&self.lanes);
         let is_silent = |lane: &Lane| lane.events.iter().all(|&id| self.events[id].assumed);
@@ -106,7 +106,7 @@ impl TraceCheck {
         if self.lanes.len() > self.servers + 1 && !self.check.header.one_clock {
             excluded.push((Property::Linearizability, Gap::ClientClocks));
         }
-        // A silent server was running if another one answers it. Among several files, its file is probably missing.
+        // A silent server's file is probably missing if another server replies to it, or if there are several files.
         let is_answered = |server: ServerId| {
             (0..self.events.len()).any(|id| match self.events[id].fact {
                 Some(
@@ -129,7 +129,7 @@ impl TraceCheck {
         self.input.builder.clock.resolution_us as i64
     }
 
-    /// Whether an event of a log comes from a later line, because the line of the candidacy is missing.
+    /// Whether a log's `Term` event comes from a later line than the candidacy, whose own line is missing.
     fn is_shown_late(&self, id: EventId) -> bool {
         let statements = &self.input.builder.statements;
         let of_line = statements[..statements.partition_point(|&(first, ..)| first <= id)].last();
@@ -138,7 +138,7 @@ impl TraceCheck {
             && of_line.is_some_and(|&(_, _, statement)| !is_candidacy(statement))
     }
 
-    /// A line without a time shows nothing about its server's clock.
+    /// Whether a line has a timestamp. Only such lines are evidence about a server's clock.
     fn has_time(&self, line: Source) -> bool {
         self.input.builder.untimed.binary_search_by_key(&line, |untimed| untimed.source).is_err()
     }
@@ -162,7 +162,7 @@ impl TraceCheck {
                 continue;
             }
             let (from, to, delay_us) = (lane_of(cause), lane_of(effect), effect.at.0 as i64 - cause.at.0 as i64);
-            // Times in whole seconds show no smaller difference between clocks.
+            // A negative delay within the timestamps' resolution is no evidence of clock skew.
             let delay_us = if (-self.resolution_us()..0).contains(&delay_us) { 0 } else { delay_us };
             match cause.fact {
                 Some(TraceEvent::Begin(..)) => continue,
@@ -212,13 +212,12 @@ impl TraceCheck {
         self.heads.iter().all(Option::is_none)
     }
 
-    /// Checks all events and returns whether they violate a property.
     pub(super) fn finds_violation(&mut self) -> bool {
         self.advance(usize::MAX);
         !self.check.findings.is_empty()
     }
 
-    /// Ends the waits that are over. A lane that had to wait has a slow clock.
+    /// Releases the lanes whose awaited events have been checked, and moves their clocks forward by the time waited.
     fn release_lanes(&mut self) {
         for lane in 0..self.servers {
             let (Some(wait), Some((time, id))) = (&self.lanes[lane].wait, self.heads[lane]) else { continue };
@@ -230,7 +229,7 @@ impl TraceCheck {
             }
             self.lanes[lane].wait = None;
             let waited_us = self.check.now().0.saturating_sub(time.0) as i64;
-            // In a log, the awaited line may only be the first of an excerpt to show its term.
+            // Do not adjust clocks in a log. The awaited line may be late because an excerpt lacks the earlier ones.
             if !self.check.header.one_clock && waited_us >= self.resolution_us() && !self.format.is_log() {
                 self.lanes[lane].offset_us += waited_us;
                 self.update_head(lane);
@@ -311,7 +310,7 @@ impl TraceCheck {
         for verdict in &mut verdicts {
             self.input.earlier_runs.amend(verdict);
         }
-        // An ordinary log is incomplete in any case.
+        // An ordinary log is always incomplete, so skipped lines do not make its verdict undecided.
         let has_skipped_events = self.input.problems.has_skipped_events && !self.format.is_log();
         for held in verdicts.iter_mut().filter(|verdict| verdict.verdict == Outcome::Holds) {
             let early_commit = self.early_commit.filter(|_| held.property == Property::CommittedIsDurable);

@@ -1,9 +1,9 @@
-//! What an event waits for. It never waits for a cause that the trace lacks.
+//! Finds the causes that must be checked before an event. An event never waits for a cause that the trace lacks.
 //!
-//! A `receive` waits for its `send`. Unless requests and acknowledgements have such numbered lines, these also wait:
+//! A `receive` waits for its `send`. If the trace lacks numbered requests or acknowledgements, these events also wait:
 //!
 //! - a vote for the candidate's `term`, and `leader` for the votes of a quorum;
-//! - a follower's `append` for that of the entries' author;
+//! - a follower's `append` for the `append` of the leader that created the entries;
 //! - a leader's `commit` for the `save` of a quorum, or their `append` if saves are not observed;
 //! - a follower's `commit` or `snapshot` for a leader's `commit`.
 //!
@@ -19,9 +19,8 @@ use crate::trace::{ServerRole, TraceEvent};
 
 #[derive(Debug)]
 pub(super) enum Wait {
-    /// One event.
     Event(EventId),
-    /// Any commit of an index, such as this event.
+    /// Any commit of the index. The event is a commit that would end the wait.
     Commit(Index, EventId),
     /// A quorum of these votes or saves, which are listed by server.
     Quorum(Vec<Option<EventId>>),
@@ -49,7 +48,7 @@ impl TraceCheck {
         self.lanes[lane_of(&self.events[id])].head().is_none_or(|head| id < head)
     }
 
-    /// Whether `id` is still to come in another lane than `lane`.
+    /// Whether event `id` is unchecked and belongs to a lane other than `lane`.
     fn is_pending(&self, lane: usize, id: EventId) -> bool {
         lane_of(&self.events[id]) != lane && !self.is_taken(id)
     }
@@ -70,7 +69,7 @@ impl TraceCheck {
         candidates.iter().flatten().copied().find(|&id| self.is_pending(lane, id))
     }
 
-    /// What `id`, the head of `lane`, has to wait for.
+    /// The unchecked cause of event `id`, which is the head of `lane`; `None` if the event is ready.
     pub(super) fn wait_of(&mut self, lane: usize, id: EventId) -> Option<Wait> {
         let (server, fact) = (self.events[id].server?, self.events[id].fact.as_ref()?);
         let unknown = highest_server(fact).filter(|other| other.0 as usize > self.check.checker.servers());
@@ -81,7 +80,7 @@ impl TraceCheck {
                 self.lanes[lane].has_all_messages &= send.is_some();
                 Wait::Event(send?)
             }
-            // Any further waiting would hide a server that acts on something it has not heard of.
+            // All messages are recorded. Waiting would hide a server that acts before it gets a message.
             _ if self.lanes[lane].has_all_messages => return None,
             _ => self.implied_wait(id, server, fact)?,
         };
@@ -106,8 +105,9 @@ impl TraceCheck {
         }
     }
 
-    /// A log lacks servers and their votes. So a vote that it dates after the win was not needed, and must not delay it.
-    /// A win without a time counts by its place, because its delay would also move later lines that have a time.
+    /// Whether a vote may have been needed for a win. An ordinary log can lack voters, so a vote logged after the win
+    /// must not delay it. A win without a timestamp uses its assigned time, because delaying it would move later lines
+    /// too.
     fn may_decide(&self, vote: EventId, win: EventId) -> bool {
         let (vote, win) = (&self.events[vote], &self.events[win]);
         let is_later = vote.at.0 >= win.at.0.saturating_add_signed(self.resolution_us().max(1));
@@ -124,11 +124,12 @@ impl TraceCheck {
             .then_some(Wait::Quorum(causes))
     }
 
-    /// The lane to continue with when all wait. Some of them then wait for each other, which no correct run explains.
+    /// Chooses a lane to continue when all lanes wait. The waits then form a cycle, which no correct run can produce.
     pub(super) fn break_cycle(&self) -> Option<usize> {
         let next = |&lane: &usize| Some(lane_of(&self.events[self.awaited(lane, self.lanes[lane].wait.as_ref()?)?]));
         let path = std::iter::successors(self.lanes.iter().position(|lane| lane.wait.is_some()), next);
-        // After one step per server, the path is within the cycle. A premature commit is its likeliest cause.
+        // After one step per server, the path has entered the cycle. The likeliest cause is a premature commit, so
+        // prefer a lane that waits for a quorum or a commit.
         let cycle = path.skip(self.servers).take(self.servers);
         cycle.min_by_key(|&lane| (matches!(self.lanes[lane].wait, Some(Wait::Event(_))), self.heads[lane]))
     }

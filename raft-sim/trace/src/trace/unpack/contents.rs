@@ -3,17 +3,17 @@
 use super::export::Export;
 use crate::trace::Decoder;
 
-/// What a file needs before its lines can be read.
+/// The kind of a file's contents, which decides how it must be unpacked.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum Contents {
-    /// Nothing.
+    /// Plain text, which needs no unpacking.
     Text,
-    /// It is compressed with gzip, or is a zip archive.
+    /// A gzip file or a zip archive.
     Packed,
-    /// It is a JSON array, CSV with a header, or a log behind zero bytes.
+    /// A JSON array, CSV with a header, or a log with leading zero bytes.
     Export,
-    /// It has no lines that can be read.
+    /// A binary file, or an unsupported archive.
     Other,
 }
 
@@ -29,7 +29,7 @@ impl Contents {
         }
     }
 
-    /// Whether a file manager adds files of this name to folders and archives. They need no mention.
+    /// Whether a file manager adds files of this name to folders and archives. They are skipped silently.
     #[must_use]
     pub fn is_metadata(name: &str) -> bool {
         name.starts_with("._") || ["__MACOSX", ".DS_Store", "Thumbs.db", "desktop.ini"].contains(&name)
@@ -40,14 +40,14 @@ pub(super) enum Kind {
     Text,
     Gzip,
     Zip,
-    /// It starts with zero bytes, which text may follow.
+    /// Leading zero bytes, which text may follow.
     Padded,
     Binary,
-    /// With the reason why it is not read.
+    /// An archive format that is not read, with the message for the user.
     Unsupported(&'static str),
 }
 
-/// The place of `ustar` in the header of a tar archive (POSIX, `pax`).
+/// The offset of `ustar` in the header of a tar archive (POSIX, `pax`).
 const TAR_MAGIC_AT: usize = 257;
 
 pub(super) fn kind_of(head: &[u8]) -> Kind {
@@ -70,7 +70,7 @@ pub(super) fn kind_of(head: &[u8]) -> Kind {
     }
 }
 
-/// A crash can leave a run of zero bytes in a log, but no other control characters in such numbers.
+/// Whether at most 1% of `head` is control characters. A run of zero bytes, as a crash can leave, counts as one.
 fn is_text(head: &[u8]) -> bool {
     let mut decoder = Decoder::default();
     let Ok(text) = decoder.decode(head, true) else { return false };

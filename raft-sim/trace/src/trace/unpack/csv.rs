@@ -1,4 +1,4 @@
-//! Writes each row of a table with a header as an object of JSON, on the line where the row starts.
+//! Converts each row of a CSV table to a JSON object, on the line where the row starts.
 
 use std::borrow::Cow;
 
@@ -11,16 +11,15 @@ use crate::trace::record_fields::{Meaning, meaning_of, without_unit};
 const TITLE_LINES_MAX: usize = 8;
 const NAME_BYTES_MAX: usize = 100;
 const COLUMNS_MAX: usize = 2_000;
-/// Each further line of a message repeats the row's time and server. These limit the bytes that this adds.
+/// Limits on multi-line messages, whose later lines each repeat the row's time and server.
 const MESSAGE_LINES_MAX: usize = 1_000;
 const REPEATED_BYTES_MAX: usize = 500;
 
-/// Splits text into rows of fields.
 struct Rows {
     reader: Reader,
     bytes: Vec<u8>,
     ends: Vec<usize>,
-    /// How much of those two the current row fills.
+    /// The used lengths of `bytes` and `ends` for the current row.
     filled: (usize, usize),
 }
 
@@ -30,7 +29,7 @@ impl Rows {
         Self { reader, bytes: vec![0; bytes_max], ends: vec![0; COLUMNS_MAX], filled: (0, 0) }
     }
 
-    /// Takes the start of `text`, up to the end of a row. An empty text ends the input.
+    /// Consumes `text` up to the end of a row. An empty `text` marks the end of the input.
     fn read(&mut self, text: &mut &[u8]) -> ReadRecordResult {
         let (bytes, ends) = self.filled;
         let (result, taken, more_bytes, more_ends) =
@@ -48,18 +47,17 @@ impl Rows {
 
 struct Header {
     delimiter: u8,
-    /// Each column's name as a string of JSON, and whether it states the time or the server.
+    /// Each column's name as a JSON string, and whether the column has context, such as the time or the server.
     columns: Vec<(String, bool)>,
-    /// The column of the message.
     message: usize,
 }
 
 pub(super) struct Csv {
     header: Header,
     rows: Rows,
-    /// The titles and the header that are still to come.
+    /// The number of title and header lines that are not yet read.
     lines_to_skip: usize,
-    /// The lines that have been written for rows.
+    /// The number of output lines written for rows.
     lines_written: u64,
 }
 
@@ -68,7 +66,7 @@ fn quoted(text: &str) -> String {
 }
 
 impl Header {
-    /// The error is for the header of an export without a message.
+    /// Returns `None` if the line is not a header, and an error for a log table without a message column.
     fn parse(line: &[u8], delimiter: u8) -> Result<Option<Self>, String> {
         let mut rows = Rows::new(delimiter, line.len() + 1);
         if rows.read(&mut &*line) != ReadRecordResult::Record {
@@ -77,7 +75,7 @@ impl Header {
         Self::of(&rows.take_fields(), delimiter)
     }
 
-    /// The header of a further table in the file, whose columns can differ. A row has a digit, at least in its time.
+    /// Parses a row as the header of another table in the same file. A row with a digit is data, since it has a time.
     fn next(&self, fields: &[Cow<'_, str>]) -> Option<Self> {
         let has_digit = fields.iter().any(|field| field.contains(|sign: char| sign.is_ascii_digit()));
         let header = if has_digit { None } else { Self::of(fields, self.delimiter).ok()? };
@@ -106,9 +104,9 @@ impl Header {
         }
     }
 
-    /// The lines of a row: one, or one for each line of its message.
+    /// Converts a row to JSON lines, one for each line of its message.
     fn lines_of(&self, mut fields: Vec<Cow<'_, str>>) -> Vec<String> {
-        // A message without quotes is split at its own delimiters.
+        // An unquoted message that contains the delimiter was split into surplus fields. Join them again.
         let surplus = fields.len().saturating_sub(self.columns.len());
         let delimiter = char::from(self.delimiter).to_string();
         if fields.len() <= self.message {
@@ -141,7 +139,7 @@ impl Csv {
         for (number, line) in head.split_inclusive(|&byte| byte == b'\n').take(TITLE_LINES_MAX + 1).enumerate() {
             let count = |delimiter: &u8| line.iter().filter(|&byte| byte == delimiter).count();
             let delimiter = [b'\t', b';', b','].into_iter().max_by_key(count).unwrap_or(b',');
-            // A single word can be a line of any text, unless a quoted row follows it.
+            // Any text can start with a single word, so that is a header only if a quoted row follows.
             let is_single_column = || number == 0 && head.get(line.len()) == Some(&b'"');
             if (count(&delimiter) > 0 || is_single_column())
                 && let Some(header) = Header::parse(line, delimiter)?
@@ -166,7 +164,7 @@ impl Csv {
         if !last {
             return Ok(());
         }
-        // Only an open quote takes a line break into the row.
+        // End the last row. If it does not end at this line break, a quote is still open.
         self.read_row(&mut &b"\n"[..], lines)?;
         if self.rows.filled == (0, 0) { Ok(()) } else { Err("the table is cut off inside quotes".to_owned()) }
     }
@@ -180,7 +178,7 @@ impl Csv {
                 return Err("the rest of the table is not read: this row is too long, or lacks a quote".to_owned());
             }
         }
-        // The reader counts the line breaks that it has taken. With CRLF, a row ends before its own.
+        // The reader's line number counts consumed `\n` bytes. With CRLF, a row ends before its `\n` is consumed.
         let has_own_break = before[..before.len() - text.len()].ends_with(b"\n");
         let last_line = self.rows.reader.line() - u64::from(has_own_break);
         let fields = self.rows.take_fields();

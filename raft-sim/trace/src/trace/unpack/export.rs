@@ -1,4 +1,4 @@
-//! Writes the records of an export as lines of JSON, which are read like those of a collector.
+//! Converts the records of a log export to JSON lines, which are then read like a log collector's output.
 
 use super::csv::Csv;
 use super::json_array::JsonArray;
@@ -9,14 +9,14 @@ enum Records {
     Table(Box<Csv>),
 }
 
-/// All errors are the reason why the file, or its rest, is not read.
+/// A converter for one exported file. Its errors are messages that explain why the file, or its rest, is not read.
 pub(super) struct Export {
     decoder: Decoder,
     records: Records,
 }
 
 impl Export {
-    /// Returns `None` for a file that is no export.
+    /// Returns `None` if the file is not an export.
     pub(super) fn detect(head: &[u8]) -> Result<Option<Self>, String> {
         let Ok(text) = Decoder::default().decode(head, true) else { return Ok(None) };
         let records = match JsonArray::detect(&text) {
@@ -26,7 +26,7 @@ impl Export {
         Ok(records.map(|records| Self { decoder: Decoder::default(), records }))
     }
 
-    /// Takes the file from its start, in chunks that may end anywhere.
+    /// Converts the next chunk, and appends the result to `lines`. A chunk may end anywhere.
     pub(super) fn push(&mut self, chunk: &[u8], last: bool, lines: &mut Vec<u8>) -> Result<(), String> {
         let text = self.decoder.decode(chunk, last).map_err(|error| error.message)?;
         match &mut self.records {

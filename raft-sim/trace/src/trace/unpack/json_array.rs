@@ -1,12 +1,12 @@
-//! Puts each element of JSON arrays on a line of its own. Elements are not parsed here, so their size takes no memory.
+//! Writes each element of a JSON array on its own line. Elements are streamed, not parsed, so they can have any size.
 //!
-//! A file can hold several arrays, such as the pages of an answer. Text around them is passed on as it is.
+//! A file can hold several arrays, such as the pages of a query response. Text around them is passed on unchanged.
 
 use crate::trace::Limits;
 
-/// The starts of an export without their white space. In the answer of AWS's command, an object surrounds the array.
+/// The prefixes of an export, without white space. The AWS CLI wraps the array in an object.
 const STARTS: [&[u8]; 4] = [b"[{\"", b"[\"", b"{\"events\":[{\"", b"{\"events\":[]"];
-/// The starts of lines that can precede it: comments, code fences, the command, and an empty page.
+/// The prefixes of lines that can precede an export: comments, code fences, a shell command, and an empty page.
 const TITLES: [&[u8]; 6] = [b"#", b"//", b"```", b"~~~", b"$ ", b"[]"];
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -14,11 +14,11 @@ enum Place {
     /// Where an array can start: at the start of a line, or after another array.
     Between,
     InText,
-    /// With the number of brackets that are open in the current element.
+    /// Inside an array, with the number of brackets that are open in the current element.
     InArray(u64),
-    /// Also with whether a backslash precedes.
+    /// Inside a string, with the number of open brackets and whether a backslash precedes.
     InString(u64, bool),
-    /// The same two, in the fields that follow the array in its object.
+    /// Like `InArray` and `InString`, but in the fields that follow the array in its enclosing object.
     InTail(u64),
     InTailString(u64, bool),
 }
@@ -26,11 +26,11 @@ enum Place {
 pub(super) struct JsonArray {
     place: Place,
     is_in_object: bool,
-    /// The bytes that may be the start of an export, or the tail of its object.
+    /// Buffered bytes: a possible start of an export, or the fields after the array.
     held: Vec<u8>,
 }
 
-/// Joined files can each have a byte-order mark.
+/// Whether a byte is white space or part of a byte-order mark, which each of several concatenated files can have.
 fn is_blank(byte: u8) -> bool {
     byte.is_ascii_whitespace() || "\u{feff}".as_bytes().contains(&byte)
 }
@@ -70,7 +70,7 @@ impl JsonArray {
         if last && !is_complete { Err("the JSON array is cut off here".to_owned()) } else { Ok(()) }
     }
 
-    /// Holds bytes until they show whether an export starts.
+    /// Buffers bytes until it is clear whether they start an export.
     fn seek_start(&mut self, byte: u8, lines: &mut Vec<u8>) -> Place {
         if is_blank(byte) {
             self.held.extend((!self.held.is_empty()).then_some(byte));
@@ -90,7 +90,7 @@ impl JsonArray {
         Place::InText
     }
 
-    /// Drops fields such as the token of the next page. A further list is passed on, since it may hold lines.
+    /// Reads the fields after the array, such as a page token. They are dropped unless a list in them may hold lines.
     fn take_tail(&mut self, byte: u8, lines: &mut Vec<u8>) -> Place {
         let is_in_string = matches!(self.place, Place::InTailString(..));
         self.held.extend((is_in_string || !is_blank(byte)).then_some(byte));
@@ -111,12 +111,12 @@ impl JsonArray {
         }
     }
 
-    /// Returns the place after a byte of an array or of text.
+    /// Copies or drops one byte of an array or of plain text, and returns the next state.
     fn take(&self, place: Place, byte: u8, lines: &mut Vec<u8>) -> Place {
         let (written, next): (&[u8], Place) = match (place, byte) {
             (Place::InText, b'\n') => (b"\n", Place::Between),
             (Place::InText, _) => (&[byte], Place::InText),
-            // An element that is a string is the line itself.
+            // A string element is a log line, and is wrapped as `{"log":"..."}`.
             (Place::InString(0, false), b'"') => (b"\"}\n", Place::InArray(0)),
             (Place::InString(open, false), b'"') => (b"\"", Place::InArray(open)),
             (Place::InString(open, is_escaped), _) => (&[byte], Place::InString(open, byte == b'\\' && !is_escaped)),
@@ -129,7 +129,7 @@ impl JsonArray {
             (Place::InArray(open), b'[' | b'{') => (&[byte], Place::InArray(open + 1)),
             (Place::InArray(1), b']' | b'}') => (&[byte, b'\n'], Place::InArray(0)),
             (Place::InArray(open), b']' | b'}') => (&[byte], Place::InArray(open - 1)),
-            // Commas, `null` and numbers are no records.
+            // Drop commas, `null` and numbers between the records.
             (Place::InArray(0), _) => (b"", Place::InArray(0)),
             _ => (&[byte], place),
         };

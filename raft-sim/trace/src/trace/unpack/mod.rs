@@ -1,4 +1,4 @@
-//! Turns what people are sent into files of lines: gzip, zip, and exports as a JSON array or as CSV.
+//! Unpacks gzip files, zip archives, and log exports in JSON arrays or CSV into plain files of lines.
 
 mod contents;
 mod csv;
@@ -23,10 +23,10 @@ use super::{LoadError, LoadErrorKind};
 
 pub(super) const NOT_TEXT: &str = "the file is not text";
 const CHUNK_BYTES: usize = 1 << 16;
-/// A zip archive of rotated logs needs two, and an archive of those three.
+/// The maximum nesting. A zip archive of gzipped logs has depth two, and an archive of such archives has three.
 const DEPTH_MAX: u32 = 4;
 const ENTRIES_MAX: usize = 10_000;
-/// A zip archive is read from its end, so one that is no file of its own is held in memory.
+/// The maximum size of a nested or piped zip archive. Zip is read from its end, so it must be held in memory.
 const HELD_BYTES_MAX: usize = 60_000_000;
 
 /// The bytes of a file.
@@ -40,20 +40,19 @@ pub enum Input {
     Stream(Box<dyn Read>),
 }
 
-/// A file whose turn has not come yet.
+/// A file in the queue, not yet opened.
 struct Waiting {
     name: String,
-    /// The entry of an archive is opened in its turn. The error is the reason why it is not read.
+    /// Opens the file when it is next. The error is the reason why it cannot be read.
     open: Box<dyn FnOnce() -> Result<Input, String>>,
-    /// The number of archives and compressions around it.
+    /// The number of archive and compression layers around the file.
     depth: u32,
-    /// Whether a folder or an archive holds it. Those hold other files too.
+    /// Whether the file was found in a folder or an archive. Such a file is skipped unless it is text.
     is_found: bool,
-    /// The size that its archive states.
+    /// The unpacked size according to the archive.
     stated_bytes: u64,
 }
 
-/// The file that is being read.
 struct Current {
     /// The next chunk.
     chunk: Vec<u8>,
@@ -62,7 +61,7 @@ struct Current {
     export: Option<Export>,
 }
 
-/// Reads files one after the other, and those inside them. It holds only a chunk of each at a time.
+/// Reads files in sequence, including the files inside archives. Only a chunk of each is in memory at a time.
 ///
 /// ```
 /// # use raft_sim_trace as raft_sim;
@@ -74,18 +73,18 @@ struct Current {
 /// # Ok::<(), raft_sim::trace::LoadError>(())
 /// ```
 pub struct Unpacker {
-    /// The next one is last.
+    /// A stack of the files to read, with the next file on top.
     waiting: Vec<Waiting>,
     current: Option<Current>,
     unread: Option<String>,
     bytes_max: u64,
-    /// What has been unpacked so far: text, and packed files inside others.
+    /// The bytes of text unpacked so far. `inner_bytes` counts the bytes of nested archives and compressed files.
     text_bytes: u64,
     inner_bytes: Rc<Cell<u64>>,
     entries: usize,
 }
 
-/// Fails when all readers that share `bytes` have passed `bytes_max`.
+/// A reader that fails once all readers that share `bytes` have together read more than `bytes_max`.
 struct Counted {
     reader: Box<dyn Read>,
     bytes: Rc<Cell<u64>>,
@@ -101,7 +100,7 @@ impl Read for Counted {
 }
 
 impl Input {
-    /// The first chunk, which is no longer part of the input's stream, and the error that has ended it.
+    /// Reads the first chunk, and returns it with any read error. A file or stream then continues after that chunk.
     fn read_head(&mut self) -> (Vec<u8>, Option<io::Error>) {
         match self {
             Self::File(file) => read_chunk(file),
@@ -144,7 +143,7 @@ impl Unpacker {
         Self { waiting, current: None, unread: None, bytes_max, text_bytes: 0, inner_bytes, entries: 0 }
     }
 
-    /// Adds the file to read next. One that `is_found` in a folder is read only if it is text.
+    /// Adds the file to read next. Set `is_found` for a file from a folder, which is skipped unless it is text.
     pub fn add(&mut self, name: &str, input: Input, is_found: bool) {
         let open = Box::new(move || Ok(input));
         self.waiting.push(Waiting { name: name.to_owned(), open, depth: 0, is_found, stated_bytes: 0 });
@@ -187,10 +186,10 @@ impl Unpacker {
         self.unread.take()
     }
 
-    /// Unpacks all files that were added and keeps nothing, so that too large an input is refused before it takes memory.
+    /// Checks the size limits by unpacking and discarding all added files, before the input takes any memory.
     ///
     /// # Errors
-    /// Those of [`next_file`](Self::next_file).
+    /// The same as for [`next_file`](Self::next_file).
     pub fn measure(&mut self) -> Result<(), LoadError> {
         while self.next_file()?.is_some() {
             while self.current.as_ref().is_some_and(|file| file.is_packed) && self.next_chunk()?.is_some() {}
@@ -198,7 +197,7 @@ impl Unpacker {
         Ok(())
     }
 
-    /// Also returns whether the chunk is the last one.
+    /// Returns the current file's next chunk, and whether it is the last.
     fn next_chunk(&mut self) -> Result<Option<(Vec<u8>, bool)>, LoadError> {
         let Some(file) = self.current.as_mut().filter(|file| !file.chunk.is_empty()) else { return Ok(None) };
         let (next, error) = file.rest.as_mut().map(|rest| read_chunk(rest)).unwrap_or_default();
@@ -225,7 +224,7 @@ impl Unpacker {
         Err(LoadError::new(LoadErrorKind::Limit, &expected, "more; pass only the logs of the time in question"))
     }
 
-    /// Makes a file the current one, or adds those inside it. The error is the reason why it is not read.
+    /// Makes a plain file the current file, or queues the contents of a packed one. The error explains a skipped file.
     fn open(&mut self, file: Waiting) -> Result<(), String> {
         let Waiting { name, open, depth, is_found, .. } = file;
         let mut input = open()?;
@@ -261,7 +260,7 @@ impl Unpacker {
         Ok(())
     }
 
-    /// A packed file from its start.
+    /// A reader of the whole file, with `head` put back in front. A nested file counts towards the size limit.
     fn whole(&self, input: Input, head: Vec<u8>, depth: u32) -> Box<dyn Read> {
         let rest = input.after_head(&head);
         let reader = Box::new(Cursor::new(head).chain(rest));

@@ -1,10 +1,10 @@
-//! Passes over zero bytes: those that `copytruncate` leaves before a log, and those that fill a block after gzip.
+//! Skips zero bytes, which `copytruncate` leaves before a log, and which can pad a gzip file to a block size.
 
 use std::io::{self, BufRead, BufReader, Read};
 
 use flate2::bufread::GzDecoder;
 
-/// Returns whether other bytes follow.
+/// Consumes leading zero bytes, and returns whether other bytes follow.
 pub(super) fn skip_zeros(reader: &mut dyn BufRead) -> io::Result<bool> {
     loop {
         let bytes = reader.fill_buf()?;
@@ -15,7 +15,7 @@ pub(super) fn skip_zeros(reader: &mut dyn BufRead) -> io::Result<bool> {
     }
 }
 
-/// Unpacks all members of a gzip file. flate2's own reader for that takes padding for a damaged member.
+/// Unpacks all members of a gzip file. flate2's `MultiGzDecoder` would report zero padding as a damaged member.
 pub(super) struct GzipMembers(Option<GzDecoder<BufReader<Box<dyn Read>>>>);
 
 impl GzipMembers {

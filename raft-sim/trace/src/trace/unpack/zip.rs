@@ -56,7 +56,7 @@ pub(super) fn entries(data: Rc<dyn ReaderAt>, bytes: u64, at_most: usize) -> Res
 }
 
 impl Entry {
-    /// The error is the reason why it is not read.
+    /// Returns a reader of the unpacked bytes, or the reason why the entry cannot be read.
     pub(super) fn open(self) -> Result<Box<dyn Read>, String> {
         if self.is_encrypted {
             return Err("the file is encrypted; unpack the archive with its password".to_owned());
@@ -72,7 +72,7 @@ impl Entry {
     }
 }
 
-/// Fails at its end if the bytes do not have their checksum.
+/// A reader that fails at the end of the data if its CRC differs from `checksum`.
 struct Verified {
     reader: CrcReader<Box<dyn Read>>,
     checksum: u32,

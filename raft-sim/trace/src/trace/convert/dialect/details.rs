@@ -1,4 +1,4 @@
-//! What the text of a line shows beyond its [`Statement`](crate::trace::Statement).
+//! Extracts details from the text of a line that its [`Statement`](crate::trace::Statement) does not carry.
 
 use raft_core::Term;
 
@@ -6,7 +6,7 @@ use super::kraft;
 use super::phrases::leading_digits;
 use crate::trace::Format;
 
-/// Whether a server that the line makes a follower starts a Pre-Vote.
+/// Whether a line that was parsed as becoming a follower really starts a Pre-Vote.
 pub(in crate::trace) fn starts_pre_vote(text: &str) -> bool {
     text.contains("became pre-candidate") || text.contains("transition to Prospective")
 }
@@ -21,18 +21,18 @@ pub(in crate::trace) fn is_gossip(text: &str) -> bool {
     text.contains("New leader elected")
 }
 
-/// The election timeout of a server that the line makes a follower.
+/// The election timeout in a KRaft line that reports a transition to follower.
 pub(in crate::trace) fn timeout_us(text: &str) -> Option<u64> {
     let (_, rest) = text.split_once("transition to FollowerState(fetchTimeoutMs=")?;
     leading_digits(rest)?.parse::<u64>().ok()?.checked_mul(1_000)
 }
 
-/// The leader and the term of the state that the line leaves.
+/// The leader and the term of the previous state in a KRaft transition line.
 pub(in crate::trace) fn old_leader(text: &str) -> Option<(&str, Term)> {
     kraft::old_leader(text)
 }
 
-/// The term of a new cluster before its first election. Two systems write their first configuration in term 1.
+/// A new cluster's term before any election. etcd and hashicorp/raft write their first configuration in term 1.
 pub(in crate::trace) const fn first_term(format: Format) -> Term {
     if matches!(format, Format::EtcdLog | Format::Hashicorp) { Term(1) } else { Term::ZERO }
 }
@@ -49,13 +49,13 @@ pub(in crate::trace) fn is_only_voter(text: &str) -> bool {
     kraft::writer(text).is_some_and(|writer| voters(text) == Some(vec![writer]))
 }
 
-/// Whether `No cluster leader` is the writer's own error. A client or a forwarding server wraps that of another server.
+/// Whether `No cluster leader` is the writer's own error. A forwarded error is wrapped in "rpc error" or a status code.
 pub(in crate::trace) fn is_own_error(text: &str) -> bool {
     let is_wrapped = |before: &str| ["rpc error", "response code"].iter().any(|words| before.contains(words));
     text.split_once("o cluster leader").is_some_and(|(before, _)| !is_wrapped(before))
 }
 
-/// Whether another line about the same win can precede this one.
+/// Whether this line can be the second report of the same election win.
 pub(in crate::trace) fn may_repeat_win(text: &str) -> bool {
     text.contains("entering ") || text.contains("Self is new")
 }

@@ -12,7 +12,7 @@ pub(in crate::trace::convert) struct Introduction<'a> {
 
 type Reader = for<'a> fn(Found<'a>) -> Introduction<'a>;
 
-/// `embed/etcd.go`, `etcdserver/raft.go` and `etcdserver/server.go`: zap's wording, then that of capnslog.
+/// etcd's phrases (`embed/etcd.go`, `etcdserver/raft.go`, `etcdserver/server.go`), first for zap, then for capnslog.
 static OF_ETCD: Phrases<Reader> = Phrases::new(&[
     ("starting an etcd server", |found| name(found.value("\"name\""))),
     ("local-member-attributes", |found| name(between(found.after, "{Name:", " "))),
@@ -40,7 +40,7 @@ fn is_of_etcd(found: Found<'_>) -> bool {
     found.before.is_empty() || found.before.ends_with("etcdserver: ") || found.before.ends_with("embed: ")
 }
 
-/// `default` is the name of every member of etcd that was given none.
+/// Ignores `default`, which etcd uses for every member without a configured name.
 fn name(name: Option<&str>) -> Introduction<'_> {
     Introduction { name: name.filter(|name| !["", "default"].contains(name)), cluster: None }
 }
@@ -49,7 +49,8 @@ fn cluster(id: Option<&str>) -> Introduction<'_> {
     Introduction { name: None, cluster: id.filter(|id| !id.is_empty()) }
 }
 
-/// NATS has none: its lines use its name anyway, and the clusters of a supercluster share one metadata group.
+/// Finds the writer's name and cluster in a line. NATS needs neither: its lines use the name anyway, and the clusters
+/// of a supercluster share one metadata group.
 pub(in crate::trace::convert) fn introduction(format: Format, line: &str) -> Introduction<'_> {
     let (phrases, marks): (_, &[&str]) = match format {
         Format::EtcdLog => (&OF_ETCD, &["cluster", "ame"]),
@@ -57,7 +58,7 @@ pub(in crate::trace::convert) fn introduction(format: Format, line: &str) -> Int
         Format::Kraft => (&OF_KRAFT, &["clusterId "]),
         _ => return Introduction::default(),
     };
-    // This search is several times as fast as that for the phrases.
+    // Reject most lines with a substring search, which is several times as fast as the phrase search.
     if !marks.iter().any(|mark| line.contains(mark)) {
         return Introduction::default();
     }

@@ -1,8 +1,8 @@
-//! The wording of each system's log. A dialect reads one line, and keeps no state.
+//! The log messages of each supported system. A dialect parses one line, and keeps no state.
 //!
 //! Each system has a folder, with a table of lines as its test. `docs/logs.md` lists the releases whose source was
-//! compared. So were the development versions of etcd/raft after 3.6, of NATS 2.15 and of Kafka after 3.9. The wording
-//! of hashicorp/raft before 1.7 comes from public logs, as does that of Kafka 4.x apart from its Prospective state.
+//! compared. The development versions of etcd/raft after 3.6, NATS 2.15 and Kafka after 3.9 were compared too. The
+//! messages of hashicorp/raft before 1.7, and of Kafka 4.x apart from its Prospective state, come from public logs.
 
 pub(in crate::trace) mod details;
 mod etcd;
@@ -19,15 +19,15 @@ pub(super) use introductions::introduction;
 
 use crate::trace::{Format, Statement};
 
-/// What a line says by itself.
+/// The information in a single line, without context.
 #[derive(Default, PartialEq, Eq, Debug)]
 pub(super) struct Parsed<'a> {
     /// The name that the line gives to its writer.
     pub(super) writer: Option<&'a str>,
-    /// The Raft group that it is about, if the system can have several in one log. Equal for all members of a group.
+    /// The line's Raft group, if the system can have several in one log. All members use the same name for it.
     pub(super) group: Option<&'a str>,
     pub(super) statement: Option<Statement<&'a str>>,
-    /// Pairs of names of one server, such as its address and its id. The first is the one to show.
+    /// Pairs of names for one server, such as its address and its id. The first of each pair is displayed.
     pub(super) aliases: Vec<(&'a str, &'a str)>,
 }
 
@@ -42,7 +42,7 @@ pub(super) fn parse(format: Format, line: &str) -> Parsed<'_> {
     }
 }
 
-/// What the line of a clue also proves about its writer. Any server can write the other clues.
+/// The fact about its writer that a line with a `Clue` also proves, such as being the leader. Most prove nothing.
 pub(super) fn proof(format: Format, line: &str) -> Option<Statement<&str>> {
     let phrases = match format {
         Format::EtcdLog => &etcd::PROOFS,
@@ -54,17 +54,16 @@ pub(super) fn proof(format: Format, line: &str) -> Option<Statement<&str>> {
     phrases.statement(line)
 }
 
-/// The name to show for a [`Parsed::group`].
 pub(super) fn group_name(format: Format, group: &str) -> String {
     if format == Format::EtcdLog { format!("region {group}") } else { group.to_owned() }
 }
 
-/// The other name that the system derives from a server's name.
+/// The id that the system derives from a server's name. Only NATS has one.
 pub(super) fn derived_name(format: Format, name: &str) -> Option<String> {
     (format == Format::Nats).then(|| nats::node_id(name))
 }
 
-/// Whether only the log of `format` has such a line.
+/// Whether the line is specific enough to identify the log as `format`.
 pub(super) fn recognizes(format: Format, line: &str) -> bool {
     match format {
         Format::EtcdLog => etcd::recognizes(line),

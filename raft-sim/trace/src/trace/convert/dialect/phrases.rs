@@ -28,7 +28,7 @@ impl<T> Phrases<T> {
         Self { list, index }
     }
 
-    /// The phrases in `line` that do not start inside a word, from left to right, and in their order at one place.
+    /// The phrases in `line` that do not start inside a word, from left to right. Ties are in the order of the list.
     ///
     /// The case of the first letter is ignored, because it differs between the versions of several systems.
     pub(super) fn in_line<'a>(&self, line: &'a str) -> impl Iterator<Item = (Found<'a>, &T)> {
@@ -56,13 +56,12 @@ impl<T> Phrases<T> {
 }
 
 impl Phrases<Reader> {
-    /// The first statement in `line`.
     pub(super) fn statement<'a>(&self, line: &'a str) -> Reading<'a> {
         self.in_line(line).find_map(|(found, reader)| reader(found))
     }
 }
 
-/// What a line states, if anything.
+/// The statement in a line, if it has one.
 pub(super) type Reading<'a> = Option<Statement<&'a str>>;
 
 /// Reads the statement around a phrase.
@@ -76,17 +75,14 @@ pub(super) struct Found<'a> {
 }
 
 impl<'a> Found<'a> {
-    /// The word directly after the phrase.
     pub(super) fn word(self) -> Option<&'a str> {
         self.value("")
     }
 
-    /// The word after `key`, which follows the phrase.
     pub(super) fn value(self, key: &str) -> Option<&'a str> {
         value_of(self.after, key)
     }
 
-    /// The term after `key`, which follows the phrase.
     pub(super) fn term(self, key: &str) -> Option<Term> {
         term_of(self.after, key)
     }
@@ -102,7 +98,6 @@ pub(super) fn leading_digits(text: &str) -> Option<&str> {
     (count > 0).then(|| &text[..count])
 }
 
-/// The text after the first `start` and before the next `end`.
 pub(super) fn between<'a>(text: &'a str, start: &str, end: &str) -> Option<&'a str> {
     Some(text.split_once(start)?.1.split_once(end)?.0)
 }

@@ -1,9 +1,9 @@
-//! Compares what a dialect reads with a table, for the dialects' tests.
+//! A test helper that compares a dialect's results with a table of expected results.
 
 use super::{parse, recognizes};
 use crate::trace::Format;
 
-/// The writer, `in` the group, the statement, and the aliases.
+/// Formats the parse result of a line: the writer, `in` and the group, the statement, and the aliases.
 fn summary(format: Format, line: &str) -> String {
     let parsed = parse(format, line);
     let statement = parsed.statement.map(|statement| format!("{statement:?}"));
@@ -14,7 +14,7 @@ fn summary(format: Format, line: &str) -> String {
     plain.split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
-/// `table` has pairs of rows: a line, and `=>` with its summary. A `!` there marks a line that shows the format.
+/// `table` has pairs of rows: a log line, then `=>` and its summary. `=>!` marks a line that identifies the format.
 #[track_caller]
 pub(super) fn check(format: Format, table: &str) {
     let rows: Vec<&str> = table.lines().filter(|row| !row.is_empty()).collect();
@@ -27,7 +27,7 @@ pub(super) fn check(format: Format, table: &str) {
         }
         let formats = [Format::EtcdLog, Format::Hashicorp, Format::Nats, Format::Kraft];
         assert!(formats.into_iter().all(|other| other == format || !recognizes(other, &line)), "{line}");
-        // Lines are cut off anywhere.
+        // Parsing must not panic, wherever the line is cut.
         line.char_indices().for_each(|(at, _)| drop((parse(format, &line[..at]), parse(format, &line[at..]))));
     }
     assert!(differences.is_empty(), "{}", differences.join("\n\n"));

@@ -22,7 +22,7 @@ struct Node<'a> {
     /// The lines that are still to be replayed, last first.
     rows: Vec<&'a Row>,
     started: bool,
-    /// `InitState` is written before the saved state is loaded, so the restart waits for a later line.
+    /// Whether a restart is pending. `InitState` is logged before the saved state is loaded, so it lacks that state.
     restarts: bool,
     log: Vec<Term>,
     commit: u64,
@@ -41,7 +41,7 @@ struct Replay<'a> {
     elections: SortedMap<Term, Election>,
     /// Whether the reconstructed logs explain all lines so far.
     has_logs: bool,
-    /// The value of all entries.
+    /// The placeholder payload of all entries, whose real values are unknown.
     unknown: Payload,
     out: Builder,
 }
@@ -72,7 +72,7 @@ impl<'a> Replay<'a> {
         let mut replay = Self { ids, nodes: Vec::new(), elections: SortedMap::default(), has_logs, unknown, out };
         for &id in ids {
             let server = replay.out.named(&id.to_string())?;
-            // `ApplyConfChange` can be written halfway through a change of the log.
+            // Skip `ApplyConfChange` lines, which can be written halfway through a change of the log.
             let rows = rows.iter().rev().filter(|row| row.node == id && row.step != Step::Configure).collect();
             replay.nodes.push(Node { rows, ..Node::default() });
             replay.bootstrap(server)?;
@@ -109,7 +109,7 @@ impl<'a> Replay<'a> {
         terms.iter().map(|&term| Entry { term, payload: self.unknown.clone() }).collect()
     }
 
-    /// Starts an initial member with the entries that come from no leader.
+    /// Adds the `begin` event of an initial member, with the bootstrap entries that no leader has sent.
     fn bootstrap(&mut self, server: ServerId) -> Result<(), LoadError> {
         let node = &mut self.nodes[index_of(server)];
         let first = node.rows.iter().rposition(|row| row.step != Step::Init && row.last_index > 0);

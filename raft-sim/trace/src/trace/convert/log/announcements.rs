@@ -1,7 +1,7 @@
-//! Consul announces each leader by the name of its node, while Raft's lines name servers by their addresses.
+//! Consul announces each leader by its node name, while Raft's lines name servers by their addresses.
 //!
-//! A node's name becomes a server only if it cannot be one that the log already has under its address.
-//! Each member hears each announcement, and one that joins hears the old ones again. Only the first copy is news.
+//! A node name adds a server only if it cannot belong to a server that is already known by its address. Every member
+//! logs every announcement, and a joining member logs the old ones again. Only the first copy is used.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -20,9 +20,9 @@ const NO_NEWS: Option<Statement<NameId>> = Some(Statement::Proves(Proof::Nothing
 
 #[derive(Default)]
 struct Nodes {
-    /// The servers that each node's name has been shown to be. More than one is a contradiction.
+    /// For each node name, the servers that the lines identify with it. More than one is a contradiction.
     servers: BTreeMap<NameId, BTreeSet<NameId>>,
-    /// The pairs of a node's name and a server that heard it as a follower.
+    /// Pairs of a node name and a server that cannot be that node, because it heard the announcement as a follower.
     differ: BTreeSet<(NameId, NameId)>,
     /// The writers, and the servers that Raft's lines name.
     known: BTreeSet<NameId>,
@@ -32,7 +32,7 @@ fn announced(line: &Line) -> Option<NameId> {
     if let Some(Statement::Clue(Clue::NewLeader, node)) = line.statement() { node } else { None }
 }
 
-/// The role that a line leaves its writer in.
+/// The writer's role after a line, if the line shows it.
 fn role_after(line: &Line) -> Option<ServerRole> {
     match line.statement()? {
         Statement::Became(role, _) => Some(role),
@@ -42,9 +42,9 @@ fn role_after(line: &Line) -> Option<ServerRole> {
     }
 }
 
-/// Turns announcements into statements about servers. The lines are in order by server.
+/// Turns announcements into statements about servers. `lines` must be grouped by server.
 ///
-/// Returns the nodes that are further servers.
+/// Returns the node names that belong to servers with no other name in the log.
 pub(super) fn resolve(lines: &mut [Line], names: &mut Names) -> BTreeSet<NameId> {
     if lines.iter().all(|line| announced(line).is_none()) {
         return BTreeSet::new();
@@ -63,7 +63,7 @@ pub(super) fn resolve(lines: &mut [Line], names: &mut Names) -> BTreeSet<NameId>
             let server = *resolved.entry(node).or_insert_with(|| nodes.server(names.server(node), &identified));
             line.set_statement(match (role, server) {
                 _ if copies.contains(&line.source) => NO_NEWS,
-                // Its own lines have the election, or the announcement is of an earlier leader.
+                // Either the writer's own lines show this election, or the announcement names an earlier leader.
                 (Some(ServerRole::Leader | ServerRole::Candidate), _) => NO_NEWS,
                 (Some(_), _) if server == line.writer => NO_NEWS,
                 (_, Some(server)) => Some(Statement::LeaderIs(server, None)),
@@ -74,8 +74,7 @@ pub(super) fn resolve(lines: &mut [Line], names: &mut Names) -> BTreeSet<NameId>
     resolved.into_values().flatten().filter(|server| !nodes.known.contains(server)).collect()
 }
 
-/// Announcements that one server hears at once are a replay, in which only the last can be current.
-/// One without a time may be part of a replay.
+/// Ignores replayed announcements: all but the last of a burst, and any without a timestamp.
 fn drop_replays(own: &mut [Line]) {
     drop_overtaken(own);
     let mut next_us = None;
@@ -87,7 +86,7 @@ fn drop_replays(own: &mut [Line]) {
     }
 }
 
-/// A leader hears its own announcement at once. Its predecessor's can still be on its way.
+/// Ignores announcements just after a leader's first, which is its own. They may be late ones of its predecessor.
 fn drop_overtaken(own: &mut [Line]) {
     let (mut leads, mut own_us) = (false, None);
     for line in own {
@@ -106,7 +105,7 @@ fn drop_overtaken(own: &mut [Line]) {
 fn copies(lines: &[Line]) -> BTreeSet<Source> {
     let mut in_order: Vec<&Line> = lines.iter().filter(|line| announced(line).is_some() || line.is_start()).collect();
     in_order.sort_by_key(|line| line.time_us);
-    // News is numbered from 1. These are the latest number of each node, and the latest that each server has heard.
+    // Distinct announcements are numbered from 1. Track the latest number of each node and of each listener.
     let (mut of_nodes, mut of_servers) = (BTreeMap::new(), BTreeMap::new());
     let (mut news, mut copies) = (0_usize, BTreeSet::new());
     for line in in_order {
@@ -131,7 +130,7 @@ impl Nodes {
     fn learn(&mut self, own: &[Line], names: &mut Names) {
         let Some(writer) = own[0].writer else { return };
         self.known.insert(writer);
-        // Its role with the time of that line, and the first node that was announced since.
+        // The writer's role with the time at which it took it, and the latest node announced since then.
         let (mut role, mut heard) = (None, None);
         let mut won_us = None;
         for line in own {
@@ -154,7 +153,7 @@ impl Nodes {
                     }
                     heard = Some(node);
                 }
-                // Within one second, any of several announcements can be the leader's own.
+                // With timestamps in whole seconds, any of several announcements can be the leader's own, so use none.
                 NO_NEWS if !line.has_fraction && matches!(role, Some((ServerRole::Leader, _))) => role = None,
                 NO_NEWS if line.timed == Timed::Not => heard = None,
                 Some(Statement::Clue(Clue::Timeout, Some(leader))) => {
@@ -173,7 +172,7 @@ impl Nodes {
         }
     }
 
-    /// The server of a node, unless that is in doubt. `identified` are the servers whose node is known.
+    /// The server that a node name belongs to; `None` if in doubt. `identified` are the servers whose node is known.
     fn server(&self, node: NameId, identified: &BTreeSet<NameId>) -> Option<NameId> {
         if self.known.contains(&node) {
             return Some(node);

@@ -14,30 +14,30 @@ use crate::trace::convert::{Builder, dialect};
 use crate::trace::version_2::FullHeader;
 use crate::trace::{Clue, Format, Gap, LoadError, LoadErrorKind, OrderedCheck, Statement};
 
-/// The group of NATS that elects the cluster's own leader.
+/// The NATS metadata group, whose leader is the leader of the whole cluster.
 const MAIN_GROUP: &str = "_meta_";
 
 /// One run of one group.
 pub(super) struct Run {
-    /// The position of its cluster.
+    /// The index of the run's cluster.
     pub(super) cluster: usize,
     pub(super) group: Option<NameId>,
-    /// Among the runs of its group, from 0.
+    /// The run's number within its group, from 0.
     pub(super) number: usize,
     pub(super) name: String,
     is_violated: bool,
-    /// The number of its lines about roles, votes and starts.
+    /// The number of the run's lines about roles, votes and starts.
     size: usize,
 }
 
-/// Whether the events in `out` violate a property. Those of elections do not depend on the order among servers.
+/// Whether the events in `out` violate a property. The election properties need no causal order across servers.
 fn is_violated(out: &mut Builder, header: FullHeader) -> bool {
     let Ok(mut check) = OrderedCheck::with_header(header) else { return false };
     check.excluded = out.except.iter().map(|&property| (property, Gap::Excepted)).collect();
     (0..out.events.len()).any(|id| check.take(&mut out.events[id]).is_ok() && !check.findings().is_empty())
 }
 
-/// The runs of all groups of one cluster. Only the statements are converted, and only if there is a choice.
+/// Lists the runs of all Raft groups of one cluster. If there are several to choose from, each is checked on trial.
 pub(super) fn list_runs(
     clusters: &[Cluster],
     cluster: usize,
@@ -59,7 +59,7 @@ pub(super) fn list_runs(
             _ => {}
         }
     }
-    // Clues make no group, but they show which of hashicorp's names are different servers, and that a server joins.
+    // A clue alone creates no group. Add those that distinguish hashicorp/raft's servers, or show that a server joins.
     let is_telling = |line: &&Line| match line.statement() {
         Some(Statement::Clue(clue, _)) => places.format == Format::Hashicorp || clue == Clue::HigherTerm,
         _ => false,
@@ -105,7 +105,7 @@ pub(super) fn list_runs(
     runs
 }
 
-/// The origins of some lines.
+/// The origins (log prefixes or file stems) of `lines`.
 fn origins_of<'a, 'b>(lines: impl Iterator<Item = &'b Line>, places: &Places<'a>) -> BTreeSet<&'a str> {
     let segments: BTreeSet<u32> = lines.map(|line| line.place).collect();
     segments.into_iter().map(|place| places.origin(place)).collect()
@@ -119,7 +119,7 @@ pub(super) fn keep_group(lines: &mut Vec<Line>, group: NameId, places: &Places<'
     lines.retain(|line| line.group().map_or(is_member[line.place as usize], |other| other == group));
 }
 
-/// The selected run; or the first with a violation; or else the largest, in NATS among those of the main group.
+/// Chooses the selected run, or else the first with a violation, or else the largest (in NATS, of `MAIN_GROUP`).
 pub(super) fn choose(
     runs: &[Run],
     clusters: &[Cluster],
@@ -129,7 +129,7 @@ pub(super) fn choose(
     let is_main = |run: &Run| run.group.is_some_and(|group| names.text(group) == MAIN_GROUP);
     let rank = |run: &Run| (!run.is_violated, is_main(run), run.size, run.group == runs[0].group);
     let largest = (0..runs.len()).max_by_key(|&at| rank(&runs[at])).unwrap_or_default();
-    // Members that state no cluster may belong to different ones, so they accuse nobody by default.
+    // Members without a cluster id may belong to different clusters, so their violation may be false. Do not prefer it.
     let is_violated = |run: &Run| run.is_violated && (clusters.len() == 1 || clusters[run.cluster].id.is_some());
     match selected {
         None => Ok(runs.iter().position(is_violated).unwrap_or(largest)),

@@ -1,4 +1,4 @@
-//! Tells the lines of several clusters apart, by the cluster ids that their members state.
+//! Separates the lines of several clusters, using the cluster ids that their members log.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -8,7 +8,7 @@ use crate::trace::Format;
 use crate::trace::convert::details;
 use crate::trace::convert::time::SECOND_US;
 
-/// Kafka states its cluster at most this long after the start of its Raft.
+/// Kafka logs its cluster id at most this long after its Raft starts.
 const STATED_LATER_US: u64 = 30 * SECOND_US;
 
 /// The lines of one cluster, or of the members that state none.
@@ -17,7 +17,7 @@ pub(super) struct Cluster {
     pub(super) lines: Vec<Line>,
 }
 
-/// The clusters that a server or an origin has stated, each from its time on.
+/// The cluster ids that one server has logged, keyed by the time from which each applies.
 #[derive(Default)]
 struct History(BTreeMap<u64, NameId>);
 
@@ -27,7 +27,7 @@ impl History {
     }
 }
 
-/// One value, or `None` after a second one.
+/// Records `id` for `key`. The entry becomes `None` for good once two different ids were recorded.
 pub(super) fn agree<K: Ord>(known: &mut BTreeMap<K, Option<NameId>>, key: K, id: NameId) {
     known.entry(key).or_insert(Some(id)).take_if(|&mut other| other != id);
 }
@@ -36,19 +36,19 @@ fn folder(origin: &str) -> &str {
     origin.rsplit_once(['/', '\\']).map_or("", |(folder, _)| folder)
 }
 
-/// What the files of one process share. Only Kafka's `controller.log` states the cluster.
+/// A key that all log files of one process share. Kafka writes several, and only `controller.log` has the cluster id.
 fn process<'a>(places: &Places<'a>, place: u32) -> &'a str {
     let origin = places.origin(place);
     let shared = ["server", "controller", "kafkaServer"].into_iter().find_map(|file| origin.strip_suffix(file));
     shared.filter(|_| places.format == Format::Kraft).unwrap_or(origin)
 }
 
-/// What the lines state, from the most precise key to the least.
+/// The cluster ids that the lines state, indexed in several ways. `cluster_of` tries the most specific key first.
 #[derive(Default)]
 struct Claims<'a> {
     of_servers: BTreeMap<(&'a str, Option<NameId>), History>,
     of_origins: BTreeMap<&'a str, Option<NameId>>,
-    /// Kafka's ids repeat in each cluster, and only one of a process's files states the cluster.
+    /// Keyed by folder and writer. Kafka's node ids repeat across clusters, and only one file has the cluster id.
     of_folders: BTreeMap<(&'a str, NameId), Option<NameId>>,
     of_writers: BTreeMap<NameId, Option<NameId>>,
 }
@@ -85,7 +85,7 @@ impl<'a> Claims<'a> {
     }
 }
 
-/// A member that states no cluster belongs to that of the servers which it votes for or follows, or which name it.
+/// Assigns a member without a cluster id to the cluster of the servers that it names, or that name it.
 fn add_by_peers(lines: &[Line], ids: &mut [Option<NameId>]) {
     let (mut members, mut peers) = (BTreeMap::new(), BTreeSet::new());
     for (line, id) in lines.iter().zip(&*ids) {
@@ -102,7 +102,7 @@ fn add_by_peers(lines: &[Line], ids: &mut [Option<NameId>]) {
     }
 }
 
-/// A line without a name continues the cluster before it, unless the clusters of its segment alternate.
+/// Assigns a line without a writer to the previous line's cluster, unless clusters alternate in its segment.
 fn add_by_neighbours(lines: &[Line], ids: &mut [Option<NameId>]) {
     let mut sequences = BTreeMap::<u32, Vec<Option<NameId>>>::new();
     let is_telling = |line: &Line| line.cluster().is_some() || line.statement().and(line.writer).is_some();
@@ -121,7 +121,7 @@ fn add_by_neighbours(lines: &[Line], ids: &mut [Option<NameId>]) {
     }
 }
 
-/// A server of KRaft that starts as the only voter is a cluster of its own.
+/// Makes a KRaft server that starts as the only voter a cluster of its own, named after the server.
 fn name_after_only_voter(line: &mut Line) {
     let content = line.content.get_or_insert_default();
     content.cluster = line.writer.filter(|_| content.text.as_deref().is_some_and(details::is_only_voter));
@@ -156,7 +156,7 @@ impl Cluster {
         (times.clone().min().unwrap_or_default(), times.max().unwrap_or_default())
     }
 
-    /// Whether its lines are enough for a run.
+    /// Whether the cluster's lines show roles, votes or starts, and so are enough for a run.
     pub(super) fn has_roles(&self) -> bool {
         super::origins::has_roles(&self.lines)
     }

@@ -15,29 +15,29 @@ use crate::trace::convert::time::{self, DAY_US, Stamp};
 use crate::trace::convert::{Builder, details, notable, text};
 use crate::trace::{ClockKind, Format, Source, Statement};
 
-/// A copy from syslog lacks the time and the level, so only this many bytes at the end are the same.
+/// The length of the line suffix that is hashed to find duplicates. A copy from syslog lacks the time and the level.
 const END_BYTES: usize = 24;
-/// A stream that shows no known wording in this many lines is no longer searched for another system's.
+/// The number of lines at the start of a stream that are tested for belonging to another system.
 const PROBED_LINES: u32 = 2_000;
 /// Time zones differ by multiples of this.
 const QUARTER_HOUR_US: i64 = 900_000_000;
 
-/// What earlier lines of the current file say about the next ones.
+/// The state that earlier lines of the current file leave for parsing the next line.
 #[derive(Default)]
 struct Context {
     file: u32,
-    /// The file that the latest heading of `tail` names.
+    /// The file name in the latest `==> file <==` heading of `tail`.
     origin: String,
-    /// The number of each heading. `tail -f` repeats them.
+    /// A number for each distinct heading, because `tail -f` repeats them.
     headings: BTreeMap<String, u16>,
     /// The writer that the latest heading of slog's compact format names.
     writer: Option<NameId>,
     /// The start of a line that a container runtime has split.
     partial: String,
     streams: BTreeMap<(String, Option<u64>), u32>,
-    /// The origins so far. Before a line without a time, only they tell a prefix from the words of a message.
+    /// The origins of the prefixes so far. In a line without a timestamp, only a known prefix can be recognised.
     origins: BTreeSet<String>,
-    /// The wordings that have an example since the latest start, by stream and Raft group. So each run has its own.
+    /// The wordings with an example line, by stream and Raft group. A start clears the set, so each run gets examples.
     examples: BTreeSet<(WordingId, u32, Option<NameId>)>,
 }
 
@@ -46,13 +46,13 @@ pub(in crate::trace::convert) struct Log {
     pub(super) lines: Vec<Line>,
     pub(super) streams: Vec<Stream>,
     pub(super) names: Names,
-    /// The zone of the earliest time that has one.
+    /// The earliest timestamp with a zone, and that zone in minutes.
     pub(super) zone: Option<(Time, i32)>,
     /// The first line of each other system that the input has.
     pub(super) other_systems: Vec<(Format, Source)>,
-    /// The lines that hold several lines of a log.
+    /// The input lines that contain several log lines.
     pub(super) joined: Vec<Source>,
-    /// The bytes of the lines with clues so far.
+    /// The total size so far of clue lines and example lines, which `keeps_text` limits.
     clue_bytes: u64,
     context: Context,
 }
@@ -76,7 +76,7 @@ impl Log {
         Self { format, lines, streams, names, zone: None, other_systems, joined: Vec::new(), clue_bytes: 0, context }
     }
 
-    /// Returns whether the line may belong to a server.
+    /// Stores a line for the later steps, and returns whether it may belong to a server.
     pub(super) fn collect(&mut self, line: &[u8], out: &mut Builder) -> bool {
         if out.source.file != self.context.file {
             self.context = Context { file: out.source.file, ..Context::default() };
@@ -191,7 +191,7 @@ impl Log {
         ["},{\"", "}{\"", "\n", "\r"].into_iter().any(|gap| text.contains(gap) && has_two(gap))
     }
 
-    /// The own name and the cluster that a line states, or that the lines before it have left to it.
+    /// The writer's own name and cluster id, from this line or from earlier startup lines that named no writer.
     fn introduce(
         &mut self,
         place: u32,
@@ -212,7 +212,7 @@ impl Log {
         if !is_start && (writer.is_none() || statement.is_none() && cluster.is_none()) {
             return (name.filter(|_| writer.is_some()), None);
         }
-        // In a merged file, several servers can be starting.
+        // In a merged file, several servers can be starting at once, so use an earlier name only if it is unique.
         let early = std::mem::take(&mut stream.early_names);
         let early_name = early.first().copied().filter(|_| early.len() == 1);
         (name.or(early_name), cluster.or(stream.early_cluster.take()))
@@ -222,7 +222,7 @@ impl Log {
         wording.is_some_and(|wording| self.context.examples.insert((wording, stream, group)))
     }
 
-    /// Reports quote statements and notable lines. Clues can fill a whole log, and must leave memory for the events.
+    /// Whether to store a line's text for reports. Clues can fill a whole log, so they get a quarter of the byte limit.
     fn keeps_text(
         &mut self,
         text: &str,
@@ -235,7 +235,7 @@ impl Log {
         out.keep_text || if is_clue { self.clue_bytes <= out.limits.bytes / 4 } else { statement.is_some() }
     }
 
-    /// A name at the end of a line that was cut off may have lost its last characters.
+    /// Discards a name at the end of a truncated line, because it may have lost its last characters.
     fn drop_partial_names(&self, text: &str, parsed: &mut Parsed<'_>) {
         let is_whole = |name: &&str| !text.ends_with(name) || self.names.is_whole(name);
         if !parsed.writer.iter().chain(&parsed.group).all(is_whole) {
@@ -245,7 +245,7 @@ impl Log {
         parsed.statement = parsed.statement.and_then(|statement| statement.rename(|name| Some(name).filter(is_whole)));
     }
 
-    /// The stream of a line, which learns how the collector's clock differs from the program's.
+    /// Finds or creates a line's stream, and records the zone offset between its collector's clock and the program's.
     fn stream(&mut self, opened: &Opened<'_>, own: Option<Stamp>) -> u32 {
         let origin = if opened.origin.is_empty() { &self.context.origin } else { &opened.origin };
         let place = *self.context.streams.entry((origin.clone(), opened.process)).or_insert_with(|| {
@@ -261,7 +261,7 @@ impl Log {
         place
     }
 
-    /// Notices the log of another system in a stream of its own.
+    /// Records a line of another system, if no line of this stream has been recognised yet.
     fn probe(&mut self, place: u32, text: &str, is_understood: bool, source: Source) {
         let left = &mut self.streams[place as usize].lines_to_probe;
         *left = if is_understood { 0 } else { left.saturating_sub(1) };

@@ -6,20 +6,20 @@ use std::collections::BTreeSet;
 use super::record;
 use crate::trace::convert::time::{self, Stamp};
 
-/// The most layers that are removed, as in `grep` of a journal of Docker's JSON.
+/// The maximum number of nested wrappers, such as a `grep` prefix on a journal line that holds Docker's JSON.
 const LAYERS_MAX: usize = 6;
 
-/// A line as its program wrote it.
+/// A log line without its wrappers, and the information from those wrappers.
 #[derive(Default, Debug)]
 pub(in crate::trace::convert) struct Opened<'a> {
     pub(in crate::trace::convert) text: Cow<'a, str>,
-    /// Where the collector read it: a host with a unit, a container, a pod or a file.
+    /// The source that the collector names: a host with a unit, a container, a pod or a file.
     pub(super) origin: String,
-    /// The id of the process that wrote it.
+    /// The id of the process that wrote the line.
     pub(super) process: Option<u64>,
-    /// When the collector read it.
+    /// The collector's timestamp.
     pub(super) stamp: Option<Stamp>,
-    /// Whether the next line continues it.
+    /// Whether the next input line continues this one.
     pub(super) is_partial: bool,
 }
 
@@ -56,13 +56,13 @@ fn is_name(word: &str) -> bool {
         && !time::is_level(word)
 }
 
-/// Whether `text` starts with the `[pid] ` of NATS, before its time or its level.
+/// Whether `text` starts with NATS's `[pid] `, followed by a timestamp or a level.
 fn starts_with_process(text: &str) -> bool {
     let parts = text.strip_prefix('[').and_then(|text| text.split_once("] "));
     parts.is_some_and(|(process, rest)| is_digits(process) && (rest.starts_with('[') || time::at_start(rest)))
 }
 
-/// Whether `text` starts as a whole line of a log does.
+/// Whether `text` starts like a complete log line: with JSON, a timestamp or a process id.
 pub(super) fn starts_line(text: &str) -> bool {
     text.starts_with("{\"") || time::at_start(text) || starts_with_process(text)
 }
@@ -84,7 +84,7 @@ impl Opened<'_> {
         self.origin.push_str(name);
     }
 
-    /// The end of `line` after one prefix.
+    /// Removes one prefix from `line`, records its information, and returns the rest.
     fn strip_prefix<'a>(&mut self, line: &'a str) -> Option<&'a str> {
         if line.starts_with('{') {
             return None;
@@ -104,18 +104,18 @@ impl Opened<'_> {
         rest.map(str::trim_ascii_start)
     }
 
-    /// CRI, journald, syslog, goreman, or a time alone as from `kubectl logs --timestamps`.
+    /// Strips the rest of a timestamped prefix: CRI, journald, syslog, goreman, or none (`kubectl logs --timestamps`).
     fn after_time<'a>(&mut self, rest: &'a str) -> Option<&'a str> {
         if let Some(tagged) = rest.strip_prefix("stdout ").or_else(|| rest.strip_prefix("stderr ")) {
             self.is_partial = tagged.starts_with('P');
             return tagged.strip_prefix(['F', 'P']);
         }
-        // A program's own time can be followed by anything but a second time, JSON or a panic.
+        // The timestamp is a collector's if a second timestamp, JSON or a panic follows it.
         let is_whole = rest.starts_with("panic: ") || starts_line(rest);
         self.syslog(rest).or_else(|| self.compose(rest)).or(is_whole.then_some(rest))
     }
 
-    /// `host unit[pid]: `
+    /// Strips the syslog prefix `host unit[pid]: `.
     fn syslog<'a>(&mut self, line: &'a str) -> Option<&'a str> {
         let (host, rest) = line.split_once(' ').filter(|(host, _)| is_name(host))?;
         let (tag, rest) = rest.split_once(' ').unwrap_or((rest, ""));
@@ -129,7 +129,7 @@ impl Opened<'_> {
         })
     }
 
-    /// `[pod/etcd-0/etcd] ` of `kubectl logs --prefix`, and the `[pid] ` of NATS.
+    /// Strips `[pod/etcd-0/etcd] ` from `kubectl logs --prefix`, or `[pid] ` from NATS.
     fn bracket<'a>(&mut self, line: &'a str) -> Option<&'a str> {
         let (name, rest) = line.strip_prefix('[')?.split_once("] ")?;
         if is_digits(name) {
@@ -141,7 +141,7 @@ impl Opened<'_> {
         Some(rest)
     }
 
-    /// `etcd-1  | `
+    /// Strips the Docker Compose prefix `etcd-1  | `.
     fn compose<'a>(&mut self, line: &'a str) -> Option<&'a str> {
         let (name, rest) = line.split_once(' ').filter(|(name, _)| is_name(name))?;
         let rest = rest.trim_ascii_start().strip_prefix('|')?;
@@ -149,7 +149,7 @@ impl Opened<'_> {
         Some(rest)
     }
 
-    /// `n1.log:`, `n1.log:12:` and `12:`, or with dashes for the lines around a match.
+    /// Strips grep's prefixes `n1.log:`, `n1.log:12:` and `12:`, and their forms with dashes for context lines.
     fn grep<'a>(&mut self, line: &'a str) -> Option<&'a str> {
         let without_number = |text: &'a str| {
             let rest = text.trim_start_matches(|digit: char| digit.is_ascii_digit());
@@ -175,7 +175,7 @@ impl Opened<'_> {
         Some(without_number(rest).filter(|_| !time::at_start(rest)).unwrap_or(rest))
     }
 
-    /// `etcd-0 etcd ` of stern, and `host1: ` of pdsh.
+    /// Strips stern's prefix `etcd-0 etcd `, or pdsh's prefix `host1: `.
     fn words<'a>(&mut self, line: &'a str) -> Option<&'a str> {
         let mut rest = line;
         for _ in 0..3 {
@@ -196,7 +196,7 @@ impl Opened<'_> {
         None
     }
 
-    /// The line in the JSON of a collector. A record that is the line itself can still name its origin.
+    /// Extracts the log line from a collector's JSON record. A record that is itself the line can still give an origin.
     fn inner_line(&mut self, line: &str) -> Option<String> {
         let record = record::read(line)?;
         if record.line.is_some() || self.origin.is_empty() {

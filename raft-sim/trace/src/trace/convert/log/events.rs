@@ -24,12 +24,12 @@ use crate::trace::events::EventId;
 use crate::trace::version_2::{Annotation, FullHeader};
 use crate::trace::{Clue, Content, Format, LoadError, OnDisk, Proof, ServerRole, Statement, TraceEvent};
 
-/// A process that shuts down has ended at its last line before a silence of this length.
+/// After a shutdown begins, a silence longer than this means that the process ended at its last line.
 const SHUTDOWN_PAUSE_US: u64 = 10 * SECOND_US;
-/// After this many lines, their memory is given back.
+/// The list of lines is shrunk whenever this many have been converted.
 const CHUNK_LINES: usize = 1 << 16;
 
-/// What a server's next line is.
+/// The timing of a server's next line, which shows whether its process has ended.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Next {
     Soon,
@@ -40,14 +40,14 @@ enum Next {
 
 #[derive(Clone, Copy, Default)]
 struct Process {
-    /// Whether a line has stated its state.
+    /// Whether a line has shown the server's state.
     is_known: bool,
     is_stopping: bool,
-    /// Whether its latest change of role had no term, so that the term may have risen unseen.
+    /// Whether the server became a candidate in a line without a term, so that its known term may be outdated.
     term_is_old: bool,
-    /// The highest term that it must have saved.
+    /// The highest term that the server must have saved.
     saved: Term,
-    /// The latest term with a leader that it was in.
+    /// The latest of the server's terms that had a leader.
     led_term: Term,
     crash: Option<EventId>,
 }
@@ -55,22 +55,19 @@ struct Process {
 struct Events<'a> {
     format: Format,
     processes: Vec<Process>,
-    /// The terms in which some server leads.
     led_terms: BTreeSet<Term>,
-    /// Whether times show which votes have preceded a restart.
+    /// Whether all starts and received votes have timestamps, so that a vote can be placed before a restart.
     orders_votes: bool,
-    /// The times at which each server starts.
     starts: BTreeSet<(ServerId, u64)>,
     hearsay: Hearsay,
     out: &'a mut Builder,
 }
 
-/// The numbers of the servers by their names.
 pub(super) type Numbers = BTreeMap<NameId, ServerId>;
 
 /// Numbers the writers and the servers that they name, in the order of their names.
 ///
-/// A name that may be a writer's adds no server. Consul's `nodes` are known to be none of the writers.
+/// A name that may belong to a writer adds no server. `nodes` are Consul's node names that belong to no writer.
 fn number_servers(
     lines: &mut [Line],
     peers: &Peers,
@@ -89,7 +86,7 @@ fn number_servers(
             Statement::Clue(clue, _) if clue != Clue::Timeout => {
                 peers::kept_leader(line, names).map(|leader| names.server(leader))
             }
-            // A voter's id can be that of any address.
+            // In hashicorp/raft, a voter's id may belong to a server known by its address, so only addresses count.
             Statement::VoteFrom(..) => line.peer().filter(|&id| format != Format::Hashicorp || names.is_address(id)),
             _ => line.peer(),
         });
@@ -105,7 +102,7 @@ fn number_servers(
     servers.into_iter().map(|name| Ok((name, out.named(names.text(name))?))).collect()
 }
 
-/// Takes the lines of one run, in order by server.
+/// Converts the lines of one run to events. `lines` must be grouped by server.
 pub(super) fn convert(
     mut lines: Vec<Line>,
     peers: &Peers,
@@ -146,7 +143,7 @@ pub(super) fn convert(
         let mut statement = line.statement().and_then(|statement| numbered(statement, &numbers));
         let number_of = |name| names.find(name).and_then(|name| numbers.get(&names.server(name)).copied());
         let mut proof = line.proof(format).and_then(|proof| proof.rename(number_of));
-        // The writer follows, even if its leader may be any of the others.
+        // The leader has no server number, but it is not the writer. So the writer is at least known to be a follower.
         if let (Some(writer), Some(Statement::LeaderIs(leader, term))) = (line.writer, line.statement())
             && !numbers.contains_key(&leader)
             && !peers.may_be(writer, leader)
@@ -168,9 +165,9 @@ pub(super) fn convert(
     Ok(FullHeader { content: if has_state { Content::Elections } else { Content::Text }, ..out.header()? })
 }
 
-/// A leader that may be any of the servers has been elected all the same.
+/// Replaces a statement's names by server numbers. `LeaderIs` with an unidentified leader becomes `Clue::NewLeader`.
 fn numbered(statement: Statement<NameId>, numbers: &Numbers) -> Option<Statement> {
-    // Without its name, the removed member would be taken for the writer.
+    // Drop the removal of an unknown member. Without the name, it would be read as the writer's own removal.
     if matches!(statement, Statement::Clue(Clue::Removed, Some(name)) if !numbers.contains_key(&name)) {
         return Some(Statement::Proves(Proof::Nothing, None));
     }
@@ -185,7 +182,7 @@ fn led_terms(lines: &[Line]) -> BTreeSet<Term> {
     lines.iter().filter(is_leadership).filter_map(Line::term).collect()
 }
 
-/// Takes lines newest first.
+/// For each line, the timing of its writer's next line. `lines` must be newest first.
 fn nexts_of(lines: &[Line], servers: usize, writer_of: impl Fn(&Line) -> ServerId) -> Vec<Next> {
     let mut following: Vec<Option<&Line>> = vec![None; servers];
     let next_of = |line| match following[index_of(writer_of(line))].replace(line) {
@@ -217,7 +214,7 @@ impl Events<'_> {
         if self.out.events.len() == first {
             self.out.note(server);
         }
-        // No row has a leader whose name fits no server, so the line is quoted.
+        // The table has no row for an unidentified leader, so list the line as unrecognised.
         if statement == Some(Statement::Clue(Clue::NewLeader, None)) {
             let text = line.content.as_ref().and_then(|content| content.text.as_deref());
             line.wording = text.and_then(|text| self.out.notable.read(line.source, text, &Parsed::default()));
@@ -285,7 +282,7 @@ impl Events<'_> {
         Ok(())
     }
 
-    /// Within one step of the clock, a vote can be that of the voter's next process.
+    /// Whether a received vote certainly precedes the voter's next start. Equal timestamps leave the order open.
     fn precedes_next_start(&self, line: &Line, voter: ServerId) -> bool {
         let same_step = (voter, line.time_us)..(voter, line.time_us.saturating_add(self.out.clock.resolution_us));
         self.orders_votes && self.starts.range(same_step).next().is_none()
@@ -304,7 +301,7 @@ impl Events<'_> {
         } else {
             self.crash(server, true);
             match self.processes[index_of(server)].crash.filter(|_| stated.is_some() && term < process.saved) {
-                // The crash states what the disk held, so that the check sees the loss.
+                // The restart has lost a saved term. Put it in the crash event, so that the checker sees the loss.
                 Some(crash) => {
                     let disk = OnDisk { term: Some((process.saved, None)), last: None };
                     self.out.events[crash].fact = Some(TraceEvent::Crash(server, disk));
@@ -319,7 +316,7 @@ impl Events<'_> {
         self.processes[index_of(server)] = Process { is_known: true, saved, led_term, ..Process::default() };
     }
 
-    /// A line of a server that is down shows a start whose own line is missing.
+    /// Infers a restart if a server that is down writes a line, because the line of its start must be missing.
     fn ensure_running(&mut self, server: ServerId) {
         if self.out.state(server).role == ServerRole::Down {
             let term = self.out.state(server).term;
@@ -338,7 +335,7 @@ impl Events<'_> {
         self.out.set_term(server, term);
         let process = &mut self.processes[index_of(server)];
         process.term_is_old = false;
-        // A crash can lose the latest term, which is logged before it is saved, but not a whole leadership before it.
+        // A term is logged before it is saved, so a crash may lose it. The previous term with a leader must be on disk.
         if term > process.led_term && self.led_terms.contains(&term) {
             process.saved = process.saved.max(process.led_term).max(Term(1).min(Term(term.0 - 1)));
             process.led_term = term;
@@ -349,13 +346,13 @@ impl Events<'_> {
     fn become_role(&mut self, server: ServerId, role: ServerRole, term: Option<Term>) -> Result<(), LoadError> {
         self.ensure_running(server);
         let (before, before_term) = (self.out.state(server).role, self.out.state(server).term);
-        // Lines of equal times can be swapped. No leader becomes a candidate in its own term.
+        // Ignore a candidacy in a term that the server already leads. Lines with equal timestamps can be swapped.
         if (before, role, term) == (ServerRole::Leader, ServerRole::Candidate, Some(before_term)) {
             return Ok(());
         }
         term.map_or(Ok(()), |term| self.enter_term(server, term))?;
         let process = &mut self.processes[index_of(server)];
-        // Only the candidacy before it shows the term of a leader that states none.
+        // If a leader's line has no term, the term is known only from a candidacy just before it.
         let knows_term = term.is_some() || (before == ServerRole::Candidate && !process.term_is_old);
         process.term_is_old |= term.is_none() && role == ServerRole::Candidate;
         match role {
@@ -366,7 +363,7 @@ impl Events<'_> {
             }
             _ => self.out.set_role(server, role),
         }
-        // With Pre-Vote, the candidates of hashicorp/raft have not voted yet.
+        // Record the self-vote only for etcd. With Pre-Vote, a candidate of hashicorp/raft has not voted yet.
         if role == ServerRole::Candidate && self.format == Format::EtcdLog && term.is_some() {
             self.out.set_vote(server, server);
         }

@@ -1,7 +1,7 @@
 //! Names for servers whose lines do not name them.
 
 const EXTENSIONS: [&str; 9] = [".log", ".txt", ".out", ".err", ".json", ".jsonl", ".ndjson", ".csv", ".gz"];
-/// The fewest digits of a date or a Unix time.
+/// The minimum number of digits in a date or a Unix time.
 const DATE_DIGITS: usize = 8;
 
 /// A path without its extension and without what rotation adds: `n1.log.2`, `n1-2026-04-20.log` and `n1/0.log` are `n1`.
@@ -16,11 +16,11 @@ pub(super) fn stem(path: &str) -> &str {
         word.len() >= 4 && digits >= DATE_DIGITS && name[*at..].bytes().all(is_time)
     };
     let end = name.match_indices(['-', '_', '.']).map(|(at, _)| at).find(has_date).unwrap_or(name.len());
-    // Kubernetes numbers the files in a container's folder by its restarts.
+    // Kubernetes names a container's log files by restart count, so use the folder instead.
     if start > 1 && name.bytes().all(|byte| byte.is_ascii_digit()) { &path[..start - 1] } else { &path[..start + end] }
 }
 
-/// The paths without the folders that all logs among them share, except the last folder of a file that has only a number.
+/// Removes the leading folders that all log files share. A file named only by a number keeps its own folder.
 pub(super) fn without_shared_folders(paths: &[String], is_log: impl Fn(usize) -> bool) -> Vec<&str> {
     let logs: Vec<&String> = paths.iter().enumerate().filter(|&(file, _)| is_log(file)).map(|(_, path)| path).collect();
     let first = logs.first().map_or("", |first| first.as_str());

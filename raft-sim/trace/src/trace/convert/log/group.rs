@@ -12,7 +12,7 @@ use super::{order, starts, writers};
 use crate::trace::convert::Builder;
 use crate::trace::{Clock, Format, LoadError, Source};
 
-/// The lines of one Raft group, in order by server.
+/// The lines of one Raft group, grouped by server and ordered within each server.
 pub(super) struct Group {
     pub(super) lines: Vec<Line>,
     /// The range of each server's lines, until a run is chosen.

@@ -1,4 +1,4 @@
-//! Leaderships that only other servers' lines show. With them, the log of one member is enough.
+//! Infers leaderships that only other servers' lines show, so that one member's log is enough to list the leaders.
 
 use std::collections::BTreeSet;
 
@@ -14,30 +14,30 @@ use crate::trace::{Clue, ServerRole, Source, Statement};
 
 #[derive(Clone, Default)]
 struct Server {
-    /// The times of its first and last line.
+    /// The times of the server's first and last line.
     lines_us: Option<(u64, u64)>,
-    /// The terms that its lines state, with their times. The next one is last.
+    /// The terms in the server's remaining lines, with their times, in reverse order.
     terms: Vec<(u64, Term)>,
-    /// Whether its own lines have stated a role or a start so far.
+    /// Whether the server's own lines have shown a role or a start so far.
     has_spoken: bool,
-    /// Whether others' lines have given it any event, and whether it leads by them now.
+    /// Whether an event was inferred for the server. `leads` is true while it holds an inferred leadership.
     has_changed: bool,
     leads: bool,
-    /// The leader that it follows.
+    /// The leader that the server follows.
     follows: Option<ServerId>,
 }
 
 /// The leader at the start of a log that begins in the middle of a leadership.
 struct FirstLeader {
     leader: ServerId,
-    /// The server whose line shows it, and that line.
+    /// The server whose line names the leader. `source` is that line.
     witness: ServerId,
     source: Source,
-    /// The witness's earlier lines do not show it.
+    /// The earliest time at which the witness is assumed to follow this leader.
     from_us: u64,
 }
 
-/// hashicorp/raft does not log whom it follows, so its timeout shows a leader for no longer than this before.
+/// hashicorp/raft names a leader only when it times out. That leader is assumed to lead for at most this long before.
 const BEFORE_TIMEOUT_US: u64 = 30 * SECOND_US;
 
 pub(super) struct Hearsay {
@@ -48,7 +48,7 @@ pub(super) struct Hearsay {
 }
 
 impl Hearsay {
-    /// Takes the lines of a run in order of time.
+    /// Scans the lines of a run, which must be in time order.
     pub(super) fn new(lines: &[Line], numbers: &Numbers) -> Self {
         let mut new =
             Self { servers: vec![Server::default(); numbers.len()], claims: BTreeSet::new(), first_leader: None };
@@ -86,13 +86,13 @@ impl Hearsay {
                 }
                 Statement::LeaderLost(leader, _) => leader,
                 Statement::Led(leader, _) => Some(leader),
-                // After an election, it may name that election's winner.
+                // After a campaign, the timeout may name the winner of that election instead of the first leader.
                 Statement::Clue(Clue::Timeout, leader) if !campaigned.contains(&writer) => leader,
-                // Only a leader writes these.
+                // Only a leader writes these messages.
                 Statement::Clue(Clue::LostQuorum | Clue::LateHeartbeat | Clue::Resigns, _) => Some(writer),
                 _ => None,
             };
-            // A line without a time stands as early as possible, so it may mean a later leader.
+            // A line without a timestamp is placed as early as possible, so it may really name a later leader.
             let has_place = line.timed != Timed::Not || !has_times;
             if let Some(leader) = shown.filter(|_| seeks_first && has_place && !started.contains(&writer)) {
                 let is_timeout = matches!(statement, Statement::Clue(Clue::Timeout, _));
@@ -109,7 +109,7 @@ impl Hearsay {
         self.servers[index_of(server)].has_changed
     }
 
-    /// Adds the first leader before the first line of its witness or of itself.
+    /// Adds the initial leader's event before its own first line, or before its witness's first line from `from_us` on.
     pub(super) fn before_line(&mut self, writer: ServerId, line: &Line, out: &mut Builder) {
         let is_due = |first: &mut FirstLeader| {
             writer == first.leader || (writer == first.witness && line.time_us >= first.from_us)
@@ -142,7 +142,7 @@ impl Hearsay {
                 if let Some(leader) =
                     lost.filter(|&leader| self.servers.iter().all(|other| other.follows != Some(leader)))
                 {
-                    // A leader whose own lines go on will state the end of its leadership itself.
+                    // If the leader's own log covers this time, that log will show the end of its leadership.
                     if !self.writes_at(leader, now_us) {
                         self.step_down(leader, out);
                     }
@@ -165,7 +165,7 @@ impl Hearsay {
             return false;
         }
         let Some(term) = term else {
-            // Clocks differ, so its own line may come a little later.
+            // Clocks differ, so the leader's own line about its election may come a little later.
             let will_speak = server.lines_us.is_some_and(|(first_us, last_us)| {
                 first_us <= now_us + DISORDER_US
                     && now_us <= last_us + DISORDER_US

@@ -1,6 +1,6 @@
-//! Adds the roles that lines prove, where an excerpt or a filter has left out the lines that state them.
+//! Adds the roles that other lines imply, where an excerpt or a filter has removed the lines that state them.
 //!
-//! The lines are in order by server.
+//! The lines must be grouped by server.
 
 use std::collections::BTreeSet;
 
@@ -15,7 +15,7 @@ use crate::trace::{Format, Proof, ServerRole, Statement};
 /// Statements to add, each before the line at a position, in order.
 type Added = Vec<(usize, Statement<NameId>)>;
 
-/// A transition of KRaft also prints the state that it leaves. That shows the leaders that are not in `led_terms`.
+/// Adds the leaders of terms that are not in `led_terms`, from the previous state that each KRaft transition prints.
 pub(super) fn add_old_leaders(lines: &mut Vec<Line>, led_terms: &BTreeSet<Term>, names: &mut Names) {
     let mut seen = BTreeSet::new();
     let led_before = |(at, line): (usize, &Line)| {
@@ -27,12 +27,12 @@ pub(super) fn add_old_leaders(lines: &mut Vec<Line>, led_terms: &BTreeSet<Term>,
     insert(lines, added);
 }
 
-/// Turns one server's notices of Consul and Nomad into changes of role, until Raft's first line about an election.
-/// They come from other threads, and can be late.
+/// Turns one server's Consul and Nomad leadership notices into role changes. Stops at Raft's first line about an
+/// election, because the notices come from other threads and can be late.
 pub(super) fn state_leaderships(own: &mut [Line], names: &mut Names) {
     let (mut has_won, mut follows_since_us) = (false, None);
     for line in own {
-        // A leadership that only a late notice shows has ended before the line that names its successor.
+        // Ignore a late step-down notice if no win was seen and a line has just named the successor.
         let is_overtaken = !has_won && follows_since_us.is_some_and(|since_us| line.time_us <= since_us + DISORDER_US);
         match (line.statement(), line.writer) {
             _ if names_other_leader(line, names) => follows_since_us = Some(line.time_us),

@@ -9,48 +9,49 @@ use crate::trace::{ClockKind, Clue, Format, Source, Statement};
 /// The number of a name in [`Names`](super::names::Names).
 pub(super) type NameId = u32;
 
-/// Where the time of a line comes from.
+/// The source of a line's time.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Timed {
     Own,
     ByCollector,
-    /// From the line before it.
+    /// The line has no timestamp, and borrows the time of a nearby line.
     Not,
 }
 
-/// Logs have millions of lines, so this is small. The steps of the conversion fill in its fields.
+/// A parsed log line. It is kept small, because logs have millions of lines. The conversion steps fill in its fields.
 #[derive(Clone, Debug)]
 pub(super) struct Line {
     pub(super) source: Source,
-    /// The number of its heading of `tail`, from 1.
+    /// The number of the `==> file <==` heading above the line, from 1; 0 if there is none.
     pub(super) heading: u16,
     pub(super) time_us: u64,
     pub(super) timed: Timed,
     pub(super) clock: ClockKind,
     pub(super) has_zone: bool,
     pub(super) has_fraction: bool,
-    /// Whether it ends its file without a line ending.
+    /// Whether this is a file's last line and has no line ending.
     pub(super) may_be_cut_off: bool,
-    /// Whether it is the first line of a process that goes on to start Raft.
+    /// Whether this is the first line of a new process, whose Raft starts in this or a later line.
     pub(super) begins_process: bool,
-    /// The hashes of its text, and of the end of its text.
+    /// The hash of the line's text. `end_hash` covers only the end of the text.
     pub(super) hash: u32,
     pub(super) end_hash: u32,
     pub(super) wording: Option<WordingId>,
-    /// First its stream, then its [`Segment`](super::times::Segment).
+    /// The index of the line's [`Stream`]. After `times::normalize`, the index of its
+    /// [`Segment`](super::times::Segment).
     pub(super) place: u32,
-    /// Its position in the order that the latest step has given to the lines.
+    /// The line's position in the most recent ordering, which later sorts use to break ties.
     pub(super) rank: u32,
     pub(super) writer: Option<NameId>,
     pub(super) content: Option<Box<Content>>,
 }
 
-/// What most lines do not have.
+/// The optional parts of a line. They are boxed, because most lines have none.
 #[derive(Clone, Default, Debug)]
 pub(super) struct Content {
     pub(super) statement: Option<Statement<NameId>>,
     pub(super) group: Option<NameId>,
-    /// The name that its writer gives itself, and the cluster that it states.
+    /// The name that the writer gives itself. `cluster` is the cluster id that the line states.
     pub(super) own_name: Option<NameId>,
     pub(super) cluster: Option<NameId>,
     pub(super) voters: Option<Voters>,
@@ -65,7 +66,7 @@ pub(super) struct Voters {
 }
 
 impl Line {
-    /// The file that it was written to. Only there does the order of lines show the order of events.
+    /// Identifies the original file by input file and heading. Line order shows event order only within such a file.
     pub(super) const fn file(&self) -> (u32, u16) {
         (self.source.file, self.heading)
     }
@@ -74,7 +75,7 @@ impl Line {
         self.content.as_ref()?.statement
     }
 
-    /// What the line of a clue also proves about its writer.
+    /// The fact about its writer that a line with a `Clue` also proves, such as being the leader.
     pub(super) fn proof(&self, format: Format) -> Option<Statement<&str>> {
         let content = self.content.as_ref().filter(|content| matches!(content.statement, Some(Statement::Clue(..))))?;
         dialect::proof(format, content.text.as_deref()?)
@@ -100,14 +101,14 @@ impl Line {
         self.content.as_ref()?.voters
     }
 
-    /// The server that its statement names.
+    /// The server that the line's statement names.
     pub(super) fn peer(&self) -> Option<NameId> {
         let mut peer = None;
         self.statement()?.rename(|name| Some(*peer.insert(name)));
         peer
     }
 
-    /// That server, if it cannot be the writer. With a term, a leader also names itself.
+    /// The server that the statement names, if it cannot be the writer. `LeaderIs` with a term can name the writer.
     pub(super) fn other_server(&self) -> Option<NameId> {
         match self.statement()? {
             Statement::Clue(Clue::Timeout | Clue::FailedContact | Clue::VoteRefused | Clue::HigherTerm, other) => other,
@@ -120,7 +121,7 @@ impl Line {
         matches!(self.statement(), Some(Statement::Started(_)))
     }
 
-    /// The term that its writer is in, if the line states it.
+    /// The writer's term, if the line states it.
     pub(super) fn term(&self) -> Option<Term> {
         match self.statement()? {
             Statement::Started(term)
@@ -137,15 +138,15 @@ impl Line {
 #[derive(Clone, Default, Debug)]
 pub(super) struct Stream {
     pub(super) file: u32,
-    /// The origin that the prefix names; empty without one.
+    /// The host, container or file that the prefix names; empty without a prefix.
     pub(super) origin: String,
-    /// The id of the process that wrote it, if its lines state one.
+    /// The id of the writing process, if the lines state it.
     pub(super) process: Option<u64>,
-    /// What to add to the collector's times to get the program's, and whether those have a zone.
+    /// The offset from the collector's times to the program's, and whether the program's times have a zone.
     pub(super) collector_shift: Option<(i64, bool)>,
-    /// The number of its lines that may still be searched for another system's wording.
+    /// The number of further lines to test for belonging to another system.
     pub(super) lines_to_probe: u32,
-    /// What a starting process has stated before any line shows its server: its names, and its cluster.
+    /// The names, and in `early_cluster` the cluster id, from startup lines whose writer is not known yet.
     pub(super) early_names: Vec<NameId>,
     pub(super) early_cluster: Option<NameId>,
 }

@@ -1,9 +1,9 @@
-//! Ordinary logs, in the forms in which people have them.
+//! Converts ordinary logs to events.
 //!
-//! Files can come in any order, and a line's writer may show only later. So all lines are collected first (`collect`,
-//! `envelope`, `record`). Then they get one time scale (`times`), their cluster (`clusters`), their servers (`writers`,
-//! `renames`, `origins`, `peers`) and their order (`order`). They are split by Raft group and by run (`starts`,
-//! `runs`), and those of one run (`choice`) become events (`events`, `hearsay`).
+//! Files can come in any order, and a line's writer may be known only later. So all lines are collected first
+//! (`collect`, `envelope`, `record`). Then they get one time scale (`times`), their cluster (`clusters`), their servers
+//! (`writers`, `renames`, `origins`, `peers`) and their order (`order`). They are split by Raft group and by run
+//! (`starts`, `runs`), and the lines of one run (`choice`) become events (`events`, `hearsay`).
 
 mod announcements;
 mod choice;
@@ -40,9 +40,9 @@ use super::{Builder, Converter, dialect};
 use crate::trace::version_2::FullHeader;
 use crate::trace::{LoadError, RecordedFailure, Statement};
 
-/// The panics of all runs and of unknown servers too, in the order of the files.
+/// All panics in file order, including those of other runs and of unknown servers.
 ///
-/// A program often writes one twice, in its log and on its own.
+/// Duplicates are removed, because a program often writes a panic both to its log and to stderr.
 fn panics(lines: &[Line]) -> Vec<RecordedFailure> {
     let mut panics: Vec<&Line> = lines.iter().filter(|line| line.statement() == Some(Statement::Panicked)).collect();
     panics.sort_by_key(|line| (line.place, line.rank));

@@ -8,11 +8,11 @@ use super::line::NameId;
 pub(super) struct Names {
     texts: Vec<String>,
     ids: BTreeMap<String, NameId>,
-    /// For each name, another name of its server that is nearer to the one to show.
+    /// A union-find forest over the names. Each root is the display name of a server.
     parents: Vec<NameId>,
     /// Pairs of a name to show, such as an address, and another name, such as an id.
     aliases: BTreeSet<(NameId, NameId)>,
-    /// An address such as `[::]:8300`. Each server may call itself so, unless they have different ports.
+    /// A listen address such as `[::]:8300`, if the log has exactly one. All servers may share it, so it names none.
     pub(super) wildcard: Option<NameId>,
 }
 
@@ -63,7 +63,7 @@ impl Names {
         self.aliases.extend(pairs);
     }
 
-    /// The name to show for the server that has this one.
+    /// The display name of the server that has the name `id`.
     pub(super) fn server(&mut self, mut id: NameId) -> NameId {
         while self.parents[id as usize] != id {
             self.parents[id as usize] = self.parents[self.parents[id as usize] as usize];
@@ -78,14 +78,14 @@ impl Names {
         self.parents[other as usize] = shown;
     }
 
-    /// Makes `name` the one to show for its server.
+    /// Makes `name` the display name of its server.
     pub(super) fn show(&mut self, name: NameId) {
         let shown = self.server(name);
         self.parents[shown as usize] = name;
         self.parents[name as usize] = name;
     }
 
-    /// Unites the aliases. An address that has passed from one server to another identifies neither.
+    /// Merges the names in each alias pair, unless both names also have other partners, as with a reused address.
     pub(super) fn apply_aliases(&mut self) {
         let is_wildcard = |name: &str| ["[::]:", "0.0.0.0:", ":"].iter().any(|host| name.starts_with(host));
         let mut wildcards = self.ids.iter().filter(|(name, _)| is_wildcard(name)).map(|(_, &id)| id);
@@ -97,7 +97,7 @@ impl Names {
             partners[name as usize] += 1;
         }
         pairs.retain(|&(shown, other)| partners[shown as usize] == 1 || partners[other as usize] == 1);
-        // The order of reading must not decide which name is shown.
+        // Sort, so that the display name does not depend on the order of reading.
         pairs.sort_by(|one, other| self.text(other.0).cmp(self.text(one.0)));
         for (shown, other) in pairs {
             self.unite(shown, other);

@@ -1,4 +1,4 @@
-//! Orders each server's lines across its files, and drops second copies.
+//! Orders each server's lines across its files, and removes duplicates.
 
 use std::collections::BTreeMap;
 
@@ -17,7 +17,7 @@ pub(super) fn by_server(lines: &mut [Line]) -> impl Iterator<Item = &mut [Line]>
     lines.chunk_by_mut(|one, other| one.writer == other.writer)
 }
 
-/// Afterwards the lines are grouped by their writer, and each writer's times rise. Returns the notable lines' delays.
+/// Groups the lines by writer, with non-decreasing times. Returns the delays that this adds to notable lines.
 pub(super) fn within_servers(lines: &mut Vec<Line>, places: &Places<'_>) -> Vec<(Source, u64)> {
     let position = |line: &Line| {
         // Of two segments that start in the same second, the one that ends first is the older file.
@@ -27,11 +27,11 @@ pub(super) fn within_servers(lines: &mut Vec<Line>, places: &Places<'_>) -> Vec<
     lines.sort_unstable_by_key(|line| (line.writer, line.time_us, line.hash, position(line)));
     lines.dedup_by(|later, kept| {
         let is_copy = (later.writer, later.time_us, later.hash) == (kept.writer, kept.time_us, kept.hash);
-        // A line without a time has only borrowed one, so it can be a later event with the same text.
+        // A line without a timestamp has a borrowed time, so an equal line further away may be a separate event.
         if later.timed == Timed::Not && later.place == kept.place && later.rank.abs_diff(kept.rank) > 1 {
             return false;
         }
-        // A replay repeats a leader at once, and a server can follow twice in a second. The last line is the current one.
+        // These messages can really repeat with an equal timestamp. Keep the last, which shows the current state.
         let may_recur = match later.statement() {
             Some(Statement::Clue(Clue::NewLeader, _)) => true,
             Some(Statement::Became(ServerRole::Follower, Some(_))) => !later.has_fraction,
@@ -40,7 +40,7 @@ pub(super) fn within_servers(lines: &mut Vec<Line>, places: &Places<'_>) -> Vec<
         if is_copy && may_recur && later.place == kept.place {
             std::mem::swap(later, kept);
         }
-        // A warning can recur within one step of the clock. It is counted, but states nothing new.
+        // Keep a repeated warning so that it is counted, but remove its statement.
         if is_copy && later.wording.is_some() && later.place == kept.place {
             later.content = None;
             return false;
@@ -89,7 +89,7 @@ fn drop_collected_copies(lines: &mut Vec<Line>) {
     lines.retain(|_| is_copy.next() != Some(true));
 }
 
-/// How far its writer has come by a line with a term: the term, and then the steps of its election.
+/// A sort key for the writer's progress: the term, then the step (campaigning, winning, knowing the leader).
 fn progress(line: &Line) -> Option<u32> {
     let step = match line.statement()? {
         Statement::LeaderIs(..) => 2,
@@ -99,20 +99,20 @@ fn progress(line: &Line) -> Option<u32> {
     Some(u32::try_from(line.term()?.0.saturating_mul(3).saturating_add(step)).unwrap_or(u32::MAX))
 }
 
-/// Whether the segment that starts with `first` goes on from `earlier`, whose last time is `end_us`.
+/// Whether the segment that starts with `first` continues the segment `earlier`, whose last time is `end_us`.
 fn follows(places: &Places<'_>, earlier: u32, end_us: u64, first: &Line) -> bool {
     let [before, segment] = [earlier, first.place].map(|place| &places.segments[place as usize]);
     if places.origin(earlier) == places.origin(first.place) {
         !segment.goes_back && (first.time_us + DISORDER_US >= end_us || continues(before, segment))
     } else {
-        // Files with other names may be written side by side. Only whole seconds after a fraction seem to go back.
+        // Different files may be concurrent. Accept only a time that seems earlier because it is cut to whole seconds.
         !first.has_fraction && first.time_us < end_us && first.time_us / SECOND_US == end_us / SECOND_US
     }
 }
 
-/// Raises the times that are lower than the one before. Only segments that run side by side stay to be merged.
+/// Raises each time to at least the previous line's time. Concurrent segments keep their times, and are merged later.
 ///
-/// For that, `end_hash` becomes the line's [`progress`], which does not fall among the equal times of a segment.
+/// For that merge, `end_hash` is reused for the line's [`progress`], which orders lines with equal times.
 fn make_times_rise(own: &mut [Line], places: &Places<'_>, delays_us: &mut Vec<(Source, u64)>) {
     let mut before: Option<(u32, u64, u32)> = None;
     for part in own.chunk_by_mut(|one, other| one.place == other.place) {
@@ -148,7 +148,7 @@ pub(super) fn across_servers(lines: &mut [Line], number: impl Fn(&Line) -> u32) 
         let mut term = Term::ZERO;
         for (rank, line) in (0..).zip(own) {
             term = term.max(line.term().unwrap_or_default());
-            // The hashes and the place have served their purpose.
+            // `hash` and `place` are not needed any more, so reuse them as sort keys.
             (line.hash, line.place, line.rank) = (u32::try_from(term.0).unwrap_or(u32::MAX), number(line), rank);
         }
     }

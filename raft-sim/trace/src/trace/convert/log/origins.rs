@@ -1,4 +1,4 @@
-//! A prefix, or a file with its rotated copies, is one server. That gives a writer to the lines that name none.
+//! Assigns writers to lines that name none. Each origin (a prefix, or a file with its rotated copies) is one server.
 //!
 //! Where a file's time jumps back, another server's log may begin. Such a section must name its writer.
 
@@ -13,7 +13,7 @@ use super::names::Names;
 use super::times::Segment;
 use crate::trace::{Clue, Format, LoadError, LoadErrorKind, Source, Statement};
 
-/// What the lines of all Raft groups share.
+/// The files, streams and segments of the input, which all Raft groups share.
 pub(super) struct Places<'a> {
     pub(super) format: Format,
     pub(super) files: Vec<&'a str>,
@@ -42,7 +42,7 @@ impl<'a> Places<'a> {
         (self.origin(place), self.segments[place as usize].section)
     }
 
-    /// The origin of a segment. Neither a restart nor a rotation changes it.
+    /// The origin of a segment: its prefix or file name, without the parts that a restart or a rotation changes.
     pub(super) fn origin(&self, place: u32) -> &'a str {
         stem(self.full_origin(place))
     }
@@ -54,14 +54,14 @@ type Section<'a> = (&'a str, u32);
 /// The servers that have written to each origin.
 struct Origins<'a> {
     places: &'a Places<'a>,
-    /// The writers of each section, with their segments by their starts.
+    /// The writers of each section, each with its segments by start time.
     owners: BTreeMap<Section<'a>, BTreeMap<NameId, BTreeMap<u64, Segment>>>,
-    /// A writer of each file and prefix.
+    /// One known writer for each pair of an input file and an origin.
     taken: BTreeMap<(u32, &'a str), NameId>,
     nameless: BTreeSet<NameId>,
 }
 
-/// Gives a writer to the segments without any. Takes lines in order by segment, and returns the new servers.
+/// Assigns a writer to each segment that has none. `lines` must be sorted by segment. Returns the new servers.
 pub(super) fn name_segments(
     lines: &mut [Line],
     places: &Places<'_>,
@@ -73,7 +73,7 @@ pub(super) fn name_segments(
         let (place, writers) = (segment[0].place, writers_of(segment));
         writers.iter().for_each(|&writer| origins.add(place, writer));
         if writers.is_empty() {
-            // The segments that introduce a server come first.
+            // Sort the segments that can create a server first, so that the others can be assigned to it.
             let (section, start_us) = (places.section(place).1, places.segments[place as usize].start_us);
             unnamed.insert((!is_of_server(segment), !has_statements(segment), section, start_us, place));
         }
@@ -100,12 +100,12 @@ impl Origins<'_> {
         self.taken.insert((self.places.stream(place).file, self.places.full_origin(place)), writer);
     }
 
-    /// The only server of a segment's section that was not running elsewhere at the time, or else a new one.
+    /// Finds a segment's writer: the only server of its section that was not running elsewhere then, or a new server.
     fn server_of(&mut self, own: &[Line], names: &mut Names) -> Result<Option<NameId>, LoadError> {
         let (places, place) = (self.places, own[0].place);
         let (segment, path) = (&places.segments[place as usize], places.full_origin(place));
         let (has_roles, is_of_server) = (has_roles(own), is_of_server(own));
-        // Beside a log that names its writer, warnings alone can be a second output of the same process.
+        // A segment with only warnings may be a second output of a named server, so the two may overlap in time.
         let competes_with = |owner| has_roles || (is_of_server && self.nameless.contains(owner));
         let owners = self.owners.get(&places.section(place)).into_iter().flatten();
         let mut fitting = owners.clone().filter(|(owner, all)| !competes_with(*owner) || !runs_beside(all, segment));
@@ -117,7 +117,7 @@ impl Origins<'_> {
                 let found = "a second log in this file: the time jumps back, or another process writes";
                 return Err(several_servers(found, own[0].source));
             }
-            // Without any server's log, a client's view is all there is.
+            // Create a server. If there is no server's log at all, treat even a client's log as one.
             None if is_of_server || (self.owners.is_empty() && has_statements(own)) => {}
             _ => return Ok(None),
         }
@@ -132,7 +132,7 @@ impl Origins<'_> {
     }
 }
 
-/// The refusal of a text that one server cannot have written.
+/// The error for a file or prefix that holds the lines of several servers.
 pub(super) fn several_servers(found: &str, source: Source) -> LoadError {
     let found = format!(
         "{found}. Give each server its own file, or put a line such as `==> n1 <==`, with its host's name, above its lines"
@@ -166,7 +166,7 @@ fn has_statements(segment: &[Line]) -> bool {
     segment.iter().any(|line| line.statement().is_some())
 }
 
-/// Any program can stop or panic, and Consul's clients also miss a leader or hear of one.
+/// Whether a segment has a statement that only a server writes. Consul's clients also log missing and new leaders.
 fn is_of_server(segment: &[Line]) -> bool {
     use Statement::{Panicked, Stopping};
     let mut statements = segment.iter().filter_map(Line::statement);

@@ -1,4 +1,4 @@
-//! Ties the names that lines use for servers to the writers. A writer may state no name, or another one than its peers use.
+//! Matches the server names in the lines with the writers. A writer may log no name, or not the name its peers use.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -8,17 +8,17 @@ use super::origins::{Places, segments_of, writers_of};
 use crate::trace::convert::dialect;
 use crate::trace::{Clue, Format, Statement};
 
-/// What the lines of one group prove about the names in them.
+/// The facts about names that the lines of one Raft group prove.
 #[derive(Default)]
 pub(super) struct Peers {
-    /// The writers that their peers may know by any name.
+    /// The writers whose name among their peers is unknown.
     unidentified: BTreeSet<NameId>,
-    /// The pairs of a writer and a server that it names as another one.
+    /// Pairs of a writer and a name that it uses for another server.
     others: BTreeSet<(NameId, NameId)>,
 }
 
 impl Peers {
-    /// Takes lines in order by segment. The `nameless` writers are named after their origins.
+    /// Matches names with writers. `lines` must be sorted by segment. `nameless` writers have only a file or prefix.
     pub(super) fn tie(lines: &mut [Line], nameless: &BTreeSet<NameId>, places: &Places<'_>, names: &mut Names) -> Self {
         // hashicorp/raft logs the address that it is bound to. The other systems use one id everywhere.
         let is_hashicorp = places.format == Format::Hashicorp;
@@ -58,7 +58,7 @@ impl Peers {
             }
         }
         lines.iter_mut().for_each(|line| line.writer = line.writer.map(|name| names.server(name)));
-        // A server of hashicorp/raft whose id is known can still have any address.
+        // In hashicorp/raft, only an address identifies a writer. With just an id, it can still have any address.
         used.retain(|&name| !is_hashicorp || names.is_address(name));
         used.into_iter().for_each(|name| _ = peers.unidentified.remove(&names.server(name)));
         peers
@@ -69,20 +69,20 @@ impl Peers {
         self.others = self.others.iter().map(|&(writer, other)| (names.server(writer), names.server(other))).collect();
     }
 
-    /// Whether `name` may be what its peers call `writer`.
+    /// Whether `name` may be the name by which other servers know `writer`.
     pub(super) fn may_be(&self, writer: NameId, name: NameId) -> bool {
         self.unidentified.contains(&writer) && !self.others.contains(&(writer, name))
     }
 }
 
-/// The leader for which a line refuses a vote. It may be the writer.
+/// The current leader that a vote refusal names. It may be the writer.
 pub(super) fn kept_leader(line: &Line, names: &mut Names) -> Option<NameId> {
     let Statement::Clue(Clue::VoteRefused, _) = line.statement()? else { return None };
     let text = line.content.as_ref()?.text.as_deref().filter(|_| !line.may_be_cut_off)?;
     Some(names.id(dialect::kept_leader(text)?))
 }
 
-/// The name that a writer gives itself, such as etcd's `--name`, if it states only one and no other writer states that.
+/// Each writer's self-reported name, such as etcd's `--name`, if it has only one and no other writer has the same.
 pub(super) fn own_names(lines: &[Line]) -> BTreeMap<NameId, NameId> {
     let pairs: BTreeSet<_> = lines.iter().filter_map(|line| Some((line.writer?, line.own_name()?))).collect();
     let writers = unique(pairs.iter().map(|&(writer, name)| (name, writer)));
@@ -113,7 +113,8 @@ fn without_domain(host: &str) -> &str {
     host.split_once('.').filter(|_| host.starts_with(char::is_alphabetic)).map_or(host, |(name, _)| name)
 }
 
-/// The `used` names that are a host's own name or its only address. Several addresses can be several servers.
+/// The `used` names that identify `host`: its name, and its address if there is only one. A host with several addresses
+/// may run several servers.
 fn names_of_host(host: &str, used: &BTreeSet<NameId>, names: &Names) -> Vec<NameId> {
     let is_at_host = |&name: &NameId| {
         names.text(name).rsplit_once(':').is_some_and(|(full, _)| host == full || host == without_domain(full))

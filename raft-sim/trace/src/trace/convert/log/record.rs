@@ -10,15 +10,15 @@ use crate::trace::convert::time::{self, Stamp};
 use crate::trace::record_fields::{Meaning, meaning_of};
 
 const DEPTH_MAX: usize = 3;
-/// Fields of a program that writes JSON itself. Its message means little without them.
+/// Fields that show that a program wrote the JSON itself. The whole object is then the log line.
 const OWN_FIELDS: [&str; 5] = ["@level", "@module", "caller", "raft_id", "local-member-id"];
-/// The starts of the keys that collectors add to such a program's JSON.
+/// The prefixes of the keys that collectors add to a program's own JSON.
 const ADDED_KEYS: [&str; 8] =
     ["\"log", "\"MESSAGE", "\"line\"", "\"kubernetes", "\"pod", "\"host", "\"Host", "\"container"];
 
 #[derive(Default)]
 pub(super) struct Record {
-    /// `None` if the record is the program's own line, with fields added.
+    /// The log line; `None` if the record itself is the program's line, with fields added.
     pub(super) line: Option<String>,
     /// The host or pod, and the program.
     pub(super) origin: [String; 2],
@@ -26,7 +26,7 @@ pub(super) struct Record {
     pub(super) stamp: Option<Stamp>,
 }
 
-/// A field with a meaning. The best one sorts first.
+/// A field with a known meaning. Among equal meanings, the preferred field sorts first.
 struct Known<'a> {
     order: (Meaning, usize, usize),
     value: &'a ValueTree,
@@ -68,7 +68,7 @@ impl<'a> Fields<'a> {
         self.all(meaning).map(Field::text).find(|name| !["", "-", "stdout", "stderr"].contains(name))
     }
 
-    /// A program's own fields can name a peer as `server` and its code as `file`.
+    /// The host and the program. Ignores `server` and `file` in a program's own JSON: they name a peer and source code.
     fn origin(&self, is_own: bool) -> [&'a str; 2] {
         let of_collector = |meaning| self.name(meaning).filter(|_| !is_own);
         let pod = self.name(Meaning::Pod);
@@ -100,14 +100,14 @@ fn text_of(message: Field<'_>) -> Option<String> {
     Some(plain(&bytes).trim_ascii().to_owned())
 }
 
-/// Most lines of JSON are those of etcd or hashicorp's logger, and need no parsing.
+/// Whether a line is etcd's or hashicorp's own JSON without collector fields. Most are, and they need no parsing.
 fn is_only_own(line: &str) -> bool {
     let is_own = line.starts_with("{\"@level\":") || (line.starts_with("{\"level\":") && line.contains("\"msg\":"));
     let is_added = |key: &&str| line.match_indices(key).any(|(at, _)| !line[at..].starts_with("\"logger\""));
     is_own && !ADDED_KEYS.iter().any(|key| line.contains(key) && is_added(key))
 }
 
-/// Replaces labels that are text by their fields. They are JSON, or pairs as in `{pod="a", app="b"}`.
+/// Parses labels that are stored as a string into fields. The string is JSON, or pairs as in `{pod="a", app="b"}`.
 fn open_labels(record: &mut ValueTree) {
     let ValueTree::Fields(fields) = record else { return };
     let field = |pair: &str| {

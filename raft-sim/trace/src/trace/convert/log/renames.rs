@@ -1,4 +1,4 @@
-//! Finds a server of hashicorp/raft that goes on under another name: a pod with a new address, or Vault after `init`.
+//! Finds a hashicorp/raft server that continues under another name: a pod with a new address, or Vault after `init`.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -8,10 +8,11 @@ use super::origins::Places;
 use crate::trace::convert::time::SECOND_US;
 use crate::trace::{Clue, ServerRole, Statement};
 
-/// Servers of one cluster start within this time of each other more often than one server gets a new address.
+/// A new address within this time of the previous one more likely belongs to a second server that is starting.
 const NEW_ADDRESS_US: u64 = 2 * SECOND_US;
 
-/// Takes lines in order by segment. The processes of one prefix count as one sequence if they follow each other.
+/// Merges the names of renamed servers, within each segment and across consecutive segments of one prefix. `lines` must
+/// be sorted by segment.
 pub(super) fn unite(lines: &[Line], places: &Places<'_>, names: &mut Names) {
     let mut of_prefixes = BTreeMap::<&str, Vec<&[Line]>>::new();
     for segment in lines.chunk_by(|one, other| one.place == other.place) {
@@ -34,7 +35,8 @@ fn may_start(line: &Line, before: Option<Statement<NameId>>) -> bool {
     line.statement() == Some(Statement::Became(ServerRole::Follower, None)) && !steps_down
 }
 
-/// Unites the names if each begins with a start, never comes back, and is no peer of another.
+/// Merges successive writer names if each begins with a start and no earlier name returns. If a start is only presumed,
+/// none of the names may appear as a peer either.
 fn unite_in<'a>(lines: impl Iterator<Item = &'a Line>, names: &mut Names) {
     let (mut seen, mut peers, mut renames) = (BTreeSet::new(), BTreeSet::new(), Vec::new());
     let (mut latest, mut has_led, mut has_started) = (None::<(NameId, u64)>, false, false);
@@ -45,7 +47,7 @@ fn unite_in<'a>(lines: impl Iterator<Item = &'a Line>, names: &mut Names) {
         peers.extend(line.peer().map(|peer| names.server(peer)));
         let Some(writer) = line.writer else { continue };
         if let Some((before, before_us)) = latest.filter(|&(before, _)| before != writer) {
-            // `init` elects the server under its id, and starts it again at once.
+            // Vault's `init` elects the server under its id, and restarts it at once.
             let is_after_init = has_led && (has_started || !names.is_address(before));
             let is_later = is_after_init || line.time_us >= before_us + NEW_ADDRESS_US;
             if seen.contains(&writer) || !is_later || !(has_started || may_start(line, statement_before)) {

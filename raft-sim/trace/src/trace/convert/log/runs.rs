@@ -1,6 +1,6 @@
-//! Splits the log of one Raft group where all its members begin anew, as after a restore from a backup or with other voters.
+//! Splits a Raft group's log into runs where all members start afresh, as after a restore or with other voters.
 //!
-//! One member that begins anew while the others go on has lost its disk. That stays in the run, as a violation.
+//! A single member that starts afresh while the others continue has lost its disk. That is a violation within the run.
 
 use std::collections::BTreeMap;
 
@@ -14,28 +14,27 @@ use crate::trace::{Clue, Format, ServerRole, Statement};
 /// New and restored clusters start in this term at most.
 const FIRST_TERM: Term = Term(1);
 
-/// A process of one server, from its start to the next one.
+/// One process of a server, from its start until the next start.
 #[derive(Clone, Copy, Default)]
 struct Life {
     start_us: u64,
-    /// The position of its first line among the server's lines.
+    /// The position of the process's first line among the server's lines.
     first_line: usize,
-    /// Whether it started before the first election. `None` if no line shows its start and a term.
+    /// Whether the process started in a term before any election. `None` if the lines show no start or no term.
     is_new: Option<bool>,
-    /// Its first term after [`FIRST_TERM`], and whether it took part in that term's election.
+    /// The process's first term after [`FIRST_TERM`], and whether it took part in that term's election.
     next_term: Option<(Term, bool)>,
-    /// The time of its last line with a term.
+    /// The time of the process's last line with a term.
     last_term_us: Option<u64>,
-    /// The voters that it has before any election or any message of a leader. A member that joins learns them later.
+    /// The voters that the process logs before any election or contact with a leader. A joining member has none yet.
     first_voters: Option<Voters>,
 }
 
-/// What the lines of the current run show before a process starts.
+/// The state of the current run before a process starts.
 #[derive(Default)]
 struct Past {
     term: Term,
     has_leader: bool,
-    /// The latest list of voters, and its time.
     voters: Option<(u64, Voters)>,
 }
 
@@ -49,17 +48,17 @@ impl Past {
         }
     }
 
-    /// Whether an empty server founds a cluster with other voters. An only voter always founds one.
+    /// Whether `new` founds another cluster: its voters differ from the known ones, or it is the only voter.
     fn differs_from(&self, new: &Life, format: Format) -> bool {
         let are_others = |voters: Voters| self.voters.map_or(voters.is_single, |(_, old)| old != voters);
-        // etcd's list grows while a new cluster starts. KRaft's is whole from its first line.
+        // etcd's voter list grows while a new cluster starts, so wait for a leader. KRaft's is complete from the start.
         let is_settled = self.has_leader || (format == Format::Kraft && self.voters.is_some());
         is_settled && new.first_voters.is_some_and(are_others) && new.next_term.is_none_or(|(_, elects)| elects)
     }
 }
 
 impl Life {
-    /// Whether it catches up with a cluster that had reached the term `old`.
+    /// Whether the process catches up with an existing cluster that had reached the term `old`.
     fn rejoins(&self, old: Term) -> bool {
         self.next_term.is_some_and(|(term, elects)| term > old || (term == old && !elects))
     }
@@ -100,22 +99,22 @@ fn meets_others(line: &Line) -> bool {
     }
 }
 
-/// Where the runs after the first begin.
+/// The starts of all runs after the first.
 #[derive(Default)]
 pub(super) struct Boundaries {
     pub(super) times_us: Vec<u64>,
-    /// For each server, the position of its first line in each of those runs.
+    /// For each server, the position of its first line in each run after the first.
     first_lines: BTreeMap<Option<NameId>, Vec<usize>>,
 }
 
 impl Boundaries {
-    /// Takes lines that are in order by server.
+    /// Finds the starts of runs. `lines` must be grouped by server.
     pub(super) fn find(lines: &[Line], format: Format) -> Self {
         let servers: Vec<&[Line]> = lines.chunk_by(|one, other| one.writer == other.writer).collect();
         let lives: Vec<Vec<Life>> = servers.iter().map(|own| lives_of(own, format)).collect();
         let mut candidates: Vec<&Life> = lives.iter().flatten().filter(|life| life.is_new == Some(true)).collect();
         candidates.sort_by_key(|life| life.start_us);
-        // Beside logs with times, nothing shows which lines of a log without any precede a start.
+        // If some servers have timestamps, ignore those that have none. Their lines cannot be placed before a start.
         let has_times = |lines: &[Line]| lines.iter().any(|line| line.timed != Timed::Not);
         let any_times = has_times(lines);
         let ordered: Vec<&[Line]> =
@@ -166,7 +165,7 @@ fn next_life(lives: &[Life], begun: usize, from_us: u64) -> Option<&Life> {
     started.get(started.partition_point(|life| life.start_us < from_us || life.first_line < begun))
 }
 
-/// The number of servers that begin anew from `first` on. `None` if one goes on in the old cluster.
+/// The number of servers that start afresh at or after `first`. `None` if any server continues in the old cluster.
 fn new_servers(servers: &[Vec<Life>], begun: &[usize], first: &Life) -> Option<usize> {
     let mut new = 0;
     for (lives, &begun) in servers.iter().zip(begun) {

@@ -6,10 +6,10 @@ use super::line::Line;
 use crate::trace::convert::time::SECOND_US;
 use crate::trace::{Clue, Format, ServerRole, Statement};
 
-/// The longest time from a process's first line to the start of its Raft that is allowed for.
+/// The maximum time from a process's first line to the start of its Raft.
 const STARTUP_US: u64 = 30 * SECOND_US;
 
-/// Takes the lines of one server, in order. `resolution_us` is the step of their times.
+/// Marks the first line of each process in one server's ordered lines. `resolution_us` is that of the timestamps.
 pub(super) fn mark(own: &mut [Line], format: Format, resolution_us: u64) {
     for at in 0..own.len() {
         if let (Format::EtcdLog, Some(Statement::Started(term))) = (format, own[at].statement()) {
@@ -24,7 +24,7 @@ pub(super) fn mark(own: &mut [Line], format: Format, resolution_us: u64) {
     }
 }
 
-/// etcd/raft and raft-rs log `became follower` directly before `newRaft`. That is no change of role.
+/// Removes the `became follower` that etcd/raft and raft-rs log just before `newRaft`. It is not a role change.
 fn silence_first_role(before: &mut [Line], term: Option<Term>) {
     if let Some(line) = before.iter_mut().rev().find(|line| line.statement().is_some())
         && term.is_some()
@@ -34,7 +34,7 @@ fn silence_first_role(before: &mut [Line], term: Option<Term>) {
     }
 }
 
-/// A term that falls shows a start whose line is missing, or the term of a start that does not state it.
+/// Infers restarts from decreasing terms: adds a missing start, or fills in the term of a start that has none.
 fn add_implied(own: &mut [Line], resolution_us: u64) {
     let (mut latest, mut latest_us) = (Term::ZERO, 0);
     let mut start_without_term = None;
@@ -46,7 +46,7 @@ fn add_implied(own: &mut [Line], resolution_us: u64) {
         let Some(term) = own[at].term() else { continue };
         if term < latest && !own[at].is_start() {
             match (start_without_term, statement) {
-                // The end of a file can cut off digits, and `sort` can swap lines of equal times.
+                // Ignore this lower term: the end of the file may have cut off digits, or `sort` swapped equal times.
                 _ if own[at].may_be_cut_off || time_us < latest_us + resolution_us => {
                     own[at].set_statement(None);
                     continue;
@@ -71,7 +71,7 @@ pub(super) fn term_before(line: &Line) -> Term {
     Term(line.term().unwrap_or_default().0.saturating_sub(raises.into()))
 }
 
-/// The line after the longest silence among those that can belong to the start in the last line.
+/// The first line of the process whose Raft starts in the last of `lines`: the line after the longest recent silence.
 fn first_of_process(lines: &[Line]) -> usize {
     let start = lines.len() - 1;
     let can_belong = |&at: &usize| {

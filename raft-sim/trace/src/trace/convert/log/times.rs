@@ -1,4 +1,4 @@
-//! Puts all lines on one time scale, oldest first within each file, and cuts streams where their time jumps back.
+//! Puts all lines on one time scale, oldest first within each file, and splits streams where their time jumps back.
 
 use std::collections::BTreeMap;
 
@@ -7,25 +7,25 @@ use super::line::{Line, Timed};
 use crate::trace::convert::time::{self, DAY_US, SECOND_US};
 use crate::trace::{Clock, ClockKind, Statement};
 
-/// Lines of one program can be out of order by this much: some have whole seconds, and threads race.
+/// The maximum disorder among one program's lines. Some timestamps have whole seconds, and threads race.
 pub(super) const DISORDER_US: u64 = SECOND_US;
-/// The time between lines in a file without times.
+/// The artificial time between lines in a file without timestamps.
 pub(super) const UNTIMED_STEP_US: u64 = 1_000;
 
-/// Lines of one stream whose times rise. Files that were joined with `cat` have several.
+/// A run of lines in one stream whose times do not jump back. Files that were joined with `cat` have several.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Segment {
     pub(super) stream: u32,
-    /// How often the time of its file has jumped back before it. A prefix names the server, so it has only section 0.
+    /// The number of backward time jumps earlier in the file. Always 0 for lines with a prefix, which names the server.
     pub(super) section: u32,
     pub(super) start_us: u64,
     pub(super) end_us: u64,
-    /// Whether it goes back to an earlier time and term, as the second of one process's files does after `cat`.
+    /// Whether the segment starts at an earlier time and term, as when `cat` joins two log files of one process.
     pub(super) goes_back: bool,
 }
 
 impl Segment {
-    /// Whether the two ran side by side. A short overlap is a clock that was set back.
+    /// Whether two segments were written concurrently. A short overlap only means that a clock was set back.
     pub(super) fn is_beside(&self, other: &Self) -> bool {
         let shared_us = self.end_us.min(other.end_us).checked_sub(self.start_us.max(other.start_us));
         let shorter_us = (self.end_us - self.start_us).min(other.end_us - other.start_us);
@@ -34,7 +34,7 @@ impl Segment {
     }
 }
 
-/// Returns the clock, and the segments that the lines' `place` now refers to.
+/// Normalizes all times, and returns the clock and the segments. Each line's `place` becomes a segment index.
 pub(super) fn normalize(log: &mut Log) -> (Clock, Vec<Segment>) {
     let kind = log.lines.iter().map(|line| line.clock).max().unwrap_or_default();
     let reference_us = log.lines.iter().find(|line| line.clock == kind).map_or(0, |line| line.time_us);
@@ -67,7 +67,7 @@ fn nearest_day(of_day_us: u64, reference_us: u64) -> u64 {
     (reference_us + DAY_US / 2).saturating_sub(of_day_us) / DAY_US * DAY_US + of_day_us
 }
 
-/// Compares neighbours within each stream by their times, and at equal times by their terms.
+/// Whether a file is in reverse order. Compares the times and the terms of consecutive lines in each stream.
 fn is_newest_first(file: &[Line]) -> bool {
     let (mut times, mut terms) = (BTreeMap::new(), BTreeMap::new());
     let (mut rises, mut term_rises) = (0_i64, 0_i64);
@@ -97,9 +97,9 @@ fn pass_midnights(file: &mut [Line]) {
     }
 }
 
-/// A line without a time, such as that of a panic, stays behind the line before it. `untimed` finds its interval.
+/// Gives a line without a timestamp, such as a panic, the previous line's time. The module `untimed` refines that.
 fn fill_times(file: &mut [Line]) {
-    // The latest time under each heading, or else its first.
+    // The latest time under each `tail` heading, initially its first time, and the latest time of each stream.
     let (mut of_headings, mut of_streams) = (BTreeMap::new(), BTreeMap::new());
     for line in file.iter().filter(|line| line.timed != Timed::Not) {
         of_headings.entry(line.heading).or_insert(line.time_us);
@@ -115,7 +115,7 @@ fn fill_times(file: &mut [Line]) {
     }
 }
 
-/// The coarsest step among the lines that state a role, or else among all lines about Raft.
+/// The resolution of the timestamps on role changes, or else on all Raft lines. One whole-second time makes it 1 s.
 fn resolution_us(lines: &[Line]) -> u64 {
     let step_us = |line: &Line| match line.has_fraction {
         false => SECOND_US,
@@ -126,7 +126,7 @@ fn resolution_us(lines: &[Line]) -> u64 {
         let counts = |statement| !only_roles || matches!(statement, Statement::Became(..) | Statement::LeaderIs(..));
         let steps_us =
             lines.iter().filter(|line| line.timed == timed && line.statement().is_some_and(counts)).map(step_us);
-        // A time in microseconds can end with three zeros.
+        // Otherwise take the finest step, because a time in microseconds can end with three zeros by chance.
         steps_us.min_by_key(|&us| (us != SECOND_US, us))
     };
     let choices = [(true, Timed::Own), (true, Timed::ByCollector), (false, Timed::Own), (false, Timed::ByCollector)];

@@ -1,4 +1,4 @@
-//! Lines without a time. Each lies between two lines that have one, and gets a time only to have a place in the order.
+//! Places the lines without a timestamp. Each gets an artificial time between its neighbours, only for ordering.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -14,7 +14,7 @@ fn has_time(line: &Line) -> bool {
     line.timed != Timed::Not
 }
 
-/// Takes lines in order by server. Returns those without a time, in the order of the files.
+/// Assigns times to the lines without a timestamp, and returns them in file order. `lines` must be grouped by server.
 pub(super) fn place(lines: &mut [Line]) -> Vec<Untimed> {
     let mut found = Vec::new();
     if lines.iter().all(has_time) {
@@ -22,7 +22,7 @@ pub(super) fn place(lines: &mut [Line]) -> Vec<Untimed> {
     }
     let start_us = lines.iter().filter(|line| has_time(line)).map(|line| line.time_us).min().unwrap_or_default();
     for own in by_server(lines) {
-        // A line that is too early waits for its causes. One that is too late would delay lines with times.
+        // Place leading lines early. An early line waits for its causes, but a late one would delay timestamped lines.
         let first_timed = own.iter().position(has_time).unwrap_or_default();
         own[..first_timed].iter_mut().for_each(|line| line.time_us = start_us);
         enclose(own, &mut found);
@@ -34,7 +34,7 @@ pub(super) fn place(lines: &mut [Line]) -> Vec<Untimed> {
     found
 }
 
-/// Finds the neighbours of one server's lines.
+/// Finds the nearest timestamped lines around each of one server's lines that have no timestamp.
 fn enclose(own: &mut [Line], found: &mut Vec<Untimed>) {
     for file in own.chunk_by_mut(|one, other| one.file() == other.file()) {
         let mut previous = None;
@@ -46,7 +46,7 @@ fn enclose(own: &mut [Line], found: &mut Vec<Untimed>) {
                 previous,
                 next,
             }));
-            // Vault begins its shutdown with a line without a time, which belongs to the lines after it.
+            // Vault's first shutdown line has no timestamp. Give it the time of the next line, to which it belongs.
             for line in part.iter_mut().skip_while(|line| line.statement() != Some(Statement::Stopping)) {
                 line.time_us = next_us.unwrap_or(line.time_us);
             }
@@ -55,7 +55,7 @@ fn enclose(own: &mut [Line], found: &mut Vec<Untimed>) {
     }
 }
 
-/// How far a term has come, as a server sees it.
+/// The phase of a term, as one server sees it.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Phase {
     Election,
@@ -88,7 +88,7 @@ fn stages(own: &[Line]) -> Vec<(Term, Phase)> {
     stages
 }
 
-/// When each stage has begun at the latest. A server can reach a stage after the others have left it.
+/// The latest possible start of each stage (a term and phase): the first time of that stage or of any later stage.
 fn first_times(lines: Vec<((Term, Phase), u64)>) -> BTreeMap<(Term, Phase), u64> {
     let mut times = BTreeMap::<(Term, Phase), u64>::new();
     for (stage, time_us) in lines {
@@ -102,7 +102,7 @@ fn first_times(lines: Vec<((Term, Phase), u64)>) -> BTreeMap<(Term, Phase), u64>
     times
 }
 
-/// Moves a won election without times behind the leaders of lower terms, as far as its server's next time allows.
+/// Moves a win without a timestamp after the leaders of lower terms, but not past its server's next timestamp.
 fn delay_wins(lines: &mut [Line]) {
     let mut of_leaders = Vec::new();
     for own in by_server(lines) {
@@ -137,7 +137,7 @@ fn delay_wins(lines: &mut [Line]) {
     }
 }
 
-/// Terms are all that orders the files of servers without any time among the other files.
+/// Orders the lines of servers without any timestamp among the other lines, by term and phase.
 fn order_by_terms(lines: &mut [Line]) {
     let mut timed = Vec::new();
     let mut untimed = Vec::new();

@@ -9,10 +9,10 @@ use super::renames;
 use crate::trace::convert::time::SECOND_US;
 use crate::trace::{Clue, Format, LoadError, ServerRole, Statement};
 
-/// A line without a name directly precedes the change of role that it explains by at most this long.
+/// The maximum time between a line without a writer's name and the role change that it explains.
 const SAME_STEP_US: u64 = 50_000;
 
-/// Sets `writer` to the server's name to show, or to `None`. Returns the servers that are named after their origin.
+/// Sets each line's `writer` to a display name, or `None`. Returns the servers that are named after a file or prefix.
 pub(super) fn assign(
     lines: &mut [Line],
     places: &Places<'_>,
@@ -35,10 +35,10 @@ pub(super) fn assign(
     origins::name_segments(lines, places, names)
 }
 
-/// A word in a line without a statement may only look like an id, so it cannot introduce a server beside others.
+/// Clears writers that occur in no line with a statement, because such a word may only look like an id.
 fn drop_unknown_names(lines: &mut [Line], format: Format, names: &mut Names) {
     lines.iter_mut().for_each(|line| line.writer = line.writer.map(|name| names.server(name)));
-    // NATS names its server once, at the start. Kafka's prefixes leave no doubt.
+    // NATS and Kafka are exempt. NATS names its server only once, at the start, and Kafka's prefixes are unambiguous.
     if !matches!(format, Format::Nats | Format::Kraft) {
         let mut known: BTreeSet<NameId> = lines.iter().filter_map(|line| line.statement().and(line.writer)).collect();
         known.retain(|&name| Some(name) != names.wildcard);
@@ -46,7 +46,7 @@ fn drop_unknown_names(lines: &mut [Line], format: Format, names: &mut Names) {
     }
 }
 
-/// The role that a server takes directly after such a line.
+/// The role that a server has directly after a line with this statement.
 fn role_after(statement: Statement<NameId>) -> Option<ServerRole> {
     match statement {
         Statement::Became(role, _) => Some(role),
@@ -56,18 +56,18 @@ fn role_after(statement: Statement<NameId>) -> Option<ServerRole> {
     }
 }
 
-/// Gives lines without a name to one of the segment's servers, where that is certain enough.
+/// Assigns each line without a writer to one of the segment's several servers, where the evidence is strong enough.
 fn share_out(segment: &mut [Line], writers: usize) {
     let mut order: Vec<NameId> = segment.iter().filter_map(|line| line.writer).collect();
     order.dedup();
-    // A member that was replaced in place is followed by its successor, which begins with a start.
+    // If each writer appears in one block and begins with a start, they are successive members on one host.
     let starts = segment.iter().filter(|line| line.is_start() && line.writer.is_some());
     let successors: BTreeSet<_> = starts.filter_map(|line| line.writer).filter(|&name| name != order[0]).collect();
     if order.len() == writers && successors.len() == writers - 1 {
         let mut writer = order[0];
         return segment.iter_mut().for_each(|line| writer = *line.writer.get_or_insert(writer));
     }
-    // A panic follows the line of the step that causes it.
+    // Assign a panic to the writer of the line just before it.
     let mut latest = None;
     for line in segment.iter_mut() {
         if line.writer.is_none() && line.statement() == Some(Statement::Panicked) {
@@ -96,7 +96,8 @@ fn share_out(segment: &mut [Line], writers: usize) {
     }
 }
 
-/// Refuses lines without names that one server of hashicorp/raft cannot have written. They are in order by server.
+/// Fails if a nameless hashicorp/raft server has role changes that only several servers can explain. `lines` must be
+/// grouped by server.
 pub(super) fn check_not_merged(lines: &[Line], nameless: &BTreeSet<NameId>) -> Result<(), LoadError> {
     use ServerRole::{Candidate, Follower, Leader};
     let mut before = None;

@@ -1,6 +1,6 @@
-//! Decides whether a server has stayed without a leader in a pause between its lines, if it may find one without a line.
+//! Decides whether a server stayed without a leader between two lines, in systems that do not log finding one.
 //!
-//! It would have had to lose that leader again, which takes a timeout or leaves a line.
+//! If it had found a leader, it would have had to lose it again. That takes a timeout or leaves a line.
 
 use raft_core::Term;
 
@@ -11,15 +11,15 @@ use crate::trace::leaderships::bounds::since_us;
 use crate::trace::leaderships::signs::Sign;
 use crate::trace::{Clue, Format, Proof};
 
-/// Consul repeats `No cluster leader` within this time: it asks every 15 to 30 s, and a request waits for 7 s.
-/// The notes for `joins_errors` state this time.
+/// Consul repeats `No cluster leader` within this time: it asks every 15 to 30 s, and a request waits for 7 s. The text
+/// that users see for `LeadershipTable::joins_errors` states this value too.
 const REPEAT_US: u64 = 40 * SECOND_US;
-/// A line of another thread can be this late.
+/// The maximum delay of a line that another thread writes.
 const THREAD_DELAY_US: u64 = SECOND_US;
-/// A timer can fire late by its length divided by this.
+/// A timer is assumed to be accurate to 1/20 of its length.
 const TIMER_PRECISION: u64 = 20;
 
-/// Whether a line shows a leader, also by gossip, or a new process. No spell continues across it.
+/// Whether a line shows a leader, even by gossip, or a restart. No leaderless period continues across such a line.
 pub(super) const fn interrupts(sign: Sign) -> bool {
     matches!(
         sign,
@@ -33,15 +33,16 @@ pub(super) const fn interrupts(sign: Sign) -> bool {
 }
 
 impl History {
-    /// Takes a line that states that there is no leader, and changes no role.
+    /// Handles a line that reports having no leader without changing the role.
     pub(super) fn complains(&mut self, Line { place, habits, .. }: Line<'_>) {
         let is_late = |(line, sign)| matches!(sign, Sign::Names(..)) && since_us(place, line) < THREAD_DELAY_US;
-        // A log of only warnings does not show a restart, so there only a repeated error continues a spell.
+        // A log of only warnings hides restarts. There, an error extends a period only if that also ended with an
+        // error.
         let may_go_on = |spell: &Spell| habits.logs_roles || spell.complaint == Some(spell.last);
         match habits.format {
-            // A server that leaves gives this error for every request.
+            // A server that is shutting down logs this error for every request.
             Format::Hashicorp if self.is_stopping => return,
-            // Without the lines about roles, nothing shows that a candidate has not won in between.
+            // Without role lines, the candidate may have won in between, so do not extend the period.
             Format::Hashicorp if self.first_role.is_none() && self.spell().is_some() => return,
             Format::Hashicorp
                 if self.spells.last().is_some_and(|spell| may_go_on(spell) && self.reaches(spell, place)) => {}
@@ -58,14 +59,15 @@ impl History {
         }
     }
 
-    /// Whether a spell of hashicorp/raft lasts until a line without a leader. A timeout that names one begins a new spell.
-    /// Only a transfer or the leader's own candidacy takes a leader away without a line, so the pause must be short.
+    /// Whether a leaderless period of hashicorp/raft extends to `line`. A timeout that names a leader starts a new
+    /// period. A transfer or the leader's own candidacy can remove a leader without a line, so the pause must be short.
     fn reaches(&self, spell: &Spell, line: Place) -> bool {
         self.interrupted_at < Some(spell.last.position) && since_us(line, spell.last) <= REPEAT_US
     }
 
-    /// Takes the start of an election for which the server had no leader to lose, and counts from its error or its
-    /// step-down. A restarted server has none to lose either, which a log of only warnings does not show.
+    /// Handles an election by a server that already had no leader: joins it to the period of its last error or
+    /// step-down. This needs role lines, because a log of only warnings would hide a restart, after which there is no
+    /// leader either.
     pub(super) fn joins_election_to_spell(&mut self, Line { place, habits, .. }: Line<'_>) {
         if let [.., before, latest] = self.spells[..]
             && habits.logs_roles
@@ -83,13 +85,14 @@ impl History {
         Some(line)
     }
 
-    /// Whether a line only reports the step-down that has begun the latest spell, as Consul does from another thread.
+    /// Whether a line only repeats the latest step-down, as Consul does from another thread.
     pub(super) fn repeats_step_down(&self, line: Place) -> bool {
         let latest = self.spells.last().filter(|spell| !spell.holds && Some(spell.last) == self.step_down());
         latest.is_some_and(|spell| since_us(line, spell.last) < THREAD_DELAY_US)
     }
 
-    /// Extends a spell by a second line without a leader in the same term. etcd/raft loses one only by a change of role.
+    /// Extends a leaderless period to a second line without a leader in the same term, and returns whether it did. This
+    /// is safe because etcd/raft loses a leader only in a logged role change.
     pub(super) fn stays_without_leader(&mut self, line: Place, term: Option<Term>) -> bool {
         let Some((before, Sign::Lost(_, before_term @ Some(_)))) = self.latest[0] else { return false };
         let stays = before_term == term && self.spells.last().is_some_and(|spell| spell.last == before);
@@ -99,8 +102,9 @@ impl History {
         stays
     }
 
-    /// Takes the first line of an election. After a failed Pre-Vote, KRaft returns to its last leader without having
-    /// heard from it. An answer of that leader would have restarted the timer, and its resignation would have cut it short.
+    /// Reopens the leaderless period if a new election starts exactly one timeout after the server became a follower.
+    /// After a failed Pre-Vote, KRaft returns to its last leader without having heard from it. A reply from that leader
+    /// would have restarted the timer, and its resignation would have shortened it.
     pub(super) fn resumes_spell_after_return(&mut self, line: Line<'_>) {
         if let Some((since, Sign::Follows(_, Some(timeout_us)))) = self.latest[0]
             && let Some(spell) = self.spells.last_mut().filter(|spell| spell.last == since)

@@ -36,7 +36,7 @@ static PHRASES: Phrases<Rule> = Phrases::new(&[
     ("is starting a new election", WriterBefore),
     ("region_id", Region),
     ("[region ", Region),
-    // The libraries.
+    // The messages of etcd/raft and raft-rs.
     ("newRaft", Raft(started)),
     ("became follower at term ", Raft(|found| became(ServerRole::Follower, found))),
     ("became pre-candidate at term ", Raft(|found| became(ServerRole::Follower, found))),
@@ -45,7 +45,7 @@ static PHRASES: Phrases<Rule> = Phrases::new(&[
     ("starting a new election", Raft(|_| clue(Clue::Campaign, None))),
     ("cast MsgVote for ", Raft(voted)),
     ("voted for ", Raft(|found| voted(found).filter(|_| found.before.contains("[logterm: ")))),
-    // raft-rs words Pre-Votes like votes, and names the message type in a field.
+    // raft-rs uses the same words for votes and Pre-Votes, so check the message type in the fields.
     ("cast vote for ", Raft(|found| voted(found).filter(|_| found.after.contains("MsgRequestVote")))),
     ("received MsgVoteResp from ", Raft(vote_from)),
     ("received vote from ", Raft(vote_from)),
@@ -55,7 +55,7 @@ static PHRASES: Phrases<Rule> = Phrases::new(&[
     ("changed leader from ", Raft(|found| leader_is(found.value(" to "), found))),
     ("lost leader ", Raft(|found| Some(Statement::LeaderLost(id(found.word()), Some(found.term(" at term ")?))))),
     ("no leader at term ", Raft(|found| Some(Statement::LeaderLost(None, Some(found.term_in_sentence("")?))))),
-    // raft-rs names no message type here, and its "a" would look like an id.
+    // Match raft-rs's longer phrase first. Otherwise its "a" would be read as a hexadecimal server id.
     ("received a message with higher term from ", Raft(|found| about_next(Clue::HigherTerm, found))),
     ("message with higher term from ", Raft(|found| about_next(Clue::HigherTerm, found))),
     ("stepped down to follower since quorum is not active", Raft(|_| clue(Clue::LostQuorum, None))),
@@ -91,7 +91,7 @@ static PHRASES: Phrases<Rule> = Phrases::new(&[
     ("removed member", Server(removed_member)),
     ("cluster ID mismatch", Server(|found| clue(Clue::WrongCluster, id(found.value("remote-peer-id"))))),
     ("forcing restart ", Server(|_| clue(Clue::Restored, None))),
-    // The end of the process.
+    // Messages that mean that the process ends.
     ("panic: ", Server(go_panic)),
     ("fatal error: ", Server(go_panic)),
     ("panic", Server(fatal_level)),
@@ -111,7 +111,7 @@ pub(super) static PROOFS: Phrases<Reader> = Phrases::new(&[
     }),
 ]);
 
-/// 0 stands for no server.
+/// Returns `word` if it is a hexadecimal server id. The id 0 means no server.
 fn id(word: Option<&str>) -> Option<&str> {
     let is_digit = |byte: u8| matches!(byte, b'0'..=b'9' | b'a'..=b'f');
     word.filter(|&word| (1..=20).contains(&word.len()) && word != "0" && word.bytes().all(is_digit))
@@ -153,7 +153,7 @@ fn leader_is<'a>(leader: Option<&'a str>, found: Found<'a>) -> Reading<'a> {
     Some(Statement::LeaderIs(id(leader)?, Some(found.term(" at term ")?)))
 }
 
-/// A server that cannot be promoted logs the same words, and ignores the message.
+/// Requires "starts an election", because an unpromotable server logs the same phrase and ignores the message.
 fn timeout_now(found: Found<'_>) -> Reading<'_> {
     about_next(Clue::Transfer, found).filter(|_| found.after.contains("starts an election"))
 }
@@ -163,7 +163,7 @@ fn late_heartbeat(found: Found<'_>) -> Reading<'_> {
     clue(Clue::LateHeartbeat, id(follower.map(|word| word.trim_end_matches(')'))))
 }
 
-/// A read also takes long when it waits for a leader, so it explains nothing.
+/// Ignores slow reads. A read is also slow while it waits for a leader, so it is no evidence of overload.
 fn slow_request(found: Found<'_>) -> Reading<'_> {
     let is_read = found.before.contains("read-only ") || found.after.contains("read-only ");
     clue(Clue::Overload, None).filter(|_| !is_read)
@@ -178,7 +178,7 @@ fn removed_member(found: Found<'_>) -> Reading<'_> {
     clue(Clue::Removed, Some(id(found.value("removed-remote-peer-id")).or_else(of_sentence)?))
 }
 
-/// The level of a line, as zap (JSON and console) and TiKV write it.
+/// Reports a panic if the phrase is the line's log level, as zap (JSON and console) and TiKV write it.
 fn fatal_level(found: Found<'_>) -> Reading<'_> {
     let is_around = |before: &str, after: char| found.before.ends_with(before) && found.after.starts_with(after);
     let is_field = is_around("\"level\":\"", '"') || is_around("\"level\": \"", '"');
@@ -186,10 +186,10 @@ fn fatal_level(found: Found<'_>) -> Reading<'_> {
     (is_field || is_column).then_some(Statement::Panicked)
 }
 
-/// Also returns whether the statement is one of the library.
+/// Parses a line, and returns whether its statement comes from the Raft library instead of the server around it.
 fn read(line: &str) -> (Parsed<'_>, bool) {
     let mut parsed = Parsed::default();
-    // Only the first phrase of a message can follow the writer. Later ones follow other servers.
+    // Only the word before the first phrase can be the writer. The words before later phrases are other servers.
     let mut first_word: Option<Option<&str>> = None;
     let mut is_of_library = false;
     for (found, rule) in PHRASES.in_line(line) {

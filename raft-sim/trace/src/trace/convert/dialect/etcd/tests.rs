@@ -1,4 +1,4 @@
-//! Lines in the wording of each version, and what they state.
+//! Sample log lines of each version, with their expected statements.
 
 use super::super::table::check;
 use crate::trace::Format;

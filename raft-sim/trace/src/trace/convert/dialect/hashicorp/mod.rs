@@ -26,7 +26,7 @@ static PHRASES: Phrases<Reader> = Phrases::new(&[
     ("failed to AppendEntries to", failed_contact),
     ("failed to make requestVote RPC", failed_contact),
     ("failed to make RequestVote RPC", failed_contact),
-    // Only a leader writes these two.
+    // Only a leader writes the next two messages.
     ("has newer term, stopping replication", |found| clue(Clue::HigherTerm, peer(found))),
     ("new leader elected, stepping down", |_| clue(Clue::HigherTerm, None)),
     ("starting leadership transfer", |found| clue(Clue::Transfer, field(found.after, "address"))),
@@ -41,7 +41,7 @@ static PHRASES: Phrases<Reader> = Phrases::new(&[
     ("failed to commit logs", |_| clue(Clue::DiskError, None)),
     ("failed to append to logs", |_| clue(Clue::DiskError, None)),
     ("failed to persist vote", |_| clue(Clue::DiskError, None)),
-    // Consul, Nomad and Vault.
+    // The messages of Consul, Nomad and Vault.
     ("No cluster leader", |_| clue(Clue::NoLeader, None)),
     ("cluster leadership acquired", |_| proves(Proof::HasWon, None)),
     ("cluster leadership lost", |_| proves(Proof::HasSteppedDown, None)),
@@ -65,7 +65,7 @@ pub(super) static PROOFS: Phrases<Reader> = Phrases::new(&[
         proves(Proof::HadNoLeader, None).filter(|_| has_field && last_leader(found).is_none())
     }),
     ("election timeout reached, restarting election", |_| proves(Proof::HadNoLeader, None)),
-    // The leader's main loop writes these.
+    // The leader's main loop writes the next two messages, so the writer is still the leader.
     ("failed to contact", |found| proves(Proof::Leads, None).filter(|_| !found.after.starts_with(" quorum"))),
     ("failed to commit logs", |_| proves(Proof::Leads, None)),
     // A request can fail long after its sender has changed its role.
@@ -97,12 +97,12 @@ fn peer(found: Found<'_>) -> Option<&str> {
         record?.rsplit(' ').next()
     };
     let of_field = || ["Address", "server-id", "peer"].into_iter().find_map(|key| field(found.after, key));
-    // Before 1.1, the name follows the message.
+    // Before version 1.1, the server's name directly follows the phrase.
     let of_sentence = || found.after.strip_prefix(' ')?.split(' ').next().map(|word| word.trim_end_matches(':'));
     of_record().or_else(of_field).or_else(of_sentence).filter(|name| !name.is_empty() && !name.contains('{'))
 }
 
-/// Other programs also fail to contact things, so the line must name a server as the library does.
+/// Other programs also log "failed to contact", so require the Raft library's format and a server's name.
 fn failed_contact(found: Found<'_>) -> Reading<'_> {
     clue(Clue::FailedContact, Some(peer(found)?)).filter(|_| is_of_library(found))
 }
@@ -123,7 +123,7 @@ fn entered_role(found: Found<'_>) -> Reading<'_> {
         _ => return None,
     };
     let has = |part: &str| found.before.contains(part) || found.after.contains(part);
-    // In JSON the leader's address cannot be matched with a writer, and the change of role would be lost with it.
+    // Report the leader only for text lines. JSON lines do not name their writer, so the address matches no server.
     if let Some(leader) = followed(found).filter(|_| role == ServerRole::Follower && has("Node at ")) {
         return Some(Statement::LeaderIs(leader, None));
     }
@@ -147,13 +147,13 @@ fn vote_refused(found: Found<'_>) -> Reading<'_> {
     clue(Clue::VoteRefused, ["from", "candidate"].into_iter().find_map(|key| field(found.after, key)))
 }
 
-/// Consul gossips the name of each new leader's node. Before 1.7, the name follows the message.
+/// Parses Consul's gossip about a new leader's node name. Before version 1.7, the name directly follows the phrase.
 fn new_leader(found: Found<'_>) -> Reading<'_> {
     let of_sentence = || found.after.strip_prefix(": ")?.split([' ', '"']).next().filter(|name| !name.contains('='));
     clue(Clue::NewLeader, Some(field(found.after, "payload").or_else(of_sentence).filter(|name| !name.is_empty())?))
 }
 
-/// Before 1.1, the name follows the message.
+/// Parses the leader in a vote refusal. Before version 1.1, its address directly follows the phrase.
 fn has_leader(found: Found<'_>) -> Reading<'_> {
     let is_address = |word: &&str| word.contains(':') && !word.contains('=');
     let of_sentence = || found.after.strip_prefix(": ")?.split([' ', '"']).next().filter(is_address);
@@ -169,7 +169,7 @@ fn heartbeat_timeout(found: Found<'_>) -> Reading<'_> {
     clue(Clue::Timeout, last_leader(found)).filter(|_| found.after.contains("reached, starting election"))
 }
 
-/// The name of the logger up to `.raft`. A plain `raft` does not tell programs apart.
+/// The Raft group of a line: its logger's name up to `.raft`. A plain `raft` logger identifies no group.
 fn group(line: &str) -> Option<&str> {
     if !line.contains(".raft") {
         return None;
@@ -204,7 +204,7 @@ fn aliases<'a>(line: &'a str, statement: Statement<&str>) -> Vec<(&'a str, &'a s
     pairs
 }
 
-/// The leader for which a line refuses a vote. Such lines can fill a log, and this is faster than all [`PROOFS`].
+/// The current leader that a vote refusal names. Refusals can fill a log, and this is faster than all [`PROOFS`].
 pub(in crate::trace::convert) fn kept_leader(line: &str) -> Option<&str> {
     let (before, after) = line.split_once("since we have a leader")?;
     if let Statement::Proves(Proof::HasLeader(leader), _) = has_leader(Found { before, after })? {

@@ -48,7 +48,7 @@ pub(super) static PROOFS: Phrases<Reader> = Phrases::new(&[("Received user reque
 /// A state of `QuorumState`, such as `FollowerState(fetchTimeoutMs=2000, epoch=3, leader=1, ...)`.
 #[derive(Clone, Copy)]
 struct State<'a> {
-    /// Without the ending `State`, which differs between versions.
+    /// The state's name without the suffix `State`, which only some versions write.
     name: &'a str,
     fields: &'a str,
 }
@@ -77,7 +77,7 @@ impl<'a> State<'a> {
     }
 }
 
-/// The new state, and the old one, which the lines have since 3.5.
+/// The new and the old state of a transition. Kafka logs the old state since 3.5.
 fn states(found: Found<'_>) -> (State<'_>, State<'_>) {
     let (new, old) = found.after.split_once(") from ").unwrap_or((found.after, ""));
     (State::of(new), State::of(old))
@@ -103,7 +103,7 @@ fn completed(found: Found<'_>) -> Reading<'_> {
     }
 }
 
-/// The line before the completed transition carries what that line cannot state as well.
+/// Detects a leader that sees a higher epoch. The "Completed" line that follows already yields another statement.
 fn attempting(found: Found<'_>) -> Reading<'_> {
     let (new, old) = states(found);
     clue(Clue::HigherTerm, None).filter(|_| old.name == "Leader" && new.epoch() > old.epoch())
@@ -128,7 +128,7 @@ fn new_epoch(found: Found<'_>) -> Reading<'_> {
     Some(leader.map_or(Statement::LeaderLost(None, epoch), |leader| Statement::LeaderIs(leader, epoch)))
 }
 
-/// Every other client of the process logs the same words about its own connections.
+/// Accepts only the RaftManager's lines, because the process's other network clients log the same words.
 fn failed_contact<'a>(found: Found<'a>, words: &str) -> Reading<'a> {
     let is_failure = is_of_raft(found) && found.after.contains(words);
     clue(Clue::FailedContact, leading_digits(found.after)).filter(|_| is_failure)

@@ -20,7 +20,7 @@ const NO_LEADER: Reading<'static> = Some(Statement::LeaderLost(None, None));
 /// The lines of one Raft group.
 static OF_RAFT: Phrases<Reader> = Phrases::new(&[
     ("Switching to follower", |_| Some(Statement::Became(ServerRole::Follower, None))),
-    // Only the requests that follow have the term.
+    // This line has no term. The vote requests that follow have it.
     ("Switching to candidate", |_| clue(Clue::Campaign, None)),
     ("Sending out voteRequest ", |found| Some(Statement::Became(ServerRole::Candidate, Some(found.term("{term")?)))),
     ("Switching to leader", |_| LEADS),
@@ -70,7 +70,7 @@ static OF_STREAM: Phrases<Reader> = Phrases::new(&[
 static OF_SERVER: Phrases<Reader> = Phrases::new(&[
     ("Starting nats-server", |_| Some(Statement::Started(None))),
     ("Initiating Shutdown...", |_| Some(Statement::Stopping)),
-    // All its Raft groups stop, even if the process goes on.
+    // All of the server's Raft groups stop, even if the process continues.
     ("Initiating JetStream Shutdown", |_| Some(Statement::Stopping)),
     ("resources, will be DISABLED", |_| clue(Clue::DiskError, None)),
     ("Entering lame duck mode", |_| Some(Statement::Stopping)),
@@ -94,7 +94,7 @@ fn quoted(found: Found<'_>) -> Option<&str> {
     between(found.after, "\"", "\"").map(|name| name.trim_end_matches('\\')).filter(|name| !name.is_empty())
 }
 
-/// The term of a response is left out: in 2.9 it is the voter's term before the request.
+/// Omits the response's term, because NATS 2.9 logs the voter's term from before the request.
 fn vote_response(found: Found<'_>) -> Reading<'_> {
     found.after.contains("granted:true").then_some(Statement::VoteFrom(found.value("peer:")?, None))
 }
