@@ -1,4 +1,4 @@
-//! Who led when, why the leader changed, and how long there was none.
+//! Tests of the table of leaderships: the leaders, the causes of changes, and the lengths of outages.
 
 use raft_core::ServerId;
 use raft_sim::trace::{ChangeCause, Leaderships, Outage, ReasonKind, RoundedDuration, Trace};
@@ -11,7 +11,7 @@ fn time(seconds: &str) -> String {
     format!("2026-05-04T{:02}:{:02}:{:02}.{:03}Z", 10 + ms / 3_600_000, ms / 60_000 % 60, ms / 1_000 % 60, ms % 1_000)
 }
 
-/// Loads one file per server. A line of `script` is seconds, a server and a text, which `write` turns into lines.
+/// Loads one file per server. Each item of `script` is `seconds server text`, which `write` turns into log lines.
 fn logs(script: &str, write: fn(&str, &str, &str) -> String) -> Trace {
     let mut lines: Vec<Vec<&str>> =
         script.split(['\n', ';']).map(|line| line.trim().splitn(3, ' ').collect()).collect();
@@ -76,7 +76,7 @@ fn describe(outage: &Outage) -> String {
     format!("{:?}{inferred} {}", outage.cause, outage.duration_us / 1_000)
 }
 
-/// Each row as leader, term, cause and milliseconds without a leader.
+/// Formats each row as leader, term, cause and outage in milliseconds. `*` marks an inferred value.
 fn table(trace: &Trace) -> Vec<String> {
     let Leaderships { rows, ends_without_leader, .. } = trace.leaderships();
     let rows = rows.iter().map(|row| {

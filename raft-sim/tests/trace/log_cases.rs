@@ -1,4 +1,4 @@
-//! Ordinary logs: what is known about each server, which lines belong to it, and where a run ends.
+//! Tests of ordinary logs: the state of each server, the assignment of lines to servers, and the split into runs.
 
 use raft_core::{ServerId, Term};
 use raft_sim::Property;
@@ -45,7 +45,7 @@ fn events_of<'a>(trace: &'a Trace, name: &str) -> impl Iterator<Item = &'a Event
     trace.events().filter(move |event| event.server == Some(server) && event.fact.is_some())
 }
 
-/// The events of the server whose name starts like this, with "?" after assumed ones.
+/// The events of the server whose name starts with `name`, with "?" after inferred events.
 fn outline(trace: &Trace, name: &str) -> String {
     let word = |event: &Event| [event.fact.as_ref().unwrap().name(), if event.assumed { "?" } else { "" }].concat();
     events_of(trace, name).map(word).collect::<Vec<_>>().join(" ")
@@ -60,7 +60,7 @@ fn leaders(trace: &Trace) -> Vec<String> {
     trace.events().filter_map(leader).collect()
 }
 
-/// Lines of etcd from `second message`, one per line.
+/// Builds an etcd log from lines of the form `second message`.
 fn etcd(lines: &str) -> File {
     let line = |line: &str| {
         let (second, message) = line.trim().split_once(' ').unwrap();
@@ -69,7 +69,7 @@ fn etcd(lines: &str) -> File {
     written("etcd.log", &lines.lines().map(line).collect::<String>())
 }
 
-/// Lines of hashicorp/raft from `second address message`. A role stands for the line that enters it.
+/// Builds a hashicorp/raft log from lines of the form `second address message`. A role expands to its "entering" line.
 fn hashicorp(logger: &str, lines: &str) -> File {
     let line = |line: &str| {
         let [second, address, message] = line.trim().splitn(3, ' ').collect::<Vec<_>>()[..] else { panic!("{line}") };
@@ -321,7 +321,7 @@ fn a_timeout_of_hashicorp_names_the_leader_that_it_has_lost() {
     let rows = trace.leaderships().rows;
     let outage_us = rows[1].before.as_ref().map(|outage| outage.duration_us);
     assert_eq!((&*trace.names[rows[0].leader.0 as usize - 1], outage_us), ("b:1", Some(100_000)));
-    // It did not lead before the election that the log shows.
+    // No leadership is inferred for b:1 before the election that the log shows.
     assert_eq!(outline(&trace, "b:1"), "");
 }
 

@@ -1,22 +1,22 @@
-//! The leaderships in the logs of clusters agree with what was done to them. `fixtures/logs/README.md` has their origin.
+//! Compares the leaderships in clusters' logs with the known faults. `fixtures/logs/README.md` describes the logs.
 
 use std::collections::BTreeMap;
 
 use raft_core::{Term, Time};
 use raft_sim::trace::{ChangeCause, Leadership, LoadOptions, Loader, Trace};
 
-/// The APIs were asked on a busy machine, so they show a leader up to this much later than its log.
+/// The maximum delay of a leader in `truth.txt` after its log line. The APIs were polled on a busy machine.
 const POLL_MS: i64 = 1_000;
 const DAY_MS: u64 = 86_400_000;
 
-/// A leadership according to `truth.txt`. Times are of the day.
+/// A leadership according to `truth.txt`. Times are milliseconds since midnight.
 #[derive(Debug)]
 struct Truth {
-    /// Its file's name, and its name in the logs.
+    /// The leader's file name, and its name in the logs.
     names: [String; 2],
     term: Option<u64>,
     start_ms: i64,
-    /// The action that ended the previous one, and its time.
+    /// The action that ended the previous leadership, and its time.
     action: (String, i64),
 }
 
@@ -45,7 +45,7 @@ fn truth(cluster: &str) -> Vec<Truth> {
                     rows.push(Truth { names, term, start_ms: at_ms, action });
                 }
                 None if is_leader => rows.last_mut().unwrap().term = term,
-                // A resumed leader, before it sees the new term.
+                // Ignore a paused leader that has resumed and not yet seen the new term.
                 None => {}
             },
             _ => {}
@@ -78,21 +78,21 @@ fn of_day_ms(at: Time) -> i64 {
 /// The longest time from an action to the first line that shows it.
 fn longest_notice_ms(cluster: &str, truth: &Truth) -> i64 {
     match (cluster, &*truth.action.0) {
-        // Its election timeout is up to 9 s, and it takes up to 20 s to notice a lost quorum.
+        // NATS has an election timeout of up to 9 s, and takes up to 20 s to notice a lost quorum.
         ("nats" | "nats-debug", "kill" | "pause" | "kill followers") => 22_000,
-        // These include the start of a program, which took Nomad 5 s.
+        // These actions include starting a program, which took Nomad 5 s.
         (_, "start" | "transfer") => 6_000,
         _ => 3_100,
     }
 }
 
-/// `causes` are those after the start. They follow from the actions, as far as the system's log shows them.
+/// Compares a cluster's logs with its `truth.txt`. `causes` has the action and the expected cause of each change.
 #[track_caller]
 fn check(cluster: &str, causes: &[(&str, ChangeCause)]) {
     check_except(cluster, causes, None);
 }
 
-/// The leadership of the term `unseen` was too short for the API to show it.
+/// Like `check`, but ignores the leadership of term `unseen`, which was too short for the API to show.
 #[track_caller]
 fn check_except(cluster: &str, causes: &[(&str, ChangeCause)], unseen: Option<Term>) {
     let (trace, truth) = (load(cluster, &["n1", "n2", "n3"]), truth(cluster));
@@ -133,7 +133,7 @@ const STOP: (&str, ChangeCause) = ("stop", ChangeCause::Restart);
 /// etcd, NATS and Kafka transfer the leadership when they stop.
 const STOP_WITH_TRANSFER: (&str, ChangeCause) = ("stop", ChangeCause::Transfer);
 
-/// NATS logs no reason for most step-downs.
+/// Expects an unknown cause for an action, because NATS logs no reason for most step-downs.
 const fn unknown((action, _): (&'static str, ChangeCause)) -> (&'static str, ChangeCause) {
     (action, ChangeCause::Unknown)
 }

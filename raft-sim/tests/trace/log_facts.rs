@@ -13,7 +13,7 @@ fn cluster(name: &str) -> Trace {
     try_load(&[1, 2, 3].map(|n| file(&format!("cases/{name}/n{n}.log"))), None).unwrap()
 }
 
-/// The leader, its term, the cause, the length, the failed elections and the witness of each row.
+/// Formats each row as leader, term, cause, length, failed elections and `seen_by`.
 pub(crate) fn rows(trace: &Trace) -> Vec<String> {
     let length = |length: &RoundedDuration| format!("{:?} {}", length.relation, length.text);
     let describe = |row: &TableRow| {
@@ -79,7 +79,7 @@ fn a_follower_that_campaigns_alone_shows_only_its_own_view() {
     assert_eq!(rows(&trace)[1..], ["none, Timeout*, AtLeast 1.5 s, 1 failed, seen by S3"]);
 }
 
-/// Each line has `@` in place of its date and hour.
+/// Loads log lines, in which `@` stands for a fixed date and hour.
 pub(crate) fn excerpt(lines: &[&str]) -> Trace {
     let text = lines.join("\n").replace('@', "2026-03-04T10:") + "\n";
     try_load(&[("all.log".to_owned(), text)], None).unwrap()

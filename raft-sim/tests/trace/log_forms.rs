@@ -1,4 +1,4 @@
-//! The logs of real clusters give the same leaderships in every form in which people have them.
+//! Cluster logs must give the same leaderships whatever their collector, file split, order or colours.
 
 use raft_core::random::draw_between;
 use raft_sim::trace::{Outage, Trace};
@@ -75,7 +75,7 @@ fn lines_of(text: &str) -> Vec<Line> {
 const COLLECTORS: [&str; 9] =
     ["plain", "journal", "journal json", "compose", "kubectl prefix", "grep -n", "kubectl time", "cri", "docker json"];
 
-/// A line as a collector passes it on. The first forms name the server.
+/// Wraps a line as a collector would. The collectors from "journal" to "grep -n" name the server.
 fn collected(collector: &str, server: &str, Line { time, text }: &Line) -> String {
     // The journal's host is in another time zone.
     let hour = (time[..2].parse::<u32>().unwrap() + 2) % 24;
@@ -93,7 +93,7 @@ fn collected(collector: &str, server: &str, Line { time, text }: &Line) -> Strin
     }
 }
 
-/// One server's lines as files with their names.
+/// Splits one server's lines into named files: a single file, rotated files, or overlapping exports.
 fn split(server: &str, lines: Vec<Line>, choices: &mut Choices) -> Vec<(String, Vec<Line>)> {
     let (cut, overlap) = (1 + choices.below(lines.len() - 1), 3 + choices.below(10));
     match choices.one_of(&["whole", "rotated", "overlapping"]) {
@@ -140,7 +140,7 @@ fn in_some_form(clean: &[File], choices: &mut Choices) -> Vec<File> {
         files = vec![("all.log".to_owned(), all)];
     }
     let as_text = |(name, mut lines): (String, Vec<Line>)| {
-        // The direction of a few lines within one second cannot be known.
+        // Reverse only files that span more than a second. The order within one second cannot be detected.
         if lines[0].time != lines[lines.len() - 1].time
             && choices.one_of(&["oldest first", "newest first"]) == "newest first"
         {

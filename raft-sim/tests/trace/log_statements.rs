@@ -1,4 +1,4 @@
-//! What a line states is never dropped: a win, a list of voters, the lack of a leader, and a server's name.
+//! Tests that no stated fact is dropped: a win, a list of voters, the lack of a leader, or a server's name.
 
 use raft_core::ServerId;
 use raft_sim::trace::{ChangeCause, Ending, ReasonKind, Trace, TraceEvent};
@@ -82,7 +82,7 @@ fn a_servers_outage_counts_from_its_first_error_about_the_leader() {
     let elected = |seconds| rows(&after_errors(OWN_ERROR, seconds, &[FIRST_TIMEOUT, ELECTION[0], ELECTION[1]]));
     assert_eq!(elected(&[117]), ["S1, term 5, Unknown*, AtLeast 3.0 s"]);
     assert_eq!(elected(&[10, 45, 70, 100]), ["S1, term 5, Unknown*, AtLeast 1 min 50 s"]);
-    // The error would have been repeated in the pause.
+    // If the outage had continued through the long pause, Consul would have repeated the error.
     assert_eq!(elected(&[10, 20, 100]), ["none, Unknown*, AtLeast 10.0 s", "S1, term 5, Unknown*, AtLeast 20.0 s"]);
     let only_errors = after_errors(OWN_ERROR, &[10, 45], &[]);
     assert_eq!(rows(&only_errors), ["none, Unknown*, AtLeast 35.0 s"]);

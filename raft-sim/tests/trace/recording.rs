@@ -1,4 +1,4 @@
-//! Recordings: navigation, explanations, unknown values, the viewable stretch, and growth.
+//! Tests of recordings: navigation, explanations, unknown values, the viewable window, and growth.
 
 use raft_core::{Index, RoleName, ServerId, Time};
 use raft_sim::recording::{MessageKind, MessageState, Mode, Options, Recorder, Recording, unknown};
@@ -220,7 +220,7 @@ fn an_announced_message_travels_is_held_and_is_lost() {
 fn checking_alone_finds_the_same_violations_and_keeps_no_events() {
     let text = [ELECTION, "{\"record\":{\"time_us\":65,\"kind\":\"log\"}}\n", SECOND_VOTE].concat();
     let [checked, grown] = [Mode::Check, Mode::Growing].map(|mode| open(&text, options(mode)));
-    // Only a recording that is viewed looks for causes.
+    // `Mode::Check` does not look for causes.
     let mut expected = grown.recording().violations().to_vec();
     assert!(expected[0].cause.take().is_some());
     assert_eq!(checked.recording().violations(), expected);

@@ -1,4 +1,4 @@
-//! Runs written as traces and read back: what the checks find in the run they find in its trace.
+//! Writes runs as traces and reads them back. The checks must give the same result for a run and its trace.
 
 use std::collections::BTreeSet;
 
@@ -7,7 +7,7 @@ use raft_sim::soak::profiles::Plan;
 use raft_sim::trace::{Limits, OnError, TraceReport, read};
 use raft_sim::{Input, Property, Scenario, World};
 
-/// A run and its trace.
+/// Runs a scenario until `until_us` or a violation, and returns the world and its trace.
 pub(crate) fn lived(scenario: Scenario, until_us: u64) -> (World, String) {
     let (mut world, header) = World::traced(scenario).unwrap();
     world.observe(false);
@@ -136,7 +136,7 @@ fn what_is_found_in_a_run_with_a_rule_switched_off_is_found_in_its_trace() {
             let Some(violation) = world.violation() else { continue };
             let evidence = checked(&text).evidence;
             let Some(evidence) = evidence else { panic!("{rule} seed {seed}: {violation}") };
-            // To the last word: at the same moment, with the same servers, indexes and terms.
+            // The violations must be identical: the same time, servers, indexes, terms and text.
             assert_eq!(evidence.violation, *violation, "{rule} seed {seed}");
             let lines = text.lines().count() as u64;
             assert!(evidence.line <= lines && evidence.lines.last() == Some(&evidence.line), "{rule} seed {seed}");

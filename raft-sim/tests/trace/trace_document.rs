@@ -1,4 +1,4 @@
-//! What docs/trace.md says is so.
+//! Checks the example, the tables and the limits in docs/trace.md against the code.
 
 use raft_sim::Property;
 use raft_sim::trace::{Limits, Observed, OnError, Verdict, read};
@@ -37,7 +37,7 @@ fn the_example_holds_and_shows_what_the_document_says_of_it() {
 
 #[test]
 fn every_fact_of_the_example_counts_for_something() {
-    // Without its saves, its votes' saves, its appends or its elections the example does not hold.
+    // Removing the appends, elections, saves or applies from the example must each cause a violation.
     let example = example();
     for (event, property) in [
         ("\"append\",\"from\":1", Property::StateMachineSafety),

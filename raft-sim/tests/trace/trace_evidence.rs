@@ -10,7 +10,7 @@ use raft_sim::{Conclusion, Need, Property, Scenario, ScenarioFile, World, scenes
 use crate::trace::lived;
 use crate::trace_formats::{load, load_with, verdict};
 
-/// The events without which a property cannot hold: one of each list, by the definitions in docs/checks.md.
+/// The events that a property needs in order to hold: one from each inner list. docs/checks.md defines them.
 fn needed_events(property: Property) -> &'static [&'static [&'static str]] {
     match property {
         Property::ElectionSafety => &[&["leader"]],
@@ -33,7 +33,7 @@ fn kind_of(line: &str) -> Option<&str> {
     line.split_once(r#""event":""#)?.1.split('"').next()
 }
 
-/// Includes the properties that are undecided only because of skipped lines.
+/// The properties that hold, including those that are undecided only because of skipped lines.
 fn holding(trace: &Trace) -> BTreeSet<Property> {
     let has_ended = |gap: &Gap| matches!(gap, Gap::AfterViolation { .. });
     let verdicts = trace.verdicts().into_iter().filter(|one| !one.gaps.iter().any(has_ended));

@@ -45,7 +45,7 @@ fn refusal(files: &[&str]) -> (LoadErrorKind, u32) {
     (error.kind, error.source.unwrap_or_default().line)
 }
 
-/// The page's tests read the same lines.
+/// The web page's tests use the same fixture.
 #[test]
 fn the_colour_codes_of_a_terminal_are_no_part_of_a_line() {
     let pairs: Vec<[String; 2]> = serde_json::from_str(include_str!("../fixtures/coloured-lines.json")).unwrap();

@@ -1,17 +1,16 @@
-//! Traces that are mutated, byte by byte and line by line: each is read or refused, and nothing panics.
+//! Fuzzes the reader with mutated traces. Each must be read or refused without a panic.
 //!
-//! A hundred thousand by default; `cargo test --release --test trace trace_fuzz:: -- --ignored` tries ten
-//! million.
+//! The slow test tries 10,000. `cargo test --release --test trace trace_fuzz:: -- --ignored` adds ten million.
 
 use raft_core::random::{draw, draw_between};
 use raft_sim::World;
 use raft_sim::soak::profiles::Plan;
 use raft_sim::trace::{Limits, OnError, TraceReport, read};
 
-/// How many lines of each.
+/// The number of lines in each trace to mutate.
 const LINES: usize = 30;
 
-/// Pieces of traces to start from, each the beginning of a run of another kind.
+/// The traces to mutate: the first lines of several different runs.
 fn starts() -> Vec<Vec<String>> {
     let mut all = Vec::new();
     for seed in 0..12 {
@@ -22,7 +21,7 @@ fn starts() -> Vec<Vec<String>> {
         let (mut world, header) = World::traced(planned).unwrap();
         let mut lines = vec![header.to_json()];
         while lines.len() < LINES && world.step_event() {
-            // Messages are many, and say the least.
+            // Keep only a seventh of the message events, which are numerous and exercise few checks.
             let taken = world.take_trace();
             let told =
                 taken.iter().filter(|line| !matches!(line.fact.name(), "receive" | "send") || line.at.0 % 7 == 0);
@@ -34,7 +33,7 @@ fn starts() -> Vec<Vec<String>> {
     all
 }
 
-/// What else may come into a line.
+/// The tokens that a mutation can put into a line.
 const WORDS: &[&str] = &[
     "begin",
     "join",
@@ -85,7 +84,7 @@ fn mutated(lines: &[String], number: u64) -> Vec<u8> {
                 lines.swap(at, with);
             }
             3 | 4 => {
-                // Another number.
+                // Change one digit.
                 let places: Vec<usize> = lines[at]
                     .char_indices()
                     .filter(|(_, sign)| sign.is_ascii_digit())
@@ -97,7 +96,7 @@ fn mutated(lines: &[String], number: u64) -> Vec<u8> {
                 }
             }
             5 | 6 => {
-                // A word in the place of another.
+                // Replace one token.
                 let line = &mut lines[at];
                 let from = drawn(3, line.len());
                 let is_end = |sign: char| matches!(sign, ',' | '"' | ':' | '}');
@@ -125,7 +124,7 @@ fn mutated(lines: &[String], number: u64) -> Vec<u8> {
     lines.join("\n").into_bytes()
 }
 
-/// How many mutants were refused, held and broke a property.
+/// Returns the numbers of mutants that have an invalid line, that hold, and that violate a property.
 fn try_all(count: u64, from: u64) -> [u64; 3] {
     let starts = starts();
     let mut came_to = [0; 3];

@@ -1,10 +1,10 @@
-//! Traces made by hand: those of somebody else's Raft, and each property broken in the smallest way there is.
+//! Handwritten traces: a trace as another Raft would write it, and a minimal violation of each property.
 
 use raft_core::{EntryId, Index, Term, Time};
 use raft_sim::trace::{Limits, OnError, ServerRole, TraceReport, Verdict, read};
 use raft_sim::{OperationKind, Property};
 
-/// A trace from short notes, `server event field=value ...` with `-` for what clients do; 10 microseconds from line to line.
+/// Builds a trace from notes `server event field=value ...`, 10 µs apart. Client events have `-` as their server.
 fn trace(header: &str, notes: &[&str]) -> String {
     let mut text = format!("{{\"raft_trace\":1,{header}}}\n");
     for (at, note) in notes.iter().enumerate() {
@@ -44,7 +44,7 @@ const TWO_COMMITTED: &[&str] = &[
     "2 commit index=2",
 ];
 
-/// The same, with what is saved.
+/// Like `TWO_COMMITTED`, with `save` events.
 const TWO_SAVED: &[&str] = &[
     "1 term term=1",
     "2 term term=1",
@@ -62,7 +62,7 @@ const TWO_SAVED: &[&str] = &[
     "2 commit index=2",
 ];
 
-/// All holds until the last of the notes, which breaks a property.
+/// Asserts that the trace holds without the last note, and violates `property` with the message `text` with it.
 #[track_caller]
 fn breaks(property: Property, observed: &str, before: &[&str], notes: &[&str], text: &str) {
     let header = format!("\"servers\":3,\"observed\":[{observed}]");
@@ -101,7 +101,7 @@ fn a_trace_of_another_raft_with_the_fewest_facts_is_accepted_and_one_word_of_it_
         ],
     ]
     .concat();
-    // What S1 is said to have written before its crash, it wrote after: as a leader of term 1 that it was no more.
+    // Remove the append that S1 makes after its restart, when it is no longer the leader of term 1.
     let early: Vec<&str> = story.iter().copied().filter(|note| !note.contains("lost")).collect();
     let accepted = checked(MINIMAL, &early);
     assert_eq!(accepted.evidence, None);
@@ -118,9 +118,9 @@ fn a_trace_of_another_raft_with_the_fewest_facts_is_accepted_and_one_word_of_it_
     let but =
         vec!["applied entries, as the trace has no `apply`", "state machine contents, as the trace has no `state`"];
     assert_eq!(accepted.verdict(Property::StateMachineSafety), Verdict::Holds { but });
-    // S1, which does not lead any more, has made up an entry of term 1.
+    // With that append, S1 has created an entry of term 1 without being its leader.
     assert_eq!(checked(MINIMAL, story).evidence.unwrap().violation.property, Property::OneAuthorPerTerm);
-    // One vote less for the log that has all: S3 wins instead, without what is committed.
+    // Let S3 win term 3 instead of S2, although S3 lacks a committed entry.
     let other: Vec<String> = early.iter().map(|note| note.replace("2 leader term=3", "3 leader term=3")).collect();
     let other: Vec<&str> = other.iter().map(String::as_str).collect();
     let evidence = checked(MINIMAL, &other).evidence.unwrap();
@@ -426,15 +426,15 @@ fn a_trace_may_begin_in_the_middle_and_servers_may_join() {
     let state = moments.server(raft_core::ServerId(4), u64::MAX).unwrap();
     assert_eq!((state.base, moments.last(state), moments.log(state).count()), (Index(12), EntryId::new(12, 4), 0));
     assert_eq!(moments.log(moments.server(raft_core::ServerId(3), 2).unwrap()).count(), 10);
-    // Without its save S2 has not got what S1 commits.
+    // Without S2's save, the entry that S1 commits is on too few disks.
     let unsaved: Vec<&str> = all.iter().copied().filter(|note| !note.contains("save")).collect();
     let evidence = checked(header, &unsaved).evidence.unwrap();
     assert_eq!((evidence.violation.property, evidence.line), (Property::CommittedIsDurable, 6));
-    // Servers that could not have come to this together.
+    // The initial states contradict each other: two leaders of term 4.
     let apart = [begin[0], "2 begin term=4 vote=2 snapshot=[10,2] entries=[[3]] commit=10 leads=true"];
     let evidence = checked(header, &apart).evidence.unwrap();
     assert_eq!((evidence.violation.property, evidence.line), (Property::ElectionSafety, 3));
-    // Another leader of the term that was led already.
+    // A second leader is elected in the term of the initial leader.
     let evidence = checked(header, &[&begin[..], &["2 leader term=4"]].concat()).evidence.unwrap();
     assert_eq!((evidence.violation.property, evidence.lines), (Property::ElectionSafety, vec![2, 5]));
 }

@@ -1,5 +1,4 @@
-//! Lines that cannot be read, or cannot be true: each is named with its number and field, and the rest is kept if that is
-//! asked for.
+//! Malformed and inconsistent lines. Each error names the line and the field, and `OnError::LeaveOut` keeps the rest.
 
 use raft_sim::Property;
 use raft_sim::trace::{Limits, Line, OnError, Reader, TraceError, TraceEvent, TraceReport, Verdict, read};
@@ -148,7 +147,7 @@ fn a_line_that_cannot_be_true_is_named_with_its_number_and_its_field() {
         ),
     ] {
         assert_eq!(refused(&[before, line]), format!("line 3: {why}"));
-        // What is left out has changed nothing: the rest is as it would be without it.
+        // With `LeaveOut`, only the invalid line is skipped.
         let kept = with(&[before, line, " "], OnError::LeaveOut, Limits::default()).unwrap();
         assert_eq!((kept.facts, kept.lines, kept.left_out_count), (1, 4, 1));
         assert_eq!((kept.left_out[0].line, kept.left_out[0].why.as_str()), (3, why));
@@ -252,7 +251,7 @@ fn reading_and_writing_changes_nothing() {
         let read = Line::from_tree(serde_json::from_str(line).unwrap()).unwrap();
         assert_eq!(read.to_json(), line);
     }
-    // To cut a log off has two names.
+    // `truncate` is read as an `append` without entries.
     let truncate = r#"{"time_us":1,"server":4,"event":"truncate","from":7}"#;
     let read = Line::from_tree(serde_json::from_str(truncate).unwrap()).unwrap();
     assert!(matches!(read.fact, TraceEvent::Append(_, _, entries) if entries.is_empty()));
@@ -337,7 +336,7 @@ fn test_output_around_a_trace_is_skipped_on_request() {
     assert_eq!((checked.facts, checked.left_out.iter().map(|one| one.line).collect()), (1, vec![1, 2, 5]));
     let error = check(&text, OnError::Refuse).unwrap_err();
     assert_eq!(error.to_string(), "line 1: expected an object in JSON, found the text \"=== RUN\"");
-    // Skipping these would report that an empty trace holds.
+    // Events before the header are refused. Skipping them would leave an empty trace, which holds.
     let error = check(&format!("{}\n{HEADER}", TWO_LEADERS.join("\n")), OnError::LeaveOut).unwrap_err();
     assert_eq!(error.to_string(), "line 1: expected the header, with `raft_trace`, found an event");
     assert!(check("PASS\n", OnError::LeaveOut).is_err());

@@ -293,7 +293,7 @@ fn an_entry_without_copies_is_explained_by_its_own_deletion() {
 
 #[test]
 fn a_term_that_is_lost_before_an_immediate_election_is_explained_by_that_restart() {
-    // The first restart loses a term that nobody has heard of.
+    // The first restart loses a term that no other server has seen, so it is harmless.
     let events = r#"1 term "term":1
         1 save "term":1
         1 crash "term":1

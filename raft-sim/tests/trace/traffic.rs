@@ -1,4 +1,4 @@
-//! Scenarios of versions 2 to 4, and the check that a follower gets little more than it lacked.
+//! Scenarios of versions 2 to 4, and the check that a follower is not sent much more data than it lacks.
 
 use raft_sim::soak::profiles::Plan;
 use raft_sim::trace::{Limits, OnError, read};
@@ -7,7 +7,7 @@ use serde_json::json;
 
 const DURATION_US: u64 = 20_000_000;
 
-/// S3 needs a snapshot, and its link is slow and loses this share of messages. A client reads without a pause.
+/// S3 needs a snapshot over a slow link that loses `loss_ppm` of the messages. The clients read continuously.
 fn far_follower(version: u32, clients: u32, loss_ppm: u32) -> Scenario {
     let values = ["color=blue", "shape=round", "size=large"];
     let snapshot = json!({"last_included_index": 100, "last_included_term": 1, "values": values});

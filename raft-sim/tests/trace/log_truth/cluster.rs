@@ -13,13 +13,13 @@ pub(super) struct Cluster {
     pub(super) system: System,
     pub(super) world: World,
     pub(super) steps: Vec<Step>,
-    /// The times in which a running leader is followed by a running majority that it can reach.
+    /// The times in which a leader works: it runs, and a running majority follows it and can reach it.
     pub(super) led: Vec<Range<u64>>,
     /// One side of the partition.
     pub(super) cut_off: BTreeSet<ServerId>,
     views: BTreeMap<ServerId, View>,
     voters: BTreeMap<ServerId, Vec<ServerId>>,
-    /// NATS and KRaft give up the role as a transfer begins. The simulated leader does so a few milliseconds later.
+    /// The terms whose leader began a transfer. NATS and KRaft resign at once, the simulated leader a little later.
     resigned_terms: BTreeSet<u64>,
     message: &'static str,
     records_read: u64,
@@ -57,7 +57,7 @@ impl Cluster {
         self.views[&server].leader.is_some()
     }
 
-    /// The voters that follow a leader and can reach it, with itself.
+    /// The voters that follow a leader and can reach it, including the leader.
     pub(super) fn supporters(&self, leader: ServerId) -> Vec<ServerId> {
         let (term, voters) = (self.views[&leader].term, self.voters(leader));
         let follows = |id: &ServerId| (self.views[id].leader, self.views[id].term) == (Some(leader), term);
@@ -70,7 +70,7 @@ impl Cluster {
         self.running().into_iter().find(|&id| leads(self.views[&id]) && has_majority(id))
     }
 
-    /// Whether the world accepts the input.
+    /// Applies an input, and returns whether the world accepted it.
     pub(super) fn apply(&mut self, input: Input) -> bool {
         let is_accepted = self.world.apply(input).is_ok();
         self.read_records();

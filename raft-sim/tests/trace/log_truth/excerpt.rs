@@ -1,4 +1,4 @@
-//! Cuts the logs of a run as people do.
+//! Cuts the logs of a run into excerpts like those that users share.
 
 use raft_sim::trace::Source;
 
@@ -15,7 +15,7 @@ pub(super) enum Cut {
     Servers,
     /// One span of time, of some or all servers.
     Window,
-    /// The last lines of each, so that the files begin at different times.
+    /// The last lines of each log, so that the files begin at different times.
     Tails,
     /// Up to 12 lines of one server.
     Lines,
@@ -82,7 +82,8 @@ impl<'a> Excerpt<'a> {
         excerpt
     }
 
-    /// Logs are pasted only where the text shows the seam. Otherwise one server could have written the same text.
+    /// Whether to paste `log` into the previous file. The boundary must be detectable, or the text could be one
+    /// server's.
     fn pastes(&self, before: &[&Line], log: &[&Line]) -> bool {
         let end = before[before.len() - 1].at / SECOND;
         let rises_and_falls = before[0].at / SECOND < end && log[0].at / SECOND + 1 < end;
@@ -107,7 +108,7 @@ impl<'a> Excerpt<'a> {
         self.files[last].1.extend(heading.into_iter().chain([text]));
     }
 
-    /// Whether a file has several servers, and neither a heading of `tail` nor each change of role names them.
+    /// Whether the loader may refuse the excerpt: a file has several servers, and no heading or role line names them.
     pub(super) fn may_be_refused(&self) -> bool {
         let names_writers = match self.system {
             System::Etcd | System::EtcdText => {
@@ -138,7 +139,7 @@ impl<'a> Excerpt<'a> {
     }
 }
 
-/// At least one line of one log.
+/// Chooses the parts of the logs to keep. The result has at least one line.
 fn select<'a>(logs: &'a [Vec<Line>], cut: Cut, dice: &mut Dice) -> Vec<&'a [Line]> {
     let chosen = &logs[dice.below(logs.len() as u64) as usize];
     let mut ends = [(); 2].map(|()| dice.below(chosen.len() as u64) as usize);

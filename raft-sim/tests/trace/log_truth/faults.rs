@@ -1,4 +1,4 @@
-//! What is done to a cluster in a run.
+//! Injects random faults into a simulated cluster.
 
 use raft_core::ServerId;
 use raft_sim::Input;
@@ -54,7 +54,7 @@ impl Operator {
         }
     }
 
-    /// One fault and its repair.
+    /// Injects one fault, and repairs it.
     fn fault(&mut self, is_alone: bool) {
         let (running, system) = (self.cluster.running(), self.cluster.system);
         if running.is_empty() {
@@ -115,7 +115,7 @@ impl Operator {
         self.cluster.note(server, Act::Exits { is_orderly });
         self.cluster.apply(Input::Crash { server, written: 0 });
         for peer in self.cluster.reachable(server) {
-            // No two processes notice it in the same microsecond.
+            // No two peers notice the exit in the same microsecond.
             self.cluster.wait(37);
             self.cluster.note(peer, Act::LosesPeer(server));
         }
@@ -149,7 +149,7 @@ impl Operator {
         let change = Input::SetMembers { voters, learners: Vec::new(), server, catch_up: false, stays_joint: false };
         if self.cluster.apply(change) && leaves {
             self.cluster.wait(200 * MS);
-            // A removed server of hashicorp/raft runs until somebody ends it.
+            // A removed hashicorp/raft server keeps running until an operator stops it.
             if self.cluster.system.is_hashicorp() {
                 self.wait_a_while();
             }

@@ -1,4 +1,4 @@
-//! Varies what shows the writer of a line: the servers' names, the files' names, the level, and pasting.
+//! Varies the clues to a line's writer: server names, file names, the log level, and pasting logs into one file.
 
 use raft_core::ServerId;
 
@@ -13,7 +13,7 @@ pub(super) enum Addresses {
     Same,
     /// A server is bound to another address than the one that its peers use.
     Translated,
-    /// Its peers use the name of its host.
+    /// A server's peers use the name of its host.
     Hosts,
     /// As `Hosts`, and all servers are bound to `[::]`.
     Wildcard,
@@ -46,7 +46,7 @@ pub(super) struct Form {
 }
 
 impl Form {
-    /// Half of the seeds have the plain form. The dice differ from those of the run and the cut.
+    /// A random form, which is the default for half of the seeds. It is independent of the run and the cut.
     pub(super) fn random(seed: u64) -> Self {
         use Pasting::{WithMarkdown, WithTail, WithoutHeadings};
         let mut dice = Dice::new(seed ^ (1 << 62));

@@ -1,20 +1,20 @@
-//! Compares a report with the run.
+//! Compares a report with the simulated run.
 //!
 //! A leader *works* while it runs, and a running majority follows it and can reach it. A lower bound is true if no
 //! leader worked for that long. An upper bound must cover the time from the old leader's step-down, exit or pause to
-//! the election. A cause is true if it happened to the writer of its line as the leader, or if it began both that
+//! the election. A cause is true if it happened to the line's writer as the leader, or if it triggered both that
 //! writer's election and the winning one. A violation or a second run is always false. A recognised log may be refused
-//! only if files are pasted without the headings of `tail`, and their lines may name no writer. Every logged win
-//! needs a row. The tolerances are:
+//! only if files are pasted without the headings of `tail`, and their lines may name no writer. Every logged win needs
+//! a row. The tolerances are:
 //!
-//! - Times and lengths may differ by one step of the log's clock.
-//! - A report of one server's view is judged by that view. Files that it names as left out do not count.
-//! - A report that says that it joins errors may count across a restart of their writer.
+//! - Times and lengths may differ by the resolution of the log's timestamps.
+//! - A report of one server's view is judged by that view. Files that it lists as left out do not count.
+//! - A report with `joins_errors` may measure an outage across a restart of the errors' writer.
 //! - A row with "stop or restart" and no length states that a shutdown has begun. The leader may still work.
 //! - A leader without a term is matched with its latest election. In a replayed list, an earlier one counts too.
 //!
-//! Not judged are too few failed elections, the choice of reasons, which outage is the longest, and the upper bounds of
-//! totals and of rows with "again".
+//! The judge ignores too few failed elections, the choice of reasons, which outage is the longest, and the upper bounds
+//! of totals and of resumed leaderships.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
@@ -34,10 +34,10 @@ use super::wording::{Line, MIDNIGHT, names};
 pub(super) struct Verdict {
     /// The kinds of false statement, each with the first row that makes it.
     pub(super) false_statements: BTreeMap<&'static str, usize>,
-    /// The reigns that are named.
+    /// The indexes in `Truth::reigns` of the leaderships that the report lists.
     pub(super) named: BTreeSet<usize>,
     pub(super) lower_bounds: u64,
-    /// The lower bounds that are not marked as one server's view.
+    /// The number of lower bounds that are not marked as one server's view.
     pub(super) shared_bounds: u64,
     pub(super) upper_bounds: u64,
     pub(super) right_causes: u64,
@@ -48,9 +48,9 @@ struct Judge<'a> {
     excerpt: &'a Excerpt<'a>,
     trace: &'a Trace,
     table: &'a LeadershipTable,
-    /// The times with a leader: the cluster's, or those of the servers whose view the report says that it shows.
+    /// The times with a working leader: for the cluster, or for the one server whose view the report shows.
     led: Vec<Range<u64>>,
-    /// The step of the log's clock.
+    /// The resolution of the log's timestamps.
     tick: u64,
     row: usize,
     verdict: Verdict,
@@ -78,7 +78,7 @@ pub(super) fn judge(truth: &Truth, excerpt: &Excerpt<'_>, trace: &Trace, table: 
     judge.verdict
 }
 
-/// The value that a reader of the text sees.
+/// Parses the displayed text of a duration, so that its rounding is judged too.
 fn shown_us(length: &RoundedDuration) -> u64 {
     let words: Vec<&str> = length.text.split(' ').collect();
     let part = |pair: &[&str]| {
@@ -101,12 +101,11 @@ impl Judge<'_> {
         }
     }
 
-    /// When a line was really written.
+    /// The simulated time at which a line was written.
     fn at(&self, place: Place) -> u64 {
         self.excerpt.line(place.source).at
     }
 
-    /// The simulated server that the report means.
     fn server(&self, shown: ServerId) -> Option<ServerId> {
         let name = self.trace.names.get(shown.0 as usize - 1)?;
         let named = (1..=super::faults::SERVERS_MAX as u32).map(ServerId).find(|&id| names(id).contains(name));
@@ -114,7 +113,7 @@ impl Judge<'_> {
         named.or_else(|| Some(self.excerpt.line(own_line()?.source).server))
     }
 
-    /// The times without a working leader that touch a span.
+    /// The times without a working leader that overlap the interval from `from` to `to`.
     fn gaps(&self, from: u64, to: u64) -> Vec<Range<u64>> {
         let starts = [0].into_iter().chain(self.led.iter().map(|led| led.end));
         let ends = self.led.iter().map(|led| led.start).chain([u64::MAX]);
@@ -122,7 +121,7 @@ impl Judge<'_> {
         starts.zip(ends).map(|(start, end)| start..end).filter(touches).collect()
     }
 
-    /// The lines of all files but those that the report says that it leaves out.
+    /// The lines of all files, except the files that the report lists as left out.
     fn lines(&self) -> impl Iterator<Item = &Line> {
         let is_unordered = |server| self.table.unordered.iter().any(|&shown| self.server(shown) == Some(server));
         let read: BTreeSet<ServerId> = self.trace.events().map(|it| self.excerpt.line(it.source).server).collect();
@@ -149,7 +148,7 @@ impl Judge<'_> {
         }
     }
 
-    /// The latest reign in the rows so far. A frozen candidate's late win stands before the term that overtook it.
+    /// The latest leadership in the rows so far, ignoring a paused candidate's win after a higher term was won.
     fn previous(&self) -> Option<usize> {
         self.verdict.named.iter().copied().rfind(|&number| !self.truth.is_overtaken(number))
     }
@@ -173,24 +172,24 @@ impl Judge<'_> {
         }
     }
 
-    /// An outage is one time without a leader, and its first line lies in it.
+    /// Checks that no leader works at the outage's start, and that it reports no more failed elections than occurred.
     fn outage(&mut self, row: &TableRow, outage: &Outage) {
         let start = self.at(outage.start);
         let gaps = self.gaps(start.saturating_sub(self.tick), start + self.tick);
-        // Such a row states that a shutdown has begun, which is judged as its cause.
+        // This kind of row only states that a shutdown has begun, which the method `cause` checks.
         let is_shutdown = row.length.is_none() && outage.cause == ChangeCause::Restart;
         self.require(!gaps.is_empty() || is_shutdown, "outage: a leader works at its start");
         let lost = self.truth.lost_campaigns().filter(|at| gaps.iter().any(|gap| gap.contains(at))).count();
         self.require(outage.failed_elections as usize <= lost, "failed elections: too many");
     }
 
-    /// The number of the reign that a row shows.
+    /// Checks a row's leader, and returns the index of its leadership in `Truth::reigns`.
     fn leadership(&mut self, row: &TableRow, leader: ServerId) -> Option<usize> {
         let (server, at, reigns) = (self.server(leader), self.at(row.place), &self.truth.reigns);
         let begun = || (0..reigns.len()).filter(|&it| Some(reigns[it].server) == server && reigns[it].elected <= at);
         let mut fitting = begun().filter(|&it| row.term.is_none_or(|term| term.0 == reigns[it].term));
         let previous = self.previous();
-        // A replay lists several leaders at once, and "before this line" is true of each earlier election.
+        // Replayed announcements list several leaders at one time, and each may refer to any earlier election.
         let is_listed = |row: &TableRow| row.kind == RowKind::ElectedEarlier && self.at(row.place) == at;
         let is_replay = is_listed(row) && self.table.rows.get(self.row + 1).is_some_and(is_listed);
         let earliest = fitting.clone().find(|&it| is_replay && Some(it) > previous);
@@ -214,7 +213,7 @@ impl Judge<'_> {
         Some(number)
     }
 
-    /// The least time that a length claims. A measured one is as exact as the clock, and a bound allows for whole seconds.
+    /// The shortest real duration that fits a displayed length. A bound already allows for the clock's resolution.
     fn least_us(&self, length: &RoundedDuration) -> u64 {
         shown_us(length).saturating_sub(if length.relation == Relation::AtLeast { MS } else { self.tick })
     }

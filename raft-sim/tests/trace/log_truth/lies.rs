@@ -1,4 +1,4 @@
-//! The judge finds each kind of false statement that is planted in a true report, and silence does not pass.
+//! Tests the judge: it must find each false statement planted in a true report, and must fail an empty report.
 
 use raft_core::{ServerId, Term};
 use raft_sim::trace::{ChangeCause, Ending, LeadershipTable, Outage, RowKind, TableRow};

@@ -1,8 +1,8 @@
-//! Whatever is said about a log must be true of the simulated run that wrote it.
+//! Checks that every statement in a log's report is true of the simulated run that wrote the log.
 //!
-//! Three or five servers meet six faults (`faults`). The run is logged in a system's words (`wording`), including its
-//! misleading lines, and then cut (`excerpt`, `form`). Each statement of the report is compared with the run (`judge`,
-//! `writers`). `tally` requires a minimum of answers, so that silence does not pass.
+//! Three or five servers suffer six faults (`faults`). The run is logged in a real system's wording (`wording`),
+//! including its misleading lines, and then cut (`excerpt`, `form`). Each statement of the report is compared with the
+//! run (`judge`, `writers`). `tally` requires a minimum of answers, so that an empty report fails.
 //!
 //! ```sh
 //! RAFT_EXCERPTS=0..10000 cargo test --test trace log_truth::manual_ -- --ignored --nocapture
@@ -10,7 +10,7 @@
 //!
 //! This counts the false statements by kind, and prints the seeds of the shortest excerpts that have them.
 //!
-//! To measure, use seeds that never served to correct the reader. Those below 10,400,000 are spent. Twenty excerpts
+//! To measure accuracy, use seeds from 10,400,000 on, because the reader was tuned on the lower ones. Twenty excerpts
 //! share one run, so counts vary between ranges.
 //!
 //! All wordings run on raft-core, which only approximates each system's algorithm. Clocks agree, each server has one
@@ -43,7 +43,7 @@ use tally::Tally;
 use truth::Truth;
 use wording::Line;
 
-/// So many consecutive seeds cut one run. The first leaves its logs whole.
+/// The number of consecutive seeds that share one simulated run. The first of them uses the whole logs.
 const EXCERPTS_PER_RUN: u64 = 20;
 
 struct Run {
@@ -107,7 +107,7 @@ fn a_sample_of_excerpts_is_true() {
     check(0..900);
 }
 
-/// Each of these is rare, and suggests a cause, an ending, a leader or a bound that no line proves.
+/// Each seed gives a rare excerpt that suggests a cause, an ending, a leader or a bound that no line proves.
 #[test]
 fn misleading_excerpts_are_true() {
     for seed in [

@@ -7,7 +7,7 @@ use super::system::MS;
 use super::truth::Truth;
 use crate::log_cases::try_load;
 
-/// All times are true ones, in milliseconds.
+/// Prints all times as simulated milliseconds, not as the log's timestamps.
 pub(super) fn show(truth: &Truth, excerpt: &Excerpt<'_>) {
     let texts: Vec<Vec<&str>> = excerpt.files.iter().map(|(_, text)| text.lines().collect()).collect();
     println!("{:?}, {:?}", excerpt.form, excerpt.files.iter().map(|(name, _)| name).collect::<Vec<_>>());

@@ -1,11 +1,11 @@
-//! What one server does or notices. The logs and the truth are both made from these steps.
+//! A server's actions and observations. Both the logs and the ground truth are built from these steps.
 
 use raft_core::{Event, RoleName, ServerId};
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) struct View {
     pub(super) role: RoleName,
-    /// As the system counts it.
+    /// The term in the logged system's numbering, which `System::first_term` shifts.
     pub(super) term: u64,
     pub(super) leader: Option<ServerId>,
 }
@@ -15,7 +15,7 @@ pub(super) enum Act {
     Starts {
         is_new: bool,
     },
-    /// It gets the signal for an orderly shutdown.
+    /// The server gets the signal for an orderly shutdown.
     Stops,
     Exits {
         is_orderly: bool,
@@ -25,12 +25,12 @@ pub(super) enum Act {
     Decides(Event),
     /// A connection closes, because the other process has ended.
     LosesPeer(ServerId),
-    /// Its message does not arrive.
+    /// A message from the server does not arrive.
     Misses {
         peer: ServerId,
         is_refused: bool,
     },
-    /// A client asks it while it knows no leader.
+    /// A client request fails, because the server knows no leader.
     FailsClient,
     Adds(ServerId),
     Removes(ServerId),
@@ -43,13 +43,13 @@ pub(super) struct Step {
     pub(super) act: Act,
     pub(super) before: View,
     pub(super) after: View,
-    /// The name of the latest message that it received, or of the one that does not arrive.
+    /// The name of the latest delivered message, or of the lost message for `Act::Misses`.
     pub(super) message: &'static str,
     pub(super) voters: Vec<ServerId>,
 }
 
 impl Step {
-    /// The other server that it begins to follow.
+    /// The leader that the server starts to follow in this step, unless that is itself.
     pub(super) fn new_leader(&self) -> Option<ServerId> {
         let is_new = (self.before.leader, self.before.term) != (self.after.leader, self.after.term);
         self.after.leader.filter(|&leader| is_new && leader != self.server)

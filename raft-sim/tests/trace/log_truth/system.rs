@@ -7,20 +7,20 @@ pub(super) const SECOND: u64 = 1_000_000;
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(super) enum System {
-    /// JSON, with Pre-Vote.
+    /// etcd with JSON logs and Pre-Vote.
     Etcd,
-    /// The text of 3.4, without Pre-Vote.
+    /// etcd 3.4 with text logs, without Pre-Vote.
     EtcdText,
-    /// With Pre-Vote.
+    /// Consul with Pre-Vote.
     Consul,
-    /// The wording of 1.7, without Pre-Vote.
+    /// Consul with the wording of 1.7, without Pre-Vote.
     OldConsul,
     /// hashicorp/raft without announcements, with Pre-Vote.
     Nomad,
     Nats,
     NatsDebug,
     Kraft3,
-    /// With Pre-Vote and changes of members.
+    /// Kafka 4, with Pre-Vote and membership changes.
     Kraft4,
 }
 

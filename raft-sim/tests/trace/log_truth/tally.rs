@@ -1,4 +1,4 @@
-//! Adds up the verdicts: what is false, and how much is answered.
+//! Sums the verdicts: the false statements, and the share of questions that the reports answer.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -17,7 +17,7 @@ pub(super) struct Tally {
     pub(super) false_excerpts: u64,
     /// The excerpts with each kind of false statement.
     false_statements: BTreeMap<&'static str, BTreeMap<System, Vec<LinesAndSeed>>>,
-    /// For each kind of answer and its floor in percent: how many were given, of how many.
+    /// For each kind of answer and its required percentage: the number of answers given, and the number possible.
     answers: BTreeMap<(&'static str, u64), (u64, u64)>,
 }
 

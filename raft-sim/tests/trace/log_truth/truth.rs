@@ -1,4 +1,4 @@
-//! What happened in a run. It comes from the simulator alone, and never from a log.
+//! The ground truth of a run. It comes only from the simulator, never from a log.
 
 use std::ops::Range;
 
@@ -13,11 +13,11 @@ pub(super) struct Reign {
     pub(super) server: ServerId,
     pub(super) term: u64,
     pub(super) elected: u64,
-    /// It steps down, exits, freezes until it is replaced, or is replaced.
+    /// The time at which the leader steps down, exits, is replaced, or begins a pause that lasts until it is replaced.
     pub(super) ended: u64,
-    /// The next election that is won.
+    /// The time of the next election win.
     pub(super) replaced: u64,
-    /// What happens to it in its role. A shutdown can include a transfer, in which it sees a higher term.
+    /// The true causes of the leadership's end. There can be several, such as a shutdown, a transfer and a higher term.
     pub(super) causes: Vec<ChangeCause>,
 }
 
@@ -69,27 +69,26 @@ impl Truth {
         self.steps.iter().filter(move |step| step.server == server)
     }
 
-    /// What has started the latest election of a server.
+    /// The trigger of the server's latest election up to time `at`.
     pub(super) fn campaign_cause(&self, server: ServerId, at: u64) -> Option<ChangeCause> {
         let campaign = self.of(server).rfind(|step| step.at <= at && is_campaign(step))?;
         let is_asked = matches!(campaign.act, Act::Decides(Event::ToldToTimeOut { .. }));
         Some(if is_asked { ChangeCause::Transfer } else { ChangeCause::Timeout })
     }
 
-    /// The latest thing that happened to a server's process.
+    /// The server's latest start, stop, exit, pause or resume up to time `at`.
     pub(super) fn process(&self, server: ServerId, at: u64) -> Option<&Act> {
         let mut acts = self.of(server).filter(|step| step.at <= at).map(|step| &step.act);
         acts.rfind(|act| matches!(act, Act::Starts { .. } | Act::Stops | Act::Exits { .. } | Act::Freezes | Act::Thaws))
     }
 
-    /// Whether a server runs throughout a span.
     pub(super) fn runs(&self, server: ServerId, span: Range<u64>) -> bool {
         let halts = |act: &Act| matches!(act, Act::Exits { .. } | Act::Freezes);
         !self.process(server, span.start).is_some_and(halts)
             && !self.of(server).any(|step| span.contains(&step.at) && halts(&step.act))
     }
 
-    /// The number of the latest reign that has begun.
+    /// The index of the latest leadership that has begun by time `at`.
     pub(super) fn reign_at(&self, at: u64) -> Option<usize> {
         self.reigns.iter().rposition(|reign| reign.elected <= at)
     }

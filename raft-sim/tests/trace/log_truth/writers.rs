@@ -1,4 +1,4 @@
-//! Judges who is who: each server that is shown is one real server, and has only that server's lines.
+//! Checks the report's servers: each must be exactly one simulated server, and have only that server's lines.
 
 use std::collections::BTreeSet;
 
@@ -8,9 +8,9 @@ use raft_sim::trace::Trace;
 use super::excerpt::Excerpt;
 use super::wording::names;
 
-/// The kinds of false statement about the servers of a run that had `count` of them.
+/// The kinds of false statement about the servers. `count` is the number of simulated servers.
 pub(super) fn false_statements(excerpt: &Excerpt<'_>, trace: &Trace, count: usize) -> Vec<&'static str> {
-    // For each server that is shown, the real ones that its name and its lines stand for.
+    // For each reported server, the simulated servers that its name and its lines belong to.
     let named = |name| (1..=count as u32).map(ServerId).filter(|&server| names(server).contains(name)).collect();
     let mut real: Vec<BTreeSet<ServerId>> = trace.names.iter().map(named).collect();
     for event in trace.events().filter(|event| !event.assumed) {
@@ -40,7 +40,7 @@ fn planted_servers_are_found() {
     assert!(found(&trace).contains(&"servers: a line has a wrong writer"));
 }
 
-/// With lines without times under the headings of `tail`, and with servers that are all bound to `[::]`.
+/// The seeds cover lines without timestamps under `tail` headings, and servers that are all bound to `[::]`.
 #[test]
 fn rare_forms_are_one_correct_run() {
     for seed in [97, 4_736, 4_886] {

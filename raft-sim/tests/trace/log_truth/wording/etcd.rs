@@ -1,4 +1,5 @@
-//! etcd: `Step`, `hup`, `campaign` and `poll` in etcd-io/raft's `raft.go`, `run` in its `node.go`, and the real logs in the fixtures.
+//! Writes etcd's log. It follows `Step`, `hup`, `campaign` and `poll` in etcd-io/raft's `raft.go`, `run` in its
+//! `node.go`, and the real logs in the fixtures.
 
 use raft_core::{Event, RoleName, ServerId, StepDown, VoteRefusal};
 
@@ -21,7 +22,7 @@ fn raft(log: &mut Log<'_>, message: &str) {
     });
 }
 
-/// A line from outside the library, which the two loggers word differently.
+/// Writes a line of etcd's server. The JSON logger uses `message` and `fields`, and the text logger uses `text`.
 fn server(log: &mut Log<'_>, level: &str, message: &str, fields: &[(&str, &str)], text: &str) {
     let fields: Vec<String> = fields.iter().map(|(name, value)| format!(r#","{name}":"{value}""#)).collect();
     log.push(match log.system {
@@ -80,7 +81,7 @@ pub(super) fn write(log: &mut Log<'_>, (): &mut (), step: &Step) {
     }
 }
 
-/// The messages after the server's own id.
+/// The log messages for a decision, without the server's id that precedes them.
 fn decision(step: &Step, event: &Event) -> Vec<String> {
     let term = step.after.term;
     let became = |role: &str| format!("became {role} at term {term}");

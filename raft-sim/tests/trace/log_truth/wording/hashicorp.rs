@@ -16,10 +16,10 @@ const GOSSIP_DELAY: u64 = 200 * MS;
 
 #[derive(Default)]
 pub(super) struct Memory {
-    /// The number of leaders whose announcement it has logged.
+    /// The number of leader announcements that the server has logged.
     announced: usize,
     next_complaint: BTreeMap<ServerId, u64>,
-    /// The leader that it still has, although the simulated server has voted for another.
+    /// The leader that hashicorp/raft would still know, although the simulated server has voted for another.
     kept_leader: Option<ServerId>,
 }
 
@@ -51,7 +51,7 @@ fn raft(log: &mut Log<'_>, level: &str, message: &str) {
     line(log, level, if log.system == System::Nomad { "nomad.raft" } else { "agent.server.raft" }, message);
 }
 
-/// Later versions add the id, and some a suffix to the key of the address.
+/// Formats a leader's address field. Later versions add an id field, and some add `suffix` to the address key.
 fn leader_fields(log: &Log<'_>, key: &str, suffix: &str, leader: Option<ServerId>) -> String {
     let (address, id) = leader.map(|leader| (address(leader), id(leader))).unwrap_or_default();
     match log.system {
@@ -91,7 +91,7 @@ pub(super) fn write(log: &mut Log<'_>, memory: &mut Memory, step: &Step) {
             line(log, "ERROR", "worker", r#"failed to dequeue evaluation: error="No cluster leader""#);
         }
         Act::FailsClient => line(log, "ERROR", "agent", r#"Coordinate update error: error="No cluster leader""#),
-        // A request for another datacenter fails there, whoever leads here.
+        // A misleading line: a request to another datacenter fails there, even if this cluster has a leader.
         Act::LosesPeer(_) if log.system != System::Nomad => {
             line(log, "ERROR", "agent.http", r#"Request error: error="rpc error making call: No cluster leader""#);
         }
@@ -110,7 +110,7 @@ pub(super) fn write(log: &mut Log<'_>, memory: &mut Memory, step: &Step) {
                 // The thread that gets a heartbeat sets the role, and then the leader. The line can come between the two.
                 enter_follower(log, step.after.leader.filter(|_| !step.at.is_multiple_of(3)));
                 if leads {
-                    // Consul's `monitorLeadership` writes this line and "acquired", so they keep their order.
+                    // Consul's `monitorLeadership` thread also writes "acquired", so the two stay in order.
                     log.later(MS, |log| server(log, "cluster leadership lost"));
                 }
             }
@@ -123,7 +123,7 @@ pub(super) fn write(log: &mut Log<'_>, memory: &mut Memory, step: &Step) {
     }
 }
 
-/// A follower keeps its leader until its own timeout, unless that leader asks for a vote or transfers its role.
+/// The leader that a hashicorp/raft follower keeps until its timeout, unless that leader campaigns or transfers.
 fn kept_leader(log: &Log<'_>, memory: &Memory, step: &Step) -> Option<ServerId> {
     let waits = |view: View| view.role == RoleName::Follower && view.leader.is_none();
     let leader = step.before.leader.or(memory.kept_leader).filter(|&it| it != step.server && waits(step.after))?;

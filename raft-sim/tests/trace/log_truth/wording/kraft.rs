@@ -14,7 +14,7 @@ enum State {
     Unattached,
     Voted(ServerId),
     Follower(ServerId),
-    /// With the last leader of its epoch.
+    /// A Pre-Vote, with the last leader of the epoch.
     Prospective(Option<ServerId>),
     Candidate,
     Leader,
@@ -152,7 +152,8 @@ fn time_out(log: &mut Log<'_>, memory: &mut Memory, step: &Step) {
     }
 }
 
-/// It follows its last leader again, without having heard from it. Its fetch timer then fires a little late, at `step`.
+/// Logs a failed Pre-Vote, after which the server follows its last leader again. The lines are backdated by a little
+/// more than one fetch timeout, so that the timer fires at `step`.
 fn lose_pre_vote(log: &mut Log<'_>, memory: &mut Memory, step: &Step, leader: Option<ServerId>) {
     let due = step.at.saturating_sub(FETCH_TIMEOUT + step.at % (10 * MS)).max(memory.since);
     let at = if log.truth.runs(step.server, due..step.at) { due } else { memory.since };

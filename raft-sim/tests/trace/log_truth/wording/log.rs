@@ -8,7 +8,7 @@ use crate::log_truth::truth::Truth;
 
 /// Every run begins on 2026-03-04 at 00:00 UTC.
 pub(crate) const MIDNIGHT: u64 = 1_772_582_400 * SECOND;
-/// The place of the time in a line's text.
+/// The placeholder for the timestamp in a line's text.
 pub(super) const TIME: &str = "<time>";
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -22,13 +22,13 @@ pub(crate) enum Precision {
 pub(crate) struct Line {
     pub(crate) at: u64,
     pub(crate) server: ServerId,
-    /// Whether it is the winner's own statement that it becomes the leader.
+    /// Whether this is the line in which a winner logs that it becomes the leader.
     pub(crate) is_win: bool,
     text: String,
 }
 
 impl Line {
-    /// Whether its level is WARN or higher.
+    /// Whether the line's level is WARN or higher.
     pub(crate) fn is_warning(&self) -> bool {
         ["WARN", "[WRN", "[ERR", "\"warn\"", " W | "].iter().any(|level| self.text.contains(level))
     }
@@ -65,7 +65,7 @@ impl<'a> Log<'a> {
         Self { system, truth, server, now: 0, lines: Vec::new() }
     }
 
-    /// Passes each step of this server to a wording, with what that wording remembers.
+    /// Calls `wording` for each step of this server, with state that persists between the calls.
     pub(super) fn write<Memory: Default>(&mut self, wording: fn(&mut Self, &mut Memory, &Step)) {
         let (mut memory, server) = (Memory::default(), self.server);
         for step in self.truth.steps.iter().filter(|step| step.server == server) {
@@ -92,7 +92,6 @@ impl<'a> Log<'a> {
         }
     }
 
-    /// Writes lines at an earlier time.
     pub(super) fn earlier(&mut self, at: u64, write: impl FnOnce(&mut Self)) {
         let now = std::mem::replace(&mut self.now, at);
         write(self);

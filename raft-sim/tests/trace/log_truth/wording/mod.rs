@@ -1,4 +1,4 @@
-//! Writes a run as a system would log it. Each file names the source that says when a line is written.
+//! Writes a run as a real system would log it. Each submodule names the source code that it follows.
 
 mod etcd;
 mod hashicorp;
@@ -14,7 +14,6 @@ pub(super) use hashicorp::{address, bound_address, host};
 use log::Log;
 pub(super) use log::{Line, MIDNIGHT, Precision};
 
-/// The log of one server.
 pub(super) fn write(system: System, truth: &Truth, server: ServerId) -> Vec<Line> {
     let mut log = Log::new(system, truth, server);
     match system {
@@ -26,7 +25,7 @@ pub(super) fn write(system: System, truth: &Truth, server: ServerId) -> Vec<Line
     log.finish()
 }
 
-/// Everything that the logs call a server.
+/// All names that the logs use for a server.
 pub(super) fn names(server: ServerId) -> [String; 9] {
     [
         server.0.to_string(),

@@ -11,14 +11,14 @@ use crate::log_truth::system::{SECOND, System};
 /// NATS derives these from the names n1 to n6.
 const IDS: [&str; SERVERS_MAX] = ["fjFyEjc1", "44jzkV9D", "BXScrY9i", "C7B8kAbl", "C8OtEtgR", "jI7kMqGg"];
 const NO_LEADER: &str = "JetStream cluster no metadata leader";
-/// A candidate says again that there is no leader after this time.
+/// The interval at which a candidate repeats that there is no leader.
 const NOTICE_INTERVAL: u64 = 20 * SECOND;
 
 #[derive(Default)]
 pub(super) struct Memory {
     process: u64,
     next_notice: u64,
-    /// A leader steps down as it transfers its role. The simulated one does so a few milliseconds later.
+    /// The term in which the server resigned for a transfer. The simulated leader steps down a few milliseconds later.
     resigned_term: Option<u64>,
 }
 
@@ -98,7 +98,7 @@ fn decision(log: &mut Log<'_>, memory: &mut Memory, step: &Step, event: &Event) 
             memory.raft(log, "Switching to leader");
             memory.info(log, "Self is new JetStream cluster metadata leader");
         }
-        // A leader, too, calls itself a candidate in this line.
+        // NATS logs "from candidate" here even for a leader.
         Event::TermAdopted { .. } if step.before.role != RoleName::Follower && step.message == "RequestVote" => {
             let old = step.before.term;
             if memory.resigned_term != Some(old) {
