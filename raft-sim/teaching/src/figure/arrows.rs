@@ -6,14 +6,14 @@ use serde::Serialize;
 
 use super::commits::text_of;
 
-/// The lane of the client.
+/// The pseudo server id of the client's lane.
 pub(super) const CLIENT: ServerId = ServerId(0);
-/// The most arrows, notes, phases and elections that are kept, each.
+/// The maximum length of each list of arrows, notes, phases or elections. The oldest items are dropped.
 pub(super) const KEPT_MAX: usize = 300;
-/// How long a heartbeat is kept after it ends, so that its reply is recognised.
+/// How long a heartbeat's arrow is kept after it arrives, so that the reply can be matched to it.
 const HEARTBEAT_KEPT_US: u64 = 100_000;
 
-/// What a message says.
+/// The kind of message that an arrow shows.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
@@ -22,13 +22,13 @@ pub enum ArrowKind {
     AskVote,
     /// A granted vote.
     Vote,
-    /// Entries.
+    /// An AppendEntries request with entries.
     Append,
-    /// A part of a snapshot.
+    /// A chunk of a snapshot.
     Snapshot,
-    /// A message without entries that matters: it is refused, or it serves a read or a repair.
+    /// An empty AppendEntries request that is worth drawing: it is refused, or it serves a read or a log repair.
     Check,
-    /// A leader's request to take over (D§3.10).
+    /// TimeoutNow, which transfers leadership (D§3.10).
     Transfer,
     /// A positive reply.
     Ack,
@@ -36,19 +36,19 @@ pub enum ArrowKind {
     Refusal,
     /// A heartbeat.
     Heartbeat,
-    /// The reply to one.
+    /// The reply to a heartbeat.
     HeartbeatReply,
     /// The client's request.
     Request,
     /// The answer to the client.
     Answer,
-    /// The question whether the receiver would vote for the sender (D§9.6).
+    /// A Pre-Vote request (D§9.6).
     AskPreVote,
-    /// A yes to that question.
+    /// A granted Pre-Vote.
     PreVote,
     /// A follower's request for the index at which it may answer a read (D§6.4).
     AskRead,
-    /// The leader's reply with that index.
+    /// The leader's reply to `AskRead`, with the read index.
     MayRead,
 }
 
@@ -59,33 +59,33 @@ pub enum ArrowKind {
 pub enum Objection {
     /// The candidate's term is too old.
     Term,
-    /// It has voted for another.
+    /// The voter has already voted for another candidate.
     Voted,
-    /// It leads, or has just heard from a leader.
+    /// The voter is the leader, or has just heard from a leader.
     Leader,
-    /// Its own log is more up-to-date.
+    /// The voter's log is more up-to-date than the candidate's.
     Log,
 }
 
-/// A message between two lanes. Lane 0 is the client's.
+/// A message, drawn between two lanes. Each server has a lane, and lane 0 is the client's.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
 pub struct Arrow {
     #[serde(skip)]
     id: u64,
-    /// The record that made the server send it.
+    /// The number of the event record that caused this message.
     #[serde(skip)]
     cause: Option<u64>,
-    /// The first and the last record of what its receiver did with it.
+    /// The numbers of the first and last event record of the receiver's handling of this message.
     #[serde(skip)]
     handled_in: (u64, u64),
-    /// Whether it is a heartbeat that nobody asked for and that changes nothing, or the reply to one.
+    /// Whether this is a heartbeat that the script did not request and that changes nothing, or the reply to one.
     #[serde(skip)]
     pub(super) is_routine: bool,
-    /// Whether it belongs to the client that retries, whose messages take time in the run.
+    /// Whether the message is to or from a client with a session. Only that client's messages take simulated time.
     #[serde(skip)]
     pub(super) has_session: bool,
-    /// What it says.
+    /// The kind of message.
     pub kind: ArrowKind,
     /// The sender.
     pub from: ServerId,
@@ -93,15 +93,15 @@ pub struct Arrow {
     pub to: ServerId,
     /// The sender's term.
     pub term: Term,
-    /// When it leaves.
+    /// The time of sending.
     pub sent_us: Time,
-    /// When it would arrive.
+    /// The time of arrival, or the planned one if the message is lost.
     pub arrives_us: Time,
-    /// When it is lost, if it is.
+    /// The time at which the message is lost, if it is.
     pub lost_us: Option<Time>,
-    /// When it was held on its way, if it was.
+    /// The time at which the message was held in flight, if it was.
     pub held_us: Option<Time>,
-    /// When it was released, delivered or dropped after that.
+    /// The time at which the held message was released, delivered or dropped.
     pub released_us: Option<Time>,
     /// The client's request or answer, or the text of an append's last entry.
     pub text: String,
@@ -109,13 +109,13 @@ pub struct Arrow {
     pub entries: usize,
     /// The last index that an acknowledgement covers.
     pub index: Index,
-    /// The index and term of the entry before those of an append.
+    /// The prevLogIndex and prevLogTerm of an append.
     pub previous: (Index, Term),
-    /// Whether it belongs to the search for where two logs agree: a conflict, its append, or the next append.
+    /// Whether the message is part of a log repair: a rejected append, the conflict reply, or the next append.
     pub repairs: bool,
-    /// Whether its receiver has learnt of a commit from it.
+    /// Whether the message advanced the receiver's commit index.
     pub tells_commit: bool,
-    /// Why the vote is refused. A request for a vote has this if its receiver ignores it (D§4.2.3).
+    /// Why the vote is refused. Also set on the vote request, which the receiver may ignore (D§4.2.3).
     pub objection: Option<Objection>,
     /// The leader that a refusal to the client names.
     pub leader: Option<ServerId>,
@@ -168,7 +168,7 @@ impl Arrow {
         }
     }
 
-    /// Makes this the reply to an append. A heartbeat that is refused is no longer routine.
+    /// Links this reply to its append, and returns the reply's kind. A refused heartbeat stops being routine.
     fn reply_to(&mut self, append: Option<&mut Self>, outcome: AppendOutcome) -> ArrowKind {
         if let AppendOutcome::Success { match_index } = outcome {
             if let Some(heartbeat) = append.filter(|append| append.kind == ArrowKind::Heartbeat) {
@@ -194,7 +194,7 @@ impl Arrow {
 #[derive(Clone, Debug, Default)]
 pub(super) struct Arrows {
     pub(super) list: Vec<Arrow>,
-    /// Whether earlier ones had to make room.
+    /// Whether older arrows, other than routine heartbeats, were dropped because the list was full.
     pub(super) is_cropped: bool,
 }
 
@@ -206,11 +206,11 @@ impl Arrows {
         self.list.push(arrow);
     }
 
-    /// Takes in the records after the given one.
+    /// Updates the arrows from the event records after number `records_seen`.
     pub(super) fn observe(&mut self, world: &World, records_seen: u64) {
-        // `heal` and `restart` let every leader send heartbeats, which the author has not asked to see.
+        // `heal` and `restart` make every leader send heartbeats. They stay hidden: the author did not ask for them.
         let mut implied_heartbeats = 0;
-        // For a leader of the initial state, `heartbeat` stands for its first ones.
+        // The first heartbeats of a leader in the initial state count as requested by the command `heartbeat`.
         let mut is_asked_for = world.now() == Time::ZERO;
         for Record { number, cause, happening, .. } in world.events_since(records_seen) {
             match happening {
@@ -261,7 +261,7 @@ impl Arrows {
     }
 
     fn observe_decision(&mut self, records_seen: u64, number: u64, cause: Option<u64>, event: &Event) {
-        // An earlier cause has only set a timer or begun a save.
+        // Ignore a cause from an earlier call: that message only set a timer or began a save.
         let Some(arrow) = self.handled_in(cause.filter(|&cause| cause > records_seen)) else { return };
         arrow.handled_in.1 = number;
         arrow.tells_commit |= matches!(event, Event::Committed { reason: CommitReason::LeaderCommitted { .. }, .. });
@@ -274,7 +274,8 @@ impl Arrows {
                 VoteRefusal::LeaseMayRun { .. } | VoteRefusal::NotAVoter => None,
             };
         }
-        // Nothing happens on a lane without a visible reason. The reply to a heartbeat can overtake that to an append.
+        // Draw even a heartbeat if it changes a term, a role or the commit index, so that the change has a visible
+        // cause. A heartbeat reply can commit an entry when it overtakes the reply to an append.
         if let Event::TermAdopted { .. }
         | Event::BecameFollower { .. }
         | Event::Committed { reason: CommitReason::QuorumHolds { .. }, .. } = event
@@ -287,7 +288,7 @@ impl Arrows {
         }
     }
 
-    /// Shows a whole round with its replies. One heartbeat alone would seem to be all that the leader sent.
+    /// Makes a whole round of heartbeats visible, with its replies. A single one would look like all the leader sent.
     fn show_heartbeats(&mut self, leader: ServerId, at: Time) {
         let is_of_round = |arrow: &Arrow| arrow.from == leader && arrow.sent_us == at;
         for place in 0..self.list.len() {
@@ -304,7 +305,7 @@ impl Arrows {
         let now = world.now();
         for flight in world.messages() {
             if let Some(arrow) = self.of_message(flight.id()) {
-                // A held message rests where it is.
+                // A held message does not move, so its arrival is delayed by the time it has been held.
                 let rested_us = flight.held_at().map_or(0, |held_at| now.since(held_at));
                 arrow.arrives_us = flight.arrives_at().plus(rested_us);
                 arrow.lost_us = matches!(flight.fate(), Fate::Lost | Fate::Blocked { .. }).then(|| flight.ends_at());
@@ -317,7 +318,7 @@ impl Arrows {
         self.list.iter_mut().rfind(|arrow| arrow.id == id)
     }
 
-    /// The arrow whose arrival a record belongs to.
+    /// Finds the arrow whose delivery produced the given event record.
     fn handled_in(&mut self, record: Option<u64>) -> Option<&mut Arrow> {
         let record = record?;
         self.list.iter_mut().rfind(|arrow| (arrow.handled_in.0..=arrow.handled_in.1).contains(&record))
@@ -328,7 +329,7 @@ fn leaders(world: &World) -> usize {
     world.servers().iter().filter_map(Node::server).filter(|server| server.is_leader()).count()
 }
 
-/// The arrow of a message. `cause` is the one whose arrival made the server send it.
+/// Builds the arrow of a message. `cause` is the arrow whose delivery made the server send this message.
 fn arrow_of(world: &World, flight: &InFlight, cause: Option<&mut Arrow>) -> Arrow {
     let message = flight.message();
     let mut arrow = Arrow::new(ArrowKind::Check, [message.from, message.to], [flight.sent_at(), flight.arrives_at()]);
@@ -357,7 +358,7 @@ fn arrow_of(world: &World, flight: &InFlight, cause: Option<&mut Arrow>) -> Arro
         }
         Body::AppendEntriesReply { outcome, .. } => arrow.reply_to(cause, *outcome),
         Body::InstallSnapshot { .. } => ArrowKind::Snapshot,
-        // Only its term says that the snapshot of a deposed leader is refused.
+        // The reply has no success flag. Only its higher term shows that a deposed leader's snapshot was refused.
         Body::InstallSnapshotReply { .. } if cause.is_some_and(|part| part.term < message.term) => ArrowKind::Refusal,
         Body::InstallSnapshotReply { .. } => ArrowKind::Ack,
         Body::ReadIndexReply { .. } => ArrowKind::MayRead,

@@ -38,17 +38,17 @@ pub(super) const ATTRIBUTES: Vocabulary = Vocabulary(&[
     "id",
 ]);
 
-/// The attributes that are on or off.
+/// The names of the boolean attributes.
 pub(super) const BOOLEANS: &str =
     "pre-vote check-quorum lease-reads no-op next-index timeline clocks autoplay impossible";
 
-/// Attributes of HTML and of frameworks, or their first words, as in `data-x` and `v-if`.
+/// Attributes of HTML and of web frameworks, or their prefixes, as in `data-x` and `v-if`.
 const FOREIGN: &str = "accesskey align alt aria autocapitalize autocorrect autofocus class classname contenteditable \
     data defer dir draggable enterkeyhint exportparts fig height hidden hx inert inputmode is itemid itemprop itemref \
     itemscope itemtype key markdown ng nonce part phx popover ref role slot spellcheck style tabindex title translate \
     up v width writingsuggestions x xmlns";
 
-/// What the value of a boolean attribute says. HTML also writes it as the attribute's name.
+/// Parses a boolean attribute. As in HTML, an empty value or the attribute's own name means true.
 pub(super) fn boolean(name: &'static str, value: &str) -> Result<bool, Mistake> {
     match &*keyword(value) {
         word if is_among(word, "false no off 0 disabled none") => Ok(false),
@@ -65,14 +65,14 @@ fn is_foreign(name: &str) -> bool {
     first_word.is_empty() || !odd_signs.is_empty() || name.starts_with("on") || is_among(first_word, FOREIGN)
 }
 
-/// Whether a row is like `(1,1), (2,1)`, of which every number would become an entry.
+/// Whether a row looks like `(1,1), (2,1)`. Each number in it would be misread as a separate entry.
 fn has_pairs(row: &str) -> bool {
     let is_pair = |rest: &&str| split_while(rest, |sign| sign.is_ascii_digit()).1.starts_with(any_of(","));
     row.split(any_of("(")).skip(1).filter(is_pair).count() > 1
 }
 
 impl Tag {
-    /// What the figure ignores. Such tags have always drawn, so these are no mistakes.
+    /// Lists what the figure ignores or may misread. These are warnings, so that published tags still draw.
     pub(super) fn notices(&self, servers: u32, has_values: bool) -> Vec<Mistake> {
         let mut notices = Vec::new();
         for (name, value) in &self.attributes {
@@ -88,7 +88,7 @@ impl Tag {
 
     fn notice_of_value(&self, name: &'static str, value: &str, servers: u32) -> Option<Mistake> {
         let is_overlap = matches!(self.view(), Ok(View::Overlap));
-        // With a link or a file, `servers` sets the height.
+        // With a scenario from a link or a file, `servers` has an effect: it sets the figure's height.
         let has_known_size =
             self.get("logs").is_some() || self.get("scenario").is_some_and(|scene| !scene.starts_with('#'));
         let (expected, other) = match name {

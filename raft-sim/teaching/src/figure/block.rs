@@ -12,7 +12,7 @@ use super::tag::Tag;
 
 /// The version of the block's format. A block may state it in its first line, `v1`.
 pub const BLOCK_VERSION: u32 = 1;
-/// The most bytes of a block.
+/// The maximum size of a block in bytes.
 pub const BLOCK_BYTES_MAX: usize = 100_000;
 /// The [`Mistake::attribute`] of a mistake in the block's own syntax.
 const BLOCK: &str = "raft";
@@ -31,7 +31,7 @@ const BLOCK: &str = "raft";
 pub struct Block {
     /// The attributes' names and values, with the script as `do`. No value has a blank line.
     pub attributes: Vec<(String, String)>,
-    /// For each line of each value: the attribute, and the line of the block.
+    /// The attribute name and the block's line number for each line of each value.
     origins: Vec<(&'static str, u32)>,
 }
 
@@ -57,13 +57,13 @@ impl Block {
         reader.finish()
     }
 
-    /// The tag that the block stands for, without the scenario that `scenario` or `src` names.
+    /// Converts the block to a tag. Does not load the scenario that `scenario` or `src` names.
     #[must_use]
     pub fn tag(&self) -> Tag {
         Tag { attributes: self.attributes.clone(), ..Tag::default() }
     }
 
-    /// The line of the block, from 1, for the `attribute` and the `line` of a mistake in its tag.
+    /// Maps the `attribute` and `line` of a mistake in the tag to a line of the block, counted from 1.
     #[must_use]
     pub fn line_of(&self, attribute: &str, line: Option<u32>) -> u32 {
         let origins = self.origins.iter().filter(|(name, _)| *name == attribute);
@@ -75,16 +75,16 @@ impl Block {
 struct Reader {
     block: Block,
     line: u32,
-    /// The attributes so far, each with its line.
+    /// The attributes read so far, each with its line number.
     named: Vec<(&'static str, u32)>,
-    /// The attribute that a line continues if it is indented by more than this.
+    /// The attribute whose value may continue, and its indent. A line with a larger indent continues the value.
     open: Option<(&'static str, usize)>,
 }
 
 impl Reader {
     fn read(&mut self, line: &str) -> Result<(), Mistake> {
         let indent = split_while(line, char::is_whitespace).0.chars().count();
-        // Quarto and MyST mark options like this. As a comment, `#| servers: 3` would be lost without a word.
+        // Quarto and MyST prefix options with `#|` or `:`. As a comment, `#| servers: 3` would be silently dropped.
         let line = line.trim();
         let line = line.strip_prefix("#|").or(line.strip_prefix(':')).unwrap_or(line).trim();
         if line.is_empty() || line.starts_with('#') {
@@ -100,7 +100,7 @@ impl Reader {
             self.open = is_among(name, "caption logs").then_some((name, indent));
             return self.set(name, value.unwrap_or_default());
         }
-        // Only an arrow starts like a row of terms, and nothing with `S1:`, so such rows need no indent.
+        // Rows of `logs` need no indent: no script line starts with `S1:`, and only an arrow starts with a number.
         let before_values = head.split(any_of("(（")).next().unwrap_or(head);
         let is_numbered = value.is_some() && matches!(Names::default().numbered_at_start(head), Some((_, "")));
         let is_row = is_numbered || (line.starts_with(any_of("123456789(（?-")) && !is_exchange(before_values));
@@ -116,10 +116,10 @@ impl Reader {
         Ok(())
     }
 
-    /// Whether an indented line belongs to the script. `head` is its start, without a name or a value.
+    /// Whether an indented line belongs to the script. `head` is the line up to its first colon or parenthesis.
     ///
-    /// A caption may go on with “S1 repairs S2 in two steps”, so an arrow or a mark must be valid. No row of logs has
-    /// an arrow, so there a mistyped one counts too, and gets its own message.
+    /// A caption may continue with “S1 repairs S2 in two steps”, so an arrow or a mark counts only if it parses. A row
+    /// of logs never has an arrow, so after `logs` even a mistyped arrow counts, and gets its own error.
     fn is_step(&self, line: &str, head: &str) -> bool {
         let is_valid = || {
             let names = Names::of_tag(&self.block.tag()).unwrap_or_default();
@@ -141,11 +141,11 @@ impl Reader {
             if boolean(name, without_comment(value))? {
                 self.append(name, "");
             } else if name == "next-index" {
-                // Its absence means something else: `match` then shows its index.
+                // For this attribute, false differs from absent: if it is absent, a row's `match` is still drawn.
                 self.append(name, "false");
             }
         } else if !matches!(content(name, value), "" | "|" | ">") {
-            // YAML announces several lines with those signs.
+            // A lone `|` or `>` is YAML's marker for a multi-line value, and is skipped.
             self.append(name, value);
         }
         Ok(())
@@ -176,7 +176,7 @@ impl Reader {
     }
 }
 
-/// One line of a value. A caption is prose, and has no comments.
+/// Strips the comment and the quotes from one line of a value. A caption is prose, and has no comments.
 fn content<'a>(name: &str, text: &'a str) -> &'a str {
     match unquoted(if name == "caption" { text } else { without_comment(text) }) {
         "\"\"" | "''" => "",
@@ -184,7 +184,7 @@ fn content<'a>(name: &str, text: &'a str) -> &'a str {
     }
 }
 
-/// A comment starts with a `#` between spaces, so `#r=…` and `entry #2` are none.
+/// Strips a comment. A comment starts with a `#` between spaces, so `#r=…` and `entry #2` are kept.
 fn without_comment(line: &str) -> &str {
     let is_space = |sign: Option<char>| sign.is_none_or(char::is_whitespace);
     let stands_alone =
@@ -196,13 +196,13 @@ fn lacks_value(found: &str, name: &str) -> Mistake {
     Mistake::new(BLOCK, found, Expected::Like, &[name, "…"].join(": "))
 }
 
-/// Refuses `nodes: 3` and `servers=3`, which the script would take for unknown commands.
+/// Rejects misspelt attributes such as `nodes: 3` and `servers=3`, which would be reported as unknown commands.
 fn refuse_misspelt_attribute(head: &str, has_colon: bool) -> Result<(), Mistake> {
     let (word, rest) = split_while(head, |sign| !sign.is_whitespace() && !has_sign("=;；,，", sign));
     if starts_with_command(head) || is_exchange(head) {
         return Ok(());
     }
-    // Without a value, it stands for the control.
+    // `steps:` is a slip for the attribute `step`. Only a bare `steps` means the control of that name.
     if has_colon && keyword(word) == "steps" {
         return Err(Mistake::new(BLOCK, word, Expected::Meant, "step"));
     }
@@ -211,7 +211,7 @@ fn refuse_misspelt_attribute(head: &str, has_colon: bool) -> Result<(), Mistake>
     if has_colon && rest.is_empty() && (meant.is_some() || !is_like_command) {
         return Err(Mistake::unknown(BLOCK, word, &ATTRIBUTES));
     }
-    // `server 1 crashes` is meant as a command.
+    // `server 1 crashes` resembles the attribute `servers`, but is meant as a command.
     let is_setting = !is_like_command && (meant == Some(word) || rest.is_empty() || has_sign(rest, '='));
     meant.filter(|_| is_setting).map_or(Ok(()), |name| Err(lacks_value(head, name)))
 }

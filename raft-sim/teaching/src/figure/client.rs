@@ -15,23 +15,23 @@ pub struct Request {
     pub text: String,
     /// The server that was asked last.
     pub server: ServerId,
-    /// `OK`, or what was read, from the moment when the server sends it.
+    /// `OK`, or the result of the read. Set as soon as the server sends the answer.
     pub answer: Option<String>,
-    /// Whether the server has refused it, and the client asks no other.
+    /// Whether the server refused the request. The client then tries no other server.
     pub refused: bool,
     /// The leader that the refusal names.
     pub leader: Option<ServerId>,
-    /// Whether a leader has allowed this read by its lease.
+    /// Whether the leader allowed this read because it holds a lease.
     pub by_lease: bool,
 }
 
-/// What was seen of the client.
+/// Tracks the client's requests during a run.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Client {
     pub(super) request: Option<Request>,
-    /// The number of that request. A refused one has none.
+    /// The client id and sequence number of `request`. `None` if the request was refused.
     latest: Option<Which>,
-    /// The message that was drawn last of each of the world's [`World::user_requests`], and when it left.
+    /// For each of [`World::user_requests`], the last message that was drawn and the time it was sent.
     drawn: Vec<(RequestMessage, Time)>,
 }
 
@@ -41,7 +41,7 @@ pub(super) const fn is_refusal(error: &InputError) -> bool {
 }
 
 impl Client {
-    /// Takes in the records after the given one, and takes the finished requests out of the world.
+    /// Processes the event records after number `records_seen`, and removes finished requests from the world.
     pub(super) fn observe(&mut self, world: &mut World, records_seen: u64, arrows: &mut Arrows) {
         for record in world.events_since(records_seen) {
             match &record.happening {
@@ -80,7 +80,7 @@ impl Client {
         }
     }
 
-    /// Forgets a request that has its result.
+    /// Clears the latest request if it has been answered or refused.
     pub(super) fn hide_result(&mut self) {
         self.request.take_if(|request| request.answer.is_some() || request.refused);
     }
@@ -132,7 +132,7 @@ impl Client {
     }
 }
 
-/// A server that answers two attempts at once has one arrow for both. It ends when the first answer arrives.
+/// Ends an answer's arrow now. Two simultaneous answers share one arrow, which ends when the first arrives.
 fn answer_arrives(now: Time, server: ServerId, arrows: &mut Arrows) {
     let is_on_its_way = |arrow: &Arrow| {
         arrow.has_session && (arrow.kind, arrow.from) == (ArrowKind::Answer, server) && arrow.arrives_us >= now
@@ -148,7 +148,7 @@ fn question(text: &str, reads: bool) -> String {
     [text, if reads { "?" } else { "" }].concat()
 }
 
-/// The answer that a server sends now. The client knows a value only once it has arrived, so the records are asked.
+/// The text of the answer that a server sends now. Until it arrives, a read's value is only in the event records.
 fn answer(world: &World, request: &UserRequest) -> String {
     if !request.reads {
         return "OK".to_owned();
@@ -163,7 +163,8 @@ fn answer(world: &World, request: &UserRequest) -> String {
     [&request.text, "=", value.and_then(Option::as_deref).unwrap_or("∅")].concat()
 }
 
-/// An arrow that touches the server's lane now. It takes no time in the run, and is drawn with the shortest delay.
+/// Builds a client arrow that starts or ends at the server now. Such a message takes no simulated time, but is drawn
+/// with the minimum network delay.
 fn direct_arrow(world: &World, kind: ArrowKind, server: ServerId, text: String) -> Arrow {
     let (now, delay_us) = (world.now(), world.options().delay_us_min);
     let mut arrow = if kind == ArrowKind::Request {

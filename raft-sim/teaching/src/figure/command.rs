@@ -12,12 +12,12 @@ use super::spelling::{
 
 const WAIT_MS_MAX: u64 = 10_000;
 pub(super) const VALUE_CHARS_MAX: usize = 12;
-/// The rates that the simulator's clocks can have.
+/// The range of clock speeds that the simulator supports.
 const CLOCK_PERCENT_MIN: u64 = 50;
 const CLOCK_PERCENT_MAX: u64 = 200;
-/// Stands for the server that leads when the command is played.
+/// A placeholder id for the word `leader`: the server that leads when the command runs.
 const LEADER: ServerId = ServerId(0);
-/// What may stand around the servers of a list.
+/// The separators, brackets and quotes that are allowed in a list of servers.
 const LIST_SIGNS: &str = " ,，、&{}[]()\"'“”‘’";
 
 pub(super) const COMMANDS: Vocabulary = Vocabulary(&[
@@ -51,15 +51,15 @@ pub(super) enum Command {
     Elect(Vec<ServerId>),
     TimeOut(Vec<ServerId>),
     Write(String, Option<ServerId>),
-    /// A write by a client that finds the leader, and retries.
+    /// A write by a client that looks for the leader and retries.
     Send(String),
     Read(String, Option<ServerId>),
     Crash(Vec<ServerId>),
     Restart(Vec<ServerId>),
     Wipe(Vec<ServerId>),
-    /// The link between two servers, or all links of one.
+    /// Cuts the link between two servers, or all links of one server.
     Cut(ServerId, Option<ServerId>),
-    /// Restores the same links.
+    /// Restores the link between two servers, or the links of one server.
     Uncut(ServerId, Option<ServerId>),
     Partition(Vec<Vec<ServerId>>),
     Heal,
@@ -80,12 +80,12 @@ pub(super) enum Command {
         us: u64,
     },
     Start,
-    /// An arrow, or `repairs`.
+    /// Messages that the author lists manually, with an arrow or `repairs`.
     Exchange(Exchange),
 }
 
 impl Command {
-    /// The command with this server for the word `leader`; none if it has the word and nobody leads.
+    /// Replaces the word `leader` in the command with the given server. Returns `None` if it is needed and missing.
     pub(super) fn led_by(&self, leader: Option<ServerId>) -> Option<Self> {
         let resolve = |server: &mut ServerId| {
             *server = if *server == LEADER { leader? } else { *server };
@@ -119,13 +119,14 @@ impl Command {
     }
 }
 
-/// `mark` does not count: version 1 allows it as a name, and at the start of a caption's second line.
+/// Whether the first word is a command other than `mark`. Version 1 of the script language allows `mark` as a server's
+/// name, and at the start of a caption's second line.
 pub(super) fn starts_with_command(text: &str) -> bool {
     let (word, _) = split_while(text.trim_start(), |sign| sign.is_ascii_alphanumeric() || has_sign("-_", sign));
     COMMANDS.find(&keyword(word)).is_some_and(|command| command != "mark")
 }
 
-/// Reads the text of one command, which has single spaces.
+/// Parses one command. The words of `text` must be separated by single spaces.
 #[derive(Clone, Copy)]
 pub(super) struct Parser<'a> {
     pub(super) text: &'a str,
@@ -179,7 +180,7 @@ impl Parser<'_> {
         })
     }
 
-    /// The first word is at fault, unless it is a server, as in `S1 <- S2` and `S1 crashes`.
+    /// Builds the error for an unknown command. It blames the first word, unless that is a server, as in `S1 crashes`.
     fn unknown_command(&self, typed: &str) -> Mistake {
         let unknown = Mistake::unknown("do", typed, &COMMANDS);
         match self.server_at_start(self.text) {
@@ -195,7 +196,7 @@ impl Parser<'_> {
         Mistake::new("do", self.text, Expected::Like, example)
     }
 
-    /// The server that a text starts with, which need not exist, and the rest of the text.
+    /// Parses the server at the start of a text, and returns it with the rest. Does not check that the server exists.
     pub(super) fn server_at_start<'t>(&self, text: &'t str) -> Option<(ServerId, &'t str)> {
         let leader = after_prefix(after_prefix(text, "the ").unwrap_or(text), "leader").filter(|rest| ends_word(rest));
         let numbered = self.names.numbered_at_start(text).filter(|(server, _)| *server != LEADER);
@@ -217,7 +218,7 @@ impl Parser<'_> {
         if let (server, None) = self.links(text, example)? { Ok(server) } else { Err(self.like(example)) }
     }
 
-    /// One server or two. `S1, S2` could be all links of both, and `S1 -> S2` one direction, so they are refused.
+    /// Parses one or two servers. Rejects `S1, S2` (all links of both?) and `S1 -> S2` (one direction?) as ambiguous.
     fn links(&self, text: &str, example: &str) -> Result<(ServerId, Option<ServerId>), Mistake> {
         if text.is_empty() || text.contains(any_of(COMMAS)) {
             return Err(self.like(example));
@@ -234,7 +235,7 @@ impl Parser<'_> {
         }
     }
 
-    /// The sender and the receiver, as in `S2 S1`, `S2 to S1` or `S2 -> S1`.
+    /// Parses the sender and the receiver, as in `S2 S1`, `S2 to S1` or `S2 -> S1`.
     fn hold(&self, text: &str) -> Result<Command, Mistake> {
         let example = "hold S2 to S1";
         self.server_at_start(text).ok_or_else(|| self.like(example))?;
@@ -243,7 +244,7 @@ impl Parser<'_> {
         Ok(Command::Hold(from, self.only(rest.unwrap_or_default().trim(), example)?))
     }
 
-    /// Servers and their rate. Without the percent sign, the number could be a server, or milliseconds.
+    /// Parses servers and their clock speed. The percent sign is required: a bare number could be a server or a time.
     fn clock(&self, text: &str) -> Result<Command, Mistake> {
         let parts = text.strip_suffix(any_of("%％")).and_then(|text| text.trim_end().rsplit_once(any_of(" ")));
         let (servers, percent) = parts.ok_or_else(|| self.like("clock S1 50%"))?;
@@ -251,7 +252,7 @@ impl Parser<'_> {
         Ok(Command::Clock { servers: self.list("clock", servers)?, rate_ppm: percent as u32 * 10_000 })
     }
 
-    /// At least one server. A repeated one counts once.
+    /// Parses a list of at least one server, and drops duplicates.
     pub(super) fn list(&self, word: &str, mut text: &str) -> Result<Vec<ServerId>, Mistake> {
         let mut servers = Vec::new();
         while !text.is_empty() {
@@ -273,7 +274,7 @@ impl Parser<'_> {
         let mut groups = Vec::new();
         for text in text.split(any_of("|｜/")) {
             let group = self.list("partition", text)?;
-            // `S1 S2, S3`, `{S1} {S2}` and `S1 S2 and S3` may each be meant as two groups.
+            // Reject `S1 S2, S3`, `{S1} {S2}` and `S1 S2 and S3`, because each may be meant as two groups.
             let joints = text.matches(any_of(",，、&")).count()
                 + text.split(' ').filter(|word| word.eq_ignore_ascii_case("and")).count();
             let has_inner_end = text.trim().split(any_of("}])")).nth(1).is_some_and(|rest| !rest.is_empty());
@@ -286,18 +287,18 @@ impl Parser<'_> {
         Ok(groups)
     }
 
-    /// A key or a write, and the server after `at`.
+    /// Parses the key of a read or the text of a write, and the optional server after `at`.
     fn request(&self, text: &str, example: &str) -> Result<(String, Option<ServerId>), Mistake> {
         let words: Vec<&str> = text.split_whitespace().collect();
         let is_preposition = |at: &usize| is_among(&keyword(words[*at]), "at to on from @");
         let at = (1..words.len().saturating_sub(1)).rfind(is_preposition);
         let written = words[..at.unwrap_or(words.len())].join(" ");
         let value = plain_assignment(without_full_stop(unquoted(&written)));
-        // In `Put(x, 1)` and `"SET x=1"`, it is clear where the value ends.
+        // Spaces and commas are allowed in `Put(x, 1)` and `"SET x=1"`, because the end of the value is clear.
         let is_enclosed = unquoted(&written) != written
             || (value.ends_with(')') && value.split_once('(').is_some_and(|(name, _)| !has_sign(name, ' ')));
         let place = at.map(|at| words[at + 1..].join(" "));
-        // `write x to 3` is not meant for S3.
+        // In `write x to 3`, the 3 is meant as a value and not as server S3, so reject it.
         let is_number = |at: usize| keyword(words[at]) == "to" && words[at + 1].parse::<u32>().is_ok();
         if value.is_empty() || (value.contains(any_of(" ,")) && !is_enclosed) || at.is_some_and(is_number) {
             return Err(self.like(example));
@@ -306,7 +307,7 @@ impl Parser<'_> {
     }
 }
 
-/// Writes `x ← 3`, `x := 3` and `x = 3` as `x=3`.
+/// Normalizes `x ← 3`, `x := 3` and `x = 3` to `x=3`.
 fn plain_assignment(text: &str) -> String {
     for (at, _) in text.char_indices() {
         for sign in ["+=", ":=", "：=", "<-", "←", "⟵", "≔", "＝", "="] {

@@ -1,22 +1,22 @@
-//! What the cluster has committed, and who belongs to it. A single server may not know either.
+//! The cluster-wide view of committed entries and membership. A single server may lag behind it.
 
 use raft_core::{Configuration, EntryId, Index, Log, Payload, Server, ServerId, Snapshot, Term, Time};
 use raft_sim_world::internal::{command_text, index_of};
 use raft_sim_world::{Node, SortedMap, World};
 use serde::Serialize;
 
-/// A server's place in the cluster. It joins when a log has that change, and leaves when that change is committed.
+/// A server's membership. A server joins once a log has the change, and leaves once its removal is committed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum Membership {
-    /// It counts towards a quorum; in joint consensus, towards either.
+    /// The server counts towards a quorum. In joint consensus, it is an old or a new voter.
     Voter,
-    /// It gets entries, and does not count.
+    /// The server receives entries, but counts towards no quorum.
     Learner,
-    /// It was a member.
+    /// The server is a former member.
     Removed,
-    /// It has never been a member.
+    /// The server has never been a member.
     Outside,
 }
 
@@ -31,13 +31,13 @@ impl Membership {
     }
 }
 
-/// What any server has committed. The checkers stop recording that at a violation.
+/// The entries that any server has committed. Tracked here because the checkers stop recording at a violation.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Commits {
-    /// The text tells the entries of two leaders of one term apart.
+    /// The key includes the text, because two faulty leaders of one term can write different entries at an index.
     entries: SortedMap<(Index, Term, String), ()>,
     last: EntryId,
-    /// For each server, how much of its log was taken in, and its place in the committed configuration.
+    /// For each server: the last index processed from its log, and its membership in the committed configuration.
     servers: Vec<(Index, Membership)>,
     /// The servers that have crashed at some time, and so lost their commit index.
     crashed: SortedMap<ServerId, ()>,
@@ -54,7 +54,7 @@ impl Commits {
             if !node.is_up() {
                 self.crashed.insert(node.id(), ());
             }
-            // The checkers also know of an entry whose leader has at once crashed, or put it into a snapshot.
+            // The checkers also know of commits by a leader that crashed or compacted the entry in the same event.
             let checked = if world.violation().is_none() { world.committed_up_to(node) } else { Index::ZERO };
             let commit = node.server().map_or(Index::ZERO, Server::commit_index).max(checked);
             let seen = std::mem::replace(&mut self.servers[at].0, commit);
@@ -83,7 +83,7 @@ impl Commits {
         }
     }
 
-    /// Forgets the removals of servers that are back.
+    /// Discards the recorded removals of servers that have rejoined.
     pub(super) fn hide_undone_removals(&mut self) {
         self.removals.retain(|&(server, _)| self.servers[index_of(server)].1 == Membership::Removed);
     }
@@ -132,7 +132,7 @@ pub(super) fn text_of(payload: &Payload) -> String {
     }
 }
 
-/// `{123}`, with old voters `{123+345}`, and with a learner `{123(4)}`.
+/// Formats a configuration: `{123}`, or `{123+345}` with old voters, or `{123(4)}` with a learner.
 pub(super) fn members_text([old, voters]: [&[ServerId]; 2], learners: &[ServerId]) -> String {
     let mut text = "{".to_owned();
     for &(before, servers, after) in &[("", old, "+"), ("", voters, ""), ("(", learners, ")")] {

@@ -1,6 +1,7 @@
-//! Why Raft cannot produce typed logs: the solver's rules, and those for values, commits, matchIndex and votes.
+//! Proves that Raft cannot produce typed logs, by the solver's rules and rules for values, commits, matchIndex and
+//! votes.
 //!
-//! Each is a proof. The solver's search would refute a few more logs, but every reader would have to download it.
+//! The solver's search would refute a few more logs, but it would enlarge the download for every reader.
 
 use raft_sim_world::internal::index_of;
 
@@ -20,7 +21,7 @@ impl TypedLogs {
         Some(self.mistake(at, names, expected, "").because(reason))
     }
 
-    /// The position of a row at fault, and the reason.
+    /// Returns the index of a row that is impossible, and the reason.
     fn first_contradiction(&self) -> Option<(usize, Reason)> {
         let checks = [Self::two_values, Self::false_commit, Self::false_match, Self::false_vote];
         let in_row = |at| Some((at, checks.iter().find_map(|check| check(self, at))?));
@@ -32,7 +33,7 @@ impl TypedLogs {
         let (mut proof, cells) = refute(&rows)?;
         if let Impossibility::Branches { base, branches, .. } | Impossibility::Votes { base, branches, .. } = &mut proof
         {
-            // The sentence quotes logs as they are typed.
+            // Drop the entries hidden by `first-index`, so that the message quotes the logs as they were typed.
             for log in branches.iter_mut().chain([base]) {
                 *log = log.get(self.hidden..).unwrap_or_default().to_vec();
             }
@@ -48,7 +49,7 @@ impl TypedLogs {
         })
     }
 
-    /// A committed entry is on a majority, and in the log of every later leader (P§5.4.3).
+    /// Checks a row's commit index: a committed entry is on a majority, and on every later leader (P§5.4.3).
     fn false_commit(&self, at: usize) -> Option<Reason> {
         let (index, need) = (self.rows[at].row.commit as usize, majority(self.rows.len()));
         let lacking = || self.known().filter(|(_, log)| shared(log, self.log(at)) < index);

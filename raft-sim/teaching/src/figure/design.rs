@@ -1,4 +1,4 @@
-//! The attributes for a design that is not yet Raft: disabled rules, other quorum sizes, and hidden parts.
+//! The attributes that show a simplified Raft: disabled rules, custom quorum sizes, and hidden parts of the drawing.
 
 use raft_core::Rule;
 use raft_sim_world::WorldOptions;
@@ -10,11 +10,11 @@ use super::tag::{Controls, Tag, View};
 
 const LABEL_CHARS_MAX: usize = 32;
 
-/// A rule of raft-core, or an option that figures switch like one.
+/// A Raft rule or option that a figure can turn on and off.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum Switch {
-    /// A rule.
+    /// A rule of raft-core.
     Rule(Rule),
     /// A new leader appends an empty entry (P§8).
     NoOp,
@@ -26,7 +26,7 @@ pub enum Switch {
     CheckQuorum,
     /// A leader answers reads at once while its lease lasts. This needs CheckQuorum.
     LeaseReads,
-    /// A server that hears a leader ignores requests for votes (D§4.2.3). It is one option with CheckQuorum.
+    /// A server that hears from a leader ignores vote requests (D§4.2.3). Switched together with CheckQuorum.
     StickyLeader,
 }
 
@@ -100,21 +100,21 @@ impl Serialize for Switch {
     }
 }
 
-/// What the attribute `hide` leaves out.
+/// The parts of the drawing that the attribute `hide` leaves out.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize)]
 #[non_exhaustive]
 pub struct Hidden {
-    /// Terms: everything has the colour of term 1, and no text names a term.
+    /// Hides terms: everything has the colour of term 1, and no text names a term.
     pub terms: bool,
-    /// Timers. In a script they are also held.
+    /// Hides election timers. With a script, this also keeps them from running out.
     pub timers: bool,
-    /// The indexes of the logs. The values remain.
+    /// Hides the indexes of the logs. The values remain.
     pub logs: bool,
-    /// The marks of the leader.
+    /// Hides which server is the leader.
     pub leader: bool,
-    /// The marks of servers that could still win and overwrite an entry, for an exercise that asks for them.
+    /// Hides which servers could still win and overwrite an entry, for an exercise that asks this.
     pub winners: bool,
-    /// The strokes through committed entries that a later leader will replace.
+    /// Hides the strike-through on committed entries that a later leader will replace.
     pub losses: bool,
 }
 
@@ -122,11 +122,11 @@ pub struct Hidden {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
 pub struct Quorums {
-    /// The copies that commit an entry.
+    /// The number of copies needed to commit an entry.
     pub write: u8,
-    /// The votes that win an election.
+    /// The number of votes needed to win an election.
     pub election: u8,
-    /// The fewest servers that are in both of two such quorums.
+    /// The minimum number of servers that a write quorum and an election quorum have in common.
     pub shared: u8,
 }
 
@@ -170,7 +170,7 @@ impl Tag {
         Ok(hidden)
     }
 
-    /// The labels of the two quorums of `overlap`, or none.
+    /// Parses the labels of the two quorums in the view `overlap`. Empty if there are none.
     pub(super) fn labels(&self) -> Result<Vec<String>, Mistake> {
         let is_overlap = self.view()? == View::Overlap;
         let Some(text) = self.get("labels").filter(|_| is_overlap) else { return Ok(Vec::new()) };
@@ -183,7 +183,7 @@ impl Tag {
         }
     }
 
-    /// The quorum sizes, if the tag sets, controls or draws one. The other one is a majority.
+    /// Parses the quorum sizes, if the tag sets, controls or draws one. A size that is not given is a majority.
     pub(super) fn quorums(&self, controls: &Controls, servers: u32) -> Result<Option<Quorums>, Mistake> {
         let size = |name| self.get(name).map(|text| number(name, text, 1, servers.into())).transpose();
         let sizes = [size("write-quorum")?, size("election-quorum")?];
@@ -191,7 +191,7 @@ impl Tag {
         let [write, election] = sizes.map(|size| size.unwrap_or(u64::from(servers) / 2 + 1) as u8);
         let shared = (write + election).saturating_sub(servers as u8);
         let quorums = (is_wanted || sizes != [None, None]).then_some(Quorums { write, election, shared });
-        // These controls report whether a majority is left.
+        // Controls that cause elections report whether a majority is left, which is wrong for custom quorum sizes.
         if quorums.is_some() && controls.cause_elections() {
             let found = self.get("controls").unwrap_or_default();
             return Err(Mistake::new("controls", found, Expected::Without, "write-quorum, election-quorum"));

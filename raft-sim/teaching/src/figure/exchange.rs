@@ -1,4 +1,4 @@
-//! Parses the steps that make a script one by hand: arrows and `repairs` (docs/figures.md).
+//! Parses the commands with which an author lists messages manually: arrows and `repairs` (docs/figures.md).
 
 use raft_core::ServerId;
 
@@ -8,7 +8,7 @@ use super::spelling::{after_prefix, any_of, has_sign, is_among, keyword, slice};
 
 const EXAMPLE: &str = "S1 -> S2 append after 3 to 5";
 
-/// Each spelling comes before those that it starts with. The longer ones are Mermaid's.
+/// The spellings of arrows, including Mermaid's. A spelling comes before its prefixes, so that the longest matches.
 const SIGNS: [(&str, Way); 4] = [
     ("<<-->> <<->> <--> <-> ↔ ⇄", Way::RoundTrip),
     ("-->> ->> --> -> → –>", Way::Delivered),
@@ -16,13 +16,13 @@ const SIGNS: [(&str, Way); 4] = [
     ("repairs", Way::Repair),
 ];
 
-/// Names of steps that read as a positive reply, and as a negative one.
+/// Step names that imply a positive reply. `NO_NAMES` imply a negative reply.
 const YES_NAMES: &str = "yes true ok accept accepted granted success vote-granted success=true votegranted=true \
     接受 已接受 被接受 同意 同意投票 成功";
 const NO_NAMES: &str = "no false refuse refused reject rejected denied vote-denied success=false votegranted=false \
     拒绝 已拒绝 被拒绝 被拒 拒绝投票";
 
-/// What stands between the senders and the receivers.
+/// The kind of arrow between the senders and the receivers.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Way {
     Delivered,
@@ -47,19 +47,19 @@ pub(super) struct Exchange {
     pub(super) way: Way,
     /// `None` for a reply.
     pub(super) request: Option<RequestKind>,
-    /// prevLogIndex and the last entry, where the author chooses them.
+    /// The prevLogIndex, if the author gives it. `up_to` is likewise the index of the last entry to send.
     pub(super) after: Option<u32>,
     pub(super) up_to: Option<u32>,
-    /// The reply that the author expects.
+    /// Whether the author expects a positive or a negative reply, if stated.
     pub(super) claim: Option<bool>,
 }
 
-/// The text before an arrow, the arrow, and the text after it. `hold S2 -> S1` and `write x->3` have none.
+/// Splits a text into the senders, the arrow and the rest. `hold S2 -> S1` and `write x->3` count as no arrow.
 fn split(text: &str) -> Option<(&str, Way, &str)> {
     if starts_with_command(text) {
         return None;
     }
-    // A name such as `node-x` has a sign in it, so one after a space comes first.
+    // Prefer an arrow after a space, because a server name such as `node-x` contains the arrow `-x`.
     let places = || text.char_indices().map(|(at, _)| at);
     places().filter(|&at| slice(text, ..at).ends_with(' ')).chain(places()).find_map(|at| {
         SIGNS.iter().find_map(|&(spellings, way)| {
@@ -110,9 +110,9 @@ pub(super) fn is_completed_by(text: &str, name: &str) -> bool {
 }
 
 impl Exchange {
-    /// A step's name such as `accepted` reads as the reply, so it is checked like one.
+    /// Takes the expected reply from a step name such as `accepted`, so that a misleading name is reported.
     pub(super) fn take_claim_from(&mut self, name: &str) {
-        // A question mark stays: `accepted?` claims nothing.
+        // A question mark is not trimmed, so `accepted?` implies no reply.
         let name = keyword(name.trim_matches(any_of(" .!()。！（）")));
         let (says_yes, says_no) = (is_among(&name, YES_NAMES), is_among(&name, NO_NAMES));
         if (says_yes || says_no) && matches!(self.way, Way::Delivered | Way::RoundTrip) {
@@ -124,11 +124,11 @@ impl Exchange {
 impl Parser<'_> {
     pub(super) fn exchange(&self) -> Result<Command, Mistake> {
         let (senders, way, rest) = split(self.text).ok_or_else(|| self.like(EXAMPLE))?;
-        // In `S1 <-x S2` and `S1 ->x S2`, only a part of the arrow is known.
+        // In `S1 <-x S2` and `S1 ->x S2`, a leftover of the arrow would be reported as an unknown server.
         let is_in_arrow = |mistake: &Mistake| mistake.found.starts_with(any_of("<>-=")) || mistake.found == "x";
         let blame_arrow = |mistake: Mistake| if is_in_arrow(&mistake) { self.lacks_arrow() } else { mistake };
         let senders = self.list("", senders).map_err(blame_arrow)?;
-        // Mermaid's `+` and `-` before a receiver draw a box on its lane.
+        // Skip a `+` or `-` before the receiver. Mermaid uses them for activation boxes.
         let (receivers, rest) = self.leading_servers(rest.trim_start_matches(['+', '-'])).map_err(blame_arrow)?;
         let mut exchange = Exchange { senders, receivers, way, request: None, after: None, up_to: None, claim: None };
         if way == Way::Repair {

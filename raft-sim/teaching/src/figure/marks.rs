@@ -1,4 +1,4 @@
-//! The command `mark`: the author's words at entries, a column or a server.
+//! The command `mark`, which attaches the author's note to entries, a column or a server.
 
 use raft_core::ServerId;
 use serde::Serialize;
@@ -12,21 +12,21 @@ use super::tag::View;
 
 const EXAMPLE: &str = "mark S2 4-5: …";
 
-/// What the author points at.
+/// An author's note, and the entries, columns or servers that it points at.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
 #[non_exhaustive]
 pub struct Mark {
-    /// The servers; none for a column.
+    /// The marked servers. Empty if whole columns are marked.
     pub servers: Vec<ServerId>,
-    /// The first and the last index, unless it points at the servers themselves.
+    /// The first and last marked index. `None` if the servers themselves are marked.
     pub entries: Option<[u32; 2]>,
-    /// The author's words, which nothing checks.
+    /// The text of the note. It is not checked against the run.
     pub text: String,
-    /// The time of its step.
+    /// The time of the step at which the mark appears.
     pub from_us: u64,
-    /// The time of the next step.
+    /// The time of the next step, at which the mark disappears.
     pub until_us: Option<u64>,
-    /// The number of the script's steps before it.
+    /// The number of script steps before the mark.
     #[serde(skip)]
     after_steps: usize,
     #[serde(skip)]
@@ -34,7 +34,7 @@ pub struct Mark {
 }
 
 impl Mark {
-    /// `target` is what stands between `mark` and the colon. A bare number is an index, and never a server.
+    /// Parses a mark. `target` is the text between `mark` and the colon. A bare number in it is an index, not a server.
     pub(super) fn read(
         parser: Parser<'_>,
         mut target: &str,
@@ -45,7 +45,7 @@ impl Mark {
         let mut servers = Vec::new();
         while target.starts_with(|sign: char| !sign.is_ascii_digit()) {
             let (server, rest) = parser.server(target)?;
-            // The word `leader` could be another server in each run.
+            // Reject the word `leader` (id 0), because it could mean a different server in each run.
             servers.push(Some(server).filter(|server| server.0 > 0).ok_or_else(|| parser.like(EXAMPLE))?);
             target = rest.trim_start_matches(any_of(" ,，、"));
         }
@@ -58,7 +58,7 @@ impl Mark {
         Ok(Self { servers, entries, text, from_us: 0, until_us: None, after_steps, line })
     }
 
-    /// A step without a name only goes on to the harm, so it ends no mark.
+    /// Shows the mark from `us` until the next named step. An unnamed step was only added to show a violation's harm.
     fn hold_from(&mut self, us: u64, steps: &[Step]) {
         let next = steps.iter().find(|step| step.at_us > us && !step.name.is_empty());
         (self.from_us, self.until_us) = (us, next.map(|step| step.at_us));
@@ -79,10 +79,10 @@ fn indexes(text: &str) -> Option<[u32; 2]> {
     Some([first.parse().ok()?, last.trim().parse().ok()?]).filter(|[first, last]| first <= last)
 }
 
-/// Gives the script's marks their times. `ends_us` has the time after each of the script's steps from `start` on.
-/// Without any, the script has only marks, and [`pin_marks`] gives them their time.
+/// Adds the script's marks to the outline, with their times. `ends_us` has the end time of each step from `start` on.
+/// It is empty if the script has only marks, whose times [`pin_marks`] then sets.
 pub(super) fn place_marks(script: &Script, ends_us: &[u64], outline: &mut Outline) -> Result<(), Mistake> {
-    // A bar of terms has no other place for the names of steps.
+    // The view `terms` has no other room for the names of steps, so they become marks.
     let titled = script.steps.iter().rev().zip(ends_us.iter().rev()).rev().filter(|(step, _)| !step.title.is_empty());
     for (step, &from_us) in titled.filter(|_| outline.view == View::Terms) {
         outline.marks.push(Mark { text: step.title.clone(), from_us, ..Mark::default() });
@@ -107,7 +107,8 @@ pub(super) fn place_marks(script: &Script, ends_us: &[u64], outline: &mut Outlin
     Ok(())
 }
 
-/// Marks without a script are about the step of the still. Logs stay there, or the words would become false.
+/// Attaches the marks of a script without steps to the step that the still picture shows. The view `logs` then stays at
+/// that step, because the notes could be false at another.
 pub(super) fn pin_marks(outline: &mut Outline) {
     let us = outline.steps.get(outline.telling_step).map_or(outline.first_us, |step| step.at_us);
     for mark in &mut outline.marks {

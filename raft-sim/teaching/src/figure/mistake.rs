@@ -6,10 +6,10 @@ use serde::Serialize;
 use super::reason::Reason;
 use super::spelling::{Vocabulary, after_prefix};
 
-/// The most characters of a tag that a mistake quotes.
+/// The maximum number of characters that a mistake quotes from the tag.
 const FOUND_CHARS_MAX: usize = 48;
 
-/// What is wrong with a tag.
+/// An error in a figure's tag.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
 pub struct Mistake {
@@ -17,59 +17,59 @@ pub struct Mistake {
     pub attribute: &'static str,
     /// The word or command at fault.
     pub found: String,
-    /// What was expected there.
+    /// The kind of input that was expected instead.
     pub expected: Expected,
-    /// The words or limits that complete `expected`.
+    /// The list, limit or example that goes with `expected`.
     pub detail: String,
     /// The line within the attribute's value, from 1, for a script or logs.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub line: Option<u32>,
-    /// The step of the script as it is written, from 1.
+    /// The number of the step in the script as written, from 1.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub step: Option<u32>,
-    /// The reason as data, if `detail` states one in English.
+    /// The reason as data, for translation. Set if `detail` is a reason in English.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) reason: Option<Box<Reason>>,
-    /// What stands for S1, S2 and so on in that reason. Empty if the servers have no names.
+    /// The names that replace S1, S2 and so on in `reason`. Empty if the servers have no names.
     pub(super) names: Box<[String]>,
 }
 
-/// What a tag should have had. The comments give the [`Mistake::detail`].
+/// The input that was expected in place of a mistake. Each variant describes its [`Mistake::detail`], if any.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum Expected {
-    /// One of some words: their list.
+    /// One of several words. The detail lists them.
     OneOf,
-    /// A whole number: `MIN..MAX`.
+    /// A whole number. The detail is `MIN..MAX`.
     Number,
-    /// A server: the last one.
+    /// An existing server. The detail is the server with the highest number.
     Server,
-    /// A certain form: an example.
+    /// A certain syntax. The detail is an example.
     Like,
-    /// A rule: the most similar name.
+    /// The name of a rule. The detail is the most similar name.
     Rule,
-    /// Fewer commands: the limit.
+    /// Fewer commands. The detail is the limit.
     FewerCommands,
-    /// Fewer controls: the limit.
+    /// Fewer controls. The detail is the limit.
     FewerControls,
-    /// A shorter run: the limit in seconds.
+    /// A shorter run. The detail is the limit in seconds.
     ShorterRun,
-    /// A shorter value: the limit in characters.
+    /// A shorter value. The detail is the limit in characters.
     ShorterValue,
-    /// Fewer servers: the limit.
+    /// Fewer servers. The detail is the limit.
     FewerServers,
-    /// The absence of something that it cannot be combined with: its name.
+    /// The absence of a conflicting setting. The detail names that setting.
     Without,
-    /// Something that it needs: its name.
+    /// Another setting that this one requires. The detail names that setting.
     With,
     /// A script, or a scenario with bookmarks.
     Steps,
     /// A scenario whose election timers run.
     RunningTimers,
-    /// A leader: the name of the first server.
+    /// A cluster with a leader. The detail is the name of the first server.
     Leader,
-    /// A server that is not a leader. The detail is the one that leads.
+    /// A server that is not a leader. The detail is the leader that was named.
     NonLeader,
     /// A running server.
     Running,
@@ -77,55 +77,55 @@ pub enum Expected {
     Crashed,
     /// A command that changes something.
     Change,
-    /// Logs that Raft can produce: what the row needs for that, in English.
+    /// Logs that Raft can produce. The detail is the requirement that the row breaks, in English.
     PossibleLogs,
-    /// Something that the simulator accepts: its reason, in English.
+    /// Input that the simulator accepts. The detail is the simulator's error, in English.
     Valid,
-    /// A known word: the one that was probably meant.
+    /// A known word. The detail is the word that was probably meant.
     Meant,
     /// Each attribute only once.
     Once,
-    /// A shorter block: the limit in bytes.
+    /// A shorter block. The detail is the limit in bytes.
     FewerBytes,
-    /// Fewer panels: the limit.
+    /// Fewer panels. The detail is the limit.
     FewerPanels,
-    /// Names that are clearly separated, and have no sign of the script language.
+    /// Server names that are clearly separated, and contain no reserved character.
     Names,
-    /// One name per server: their number.
+    /// One name per server. The detail is the number of servers.
     NameForEach,
-    /// All commands of a step before its name.
+    /// A step whose commands all come before its name.
     BeforeName,
-    /// Logs that Raft can produce: the proof that it cannot, in English.
+    /// Logs that Raft can produce. The detail proves that it cannot produce these, in English.
     Reachable,
-    /// The same, where the proof would fail in a larger cluster.
+    /// Like `Reachable`, but the proof would not hold if the cluster had more servers.
     MoreRows,
-    /// Logs that can be refuted, as `impossible` says.
+    /// Logs that are provably impossible, because the tag has the attribute `impossible`.
     Contradiction,
-    /// No other command than `mark`, since the logs are impossible.
+    /// A script with only `mark` commands, because the logs are impossible.
     OnlyMarks,
-    /// A command that a figure by hand takes.
+    /// A command that a manual figure supports.
     ByHand,
-    /// A figure that is not by hand.
+    /// A simulated figure, because a manual one does not support this setting.
     Simulated,
     /// A server whose row is not `?`.
     KnownServer,
-    /// A leader, in a figure by hand: the sender's role in English, if there is a sender.
+    /// A leader, in a manual figure. The detail is the sender's role in English, if there is a sender.
     LeaderByHand,
-    /// A candidate: the sender's role, in English.
+    /// A candidate. The detail is the sender's role, in English.
     Candidate,
-    /// An index in the sender's log: `MIN..MAX`.
+    /// An index in the sender's log. The detail is `MIN..MAX`.
     SendersIndex,
-    /// A reply that waits: those that do.
+    /// A reply that is waiting for delivery. The detail lists the waiting replies.
     WaitingReply,
-    /// The reply that the server gives: its reason, in English.
+    /// The reply that the server really gives. The detail is its reason, in English.
     TrueReply,
-    /// Fewer steps: the limit.
+    /// Fewer steps. The detail is the limit.
     FewerSteps,
-    /// An arrow between servers: an example of each.
+    /// An arrow between servers. The detail has an example of each kind.
     Arrow,
-    /// The term after `leader`.
+    /// A term after the word `leader` in a row of logs.
     LeadersTerm,
-    /// A name that only one server has: the servers that share this one.
+    /// A name that only one server has. The detail lists the servers that share the name.
     UniqueName,
 }
 
@@ -151,7 +151,7 @@ impl Mistake {
         Self { detail: reason.to_string(), reason: Some(Box::new(reason)), ..self }
     }
 
-    /// An unknown word, with the one that it resembles, or else with all.
+    /// Reports an unknown word. Suggests the known word that it resembles, or else lists all known words.
     pub(super) fn unknown(attribute: &'static str, word: &str, known: &Vocabulary) -> Self {
         match known.meant_by(word) {
             Some(meant) => Self::new(attribute, word, Expected::Meant, meant),
@@ -163,20 +163,20 @@ impl Mistake {
         Self { line: Some(line), ..self }
     }
 
-    /// The mistake of an invalid scenario.
+    /// Converts a scenario's validation error to a mistake.
     #[must_use]
     pub fn of_field(attribute: &'static str, error: &FieldError) -> Self {
         Self::new(attribute, &error.field, Expected::Valid, &error.to_string())
     }
 }
 
-/// Parses a whole number within its limits.
+/// Parses a whole number from `min` to `max`.
 pub(super) fn number(attribute: &'static str, text: &str, min: u64, max: u64) -> Result<u64, Mistake> {
     let number = text.trim().parse().ok().filter(|number| (min..=max).contains(number));
     number.ok_or_else(|| Mistake::new(attribute, text, Expected::Number, &format!("{min}..{max}")))
 }
 
-/// A text within its limit.
+/// Checks that a text has at most `chars_max` characters, and copies it.
 pub(super) fn short(attribute: &'static str, text: &str, chars_max: usize) -> Result<String, Mistake> {
     if text.chars().count() > chars_max {
         return Err(Mistake::new(attribute, text, Expected::ShorterValue, &chars_max.to_string()));
@@ -184,7 +184,7 @@ pub(super) fn short(attribute: &'static str, text: &str, chars_max: usize) -> Re
     Ok(text.to_owned())
 }
 
-/// Whether a text states a version, as `v1` does. Any but the known one is a mistake.
+/// Whether a text is a version, such as `v1`. A version other than `known` is a mistake.
 pub(super) fn is_version(attribute: &'static str, text: &str, known: u32) -> Result<bool, Mistake> {
     match after_prefix(text, "v").and_then(|digits| digits.parse::<u32>().ok()) {
         Some(other) if other != known => Err(Mistake::new(attribute, text, Expected::OneOf, &format!("v{known}"))),

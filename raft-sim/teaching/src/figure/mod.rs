@@ -1,4 +1,6 @@
-//! Small figures for course notes: everything of `<raft-figure>` that needs no browser (docs/figures.md).
+//! Small figures for course notes: the part of `<raft-figure>` that needs no browser (docs/figures.md).
+//!
+//! A figure is either simulated or manual ("by hand"). In a manual figure, the author's script lists every message.
 //!
 //! ```
 //! # use raft_sim_teaching as raft_sim;
@@ -64,20 +66,20 @@ use names::Names;
 use run::{Place, Run, after, is_settled, world_of};
 use typed_logs::TypedLogs;
 
-/// The most servers of a figure.
+/// The maximum number of servers in a figure.
 pub const SERVERS_MAX: u32 = 7;
-/// The longest run of a figure.
+/// The maximum duration of a figure's run.
 pub const DURATION_US_MAX: u64 = 60_000_000;
 /// The longest time that the cluster gets to settle after a reader's input.
 const SETTLE_WITHIN_US: u64 = 1_500_000;
-/// The server of [`Action::Destroy`].
+/// The server that [`Action::Destroy`] crashes and erases.
 const DESTROYED: ServerId = ServerId(1);
 
 fn too_long(attribute: &'static str, found: &str) -> Mistake {
     Mistake::new(attribute, found, Expected::ShorterRun, &(DURATION_US_MAX / 1_000_000).to_string())
 }
 
-/// A reader's input. It goes to each run, and has no effect on one that cannot take it.
+/// An action of the reader. It is applied to each run, and has no effect on a run that rejects it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum Action {
@@ -85,11 +87,11 @@ pub enum Action {
     CrashLeader,
     /// Crashes a running server, or restarts a crashed one.
     Toggle(ServerId),
-    /// Writes the next value to the leader.
+    /// Proposes the next value (`x=1`, `x=2` and so on) to the leader.
     Write,
     /// Crashes S1, and erases its disk and the messages that it has in flight.
     Destroy,
-    /// Puts the wall after this number of servers.
+    /// Partitions the cluster with a wall that has this number of servers on its left.
     Wall(usize),
     /// Cuts the link between two servers, or restores a cut one. The rest of the script is discarded.
     ToggleLink(ServerId, ServerId),
@@ -99,28 +101,28 @@ pub enum Action {
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
 pub struct Moment {
-    /// The time.
+    /// The simulated time.
     pub at_us: u64,
     /// The number of servers to the left of the wall, if there is one.
     pub wall: Option<usize>,
-    /// One picture, or one with the rule and one without it.
+    /// One picture per run. A figure that switches a rule has two: with the rule, and without it.
     pub pictures: Vec<Picture>,
 }
 
-/// The runs of a tag, which advance together.
+/// A figure, with its simulated runs. All runs advance together.
 #[derive(Clone, Debug)]
 pub struct Figure {
     outline: Outline,
     scenarios: Vec<Scenario>,
     runs: Vec<Run>,
-    /// A figure by hand has no run, but a picture of each step.
+    /// The picture of each step of a manual figure, which has no simulated run. Empty for other figures.
     by_hand: Vec<Picture>,
     place: Place,
     wall: Option<usize>,
 }
 
 impl Figure {
-    /// A figure at its first moment.
+    /// Creates the figure that a tag describes, at its first moment.
     ///
     /// # Errors
     /// Returns the first mistake of the tag.
@@ -146,13 +148,13 @@ impl Figure {
         Ok(figure)
     }
 
-    /// What is constant about the figure.
+    /// The properties of the figure that do not change over time.
     #[must_use]
     pub const fn outline(&self) -> &Outline {
         &self.outline
     }
 
-    /// What to draw.
+    /// The data to draw for the current moment.
     #[must_use]
     pub fn moment(&self) -> Moment {
         let pictures = match self.by_hand.get(self.place.0 as usize) {
@@ -162,7 +164,7 @@ impl Figure {
         Moment { at_us: self.place.0, wall: self.wall, pictures }
     }
 
-    /// The scenario of a run, with the reader's inputs. A run with other quorum sizes has none, nor has a figure by hand.
+    /// The scenario of a run, including the reader's inputs. `None` for custom quorum sizes and for a manual figure.
     #[must_use]
     pub fn scenario(&self, run: usize) -> Option<Scenario> {
         self.runs.get(run).filter(|_| self.outline.quorums.is_none()).map(|run| run.world.scenario())
@@ -170,11 +172,11 @@ impl Figure {
 
     /// Returns to the first moment, and discards the reader's inputs.
     pub fn restart(&mut self) {
-        // The plan has made a world of each scenario before.
+        // `start_run` cannot fail here: `plan` has already built a world from each scenario.
         self.runs = self.scenarios.iter().filter_map(|scenario| start_run(scenario, &self.outline)).collect();
         self.place = (self.outline.first_us, 0);
         if self.outline.controls.wall {
-            // The largest minority.
+            // The wall starts by cutting off the largest possible minority.
             self.act(Action::Wall((self.runs[0].world.servers().len() - 1) / 2));
         }
     }
@@ -184,7 +186,7 @@ impl Figure {
         self.go_to_place(after(us.clamp(self.outline.first_us, self.outline.last_us)));
     }
 
-    /// Goes to a step, if there is one of this number.
+    /// Goes to the step with this index. Does nothing if there is no such step.
     pub fn go_to_step(&mut self, step: usize) {
         if let Some(place) = self.outline.steps.get(step).map(Step::place) {
             self.go_to_place(place);
@@ -219,7 +221,7 @@ impl Figure {
         }
     }
 
-    /// A script that went on would cut and restore links against the reader.
+    /// Drops the script's remaining inputs, because they could cut and restore links against the reader's choice.
     fn discard_planned_inputs(&mut self) {
         for run in &mut self.runs {
             let mut scenario = run.world.scenario();
@@ -233,12 +235,12 @@ impl Figure {
         }
     }
 
-    /// Goes on until a leader reaches a quorum and the cluster is quiet, for a reader who wants no motion.
+    /// Skips ahead until a leader is connected to a quorum and the cluster is quiet. Used when animation is off.
     pub fn settle(&mut self) {
         self.go_on_until(&is_settled, 0);
     }
 
-    /// Gives the input that the controls invite, as a picture or a film has no reader to do so.
+    /// Performs the action that the controls offer, for a picture or animation that has no reader to press a button.
     pub fn demonstrate(&mut self) {
         let Controls { crash_leader, crash, write, destroy, wall, .. } = self.outline.controls;
         self.go_to(self.outline.steps.last().map_or(0, |step| step.at_us).max(self.place.0));
@@ -253,7 +255,7 @@ impl Figure {
         }
     }
 
-    /// Goes to the moment that a still picture shows. Returns its step, if it is one.
+    /// Goes to the moment that best represents the figure in a still picture. Returns its index, if it is a step.
     pub fn go_to_telling_moment(&mut self) -> Option<usize> {
         self.restart();
         let Outline { view, is_live, moves, first_step, telling_step, last_us, ref controls, .. } = self.outline;
@@ -285,7 +287,6 @@ impl Figure {
     }
 }
 
-/// A run at the figure's first moment.
 fn start_run(scenario: &Scenario, outline: &Outline) -> Option<Run> {
     let mut run = Run::new(world_of(scenario, outline.quorums).ok()?);
     run.start_at(outline.first_us);
@@ -309,7 +310,6 @@ fn writes(world: &World) -> usize {
     world.applied().iter().filter(|timed| matches!(timed.input, Input::Propose { .. })).count()
 }
 
-/// Drops a crashed server's messages, and empties its log.
 fn erase(run: &mut Run, server: ServerId) {
     let own = run.world.messages().filter(|flight| flight.message().from == server);
     for message in own.map(InFlight::id).collect::<Vec<_>>() {

@@ -11,21 +11,21 @@ use super::tag::Tag;
 use super::typed_logs::names_of_rows;
 
 const NAME_CHARS_MAX: usize = 12;
-/// The signs that have a meaning in scripts or logs.
+/// The characters that server names must not contain, because scripts or logs use them.
 const RESERVED: &str = ";；:：|/#";
-/// What may precede a server's number.
+/// The prefixes that are allowed before a server's number.
 const NUMBER_WORDS: [&str; 5] = ["server", "node", "s+", "s", ""];
 
 /// The names that a tag gives to its servers, from S1 on. Without any, they are S1, S2 and so on.
 #[derive(Default)]
 pub(super) struct Names {
     list: Vec<String>,
-    /// Whether they stand before the rows of `logs`, and not in `names`.
+    /// Whether the names come from the row labels of `logs`, and not from the attribute `names`.
     pub(super) are_from_rows: bool,
 }
 
 impl Names {
-    /// Those of the attribute `names`, or else those before the rows of `logs`.
+    /// Reads the names from the attribute `names`, or else from the row labels of `logs`.
     pub(super) fn of_tag(tag: &Tag) -> Result<Self, Mistake> {
         match tag.get("names") {
             Some(text) => Self::parse(text),
@@ -33,7 +33,7 @@ impl Names {
         }
     }
 
-    /// Commas separate names, or else spaces do.
+    /// Parses a list of names, separated by commas or, if there is no comma, by spaces.
     pub(super) fn parse(text: &str) -> Result<Self, Mistake> {
         let text = single_spaced(text);
         let list = text.strip_prefix('[').and_then(|rest| rest.strip_suffix(']')).unwrap_or(&text);
@@ -71,13 +71,13 @@ impl Names {
         self.list.get(number.checked_sub(1)? as usize)
     }
 
-    /// The servers that have this one's name, in order, with itself.
+    /// The servers that have the same name as `server`, in order, including `server` itself.
     pub(super) fn namesakes(&self, server: ServerId) -> Vec<ServerId> {
         let is_same = |&other: &u32| self.of(other).eq_ignore_ascii_case(&self.of(server.0));
         (1..=self.list.len() as u32).filter(is_same).map(ServerId).collect()
     }
 
-    /// The name that stands for a server alone: its own, or else `S2` and the like.
+    /// The server's name, if it has one that no other server shares.
     fn unique(&self, number: u32) -> Option<&String> {
         self.given(number).filter(|_| self.namesakes(ServerId(number)).len() == 1)
     }
@@ -93,27 +93,27 @@ impl Names {
         }
     }
 
-    /// The first server with the longest given name that a text starts with, and the rest of the text.
+    /// Matches the longest server name at the start of a text. Returns the first server of that name, and the rest.
     pub(super) fn named_at_start<'a>(&self, text: &'a str) -> Option<(ServerId, &'a str)> {
         let matches = (1..).zip(&self.list).filter_map(|(id, name)| Some((ServerId(id), after_prefix(text, name)?)));
         matches.filter(|(_, rest)| ends_word(rest)).min_by_key(|(_, rest)| rest.len())
     }
 
-    /// The same for `S1`, `server 1`, `node1` and `1`.
+    /// Matches a server number at the start of a text: `S1`, `server 1`, `node1` or `1`. Also returns the rest.
     pub(super) fn numbered_at_start<'a>(&self, text: &'a str) -> Option<(ServerId, &'a str)> {
         let (word, digits) = NUMBER_WORDS.iter().find_map(|word| Some((word, after_prefix(text, word)?)))?;
         let (digits, rest) = split_while(digits.trim_start(), |sign| sign.is_ascii_digit());
         let number = digits.parse().ok()?;
         let name = self.unique(number).map_or("", |name| name);
         let (own_word, own_digits) = split_while(name, |sign| !sign.is_ascii_digit());
-        // Among `n0 n1 n2`, `S1` could be either of two servers. `Follower 1` counts only some servers, so `S2` is clear.
+        // With the names `n0 n1 n2`, `S1` is ambiguous. But `Follower 1` numbers only some servers, so `S2` is clear.
         let counts_some =
             self.list.iter().any(|other| !other.starts_with(own_word)) && !is_among(&keyword(own_word), "s server");
         let is_clear = own_digits.is_empty() || own_digits == digits || (*word == "s" && counts_some);
         (ends_word(rest) && is_clear).then_some((ServerId(number), rest))
     }
 
-    /// The mistake of a word that is none of the servers.
+    /// Reports a word that names no server.
     pub(super) fn unknown(&self, attribute: &'static str, word: &str, servers: u32) -> Mistake {
         match self.count() {
             Some(_) => Mistake::new(attribute, word, Expected::OneOf, &self.list.join(", ")),
@@ -121,7 +121,7 @@ impl Names {
         }
     }
 
-    /// Puts the names into a mistake's example or reason.
+    /// Replaces `S1`, `S2` and so on with the servers' names in a mistake's example or reason.
     pub(super) fn reword(&self, mut mistake: Mistake) -> Mistake {
         mistake.names = (1..=self.list.len() as u32).map(|id| self.put_in(&ServerId(id).to_string())).collect();
         match mistake.expected {
@@ -154,13 +154,13 @@ impl Names {
     }
 }
 
-/// Whether a word only begins names, as in `Node 1 Node 2`: it is repeated, and another word follows it each time.
+/// Whether a word is a prefix of names, like `Node` in `Node 1 Node 2`: it is repeated, always before another word.
 fn is_first_word(word: &str, words: &[String]) -> bool {
     let copies = words.iter().filter(|other| *other == word).count();
     copies > 1 && words.windows(2).filter(|pair| pair[0] == word && pair[1] != word).count() == copies
 }
 
-/// Whether a word has ended where this text begins.
+/// Whether `rest` begins at a word boundary.
 pub(super) fn ends_word(rest: &str) -> bool {
     !rest.starts_with(|sign: char| sign.is_ascii_alphanumeric())
 }

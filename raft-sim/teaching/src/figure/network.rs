@@ -1,4 +1,4 @@
-//! Which links are cut, and whom that separates.
+//! Finds the cut links, and the servers that they separate.
 
 use raft_core::{Server, ServerId, Time};
 use raft_sim_world::{Node, World};
@@ -8,9 +8,9 @@ use serde::Serialize;
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
 pub struct Split {
-    /// When.
+    /// The time of the cut.
     pub at_us: Time,
-    /// Each server outside the largest connected group, and then the two ends of each cut link within it.
+    /// Each server outside the largest connected group, followed by both ends of each cut link inside that group.
     pub parts: Vec<Vec<ServerId>>,
 }
 
@@ -18,7 +18,7 @@ impl Split {
     pub(super) fn of(world: &World) -> Self {
         let ids = || world.servers().iter().map(Node::id);
         let leader = world.leader().map(Server::id);
-        // Of equal groups, the leader's counts.
+        // Among groups of equal size, prefer the leader's.
         let rank = |group: &[ServerId]| 2 * group.len() + usize::from(group.first().copied() == leader);
         let mut main = Vec::new();
         for group in ids().map(|id| group_of(world, id)) {
@@ -37,7 +37,7 @@ impl Split {
     }
 }
 
-/// The server, and then all that a chain of links joins to it.
+/// The given server, followed by all servers that are connected to it directly or indirectly.
 fn group_of(world: &World, server: ServerId) -> Vec<ServerId> {
     let joins = |group: &[ServerId], id| {
         !group.contains(&id) && group.iter().any(|&one| !is_cut(world, one, id) || !is_cut(world, id, one))

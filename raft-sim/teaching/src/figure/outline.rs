@@ -1,4 +1,4 @@
-//! What is constant about a figure, and the part of it that follows from the attributes alone.
+//! The properties of a figure that do not change over time, and their initial values from the tag's attributes.
 
 use raft_core::{Index, Rule, Term};
 use raft_sim_world::{Harm, Scenario};
@@ -18,7 +18,7 @@ use super::typed_logs::TypedLogs;
 /// With more servers, the buttons on the links would overlap.
 const SERVERS_MAX_WITH_CUT: u32 = 4;
 
-/// What is constant about a figure.
+/// The properties of a figure that do not change over time.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
 pub struct Outline {
@@ -26,19 +26,19 @@ pub struct Outline {
     pub view: View,
     /// The controls.
     pub controls: Controls,
-    /// Whether the scenario itself disables the rule of the controls.
+    /// Whether the scenario itself disables the rule that the controls switch.
     pub starts_without_rule: bool,
-    /// The disabled rules that the drawing names. The rule of the controls is not among them.
+    /// The disabled rules to name in the drawing, except the rule that the controls switch.
     pub without: Vec<Rule>,
-    /// Whether the reader gives inputs to the run.
+    /// Whether the reader can give inputs to the run, such as a crash.
     pub is_live: bool,
     /// Whether the figure plays by itself.
     pub moves: bool,
-    /// Whether it goes through its steps, or presses its buttons, until the reader does.
+    /// Whether the figure advances its steps or presses its buttons automatically, until the reader uses a control.
     pub autoplay: bool,
-    /// What is left out.
+    /// The parts of the drawing that are hidden.
     pub hidden: Hidden,
-    /// The quorum sizes, unless they are Raft's.
+    /// The custom quorum sizes. `None` for Raft's usual majorities.
     pub quorums: Option<Quorums>,
     /// The first moment.
     pub first_us: u64,
@@ -48,21 +48,21 @@ pub struct Outline {
     pub steps: Vec<Step>,
     /// The step that the attribute `step` names, counted from 0.
     pub first_step: Option<usize>,
-    /// The steps that are drawn as panels, counted from 0. With controls, only the still has them.
+    /// The steps that are drawn side by side, counted from 0. With controls, only the still picture has panels.
     pub panels: Vec<usize>,
-    /// Whether the panels are the figure's own selection, because not all steps have room.
+    /// Whether some steps were left out of the default panels for lack of room.
     pub omits_steps: bool,
     /// The name of each possible server, from S1 on.
     pub names: Vec<String>,
     /// The labels of the left and the right quorum of `overlap`, if the tag has them.
     pub labels: Vec<String>,
-    /// What is probably a slip, although the figure draws.
+    /// Warnings about probable slips that do not prevent drawing.
     pub notices: Vec<Mistake>,
-    /// The step that tells most.
+    /// The most informative step, which a still picture shows.
     pub telling_step: usize,
-    /// The length of the longest log at any step, and at the end.
+    /// The maximum length of any log, over all steps and the end of the run.
     pub columns: u64,
-    /// Whether entries are known by their terms, because the run starts with entries that have no value.
+    /// Whether entries are labelled with their terms, because the run starts with entries that have no value.
     pub shows_terms: bool,
     /// Whether the logs have a mark at the leader's nextIndex for each follower.
     pub shows_next_index: bool,
@@ -70,25 +70,25 @@ pub struct Outline {
     pub shows_timeline: bool,
     /// Whether a sequence shows each server's clock, in place of the messages between servers.
     pub shows_clocks: bool,
-    /// Whether the logs name each server's voters, because at some time these are not all servers.
+    /// Whether the logs show each server's voters, because at some time not every server is a voter.
     pub shows_voters: bool,
-    /// The worst harm at the end of the last run.
+    /// The worst damage that a violation has caused by the end of the last run, such as a lost write.
     pub harm: Option<Harm>,
-    /// Whether the author picks the messages. The time of a step is then its position.
+    /// Whether the figure is manual: its script lists every message. A step's time is then just its index.
     pub is_by_hand: bool,
     /// Whether the tag has `logs`.
     pub has_typed_logs: bool,
-    /// The number of servers at the start, with those that are not drawn.
+    /// The number of servers at the start, including those that are not drawn.
     pub servers: u32,
-    /// The index of the first column.
+    /// The log index of the first column, from the attribute `first-index`.
     pub first_index: u64,
-    /// Whether entries show their values even beside entries without any, which show their terms.
+    /// Whether entries with a value show it, even though entries without a value show their terms.
     pub keeps_values: bool,
     /// Whether the logs name the current term of each follower.
     pub shows_own_terms: bool,
-    /// What the author points at.
+    /// The author's notes, from the command `mark`.
     pub marks: Vec<Mark>,
-    /// Whether the rows or the arrows state each server's commit index. A single `commit` holds for all rows.
+    /// Whether each server has its own commit index in the drawing. Otherwise a single `commit` applies to all rows.
     #[serde(skip)]
     pub(super) has_own_commits: bool,
     /// Whether a row with `match` shows its matchIndex.
@@ -98,11 +98,11 @@ pub struct Outline {
     pub(super) typed: Vec<TypedIndexes>,
 }
 
-/// What a row of `logs` says or implies, and the simulator does not keep.
+/// The indexes that a row of `logs` states or implies, and that the simulator's initial state cannot store.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub(super) struct TypedIndexes {
     pub(super) commit: Index,
-    /// The matchIndex that the leader of `leaders_term` has for it.
+    /// The matchIndex of this row's server at the leader of `leaders_term`.
     pub(super) matched: Index,
     pub(super) leaders_term: Term,
     /// Whether the row has `match`.
@@ -115,9 +115,9 @@ pub(super) struct TypedIndexes {
 pub struct Step {
     /// Its time.
     pub at_us: u64,
-    /// The number of events of that time that come before it.
+    /// The number of events at that time that precede the step.
     pub events: u32,
-    /// The bookmark's name, or the step of the script. It is empty for a step that was added to reach the harm.
+    /// The name of the bookmark or script step. Empty for a final step that was added to show a violation's harm.
     pub name: String,
     /// The latest notable event since the previous step.
     pub note: Option<Note>,
@@ -125,7 +125,7 @@ pub struct Step {
     pub(super) interest: Interest,
 }
 
-/// What a step by hand has that makes it worth a panel.
+/// Why a step of a manual figure deserves a panel: it has the author's words, or new entries.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Interest {
     Words,
@@ -144,7 +144,7 @@ impl Step {
 }
 
 impl Outline {
-    /// What the attributes say, before anything is played.
+    /// Builds the outline from the attributes alone, before any simulation.
     pub(super) fn of(
         tag: &Tag,
         names: &Names,
@@ -212,7 +212,7 @@ fn typed_indexes(logs: &TypedLogs) -> Vec<TypedIndexes> {
     (0..logs.rows.len()).map(of_row).collect()
 }
 
-/// Checks that the view has a place for what the tag adds to it.
+/// Checks that the view and the controls support the extras that the tag enables.
 fn check_additions(tag: &Tag, controls: &Controls, servers: u32) -> Result<(), Mistake> {
     for (name, view, written) in [
         ("next-index", View::Logs, "view=\"logs\""),
@@ -232,7 +232,8 @@ fn check_additions(tag: &Tag, controls: &Controls, servers: u32) -> Result<(), M
     Ok(())
 }
 
-/// Without a scenario or typed logs, `without` makes a design that its text describes, and that has no rules yet.
+/// The disabled rules to name in the drawing. A figure without a scenario or `logs` names none: it shows a simplified
+/// design that the surrounding text explains.
 fn rules_to_name(tag: &Tag, base: &Scenario, controls: &Controls) -> Vec<Rule> {
     let is_design = tag.scenario.is_none() && tag.get("logs").is_none();
     let mut rules = if is_design { Vec::new() } else { base.options.rules_off.clone() };

@@ -7,7 +7,7 @@ use super::tag::{Tag, View};
 
 const PANELS_MAX: usize = 12;
 
-/// Sets the steps that the tag asks for. `starts_blank` says that nothing is to be seen at the first one.
+/// Selects the steps that the tag asks for. `starts_blank` means that the first step has nothing to show.
 pub(super) fn choose_steps(tag: &Tag, outline: &mut Outline, starts_blank: bool) -> Result<(), Mistake> {
     let starts_blank = starts_blank && outline.marks.iter().all(|mark| mark.from_us > outline.first_us);
     let Some(text) = tag.get("step") else {
@@ -47,7 +47,8 @@ pub(super) fn choose_steps(tag: &Tag, outline: &mut Outline, starts_blank: bool)
     Ok(())
 }
 
-/// Without `step`, all steps are panels where one picture would lose the story. The other views show their past.
+/// Chooses panels for a tag without `step`, where a single picture would not show the course of events. Only the views
+/// `logs` and `cluster` need panels, because the other views draw history.
 fn default_panels(outline: &Outline, starts_blank: bool) -> Vec<usize> {
     let has_earlier_marks = !outline.moves && outline.marks.iter().any(|mark| mark.until_us.is_some());
     let has_story = outline.controls.steps || outline.is_by_hand || has_earlier_marks;
@@ -58,7 +59,7 @@ fn default_panels(outline: &Outline, starts_blank: bool) -> Vec<usize> {
     let interest_of = |step: &Step| {
         if outline.marks.iter().any(|mark| mark.from_us == step.at_us) { Interest::Words } else { step.interest }
     };
-    // Where not all steps of one interest have room, they are taken at even distances.
+    // Fill the panels by priority. If the steps of one priority do not all fit, pick evenly spaced ones.
     let mut chosen = vec![first, end - 1];
     for interest in [Interest::Words, Interest::NewEntries, Interest::Nothing] {
         let steps: Vec<usize> =
@@ -69,7 +70,7 @@ fn default_panels(outline: &Outline, starts_blank: bool) -> Vec<usize> {
     (first..end).filter(|step| chosen.contains(step)).collect()
 }
 
-/// A step by its number, or else by its name. Of the parts `b1` and `b2` of a stage, `b` is the last.
+/// Finds a step by its number, or else by its name. If steps are named `b1` and `b2`, then `b` means the last of them.
 fn step_of(word: &str, steps: &[Step]) -> Result<usize, Mistake> {
     let by_number = number("step", word, 1, steps.len() as u64).map(|number| number as usize - 1);
     let is_part = |step: &Step| after_prefix(&step.name, word).is_some_and(|rest| rest.parse::<u32>().is_ok());

@@ -1,4 +1,4 @@
-//! What was seen of a run: its notable events, its elections, and each server's terms and roles.
+//! The recorded history of a run: its notable events, its elections, and each server's terms and roles.
 
 use raft_core::{CommitReason, ElectionTimer, Event, Index, Role, RoleName, Server, ServerId, StepDown, Term, Time};
 use raft_sim_world::internal::{PERSON, index_of};
@@ -12,7 +12,7 @@ use super::network::Split;
 use super::ticks::Ticks;
 use super::timeline::TimelineRecorder;
 
-/// What a [`Note`] reports.
+/// The kind of event that a [`Note`] reports.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
@@ -39,42 +39,42 @@ pub enum NoteKind {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
 pub struct Note {
-    /// What happened.
+    /// The kind of event.
     pub kind: NoteKind,
-    /// When.
+    /// The time of the event.
     pub at_us: Time,
-    /// The server; 0 for the network.
+    /// The server, or 0 for an event of the network.
     pub server: ServerId,
-    /// A term or an index, by kind.
+    /// A term or an index, depending on `kind`.
     pub number: u64,
     /// The number of copies of a committed entry.
     pub copies: usize,
     /// The number of voters among which the copies were counted.
     pub voters: usize,
-    /// In joint consensus, the copies among the old voters, and the number of those.
+    /// In joint consensus: the number of copies on old voters, and the number of old voters.
     pub old: Option<(usize, usize)>,
 }
 
-/// What happens on a server's lane, besides messages and crashes.
+/// An event that a sequence diagram marks on a server's lane, other than a message or a crash.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum LaneMark {
-    /// Its election timer runs out, and it campaigns.
+    /// The server's election timer runs out, and it starts an election.
     Timeout,
-    /// It steps down as the leader, for a higher term or its own removal.
+    /// The leader steps down, because of a higher term or its own removal.
     Deposed,
-    /// Its removal is committed.
+    /// The server's removal is committed.
     Removed,
-    /// It steps down as the leader, because it has heard from no quorum (D§6.2).
+    /// The leader steps down, because it has not heard from a quorum (D§6.2).
     NoQuorum,
-    /// Its disk is erased.
+    /// The server's disk is erased.
     Erased,
-    /// It gets a lease, or has one at the figure's start.
+    /// The leader gets a lease, or has one at the figure's start.
     Lease,
-    /// Its lease ends.
+    /// The leader's lease ends.
     LeaseEnded,
-    /// It allows a read by its lease, without a round of heartbeats.
+    /// The leader allows a read under its lease, without a round of heartbeats.
     LeaseRead,
 }
 
@@ -84,13 +84,13 @@ pub enum LaneMark {
 pub struct Timer {
     /// The server.
     pub server: ServerId,
-    /// When it was set.
+    /// The time at which the timer was set.
     pub started_us: Time,
-    /// When it is due.
+    /// The timer's deadline.
     pub deadline_us: Time,
-    /// When it ran out or was reset; the present while it runs.
+    /// The time at which the timer ran out or was reset. For a running timer, the current time.
     pub ended_us: Time,
-    /// Whether it ran out.
+    /// Whether the timer ran out.
     pub fired: bool,
 }
 
@@ -104,19 +104,19 @@ pub struct Election {
     pub timers: Vec<Timer>,
     /// The first winner.
     pub winner: Option<ServerId>,
-    /// The number of candidates that could reach a quorum when they began.
+    /// The number of candidates that were connected to a quorum when they became candidates.
     pub contenders: usize,
-    /// The servers that were crashed when it began.
+    /// The servers that were down when the election began.
     pub down: Vec<ServerId>,
 }
 
-/// A server's term and role, until its next phase.
+/// A period in which a server's term and role stay the same.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
 pub struct Phase {
     /// The server.
     pub server: ServerId,
-    /// When it begins, or else the figure's start.
+    /// The start of the phase, or the figure's start if that is later.
     pub at_us: Time,
     /// The term.
     pub term: Term,
@@ -124,21 +124,21 @@ pub struct Phase {
     pub role: Option<RoleName>,
 }
 
-/// A server before the latest event.
+/// A server's state before the latest event, used to detect changes.
 #[derive(Clone, Copy, Debug)]
 struct Before {
     phase: Phase,
     timer: Option<ElectionTimer>,
-    /// The timer that made it run for election. With Pre-Vote, the term begins a round trip later.
+    /// The timer whose expiry started the server's election. With Pre-Vote, the term begins a round trip later.
     ran_out: Option<Timer>,
-    /// The numbers of voters and old voters in its configuration.
+    /// The numbers of voters and old voters in the server's configuration.
     voters: (usize, usize),
-    /// When its lease ends, in the world's time.
+    /// The end of the server's lease, in simulation time and not by the server's clock.
     lease_end: Option<Time>,
     is_erased: bool,
 }
 
-/// What was seen of a run.
+/// The recorded history of a run.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Past {
     pub(super) arrows: Arrows,
@@ -149,10 +149,10 @@ pub(super) struct Past {
     pub(super) marks: Vec<(Time, ServerId, LaneMark)>,
     pub(super) phases: Vec<Phase>,
     pub(super) elections: Vec<Election>,
-    /// These two are recorded only for a figure that draws them.
+    /// `timeline` and `ticks` are recorded only for a figure that draws them.
     pub(super) timeline: Option<TimelineRecorder>,
     pub(super) ticks: Option<Ticks>,
-    /// Whether a server has ever counted other voters than all servers.
+    /// Whether any server has ever had a configuration other than "all servers are voters".
     pub(super) has_non_voters: bool,
     before: Vec<Before>,
     records_seen: u64,
@@ -195,7 +195,7 @@ impl Before {
 }
 
 impl Past {
-    /// Takes in what has happened since the previous call. Call it after every event and input.
+    /// Records the changes since the previous call. Call it after every event and input.
     pub(super) fn observe(&mut self, world: &mut World) {
         for node in &world.servers()[self.before.len()..] {
             self.before.push(Before::of(node, world.now()));
@@ -220,7 +220,7 @@ impl Past {
         self.records_seen = world.event_count();
     }
 
-    /// Hides what came before the figure's start.
+    /// Discards the history before the figure's start.
     pub(super) fn hide_before(&mut self, start: Time) {
         if start == Time::ZERO {
             return;
@@ -251,7 +251,7 @@ impl Past {
         let phase = present.phase;
         present.ran_out = before.ran_out.filter(|_| phase.role == Some(RoleName::PreCandidate));
         present.is_erased = before.is_erased && log_of(node).last_index() == Index::ZERO;
-        // No event tells that a lease runs out. It may have done so before the reply that renews it.
+        // No event reports that a lease has expired. It may have expired just before the reply that renews it.
         let lease_goes_on = before.lease_end > Some(now) && present.lease_end.is_some();
         if let Some(end) = before.lease_end.filter(|_| !lease_goes_on) {
             push_kept(&mut self.marks, (end.min(now), node.id(), LaneMark::LeaseEnded));

@@ -1,4 +1,4 @@
-//! Turns a script into the timed inputs and bookmarks of ordinary scenarios, by playing it.
+//! Runs a script, and records it as ordinary scenarios with timed inputs and bookmarks.
 
 use raft_core::{Index, Rejected, Server, ServerId};
 use raft_sim_world::internal::{index_of, invalid_field};
@@ -16,11 +16,11 @@ const PAUSE_US: u64 = 30_000;
 /// The longest wait for a quiet cluster. With running timers, heartbeats on a slow link never leave it quiet.
 const QUIET_WITHIN_US: u64 = 2_000_000;
 const QUIET_WITHIN_US_WITH_TIMERS: u64 = 300_000;
-/// How many times longer the messages of a `slow` server take.
+/// The factor by which the command `slow` lengthens a server's message delays.
 const SLOW_FACTOR: u64 = 3;
 
-/// Plays a script in each world, so that each step ends at the same time in all of them. Returns their scenarios.
-/// The first bookmark is the figure's start.
+/// Runs a script in each world, so that each step ends at the same time in all of them. Returns their scenarios. The
+/// first bookmark is the figure's start.
 ///
 /// A disabled rule changes what is possible, so a command is a mistake only if every world refuses it.
 pub(super) fn perform(script: &[ScriptStep], mut worlds: Vec<World>) -> Result<Vec<Scenario>, Mistake> {
@@ -58,7 +58,7 @@ pub(super) fn perform(script: &[ScriptStep], mut worlds: Vec<World>) -> Result<V
     Ok(worlds.iter().map(|world| Scenario { page: page.clone(), ..world.scenario() }).collect())
 }
 
-/// Whether no save is under way, and no message is in flight but those that are held.
+/// Whether no save is pending and no message is in flight, except held messages.
 pub(super) fn is_quiet(world: &World) -> bool {
     world.in_flight().all(|flight| flight.held_at().is_some())
         && world.servers().iter().all(|node| node.saves_under_way() == 0)
@@ -72,7 +72,7 @@ fn become_quiet(world: &mut World) {
     run_until(world, &is_quiet);
 }
 
-/// Gives up after the longest wait for a quiet cluster.
+/// Runs until `is_reached` holds, but no longer than the maximum wait for a quiet cluster.
 fn run_until(world: &mut World, is_reached: &dyn Fn(&World) -> bool) {
     let until = world.now().plus(if has_held_timers(world) { QUIET_WITHIN_US } else { QUIET_WITHIN_US_WITH_TIMERS });
     while !is_reached(world) && world.next_event_at().is_some_and(|next| next <= until) && world.step_event() {}
@@ -114,7 +114,7 @@ fn act(world: &mut World, command: &Command) -> Result<(), InputError> {
             let us = world.options().delay_us_max * SLOW_FACTOR;
             on_links(world, servers, &all, |from, to| slow_link(from, to, us))
         }
-        // The leader of an initial state has just sent its first ones.
+        // A leader from the initial state has just sent its first heartbeats, so send no more.
         Command::Heartbeat if world.applied().is_empty() && !is_quiet(world) => leader.map(drop),
         Command::Heartbeat => leader.map(|_| send_heartbeats(world)),
         Command::Members(voters) => set_members(world, voters.clone(), Vec::new()),
@@ -128,7 +128,7 @@ fn act(world: &mut World, command: &Command) -> Result<(), InputError> {
     }
 }
 
-/// The present learners stay, and a voter among these servers loses its vote.
+/// Makes these servers learners, even if they are voters. The existing learners stay.
 fn add_learners(world: &mut World, servers: &[ServerId]) -> Result<(), InputError> {
     let members = world.leader().ok_or(InputError::NobodyLeads)?.configuration();
     let others = |all: &[ServerId]| all.iter().copied().filter(|one| !servers.contains(one)).collect::<Vec<_>>();
@@ -150,7 +150,7 @@ fn wipe(world: &mut World, server: ServerId) -> Result<(), InputError> {
     world.apply(Input::EditDisk { server, term: Some(0), voted_for: None, keep: Some(0), log: Vec::new() })
 }
 
-/// Holds a message of this direction, as soon as there is one.
+/// Runs until a message from `from` to `to` is in flight, and holds it.
 fn hold(world: &mut World, from: ServerId, to: ServerId) -> Result<(), InputError> {
     let is_meant =
         |flight: &InFlight| flight.held_at().is_none() && (flight.message().from, flight.message().to) == (from, to);
@@ -158,7 +158,7 @@ fn hold(world: &mut World, from: ServerId, to: ServerId) -> Result<(), InputErro
     world.apply(Input::HoldLatest { from, to })
 }
 
-/// Delivers the held messages now. They count as past any cut that was made since.
+/// Delivers the held messages now, even if their link has been cut since.
 fn release(world: &mut World) -> Result<(), InputError> {
     let held: Vec<_> = world.in_flight().filter(|flight| flight.held_at().is_some()).map(InFlight::id).collect();
     if held.is_empty() {
@@ -167,7 +167,7 @@ fn release(world: &mut World) -> Result<(), InputError> {
     held.into_iter().try_for_each(|message| world.apply(Input::Deliver { message }))
 }
 
-/// Sends a request to one server. One that it refuses stays in the scenario, so that the figure shows the refusal.
+/// Sends a request to one server. A refused request stays in the scenario, so that the figure shows the refusal.
 fn ask(world: &mut World, input: Input) -> Result<(), InputError> {
     match world.apply(input.clone()) {
         Err(error) if is_refusal(&error) => {
@@ -178,7 +178,7 @@ fn ask(world: &mut World, input: Input) -> Result<(), InputError> {
     }
 }
 
-/// The servers that still have a link, or all if none has. Healing one server must not reconnect another.
+/// The servers that still have a link, or all if none has. Healing one server must not reconnect an isolated one.
 fn not_cut_off(world: &World, all: &[ServerId]) -> Vec<ServerId> {
     let has_link =
         |&one: &ServerId| all.iter().any(|&to| to != one && world.link(one, to).is_some_and(|link| !link.cut));
@@ -222,19 +222,19 @@ fn on_links(
     result
 }
 
-/// Stands in for the held heartbeat timers.
+/// Makes every leader send heartbeats. In a script, the heartbeat timers normally never run out.
 fn send_heartbeats(world: &mut World) {
     for server in (1..=world.servers().len() as u32).map(ServerId) {
-        // Only leaders accept it.
+        // A server that is not a leader rejects this input, which is fine.
         let _ = world.apply(Input::Heartbeat { server });
     }
 }
 
-/// Lets the servers run for election in turn, until one leads.
+/// Makes the servers start elections one after another, until one of them is the leader.
 fn elect(world: &mut World, servers: &[ServerId]) -> Result<(), InputError> {
     for &server in servers {
         let leads = |world: &World| world.leader().is_some_and(|leader| leader.id() == server);
-        // A server that is behind in terms learns the present one from its first attempt.
+        // A server with an old term may need two attempts: the first only teaches it the current term.
         let attempts = if is_behind(world, server) { 2 } else { 1 };
         for _ in 0..attempts {
             if !leads(world) {
@@ -249,7 +249,7 @@ fn elect(world: &mut World, servers: &[ServerId]) -> Result<(), InputError> {
     Ok(())
 }
 
-/// With leases, a server starts no election soon after its start, or after a leader's message.
+/// Triggers an election timeout. If the server refuses because a leader's lease may still run, waits and retries.
 fn time_out_after_lease(world: &mut World, server: ServerId) -> Result<(), InputError> {
     let result = world.apply(Input::TimeOut { server });
     let Err(InputError::Refused { why: Rejected::LeaseMayRun { us_ago }, .. }) = result else { return result };

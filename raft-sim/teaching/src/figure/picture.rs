@@ -18,9 +18,9 @@ use super::tag::View;
 use super::timeline::Timeline;
 use super::voters::{is_quorum_for, may_campaign, voters_text};
 
-/// The most columns of the logs. Earlier entries are left out, except for a log's last one.
+/// The maximum number of columns of the logs. Earlier entries are left out, except for each log's last entry.
 const COLUMNS_MAX: u64 = 24;
-/// The most elections in a picture.
+/// The maximum number of elections in a picture.
 const ELECTIONS_MAX: usize = 6;
 
 /// One run at one moment. Lists that the view does not draw are empty.
@@ -31,27 +31,27 @@ pub struct Picture {
     pub servers: Vec<ServerPicture>,
     /// The pairs of servers with a cut or a wall between them.
     pub cuts: Vec<[ServerId; 2]>,
-    /// The sender and the receiver of each of those cuts that leaves the other direction open.
+    /// The sender and the receiver of each link that is cut in only one direction.
     pub one_way: Vec<[ServerId; 2]>,
     /// The servers to the left and to the right of the wall.
     pub sides: Vec<Side>,
-    /// The messages: those in flight for `cluster`, the held ones for `logs`, and all but routine heartbeats for `sequence`.
+    /// The messages to draw: in flight for `cluster`, held for `logs`, and all but routine heartbeats for `sequence`.
     pub arrows: Vec<Arrow>,
-    /// What has happened in this step of a figure by hand.
+    /// The actions in this step of a manual figure.
     pub turns: Vec<Turn>,
-    /// Whether `sequence` lacks the earliest messages, because the run has too many.
+    /// Whether the view `sequence` lacks the earliest messages, because the run has too many.
     pub is_cropped: bool,
     /// The notable events, for `sequence`.
     pub notes: Vec<Note>,
     /// The network after each cut, for `sequence`.
     pub splits: Vec<Split>,
-    /// What happens on the lanes, for `sequence`.
+    /// The events to mark on the servers' lanes, for `sequence`.
     pub marks: Vec<(Time, ServerId, LaneMark)>,
-    /// Each server's term and role at the start and at each change, for `sequence` and `terms`. By hand, only the present ones.
+    /// Each server's terms and roles over time, for `sequence` and `terms`. A manual figure has only the current ones.
     pub phases: Vec<Phase>,
     /// The ticks of each server's clock, if the tag has `clocks`.
     pub ticks: Vec<(Time, ServerId)>,
-    /// Who has led, if the tag has `timeline`.
+    /// The leaders over time, if the tag has `timeline`.
     pub timeline: Option<Timeline>,
     /// The latest elections, for `timers`.
     pub elections: Vec<Election>,
@@ -65,7 +65,7 @@ pub struct Picture {
     pub violated: Option<Property>,
     /// The latest acknowledged write that no log holds.
     pub lost: Option<String>,
-    /// The worst harm so far.
+    /// The worst damage that a violation has caused so far, such as a lost write.
     pub harm: Option<Harm>,
 }
 
@@ -73,46 +73,46 @@ pub struct Picture {
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
 pub struct ServerPicture {
-    /// Its id.
+    /// The server's id.
     pub id: ServerId,
-    /// Its role; `None` while it is crashed.
+    /// The server's role, or `None` while it is crashed.
     pub role: Option<RoleName>,
-    /// Its term.
+    /// The server's current term.
     pub term: Term,
-    /// Whether it is a voter.
+    /// Whether the server is a voter.
     pub votes: bool,
-    /// Its place in the cluster, whether or not it has heard of that.
+    /// The server's membership as the cluster sees it. The server itself may not know it yet.
     pub membership: Membership,
-    /// The voters that it counts, such as `{123}`, or `{123+345}` if it needs both majorities.
+    /// The voters in the server's configuration, such as `{123}`, or `{123+345}` in joint consensus.
     pub voters: String,
-    /// Whether its disk was erased, and it has got no entry since.
+    /// Whether the server's disk was erased, and it has received no entry since.
     pub erased: bool,
-    /// What is left of a leader's lease by its own clock, or 0. `None` for others, and without lease reads.
+    /// The remaining time of a leader's lease by its own clock, or 0. `None` for non-leaders, and without lease reads.
     pub lease_us: Option<u64>,
-    /// The speed of its clock, in millionths.
+    /// The speed of the server's clock, where 1,000,000 is normal.
     pub clock_ppm: u32,
-    /// Whether all its links are cut, in both directions.
+    /// Whether all links of the server are cut, in both directions.
     pub cut_off: bool,
-    /// Its vote in its term.
+    /// The server's vote in its current term.
     pub voted_for: Option<ServerId>,
-    /// The leader's nextIndex for it, if the tag has `next-index`.
+    /// The leader's nextIndex for this server, if the tag has `next-index`.
     pub next_index: Option<Index>,
-    /// The leader's matchIndex for it, if the tag has `next-index` or its row has `match`.
+    /// The leader's matchIndex for this server, if the tag has `next-index` or the server's row has `match`.
     pub match_index: Option<Index>,
-    /// Its commit index, if the figure's rows or arrows state one for each server.
+    /// The server's commit index, if the figure shows one for each server.
     pub commit_index: Option<Index>,
-    /// Its election timer, unless timers are held.
+    /// The server's election timer, unless timers are stopped or hidden.
     pub timer: Option<Timer>,
-    /// The last index of its snapshot.
+    /// The last index that the server's snapshot covers.
     pub snapshot: Index,
-    /// The term of the entry at that index.
+    /// The term of the last entry that the snapshot covers.
     pub snapshot_term: Term,
-    /// The values in its snapshot, such as `x=3`, for `logs`.
+    /// The values in the snapshot, such as `x=3`, for the view `logs`.
     pub snapshot_state: Vec<String>,
-    /// Its latest entries. It always has the last one, unless the snapshot covers that.
+    /// The latest entries of the log. Always includes the last entry, unless the snapshot covers it.
     pub log: Vec<Cell>,
-    /// Whether it lacks an entry that a majority has, and could be elected nevertheless (P Fig. 8).
-    /// Each server counts by its own voters.
+    /// Whether the server lacks an entry that a majority has, and could still be elected (P Fig. 8). Each server's
+    /// majority is based on its own configuration.
     pub could_overwrite: bool,
 }
 
@@ -120,23 +120,24 @@ pub struct ServerPicture {
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
 pub struct Cell {
-    /// Its index.
+    /// The entry's index.
     pub index: Index,
-    /// Its term.
+    /// The entry's term.
     pub term: Term,
-    /// A command such as `x=1`, a configuration such as `{123}` or, with a learner, `{123(4)}`, or nothing for a no-op.
+    /// A command such as `x=1`, or a configuration such as `{123}` or `{123(4)}` (with a learner). Empty for a no-op.
     pub text: String,
-    /// A solid fill: whether this server knows that it is committed. A crashed server knows of no commit.
+    /// Whether this server knows that the entry is committed. Never true for a crashed server. Drawn as a solid fill.
     pub known: bool,
-    /// A line below: whether it is committed in the cluster, even if no running server knows that.
+    /// Whether the entry is committed in the cluster, even if no running server knows that. Drawn as a line below it.
     pub committed_in_cluster: bool,
-    /// Whether any server has committed it, or this one if it has a `commit_index`. The two fields above are drawn.
+    /// Whether any server has committed the entry, or this server if it has a `commit_index`. The drawing uses `known`
+    /// and `committed_in_cluster` instead.
     pub committed: bool,
-    /// Whether it was committed, and the leader of the latest term has another entry in its place or before it.
+    /// Whether the entry was committed, but the latest term's leader has a different entry at or before its index.
     pub lost: bool,
-    /// Whether this step of a figure by hand has written it.
+    /// Whether the current step of a manual figure wrote the entry.
     pub changed: bool,
-    /// Whether a server of a figure by hand has committed it, although another entry was committed there before.
+    /// In a manual figure: whether the server committed the entry at an index where another was committed before.
     pub wrong: bool,
 }
 
@@ -146,9 +147,9 @@ pub struct Cell {
 pub struct Side {
     /// The number of running servers.
     pub running: usize,
-    /// Whether they are a quorum.
+    /// Whether the running servers form a quorum.
     pub is_quorum: bool,
-    /// Whether one of them leads their latest term.
+    /// Whether a running server is the leader of the highest term on this side.
     pub has_leader: bool,
 }
 
@@ -157,7 +158,7 @@ pub(super) fn longest_log(world: &World) -> u64 {
 }
 
 impl ServerPicture {
-    /// A voter with an empty log, and nothing unusual.
+    /// Creates the picture of a voter with an empty log, and defaults for everything else.
     pub(super) fn of(Phase { server: id, term, role, .. }: Phase) -> Self {
         Self {
             id,
@@ -188,7 +189,7 @@ impl Picture {
     pub(super) fn of(Run { world, past }: &Run, outline: &Outline, wall: Option<usize>) -> Self {
         let Outline { view, hidden, .. } = *outline;
         let shown = |term| if hidden.terms { Term(1) } else { term };
-        // The checkers and the mark of a possible winner count majorities.
+        // The checkers and `could_overwrite` assume majorities, so their results are wrong for custom quorum sizes.
         let counts_majorities = outline.quorums.is_none();
         let first = Index(longest_log(world).saturating_sub(COLUMNS_MAX) + 1);
         let prevailing = prevailing_log(world).filter(|_| !hidden.losses);
@@ -196,7 +197,7 @@ impl Picture {
         let server = |node: &Node| {
             let (mut log, mut is_replaced) = (Vec::new(), false);
             let own_commit = node.server().map_or(Index::ZERO, Server::commit_index);
-            // The simulator gives a single `commit` to its row alone. It holds for each row until that server crashes.
+            // A single `commit` in `logs` applies to every server until it crashes. The simulator sets it for only one.
             let shared_commit = single_commit.filter(|_| !past.commits.has_crashed(node.id())).unwrap_or_default();
             let typed = outline.typed.get(index_of(node.id())).copied().unwrap_or_default();
             let commit_index =
@@ -222,7 +223,7 @@ impl Picture {
             let Phase { server: id, term, role, .. } = Phase::of(node, world.now());
             let membership = past.commits.membership(world, id);
             let progress = progress_of(world, id).filter(|_| outline.shows_next_index);
-            // The simulator starts a typed leader as if it had just been elected.
+            // The simulator starts a leader from `logs` as if just elected, so its typed matchIndex is added here.
             let is_typed_leader = world.leader().is_some_and(|leader| leader.current_term() == typed.leaders_term);
             let matched_before = if is_typed_leader { typed.matched } else { Index::ZERO };
             let own_time = node.clock().shows(world.now());
@@ -251,7 +252,7 @@ impl Picture {
                     && counts_majorities
                     && !hidden.terms
                     && !hidden.winners
-                    // Once two sets of voters have gone their own ways, the mark would fit nearly everybody.
+                    // Once diverged configurations have caused harm, this would be true for nearly every server.
                     && !(outline.shows_voters && world.harm().is_some())
                     && could_overwrite(world, node),
             }
@@ -281,7 +282,7 @@ impl Picture {
             harm: world.harm().cloned(),
             ..Self::default()
         };
-        // Loops make the module of figures smaller than `collect` does.
+        // Plain loops compile to less WebAssembly than `collect` does.
         for arrow in past.arrows.list.iter().filter(is_drawn) {
             picture.arrows.push(arrow.shown(hidden.terms));
         }
@@ -314,7 +315,7 @@ impl Picture {
     }
 }
 
-/// The log that replaces all others: that of the only leader of the latest term.
+/// The log that will replace all others: that of the latest term's leader, if there is exactly one.
 fn prevailing_log(world: &World) -> Option<&Log> {
     // Without the consistency check, a follower keeps an entry that differs.
     if world.options().rules_off.contains(&Rule::PreviousEntryChecked) {
@@ -339,7 +340,7 @@ fn progress_of(world: &World, follower: ServerId) -> Option<&Progress> {
     leader.followers.iter().find(|progress| progress.id == follower)
 }
 
-/// As in P Fig. 2, where only a reply advances it. The leader's own runs ahead with what it sends (D§10.2.2).
+/// The nextIndex as in P Fig. 2, where only a reply advances it. raft-core advances it on sending (D§10.2.2).
 fn next_index(progress: &Progress) -> Index {
     if progress.flow == Flow::Replicate { progress.match_index.next() } else { progress.next_index }
 }

@@ -1,4 +1,4 @@
-//! Makes the runs of a tag, and plays them once to find their steps and their end.
+//! Builds the scenarios of a tag, and runs them once to find the figure's steps and its end.
 
 use raft_core::{Index, Payload, Server};
 use raft_sim_world::{InitialMembers, Node, Scenario, Severity, World};
@@ -21,14 +21,14 @@ use super::{DURATION_US_MAX, SERVERS_MAX, too_long};
 
 /// A timeout that never runs out within a figure.
 const HELD_US: u64 = 600_000_000;
-/// How long a run goes on after its last input or election.
+/// How long a run continues after its last input or election.
 const TAIL_US: u64 = 200_000;
-/// How long a run goes on after a violation, to reach the harm.
+/// How long a run may continue after a violation, to reach the harm that follows, such as a lost write.
 const HARM_WITHIN_US: u64 = 2_000_000;
-/// A run without a script ends after this many of the longest election timeouts, if it has no leader by then.
+/// A run without a script waits for a leader for at most this number of maximum election timeouts.
 const TIMEOUTS_MAX: u64 = 12;
 
-/// The outline of a simulated figure, and the scenarios of its runs.
+/// Builds the outline of a simulated figure, and the scenarios of its runs.
 pub(super) fn plan(
     tag: &Tag,
     names: &Names,
@@ -40,7 +40,7 @@ pub(super) fn plan(
     let (view, controls, quorums, is_live) = (outline.view, outline.controls.clone(), outline.quorums, outline.is_live);
     let contradiction = logs.and_then(|logs| logs.contradiction(names));
     if let Some(mistake) = contradiction.clone() {
-        // Released tags with such logs still draw, if the simulator takes them.
+        // For compatibility with published tags, impossible logs without values or marks only get a warning.
         if outline.keeps_values || !written.marks.is_empty() {
             return Err(mistake);
         }
@@ -77,7 +77,7 @@ pub(super) fn plan(
 
     let is_blank = (first_us == 0 && !has_initial_state) || (view == View::Logs && longest_log(&runs[0].world) == 0);
     let starts_blank = is_blank && script.is_some() && steps.first().is_some_and(|step| step.name == "start");
-    // A final `start` hides every message.
+    // `start` hides everything before it, so as the last step it leaves a sequence diagram empty.
     if let Some([_, .., last]) = script.as_deref()
         && last.only() == Some(&Command::Start)
         && view == View::Sequence
@@ -107,8 +107,8 @@ pub(super) fn plan(
     Ok((outline, scenarios))
 }
 
-/// The script of the tag. A reader's inputs need a leader, so a tag with nothing but controls gets one.
-/// Typed logs stay as they are until something happens to them.
+/// The steps to run: the tag's script, or else an implied one. A tag with `logs` just shows them. A tag with
+/// interactive controls and no scenario elects a leader, because the reader's inputs need one.
 fn steps_to_play(
     tag: &Tag,
     written: &Script,
@@ -123,7 +123,7 @@ fn steps_to_play(
     implied.map(|text| Ok(script::parse(text, &Names::default(), base.servers)?.steps)).transpose()
 }
 
-/// One scenario, or one with the rule and one without it.
+/// Builds one scenario, or two if a control switches a rule: with the rule, and without it.
 fn scenarios(
     tag: &Tag,
     mut base: Scenario,
@@ -143,7 +143,7 @@ fn scenarios(
         prepare_for_script(&mut base, steps, controls.cause_elections() || (needs_timers && !tag.hidden()?.timers));
     }
     if let Some(timeout) = controls.timeout {
-        // The slider lets the timers run. Heartbeats come twice within the shortest timeout.
+        // The slider for the timeout needs running timers. Two heartbeats fit into the shortest election timeout.
         base.options.election_timeout_us_min = timeout.min_ms * 1_000;
         base.options.election_timeout_us_max = timeout.ms * 1_000;
         base.options.heartbeat_us = timeout.min_ms * 500;
@@ -164,8 +164,8 @@ fn scenarios(
     perform(script, worlds)
 }
 
-/// A script replaces the inputs, and holds the timers unless something needs them. A leading `members` is the initial
-/// configuration, and is taken off the script.
+/// Clears the scenario's inputs for a script, and stops the timers unless `needs_timers`. If the script starts with
+/// `members`, that step becomes the initial configuration and is removed from the script.
 fn prepare_for_script(scenario: &mut Scenario, script: &mut &[ScriptStep], needs_timers: bool) {
     let (usual, options) = (Scenario::default().options, &mut scenario.options);
     (options.election_timeout_us_min, options.election_timeout_us_max, options.heartbeat_us) = if needs_timers {
@@ -212,14 +212,15 @@ fn end_us(scenario: &Scenario, runs: &[Run], is_scripted: bool, view: View) -> u
     runs.iter().map(end).max().unwrap_or(0)
 }
 
-/// Names the attribute that decides the length of the run, among those that the tag has.
+/// Reports that the run is too long, blaming the attribute of the tag that determines its length.
 fn too_long_a_run(tag: &Tag) -> Mistake {
     let written = ["range", "do", tag.source(), "controls"].into_iter().find_map(|name| Some((name, tag.get(name)?)));
     let (attribute, found) = written.unwrap_or(("range", ""));
     too_long(attribute, found)
 }
 
-/// Plays the runs to their end, and on to the harm if `may_extend`.
+/// Runs to the end, and fills in the outline's columns, notes, harm and most informative step. With `may_extend`, a run
+/// continues after a violation until the harm appears.
 fn survey(tag: &Tag, outline: &mut Outline, mut runs: Vec<Run>, may_extend: bool) -> Result<(), Mistake> {
     let (mut previous_us, mut danger) = (None, None);
     let differed_at_first = logs_differ(&runs[0].world);
@@ -259,9 +260,9 @@ fn survey(tag: &Tag, outline: &mut Outline, mut runs: Vec<Run>, may_extend: bool
         outline.steps.push(Step::new(after(outline.last_us), String::new()));
     }
     let last_step = outline.steps.len().saturating_sub(1);
-    // Repaired logs no longer show what was wrong with them.
+    // If the logs were repaired, prefer the first step, which still shows how they differed.
     let before_repair = (differed_at_first && !runs.iter().any(|run| logs_differ(&run.world))).then_some(0);
-    // If the danger has passed, as in (e) of Figure 8, that is the story.
+    // Prefer the step at which a server could overwrite an entry, or the last step if that danger passes (Figure 8e).
     let world = &runs[0].world;
     let has_passed = |node: &Node| !could_overwrite(world, node) && !node.server().is_some_and(Server::is_leader);
     let danger = danger.map(|(step, server)| if has_passed(&world.servers()[server]) { last_step } else { step });

@@ -1,4 +1,4 @@
-//! Why a figure refuses logs or a command, as data for the reader's language and in English.
+//! The reasons why a figure rejects logs or a command, as data for translation and as English text.
 
 use std::fmt;
 
@@ -10,7 +10,7 @@ use super::hand::Content;
 use crate::solve::server::ServerRole;
 use crate::solve::{Impossibility, RowsError};
 
-/// The reason within a mistake.
+/// The reason for a mistake.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[serde(tag = "kind", rename_all = "snake_case")]
 pub(super) enum Reason {
@@ -39,7 +39,7 @@ impl fmt::Display for Reason {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Unreadable { error } => {
-                // The reason names no line: in a block, the rows' lines have other numbers.
+                // Strip the line number, because a block numbers the rows' lines differently.
                 let text = error.to_string();
                 f.write_str(text.strip_prefix(&format!("line {}: ", error.line)).unwrap_or(&text))
             }

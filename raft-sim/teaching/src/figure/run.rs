@@ -1,6 +1,6 @@
-//! One run of a figure: a world that plays on after a violation, and what was seen of it.
+//! One run of a figure: a world that continues after a violation, and its recorded history.
 //!
-//! Going back and looking ahead replay the run. Cloning a world would add 8 kB gzipped to the module of figures.
+//! Going back and looking ahead both replay the run. Cloning a world would add 8 kB gzipped to the WebAssembly.
 
 use std::num::NonZeroU8;
 
@@ -12,10 +12,10 @@ use super::design::Quorums;
 use super::past::Past;
 use super::perform::is_quiet;
 
-/// The most events of a run. It bounds the time that moving a slider takes.
+/// The maximum number of events in a run. It bounds the time that moving a slider takes.
 pub(super) const EVENTS_MAX: u64 = 50_000;
 
-/// A moment: a time, and the number of its events that have happened.
+/// A moment: a time, and the number of events at that time that have been processed.
 pub(super) type Place = (u64, u32);
 
 /// The moment after all events of a time.
@@ -23,7 +23,7 @@ pub(super) const fn after(us: u64) -> Place {
     (us, u32::MAX)
 }
 
-/// The world of a scenario, with the quorum sizes of its tag.
+/// Creates the world of a scenario, with custom quorum sizes if given.
 pub(super) fn world_of(scenario: &Scenario, quorums: Option<Quorums>) -> Result<World, Box<FieldError>> {
     let mut world = World::new(scenario.clone())?;
     if let Some(Quorums { write, election, .. }) = quorums {
@@ -54,7 +54,6 @@ impl Run {
         self.past.hide_before(Time(us));
     }
 
-    /// Applies an input, if the world accepts it.
     pub(super) fn apply(&mut self, input: Input) {
         if self.world.apply(input).is_ok() {
             self.past.observe(&mut self.world);
@@ -75,7 +74,7 @@ impl Run {
         while self.world.moment().events < events && self.world.next_event_at() == Some(time) && self.step() {}
     }
 
-    /// A replay of this run that goes on until a condition holds, or for the given duration.
+    /// Replays this run in a new world, and continues until `holds` is true or `within_us` has passed.
     pub(super) fn look_ahead(&self, within_us: u64, holds: &dyn Fn(&World) -> bool) -> Option<World> {
         let mut world = World::new(self.world.scenario()).ok()?;
         if let Some(sizes) = self.world.quorum_sizes() {
@@ -95,7 +94,7 @@ impl Run {
         Some(world)
     }
 
-    /// The first time at which a condition holds, or else the end of the given duration.
+    /// The first time at which `holds` is true, or else the time after `within_us`.
     pub(super) fn time_when(&self, within_us: u64, holds: &dyn Fn(&World) -> bool) -> u64 {
         self.look_ahead(within_us, holds).map_or(self.world.now(), |world| world.now()).0
     }
@@ -111,7 +110,7 @@ impl Run {
     }
 }
 
-/// Whether a leader reaches a quorum, reaches no older leader, and nothing is under way.
+/// Whether the cluster is quiet, and its leader is connected to a quorum and to no stale leader.
 pub(super) fn is_settled(world: &World) -> bool {
     let Some(leader) = world.leader().map(Server::id) else { return false };
     let is_reached = |other: &Server| world.link(leader, other.id()).is_some_and(|link| !link.cut);

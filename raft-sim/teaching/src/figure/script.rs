@@ -15,16 +15,16 @@ use super::spelling::{
 
 /// The version of the script language. A script may state it as its first step, `v1`.
 pub const SCRIPT_VERSION: u32 = 1;
-/// The most commands of a script.
+/// The maximum number of commands in a script.
 pub const COMMANDS_MAX: usize = 60;
 const NAME_CHARS_MAX: usize = 64;
-/// The most characters that are drawn at a mark or an arrow.
+/// The maximum number of characters that are drawn at a mark or an arrow.
 pub(super) const WORDS_CHARS_MAX: usize = 120;
 
 #[derive(Default)]
 pub(super) struct Script {
     pub(super) steps: Vec<ScriptStep>,
-    /// A mark is no step, but belongs to the one before it.
+    /// The marks. A mark is not a step: it belongs to the step before it.
     pub(super) marks: Vec<Mark>,
 }
 
@@ -33,7 +33,7 @@ impl Script {
         self.steps.iter().flat_map(|step| &step.commands).map(|(_, command)| command)
     }
 
-    /// Whether it changes no server.
+    /// Whether the script has no command other than `start`.
     pub(super) fn is_idle(&self) -> bool {
         self.commands().all(|command| *command == Command::Start)
     }
@@ -47,18 +47,18 @@ impl Script {
     }
 }
 
-/// Commands that follow each other at once. The cluster then becomes quiet.
+/// Commands that run one right after another. The step ends when the cluster is quiet.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(super) struct ScriptStep {
     /// The author's name for the step, or else its text.
     pub(super) name: String,
-    /// The author's name in full, or nothing.
+    /// The author's name for the step, not truncated. Empty if there is none.
     pub(super) title: String,
     /// Each command with its text.
     pub(super) commands: Vec<(String, Command)>,
-    /// What is valid, but probably meant otherwise.
+    /// A warning about text that is valid, but probably not what the author meant.
     pub(super) notice: Option<Mistake>,
-    /// Its line and its number in the script, both from 1.
+    /// The step's line in the script, from 1. `number` is its position among the steps, also from 1.
     line: u32,
     number: u32,
 }
@@ -69,12 +69,12 @@ impl ScriptStep {
         if let [(_, command)] = &self.commands[..] { Some(command) } else { None }
     }
 
-    /// Marks a mistake as one of this step.
+    /// Adds this step's line and number to a mistake.
     pub(super) fn locate(&self, mistake: Mistake) -> Mistake {
         Mistake { line: Some(self.line), step: Some(self.number), ..mistake }
     }
 
-    /// Reads at most `room` commands.
+    /// Parses the step's commands and name. More than `room` commands are a mistake.
     fn read(&mut self, parser: Parser<'_>, name: &str, room: usize) -> Result<(), Mistake> {
         for text in split_commands(parser) {
             if self.commands.len() == room {
@@ -100,10 +100,10 @@ impl ScriptStep {
         Ok(())
     }
 
-    /// Finds `write x:3`, `write x->3`, `read x?`, `heal: S1`, and a command that has become part of the step's name.
+    /// Warns of probable slips: `write x:3`, `write x->3`, `read x?`, `heal: S1`, or a command inside the step's name.
     fn doubt(&self, parser: Parser<'_>, name: &str) -> Option<Mistake> {
         let is_name_a_value = name.trim().parse::<u32>().is_ok();
-        // `a` and `1` are usual names of steps.
+        // Ignore one-character names: `a` and `1` are common names of steps, even if they also name a server.
         let is_name_a_server = name.trim().len() > 1 && matches!(parser.server_at_start(name.trim()), Some((_, "")));
         for (text, command) in &self.commands {
             let example = match command {
@@ -126,7 +126,7 @@ impl ScriptStep {
             return Some(Parser { text, ..parser }.like(example));
         }
         let mut clauses = name.split(any_of(COMMAS)).skip(1).map(str::trim);
-        // Any word is a value, so `write fails` counts as prose.
+        // Any word is a valid value, so require a `=`. Otherwise the prose `write fails` would count as a command.
         let is_command = |text: &&str| match (Parser { text, ..parser }).command() {
             Ok(Command::Write(value, _) | Command::Send(value) | Command::Read(value, _)) => has_sign(&value, '='),
             Ok(command) => self.commands.iter().all(|(_, own)| *own != command),
@@ -169,12 +169,12 @@ pub(super) fn parse(script: &str, names: &Names, servers: u32) -> Result<Script,
     Ok(Script { steps, marks })
 }
 
-/// In `Mark -> Ann vote`, the word is a name.
+/// Whether the text is a `mark` command. In `Mark -> Ann vote`, the word is a server's name instead.
 pub(super) fn is_mark(text: &str) -> bool {
     after_prefix(text, "mark ").is_some() && !is_exchange(text)
 }
 
-/// The commands of a line's first step, its name, and the rest of the line.
+/// Splits a line into the commands of its first step, that step's name, and the rest of the line.
 fn split_step(line: &str) -> (&str, &str, &str) {
     for (at, sign) in line.char_indices() {
         let (before, after) = (slice(line, ..at), slice(line, at + sign.len_utf8()..));
@@ -192,7 +192,8 @@ fn split_step(line: &str) -> (&str, &str, &str) {
     (line, "", "")
 }
 
-/// Version 1 allows values such as `甲；乙` and `甲：乙`. After an assignment or a read, a Chinese colon starts the step's name.
+/// Whether a full-width `；` or `：` is part of a value, as in `甲；乙`, which script version 1 allows. After an assignment
+/// or a read, the colon starts the step's name instead.
 fn is_within_value(before: &str, sign: char, after: &str) -> bool {
     let mut words = before.rsplit(' ');
     let (value, command) = (words.next().unwrap_or_default(), words.next().unwrap_or_default());
@@ -201,13 +202,13 @@ fn is_within_value(before: &str, sign: char, after: &str) -> bool {
     takes_value(command) && goes_on && !starts_name
 }
 
-/// In `write #1` and `write x=#1`, the sign belongs to the value.
+/// Whether a `#` after this text starts a comment. In `write #1` and `write x=#1`, it belongs to the value.
 fn may_precede_comment(text: &str) -> bool {
     let has_space = text.trim_end().len() < text.len();
     text.is_empty() || (has_space && !text.split_whitespace().next_back().is_some_and(takes_value))
 }
 
-/// Whether the text ends like `write x`, so that a following `:=` assigns.
+/// Whether the text ends like `write x`, so that a following `:=` is an assignment.
 fn ends_with_key(text: &str) -> bool {
     let mut words = text.split_whitespace();
     words.next_back().is_some_and(|key| !key.contains(any_of("="))) && words.next_back().is_some_and(takes_value)
@@ -217,7 +218,8 @@ fn takes_value(word: &str) -> bool {
     is_among(&keyword(word.rsplit(any_of(COMMAS)).next().unwrap_or(word)), "write send read")
 }
 
-/// A name is prose, so a Chinese semicolon ends it only before a command.
+/// Splits a step's name from the rest of the line. A name is prose, so a full-width `；` ends it only before a command
+/// or at the end of the line.
 fn split_name(text: &str) -> (&str, &str) {
     for (at, sign) in text.char_indices() {
         let after = slice(text, at + sign.len_utf8()..);
@@ -238,7 +240,7 @@ fn split_commands(parser: Parser<'_>) -> Vec<&str> {
         let is_in_brackets = next.chars().take(VALUE_CHARS_MAX).find(|sign| has_sign("()", *sign)) == Some(')');
         let goes_on =
             sign != ',' || is_in_brackets || next.starts_with(any_of("{[(")) || parser.server_at_start(item).is_some();
-        // In `S2, S3 -> S1`, the comma is within the senders.
+        // In `S2, S3 -> S1`, the comma separates senders and not commands.
         let so_far = slice(text, start..at).trim();
         let starts_arrow = parser
             .server_at_start(next.split(any_of(COMMAS)).next().unwrap_or(next))

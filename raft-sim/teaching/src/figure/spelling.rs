@@ -1,4 +1,4 @@
-//! What scripts, attributes and blocks share in reading words as people type them.
+//! Text helpers for scripts, attributes and blocks, which accept the spellings that people commonly type.
 
 use std::slice::SliceIndex;
 
@@ -6,12 +6,12 @@ const QUOTES: &str = "\"'`“”„‘’«»「」";
 pub(super) const COMMAS: &str = ",，、";
 pub(super) const COLONS: &str = ":：";
 
-/// `&text[range]`, or empty for an invalid range. The message of that panic would add Unicode tables to the download.
+/// Like `&text[range]`, but empty for an invalid range. The panic message would add Unicode tables to the download.
 pub(super) fn slice(text: &str, range: impl SliceIndex<str, Output = str>) -> &str {
     text.get(range).unwrap_or_default()
 }
 
-/// `text.contains(sign)`, which would add a search for substrings to the download, and the same tables as slicing.
+/// Like `text.contains(sign)`, which would add substring search and Unicode tables to the WebAssembly download.
 pub(super) fn has_sign(text: &str, sign: char) -> bool {
     text.chars().any(|each| each == sign)
 }
@@ -21,12 +21,12 @@ pub(super) fn any_of(signs: &'static str) -> impl Fn(char) -> bool {
     move |sign| has_sign(signs, sign)
 }
 
-/// Whether a list with spaces between its words has this word.
+/// Whether a space-separated list contains this word.
 pub(super) fn is_among(word: &str, list: &str) -> bool {
     list.split_whitespace().any(|known| known == word)
 }
 
-/// The usual spelling of a name: `Figure 8` is `figure-8`, and `pre_vote` is `pre-vote`.
+/// Normalizes a name to lower case with hyphens: `Figure 8` becomes `figure-8`, and `pre_vote` becomes `pre-vote`.
 #[must_use]
 pub fn keyword(text: &str) -> String {
     let usual =
@@ -34,22 +34,22 @@ pub fn keyword(text: &str) -> String {
     unquoted(text).chars().map(usual).collect()
 }
 
-/// The text without the spaces and the one pair of quotes around it.
+/// Strips surrounding whitespace and one pair of quotes.
 pub(super) fn unquoted(text: &str) -> &str {
     let text = text.trim();
     let inner = text.strip_prefix(any_of(QUOTES)).and_then(|rest| rest.strip_suffix(any_of(QUOTES)));
-    // In `"a" and "b"`, the outer quotes are no pair.
+    // In `"a" and "b"`, the first and the last quote do not belong together.
     let is_pair = |inner: &&str| !inner.is_empty() && !inner.chars().any(|sign| text.ends_with(sign));
     inner.filter(is_pair).map_or(text, str::trim)
 }
 
-/// The text without a final full stop. An ellipsis stays, and so does the value of `x=.`.
+/// Strips a final full stop, unless it is part of an ellipsis or is the value in `x=.`.
 pub(super) fn without_full_stop(text: &str) -> &str {
     let text = text.trim();
     text.strip_suffix(any_of(".。")).filter(|rest| !rest.is_empty() && !rest.ends_with(any_of(".= "))).unwrap_or(text)
 }
 
-/// What follows a prefix in any case.
+/// Strips a prefix, ignoring ASCII case.
 pub(super) fn after_prefix<'a>(text: &'a str, prefix: &str) -> Option<&'a str> {
     text.split_at_checked(prefix.len()).filter(|(start, _)| start.eq_ignore_ascii_case(prefix)).map(|(_, rest)| rest)
 }
@@ -59,12 +59,12 @@ pub(super) fn split_while(text: &str, holds: fn(char) -> bool) -> (&str, &str) {
     text.find(|sign| !holds(sign)).and_then(|at| text.split_at_checked(at)).unwrap_or((text, ""))
 }
 
-/// The text with one plain space between its words.
+/// Collapses all whitespace between words to single spaces.
 pub(super) fn single_spaced(text: &str) -> String {
     text.split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
-/// Words of a language. Each row is a word, followed by others that people type for it.
+/// A set of keywords. Each row is a keyword, followed by synonyms that are used for "did you mean" hints.
 pub(super) struct Vocabulary(pub(super) &'static [&'static str]);
 
 impl Vocabulary {
@@ -76,7 +76,7 @@ impl Vocabulary {
         self.words().find(|known| *known == word)
     }
 
-    /// The word that a synonym or a typing slip stands for.
+    /// The keyword that a synonym or a typo probably means.
     pub(super) fn meant_by(&self, typed: &str) -> Option<&'static str> {
         let typed = keyword(typed);
         let by_synonym = self.words().zip(self.0).find(|(_, row)| is_among(&typed, row)).map(|(word, _)| word);

@@ -15,7 +15,7 @@ use super::{DURATION_US_MAX, SERVERS_MAX};
 const CONTROLS: &str = "steps, time, crash-leader, crash, write, destroy, wall, cut, timeout:A..B, \
                         write-quorum, election-quorum, rule:NAME, compare:NAME";
 const CONTROLS_MAX: usize = 3;
-/// Pairs of controls that exclude each other. A slider replays a fixed run, which an input would change.
+/// Each control with the controls that it excludes. A slider replays a fixed run, which an input would change.
 const CONFLICTS: [(&str, &[&str]); 5] = [
     ("steps", &["time", "crash-leader", "crash", "write", "destroy", "wall"]),
     ("time", &["crash-leader", "crash", "write", "destroy", "wall"]),
@@ -28,7 +28,7 @@ const CONFLICTS: [(&str, &[&str]); 5] = [
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct Tag {
-    /// The attributes' names and values. An unknown name gets a notice, unless it belongs to HTML or a framework.
+    /// The attributes' names and values. An unknown name gets a warning, unless it belongs to HTML or a framework.
     pub attributes: Vec<(String, String)>,
     /// The scenario that `scenario` or `src` names.
     pub scenario: Option<Scenario>,
@@ -36,7 +36,7 @@ pub struct Tag {
     pub timeout_ms: Option<u64>,
 }
 
-/// What a figure draws.
+/// The kind of drawing.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
@@ -51,7 +51,7 @@ pub enum View {
     Timers,
     /// A drawing without a run: two quorums that share as few servers as possible.
     Overlap,
-    /// One bar of elections and leaders.
+    /// A single bar that shows the election and the leader of each term.
     Terms,
 }
 
@@ -83,24 +83,24 @@ pub struct Controls {
     pub write: bool,
     /// A button that destroys S1 and its disk.
     pub destroy: bool,
-    /// A wall between servers in a row.
+    /// A movable wall that partitions the servers, which are drawn in a row.
     pub wall: bool,
     /// Tapping a link cuts or restores it.
     pub cut: bool,
     /// A slider for the election timeout.
     pub timeout: Option<Timeout>,
-    /// A slider for the copies that commit an entry.
+    /// A slider for the number of copies needed to commit an entry.
     pub write_quorum: bool,
-    /// A slider for the votes that win an election.
+    /// A slider for the number of votes needed to win an election.
     pub election_quorum: bool,
-    /// The rule of `rule:NAME` or `compare:NAME`. The first run has it, and the second does not.
+    /// The rule of `rule:NAME` or `compare:NAME`. It is enabled in the first run, and disabled in the second.
     pub rule: Option<Switch>,
     /// Whether both runs are shown side by side.
     pub compare: bool,
 }
 
 impl Controls {
-    /// Whether the reader gives inputs to the run.
+    /// Whether the reader can give inputs to the run, such as a crash.
     pub(super) const fn are_live(&self) -> bool {
         self.cause_elections() || self.write || self.destroy
     }
@@ -118,7 +118,7 @@ impl Tag {
         Self { attributes, ..Self::default() }
     }
 
-    /// What a boolean attribute says, if it is there. As in HTML, an unknown value means yes.
+    /// The value of a boolean attribute, or `None` if it is absent. As in HTML, an unknown value means true.
     pub(super) fn says(&self, name: &'static str) -> Option<bool> {
         let (_, value) = self.attributes.iter().find(|(known, _)| known == name)?;
         Some(boolean(name, value).unwrap_or(true))
@@ -200,7 +200,7 @@ impl Tag {
         let max = max.strip_prefix('.').ok_or_else(like)?;
         let min_ms = number("controls", min, 10, 1_999)?;
         let max_ms = number("controls", max, min_ms + 1, 2_000)?;
-        // A narrow range shows both split votes and a winner.
+        // The slider starts at a narrow range, which shows both split votes and a winner.
         let ms = self.timeout_ms.unwrap_or(min_ms + (max_ms - min_ms) / 6).clamp(min_ms, max_ms);
         Ok(Timeout { min_ms, max_ms, ms })
     }
@@ -225,7 +225,7 @@ impl Tag {
         }
     }
 
-    /// The attribute that gives the scenario.
+    /// The name of the attribute that defines the scenario.
     #[must_use]
     pub fn source(&self) -> &'static str {
         ["src", "scenario", "logs"].into_iter().find(|name| self.get(name).is_some()).unwrap_or("do")
@@ -243,7 +243,7 @@ impl Tag {
         if scenario.servers > SERVERS_MAX {
             return Err(self.too_many_servers());
         }
-        // The last rows need no name if they are `?`.
+        // Trailing `?` rows are not drawn, so they need no name.
         let drawn = logs.and_then(|logs| logs.known().last()).map_or(scenario.servers, |(at, _)| at as u32 + 1);
         if names.count().is_some_and(|count| count < drawn || count > scenario.servers) {
             let found = self.get("names").unwrap_or_default();
@@ -274,7 +274,7 @@ impl Tag {
         scenario.options.noop_on_election = false;
         if let Some(logs) = logs {
             (scenario.servers, scenario.initial) = (logs.rows.len() as u32, Some(logs.initial(None)));
-            // A later leader may have copied old entries without adding one, so that no row shows its term.
+            // Retry with a higher current term: a later leader may have copied old entries without adding any.
             if logs.has_open_terms(names) && World::new(scenario.clone()).is_err() {
                 scenario.initial = Some(logs.initial(Some(logs.term(0) + 1)));
             }

@@ -5,14 +5,14 @@ use raft_sim_world::{Clock, World};
 
 /// The time between two ticks, on the server's clock.
 const TICK_US: u64 = 25_000;
-/// The most ticks that are kept. The earliest are discarded.
+/// The maximum number of ticks to keep. The earliest are discarded.
 const TICKS_MAX: usize = 2_000;
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Ticks {
-    /// In the world's time.
+    /// The simulation time and the server of each tick.
     pub(super) list: Vec<(Time, ServerId)>,
-    /// The clocks as they have run since `observed_at`.
+    /// Each server's clock as of `observed_at`.
     clocks: Vec<(ServerId, Clock)>,
     observed_at: Time,
 }

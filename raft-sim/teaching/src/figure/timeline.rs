@@ -1,4 +1,4 @@
-//! Who leads over time, and when links are cut, for the attribute `timeline`.
+//! The leaders over time, and the periods with cut links, for the attribute `timeline`.
 
 use raft_core::{ServerId, Term, Time};
 use raft_sim_world::World;
@@ -7,34 +7,34 @@ use serde::Serialize;
 use super::network::cuts;
 use super::outline::Outline;
 
-/// The shortest time that a figure with inputs has in view.
+/// The minimum duration that the timeline of an interactive figure shows.
 const WINDOW_US_MIN: u64 = 3_000_000;
 
-/// The part of a run that is in view.
+/// The visible part of a run's timeline.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
 pub struct Timeline {
     /// The time at the left end.
     pub from_us: Time,
-    /// The time at the right end, which may be still to come.
+    /// The time at the right end, which may be in the future.
     pub until_us: Time,
-    /// The leaderships and the gaps between them, up to the present.
+    /// The periods with and without a leader, up to the current time.
     pub periods: Vec<Period>,
-    /// The start and the end of each time in which a link is cut.
+    /// The start and end of each period in which a link is cut.
     pub cuts: Vec<[Time; 2]>,
-    /// The time without a leader since the figure's start, in view or not.
+    /// The total time without a leader since the figure's start, including time that has scrolled out of view.
     pub leaderless_us: u64,
 }
 
-/// A time with one leader, or with none.
+/// A period with the same leader, or without a leader.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
 pub struct Period {
-    /// Its start.
+    /// The start of the period.
     pub from_us: Time,
-    /// Its end, or the present.
+    /// The end of the period, or the current time if it has not ended.
     pub until_us: Time,
-    /// The leader and its term. Of several leaders, it is the one with the highest term.
+    /// The leader and its term. If there are several leaders, the one with the highest term.
     pub leader: Option<(ServerId, Term)>,
 }
 
@@ -65,7 +65,8 @@ impl TimelineRecorder {
         }
     }
 
-    /// A fixed run is in view as a whole. One with inputs has room for its script, and then scrolls.
+    /// The visible part of the timeline. A fixed run is shown whole. An interactive run scrolls once it outgrows a
+    /// window that is at least as long as its script.
     pub(super) fn in_view(&self, outline: &Outline, now: Time) -> Timeline {
         let script_us = outline.steps.last().map_or(0, |step| step.at_us - outline.first_us);
         let window_us = if outline.is_live { script_us.max(WINDOW_US_MIN) } else { outline.last_us - outline.first_us };

@@ -14,9 +14,9 @@ use crate::solve::{Row, RowsProblem, Typed, Vote, parse_plain_rows, shared};
 const FIRST_INDEX_MAX: u64 = 10_000;
 const VALUE_CHARS_MAX: usize = 20;
 
-/// One row per server. Positions count from 0, and indexes from 1.
+/// The logs that an author typed, one row per server. Row positions count from 0, and log indexes from 1.
 pub(super) struct TypedLogs {
-    /// Their logs begin with the hidden entries.
+    /// The rows. Each log includes the `hidden` entries at its start.
     pub(super) rows: Vec<Typed>,
     /// The number of entries before `first-index`.
     pub(super) hidden: usize,
@@ -34,7 +34,7 @@ impl TypedLogs {
         if logs.known().next().is_none() {
             return Err(Mistake::new("logs", text, Expected::Like, "1 1 2 / 1 / ?"));
         }
-        // The lowest term adds no election that the rows would have to explain.
+        // Give the hidden entries the lowest typed term, so that they imply no additional election.
         let hidden_term = logs.known().filter_map(|(_, log)| log.first().copied()).min().unwrap_or(1);
         for typed in &mut logs.rows {
             if let Some(log) = &mut typed.row.log {
@@ -48,12 +48,11 @@ impl TypedLogs {
         Ok(Some(logs))
     }
 
-    /// The logs of a new cluster.
     pub(super) fn empty(servers: u32) -> Self {
         Self { rows: vec![Typed::of(Row::of_log(Vec::new())); servers as usize], hidden: 0 }
     }
 
-    /// The position and the log of each row but `?`.
+    /// The position and the log of each row, except the unknown rows `?`.
     pub(super) fn known(&self) -> impl Iterator<Item = (usize, &[u32])> {
         self.rows.iter().enumerate().filter_map(|(at, typed)| Some((at, typed.row.log.as_deref()?)))
     }
@@ -66,19 +65,19 @@ impl TypedLogs {
         self.rows.iter().any(|typed| !typed.values.is_empty())
     }
 
-    /// Whether the rows say what each server knows. A single `commit` says what the cluster has committed.
+    /// Whether the rows give each server its own commit index. A single `commit` applies to the whole cluster instead.
     pub(super) fn has_own_commits(&self) -> bool {
         self.rows.iter().filter(|typed| typed.has_commit).count() > 1
             || self.rows.iter().any(|typed| typed.matched.is_some())
     }
 
-    /// Whether [`initial`](Self::initial) has all that the rows say.
+    /// Whether the simulator's [`initial`](Self::initial) state can represent everything in the rows.
     pub(super) fn can_be_simulated(&self) -> bool {
         let is_plain = |one: &Typed| one.row.log.is_some() && one.matched.is_none() && one.vote == Vote::default();
         self.hidden == 0 && self.rows.iter().all(is_plain)
     }
 
-    /// The first row that gives a value to this entry of a row, and that value.
+    /// Finds the first row with a value for the entry of row `at` at `index`. Returns that row and the value.
     pub(super) fn first_value(&self, at: usize, index: usize) -> Option<(usize, &str)> {
         let mut holders = self.known().filter(|(_, log)| log.get(index - 1) == self.log(at).get(index - 1));
         holders.find_map(|(holder, _)| Some((holder, self.own_value(holder, index)?)))
@@ -93,7 +92,7 @@ impl TypedLogs {
         self.own_value(at, index).or_else(|| self.first_value(at, index).map(|(_, value)| value))
     }
 
-    /// Without `term`, a server is in the latest term that has had a leader, and a candidate in the next.
+    /// A row's current term. The default is the latest term that had a leader, plus one for a candidate.
     pub(super) fn term(&self, at: usize) -> u32 {
         let of_entries = self.known().filter_map(|(_, log)| log.last().copied()).max();
         let latest = of_entries.max(self.leader().and_then(|leader| self.rows[leader].row.term)).unwrap_or(0);
@@ -105,7 +104,8 @@ impl TypedLogs {
         (0..self.rows.len()).filter(|&at| self.rows[at].row.leader).max_by_key(|&at| self.rows[at].row.term)
     }
 
-    /// That leader's matchIndex for a row. If it has committed an entry of its own term, it has heard of the copies.
+    /// The latest leader's matchIndex for a row. Without `match`, it is inferred: a leader that committed an entry of
+    /// its own term is assumed to know of every copy.
     pub(super) fn match_index(&self, at: usize) -> u32 {
         let implied = self.leader().filter(|&leader| leader != at).and_then(|leader| {
             let (commit, term) = (self.rows[leader].row.commit as usize, self.term(leader));
@@ -115,25 +115,24 @@ impl TypedLogs {
         self.rows[at].matched.or(implied).unwrap_or(0)
     }
 
-    /// A mistake that quotes a row.
     pub(super) fn mistake(&self, at: usize, names: &Names, expected: Expected, detail: &str) -> Mistake {
         let Typed { row, line, .. } = &self.rows[at];
         let written = Row { log: row.log.as_ref().map(|log| log[self.hidden..].to_vec()), ..row.clone() };
         Mistake::new("logs", &format!("{}: {written}", names.of(at as u32 + 1)), expected, detail).in_line(*line)
     }
 
-    /// The mistake of the row that an error of the initial state is about.
+    /// Converts a validation error of the initial state to a mistake in the row that caused it.
     pub(super) fn mistake_in_row(&self, names: &Names, error: &FieldError) -> Option<Mistake> {
         let at: usize = error.field.strip_prefix("initial.servers[")?.split(']').next()?.parse().ok()?;
         (at < self.rows.len()).then(|| self.mistake(at, names, Expected::PossibleLogs, &error.expected))
     }
 
-    /// Whether the rows leave all current terms open, and no rule refutes their entries.
+    /// Whether no row states its current term, and the logs are not provably impossible.
     pub(super) fn has_open_terms(&self, names: &Names) -> bool {
         self.rows.iter().all(|typed| typed.row.term.is_none()) && self.contradiction(names).is_none()
     }
 
-    /// `usual_term` is that of the rows without one. By default, the simulator takes the latest term of an entry.
+    /// Builds the initial state. Rows without a term get `usual_term`, or else the latest term of any entry.
     pub(super) fn initial(&self, usual_term: Option<u32>) -> Initial {
         let servers = (0..self.rows.len()).map(|at| self.initial_server(at, usual_term)).collect();
         Initial { servers, ..Initial::default() }
@@ -166,7 +165,7 @@ impl TypedLogs {
     }
 }
 
-/// The names before the rows, as in `a: 1 1 / b: 1 / ?`, if all but the last rows `?` have one.
+/// Reads server names from row labels, as in `a: 1 1 / b: 1 / ?`. Every row needs a label, except trailing `?` rows.
 pub(super) fn names_of_rows(text: &str) -> Option<Names> {
     let rows = parse_plain_rows(text).ok()?;
     let drawn = rows.iter().rposition(|typed| typed.row.log.is_some() || typed.row.label.is_some())?;
@@ -196,13 +195,13 @@ fn rows(text: &str, names: &Names) -> Result<Vec<Typed>, Mistake> {
     Ok(rows)
 }
 
-/// The text with `S1`, `S2` and so on for the names of its rows, and for those after `voted`.
-/// Servers with the same name get their rows in order.
+/// Replaces server names with `S1`, `S2` and so on, in row labels and after `voted`. Servers that share a name are
+/// assigned to their rows in order.
 fn numbered(mut text: &str, names: &Names) -> Result<String, Mistake> {
     let mut with_row = Vec::new();
     let (mut result, mut starts_row, mut starts_word) = (String::new(), true, true);
     while let Some(sign) = text.chars().next() {
-        // Elsewhere, a name such as `2` or `leader` is part of the log.
+        // Replace a name only as a label or a vote. Elsewhere, a name such as `2` or `leader` is part of the log.
         let is_vote = result.ends_with("voted ") || result.ends_with("voted for ");
         let is_name =
             |rest: &str| is_vote || rest.starts_with(any_of(COLONS)) || (starts_row && !sign.is_ascii_digit());

@@ -1,6 +1,6 @@
-//! The voters as one server knows them. While members change, the servers differ in this.
+//! The voters according to one server's configuration. During a membership change, servers disagree about them.
 //!
-//! raft-core answers each question. For a crashed server, it is asked about the server that a restart would give.
+//! The answers come from raft-core. For a crashed server, they are based on the state that a restart would load.
 //!
 //! The view `logs` shows the voters in the column "its voters". They also decide whether a server "could still win".
 
@@ -9,7 +9,7 @@ use raft_sim_world::{Node, World};
 
 use super::commits::members_text;
 
-/// The sets of which a server needs a majority: the voters, and in joint consensus also the old voters.
+/// Formats the sets in which a server needs a majority: the voters, and in joint consensus also the old voters.
 pub(super) fn voters_text(world: &World, node: &Node) -> String {
     let Some(server) = world.running_or_restarted(node) else { return members_text([&[], &[]], &[]) };
     let members = server.configuration();

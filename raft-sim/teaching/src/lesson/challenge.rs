@@ -1,4 +1,4 @@
-//! Judges the free play after a lesson by the goals of `challenge-until`.
+//! Judges the learner's free play after a lesson against the goals of `challenge-until`.
 
 use raft_sim_world::explore::Expression;
 use raft_sim_world::internal::{StepContext, in_order};
@@ -10,7 +10,7 @@ use super::{Lesson, Result, at_most, claim, error};
 
 const PARTS_MAX: usize = 4;
 
-/// Parses the goals, which are about the scene of the last step.
+/// Parses the challenge's goals. They refer to the scene of the last step.
 pub(super) fn parse(head: &Section, scene: Option<&Scenario>) -> Result<Vec<Expression>> {
     let (Some(field), Some(scene)) = (head.get("challenge-until"), scene) else { return Ok(Vec::new()) };
     if head.get("challenge").is_none() {
@@ -21,7 +21,7 @@ pub(super) fn parse(head: &Section, scene: Option<&Scenario>) -> Result<Vec<Expr
 }
 
 impl Lesson {
-    /// Whether a part of the challenge has held in `run` up to `now_us`.
+    /// Whether goal number `part` of the challenge has held at some time in `run`, up to `now_us`.
     ///
     /// `before` is the run with which the lesson ended. Only the time after the learner's first change to it counts. A run
     /// that is too long to replay does not meet the challenge.
@@ -44,7 +44,7 @@ fn holds_after_change(goal: &Expression, before: &Scenario, run: &Scenario, now_
     }
     let (start_us, earlier) = (replay.world().now().0, replay.world().applied().to_vec());
     replay.begin_step(StepContext { start_us, earlier, ..StepContext::default() });
-    // The state before the change is still the lesson's.
+    // Apply the learner's first change before testing the goal, so that the lesson's final state cannot meet it.
     let (change, later) = inputs[kept..].split_at((kept < inputs.len() && start_us > 0).into());
     let changed = change.first().map_or_else(Moment::default, moment_of);
     run::advance(0, &mut replay, change, changed)?;

@@ -1,4 +1,4 @@
-//! Checks that the steps work as a page plays them, under several seeds, and describes them for authors.
+//! Checks under several seeds that each step can be completed on the page, and describes steps for authors.
 
 use raft_sim_world::internal::{EXACT, log_of, server_of};
 use raft_sim_world::{Moment, Node, Scenario, TimedInput, World};
@@ -11,7 +11,7 @@ use super::scene::time_text;
 use super::script::{Mode, Script};
 use super::{Lesson, LessonError, Result};
 
-/// The delay of a learner who presses Play first. It is no multiple of a usual heartbeat interval.
+/// A typical delay of a learner who presses Play before acting. Not a multiple of a common heartbeat interval.
 const LATE_US: u64 = 333_000;
 /// The number of entries per log in a description.
 const ENTRIES_SHOWN: u64 = 12;
@@ -24,7 +24,7 @@ pub(super) fn checked_scripts(definition: &Definition, seed_offset: u64, first: 
         let scene = Scenario { seed: (scene.seed + seed_offset) & EXACT, ..scene.clone() };
         let previous = scripts.last().filter(|_| definition.steps[number - 1].scene == step.scene);
         let first = first.get(number).map(|script| &script.plan);
-        // The laboratory has its own seeds.
+        // A laboratory step uses its own seeds, so its answer from offset 0 can be reused.
         let measured = first.and_then(|plan| plan.answer).filter(|_| !step.ranges.is_empty());
         let mut script = Script::new(step, &scene, previous.map(|script| &script.end), measured)?;
         if let Some(earlier) = scripts.last() {
@@ -69,7 +69,7 @@ fn check_laboratory(step: &Step) -> Result<()> {
     Err(step.error("until", &found, "a goal that only the last range of `laboratory` meets"))
 }
 
-/// Makes the learner's inputs manually in a paused world. `when` gets the inputs so far and the next one.
+/// Applies the task's inputs like a learner, and judges the run. `when` maps past and next inputs to a moment.
 fn play(step: &Step, script: &Script, when: &dyn Fn(&[TimedInput], &TimedInput) -> Moment) -> Option<Verdict> {
     let mut world = World::new(script.plan.scenario.clone()).ok()?;
     world.observe(false);
@@ -103,7 +103,7 @@ impl Lesson {
         Ok(())
     }
 
-    /// Lines for an author: the step's times, inputs, solution and final state, and how it depends on the learner's timing.
+    /// Describes a step for its author: times, inputs, solution, final state, and dependence on the learner's timing.
     pub fn describe(&self, step: usize) -> Result<Vec<String>> {
         let (step, script) = self.step(step)?;
         let (plan, time) = (&script.plan, |moment: Moment| time_text(moment.time_us));

@@ -1,4 +1,4 @@
-//! Goals and the claims of answers.
+//! Parses a step's goal, and the claim of each answer: the condition under which that answer is true.
 
 use raft_core::ServerId;
 use raft_sim_world::explore::{Expression, Goal, Replay};
@@ -14,7 +14,7 @@ use crate::solve::impossible_start;
 #[derive(Clone, Debug)]
 pub(super) enum Claim {
     State(Expression),
-    /// A claim that does not depend on the run, with the reason why a log that it names is impossible.
+    /// A claim whose truth does not depend on the run. The text explains why a log that it names is impossible.
     Decided(bool, Option<String>),
     Laboratory(Condition),
 }
@@ -43,7 +43,7 @@ pub(super) fn condition(field: &Field) -> Result<Condition> {
     Condition::parse(&field.value).map_err(|wrong| error(field.line, &wrong.found, &wrong.expected))
 }
 
-/// An expression, or one of the short forms of a goal.
+/// Parses a goal: an expression, or a short form such as `commit of 3`.
 pub(super) fn goal(field: &Field, scene: &Scenario) -> Result<Expression> {
     let named = Goal::NAMED.iter().find(|named| named.name == field.value);
     let text = match (field.value.parse(), field.value.strip_prefix("commit of ")) {
@@ -74,7 +74,7 @@ fn named_log(text: &str) -> Option<(ServerId, Vec<u32>)> {
     Some((server_named(server.trim())?, terms?))
 }
 
-/// The terms of the log that a claim is about, if it is about exactly one.
+/// The terms of the log in a `possible(…)` claim, if the claim names exactly one log.
 pub(super) fn only_log(claim: &Field) -> Option<Vec<u32>> {
     let text = claim.value.trim();
     named_log(text.strip_prefix("not ").unwrap_or(text)).map(|(_, terms)| terms)
@@ -96,7 +96,7 @@ fn possible_logs(field: &Field, scene: &Scenario) -> Result<Claim> {
 
 fn refusal_of_log(scene: &Scenario, server: ServerId, terms: &[u32]) -> Option<String> {
     let mut initial = scene.initial.clone().unwrap_or_default();
-    // The claim names only terms, so commands must not make two entries differ.
+    // Erase the entries' commands. The claim gives only terms, so commands must not make two entries differ.
     for entry in initial.servers.iter_mut().flat_map(|server| &mut server.log).flat_map(|run| &mut run.entries) {
         if matches!(entry, InitialEntry::Value(_)) {
             *entry = InitialEntry::Nothing(1);
@@ -106,7 +106,7 @@ fn refusal_of_log(scene: &Scenario, server: ServerId, terms: &[u32]) -> Option<S
     initial.servers.retain(|other| other.server != server);
     initial.servers.push(InitialServer { server, log: log.collect(), ..InitialServer::default() });
     let scenario = Scenario { initial: Some(initial), ..scene.clone() };
-    // The validation also knows votes, snapshots and membership.
+    // The scenario's validation catches more than the solver, because it covers votes, snapshots and membership.
     let impossible = impossible_start(&scenario).map(|reason| reason.to_string());
     impossible.or_else(|| scenario.check().err().map(|wrong| wrong.to_string()))
 }

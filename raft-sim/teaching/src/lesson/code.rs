@@ -1,7 +1,7 @@
 //! Completion codes: a learner's answers and inputs as one word.
 //!
-//! After the prefix comes base64url of a checksum and a list in the encoding of links: the lesson's id, then a list per step.
-//! The checksum detects damage. It is no signature: only the replay shows that the work is real.
+//! A code is the prefix, then base64url of a checksum and a list. The list is encoded like a scenario link, and has the
+//! lesson's id and a list per step. The checksum detects damage, not forgery: only a replay verifies the work.
 
 use std::hash::Hasher;
 
@@ -28,17 +28,17 @@ const FIELDS: [&str; 7] = ["step", "answer", "shown", "inputs", "until_us", "pic
 pub struct Work {
     /// The step, from 0.
     pub step: u32,
-    /// The first answer, from 0.
+    /// The index of the first answer that the learner chose.
     pub answer: Option<u32>,
-    /// Whether "Show me" did the task.
+    /// Whether the learner pressed "Show me" instead of doing the task.
     pub shown: bool,
     /// The learner's [inputs](super::Verdict::inputs).
     pub inputs: Vec<TimedInput>,
     /// The time at which the goal held.
     pub until_us: u64,
-    /// The picks.
+    /// The servers, entries or indexes that the learner picked.
     pub picks: Vec<Point>,
-    /// The range that was measured in the laboratory.
+    /// The range of election timeouts that the learner measured in the laboratory.
     pub range: Option<TimeoutRange>,
 }
 
@@ -137,7 +137,7 @@ impl Code {
     /// Decodes a completion code.
     ///
     /// # Errors
-    /// If it is cut, changed, too long or of another version.
+    /// Fails if the code is truncated, altered, too long or of another version.
     pub fn parse(text: &str) -> Result<Self> {
         at_most(0, text.len(), CHARS_MAX, "characters")?;
         let letters = text.strip_prefix(PREFIX);

@@ -15,7 +15,7 @@ use super::{LessonError, Result, at_most, challenge, error};
 const SEEDS_MAX: u32 = 5;
 const MINUTES_MAX: u32 = 600;
 const RANGES_MAX: usize = 6;
-/// Each range costs hundreds of runs when the lesson is opened.
+/// Limited because each timeout range costs hundreds of runs when the lesson is opened.
 const RANGES_PER_LESSON_MAX: usize = 12;
 const VIEWS: &[&str] = &["stage", "logs", "diagram", "events", "server", "checks", "clients", "faults"];
 
@@ -32,7 +32,7 @@ pub struct Definition {
     skeleton: String,
 }
 
-/// When the claims of a step are judged.
+/// The moment at which the answers to a step's question are evaluated.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Judged {
     Start,
@@ -42,7 +42,7 @@ pub(super) enum Judged {
 
 #[derive(Clone, Debug)]
 pub(super) struct Step {
-    /// Its answers hold only their sentences.
+    /// The step's text. Each answer holds only its sentence, because its condition has moved to `claims`.
     pub(super) section: Section,
     pub(super) scene: usize,
     pub(super) at: Option<Moment>,
@@ -95,13 +95,13 @@ impl Definition {
         self.seeds
     }
 
-    /// The steps and scenes, reduced to what grading needs. With a title before it, this is a lesson of the same [`id`](Self::id).
+    /// The lesson's text reduced to what grading needs. With a title added, it parses to the same [`id`](Self::id).
     #[must_use]
     pub fn skeleton(&self) -> &str {
         &self.skeleton
     }
 
-    /// A hash of the [`skeleton`](Self::skeleton). Completion codes name their lesson by it.
+    /// A hash of the [`skeleton`](Self::skeleton), by which completion codes identify their lesson.
     #[must_use]
     pub fn id(&self) -> u32 {
         checksum(self.skeleton.as_bytes())

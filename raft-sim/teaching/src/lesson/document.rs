@@ -1,7 +1,7 @@
 //! Splits a lesson or translation into sections, keyword lines, answers and scene blocks.
 //!
-//! The format is based on lines, which a Markdown parser would merge. The changes that Markdown editors make are undone here:
-//! other bullets, escapes, entities in expressions, and indentation after a list.
+//! The format is based on lines, which a Markdown parser would merge. This parser also undoes the changes that Markdown
+//! editors make: other bullets, escapes, entities in expressions, and indentation after a list.
 
 use raft_sim_world::internal::{TEXT_CHARS_MAX, check_text_of, quoted};
 
@@ -34,7 +34,7 @@ const STEP_KEYWORDS: &[&str] = &[
 /// The keys whose values are sentences.
 pub(super) const SENTENCES: &[&str] = &["text", "?", "do", "hint", "then", "closing", "challenge"];
 
-/// A value with its place.
+/// A value with its line number.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Field {
     pub(super) line: usize,
@@ -63,7 +63,7 @@ pub(super) struct Document {
     pub(super) blocks: Vec<(String, Field)>,
 }
 
-/// The sentence that the next text line may continue.
+/// The kind of text that the next plain line continues, if any.
 #[derive(Clone, Copy)]
 enum Open {
     Nothing,
@@ -77,12 +77,12 @@ impl Field {
         error(self.line, &quoted(&self.value), expected)
     }
 
-    /// A part of this field.
+    /// A field on the same line with another value, usually a part of this one.
     pub(super) fn with(&self, value: &str) -> Self {
         Self { line: self.line, value: value.trim().into() }
     }
 
-    /// The value as the engine reads it: without entities, a trailing remark, backticks and typographic punctuation.
+    /// The value as code: with entities decoded, ASCII punctuation, and no trailing remark or backticks.
     pub(super) fn as_code(&self) -> Self {
         let value = self.value.replace("&lt;", "<").replace("&gt;", ">").replace("&amp;", "&");
         let remark = value.split_once("   (").filter(|(_, remark)| remark.ends_with(')'));
@@ -234,7 +234,7 @@ impl Document {
     }
 }
 
-/// Runs first, because another version may have other keywords.
+/// Checks the format version. This runs first, because another version may have other keywords.
 fn check_version(text: &str) -> Result<()> {
     for (line, raw) in (1..).zip(text.lines()) {
         if let Some(("version", value)) = keyword(raw.split("<!--").next().unwrap_or(raw).trim()) {
@@ -337,7 +337,7 @@ pub(super) fn split_answer(answer: &Field) -> Option<(Field, Field)> {
         matches!(character, ':' | '：') && depth == 0 && !in_quotes
     });
     let parts = balanced.map(|(at, colon)| (&answer.value[..at], &answer.value[at + colon.len_utf8()..]));
-    // The expression parser has the better message for an unbalanced claim.
+    // If quotes or parentheses are unbalanced, split at ` : ` anyway. The expression parser gives a better error.
     let (sentence, claim) = parts.or_else(|| answer.value.split_once(" : "))?;
     (!sentence.trim().is_empty()).then(|| (answer.with(sentence), answer.with(claim).as_code()))
 }

@@ -29,7 +29,7 @@ pub fn draft(scenario: &Scenario, end_us: u64) -> Result<String> {
     run::advance(0, &mut run, &scene.inputs[..done], moment_of(&steps[0].1))?;
     let (block, mut body) = (block("", &scene, 2)?, String::new());
     for (number, (heading, bookmark)) in steps.iter().enumerate() {
-        // The next millisecond, so that inputs at the very end are included.
+        // End at the next whole millisecond, so that inputs at the very end are included.
         let last = Moment { time_us: (end_us.max(bookmark.at_us) / 1_000 + 1).saturating_mul(1_000), events: 0 };
         let (to, to_name) = steps
             .get(number + 1)
@@ -67,7 +67,8 @@ const fn moment_of(bookmark: &Bookmark) -> Moment {
     Moment { time_us: bookmark.at_us, events: bookmark.after_events }
 }
 
-/// At least one heading with its bookmark, in order. The bookmarks get unique names that are safe in a keyword line.
+/// Sorts the bookmarks into at least one step. Each name becomes a heading, and the bookmark is renamed to `step N`,
+/// which is unique and safe in a keyword line.
 fn name_steps(mut bookmarks: Vec<Bookmark>) -> Vec<(String, Bookmark)> {
     if bookmarks.is_empty() {
         bookmarks.push(Bookmark { at_us: 0, after_events: 0, name: "[Heading]".into() });
@@ -85,7 +86,7 @@ fn escape(heading: &str) -> String {
     if heading.is_empty() { "[Heading]".into() } else { heading.replace('\\', "\\\\").replace("<!", "<\\!") }
 }
 
-/// A prediction of the most important change in the step.
+/// Drafts a question that asks the learner to predict the most important change in the step.
 fn question(before: &World, after: &World) -> Option<String> {
     let leadership = |world: &World| world.leader().map(Server::current_term);
     let (topic, claim) = if after.is_stopped() && !before.is_stopped() {
@@ -101,7 +102,7 @@ fn question(before: &World, after: &World) -> Option<String> {
     Some(format!("? [Ask whether {topic}.]\n- [Yes.] : {claim}\n- [No.] : not {claim}\njudge: end\n"))
 }
 
-/// A task whose goal is the direct effect of the step's inputs. Later effects would depend on the learner's timing.
+/// Drafts a task whose goal is the direct effect of the inputs. Later effects would depend on the learner's timing.
 fn task(before: &World, after: &World) -> Option<String> {
     let inputs = &after.applied()[before.applied().len()..];
     let (mut actions, mut conditions) = (Vec::new(), Vec::new());

@@ -1,4 +1,4 @@
-//! Replays a completion code.
+//! Grades a completion code by replaying it.
 
 use serde::Serialize;
 
@@ -14,15 +14,15 @@ pub struct Grade {
     pub tasks: usize,
     /// The number of tasks that the learner did.
     pub own: usize,
-    /// The number of tasks that "Show me" did.
+    /// The number of tasks for which the learner pressed "Show me".
     pub shown: usize,
     /// The number of questions in the graded steps.
     pub questions: usize,
-    /// The number of true first answers.
+    /// The number of questions that were answered correctly at the first try.
     pub true_answers: usize,
-    /// The steps, from 1, that have a task or question but are not in the code.
+    /// The numbers (from 1) of the steps that have a task or question, but are not in the code.
     pub missing: Vec<usize>,
-    /// The steps, from 1, whose work does not reach the goal.
+    /// The numbers (from 1) of the steps whose recorded work does not reach the goal.
     pub failed: Vec<usize>,
 }
 

@@ -14,25 +14,25 @@ use super::scene::INPUTS_MAX;
 use super::script::{Clip, Script};
 use super::{Lesson, Result, at_most, error};
 
-/// The least time for which a run is searched after the learner's last input.
+/// The minimum time to simulate after the learner's last input, when looking for the goal.
 const LOOK_AHEAD_US: u64 = 3_000_000;
-/// The time that runs after an input for which the scene has no waiting time.
+/// How long to run after a learner's input if the scene gives no time until its next input.
 const SETTLE_US: u64 = 200_000;
-/// Undo goes to just before an input, so an input may lie this far before the step's start.
+/// How far before the step's start an input may be. Undo goes back to just before an input, and so past the start.
 const EARLY_US: u64 = 1_000;
-/// The number of latest refused inputs that are replayed.
+/// The maximum number of refused inputs to replay. The latest ones are used.
 const REFUSED_MAX: usize = 10;
 
-/// The relation of a learner's run to the step.
+/// How closely a learner's run follows the step.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum Way {
-    /// It reaches the goal, or has only the kinds of input that the scene uses.
+    /// The run reaches the goal, or has only the kinds of input that the scene uses.
     OnWay,
-    /// It has other inputs.
+    /// The run misses the goal, and has kinds of input that the scene does not use.
     OwnWay,
-    /// It has another seed, other options or another history.
+    /// The run does not belong to the step: its seed, options or earlier inputs differ.
     Left,
 }
 
@@ -40,13 +40,13 @@ pub enum Way {
 #[derive(Clone, Debug, Serialize)]
 #[non_exhaustive]
 pub struct Verdict {
-    /// The relation of the run to the step.
+    /// How closely the run follows the step.
     pub way: Way,
     /// The learner's own inputs.
     pub inputs: Vec<TimedInput>,
     /// The first moment at which the goal holds if the learner does nothing more.
     pub goal: Option<Moment>,
-    /// Without a goal, the moment at which time should wait for the learner's next input.
+    /// If the goal is not reached, the moment at which the page should pause for the learner's next input.
     pub pause: Option<Moment>,
     /// Whether a violation or a limit ends the run before the goal.
     pub stuck: bool,
@@ -54,7 +54,7 @@ pub struct Verdict {
     pub ending: Option<Ending>,
 }
 
-/// The run that an [`Ending`] shows.
+/// The run that an [`Ending`] plays: the learner's or the scene's.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
@@ -63,7 +63,7 @@ pub enum EndingSource {
     Same,
     /// The learner's run with the scene's remaining inputs.
     Extended,
-    /// The scene's run, because the step's sentences might be false of the learner's.
+    /// The scene's run, because the step's text might be false for the learner's run.
     Script,
 }
 
@@ -75,9 +75,9 @@ pub struct Ending {
     pub clip: Clip,
     /// The origin of the clip's run.
     pub source: EndingSource,
-    /// The step's marks that exist at its end.
+    /// The step's highlights (`mark`) whose targets exist at the end of the clip.
     pub marks: Vec<Point>,
-    /// Whether it ends with the roles, terms and logs of the scene's run.
+    /// Whether the clip ends with the same roles, terms and logs as the scene's run.
     pub like_script: bool,
 }
 
@@ -118,7 +118,7 @@ impl Script {
             }
             Ok((false, run)) => {
                 verdict.pause = self.pause_after(&inputs).filter(|_| made.last().is_some_and(is_asked));
-                // The learner's next input may still prevent a later violation.
+                // A violation after the pause does not count, because the learner's next input may still prevent it.
                 let waits_us = verdict.pause.map_or(now_us, |pause| pause.time_us.max(now_us));
                 verdict.stuck = run.world().is_stopped() && run.world().now().0 <= waits_us;
             }
@@ -140,7 +140,7 @@ impl Script {
         Ok((run::reach(0, &mut run, &inputs, goal, limit)?, run))
     }
 
-    /// The run at the step's start, and the inputs from there on.
+    /// Returns the run at the step's start, and the remaining inputs: the learner's and the automatic ones.
     pub(super) fn start_with(&self, own: &[TimedInput]) -> Result<(Replay, Vec<TimedInput>)> {
         at_most(0, own.len(), INPUTS_MAX, "inputs")?;
         if own.iter().any(|timed| self.is_too_early(timed)) {
@@ -161,7 +161,7 @@ impl Script {
         timed.at_us < self.plan.start.time_us.saturating_sub(EARLY_US)
     }
 
-    /// The inputs that the learner added, or `None` if the run is not one of this step.
+    /// The inputs that the learner added, or `None` if the run does not belong to this step.
     fn own_inputs(&self, run: &Scenario) -> Option<Vec<TimedInput>> {
         if with_inputs(run, &[]) != with_inputs(&self.plan.scenario, &[]) {
             return None;
@@ -181,7 +181,7 @@ impl Script {
         (!own.iter().any(|timed| self.is_too_early(timed))).then_some(own)
     }
 
-    /// Adds the inputs that a server also refuses in a replay, if the task is about refusals.
+    /// If the scene's solution includes a refused input, adds the learner's refused inputs that a replay also refuses.
     fn with_refused(&self, mut own: Vec<TimedInput>, refused: &[TimedInput]) -> Vec<TimedInput> {
         if self.goal.run.step_context().refused == 0 {
             return own;
@@ -199,7 +199,7 @@ impl Script {
         own
     }
 
-    /// Matches the learner's actions to the scene's, and waits as long as the scene does before its next one.
+    /// When to pause after the learner's last action: after the same delay that the scene has before its next action.
     pub(super) fn pause_after(&self, own: &[TimedInput]) -> Option<Moment> {
         let (mut open, own) = (actions(&self.plan.inputs), actions(own));
         let mut matched = None;
@@ -214,7 +214,7 @@ impl Script {
         Some(pause)
     }
 
-    /// Continues the learner's run from the goal. Returns `None` if it may contradict the step's sentences.
+    /// Continues the learner's run from the goal. Returns `None` if the result may contradict the step's text.
     fn own_ending(&self, step: &Step, mut run: Replay) -> Option<Ending> {
         let from = run.world().moment();
         let shift = |moment| shifted(moment, self.goal.moment(), from);
@@ -223,7 +223,7 @@ impl Script {
             let Moment { time_us, events } = shift(moment_of(timed));
             TimedInput { at_us: time_us, after_events: events, input: timed.input.clone() }
         }));
-        // A violation may come a little later than in the scene. It stops the run itself.
+        // If the scene ends in a violation, allow extra time for it. The violation stops the run anyway.
         let (mut to, scripted) = (shift(self.end.moment()), self.end.run.world());
         to.time_us += if scripted.is_stopped() { SETTLE_US } else { 0 };
         inputs.retain(|timed| moment_of(timed) <= to);
@@ -261,7 +261,7 @@ fn marks(step: &Step, world: &World) -> Vec<Point> {
 
 pub(super) const LINKS: &str = "links";
 
-/// The class of interchangeable inputs. Moving a server is no action.
+/// The class of an input. Inputs of one class are interchangeable. `None` for `Move`, which only changes the layout.
 pub(super) const fn class_of(input: &Input) -> Option<&'static str> {
     Some(match input {
         Input::Move { .. } => return None,
@@ -278,7 +278,7 @@ pub(super) const fn class_of(input: &Input) -> Option<&'static str> {
     })
 }
 
-/// The classes and moments of inputs. Link changes of one moment are one action, such as drawing a wall.
+/// The class and moment of each action. Simultaneous link changes are one action, such as drawing a wall.
 fn actions(inputs: &[TimedInput]) -> Vec<(&'static str, Moment)> {
     let mut actions: Vec<_> =
         inputs.iter().filter_map(|timed| Some((class_of(&timed.input)?, moment_of(timed)))).collect();

@@ -1,7 +1,7 @@
-//! Compares the end of a learner's run with the end of the scene's, for which the step's sentences were written.
+//! Compares the end of a learner's run with the end of the scene's run, for which the step's text was written.
 //!
-//! The goal alone decides whether a task is done, so completion codes do not depend on texts. The sentences of the
-//! original language decide only which run is shown.
+//! Only the goal decides whether a task is done, so completion codes do not depend on texts. The text in the lesson's
+//! original language decides only which of the two runs is shown.
 
 use raft_core::{Index, Role, RoleName, Server, ServerId, Term};
 use raft_sim_world::internal::{log_of, value_at};
@@ -19,15 +19,15 @@ pub(super) fn is_alike(own: &World, scene: &World) -> bool {
     own.servers().iter().map(summary).eq(scene.servers().iter().map(summary))
 }
 
-/// Whether the runs agree on everything that the sentences after the step's goal can be about.
+/// Whether the two runs agree on everything that the text after the step's goal can refer to.
 ///
-/// That is each server and each command that they name, and the outcome as a whole. The rest is the learner's choice.
+/// This covers the servers and commands that the text names, and the overall outcome. The rest may differ.
 pub(super) fn fits_sentences(step: &Step, own: &World, scene: &World) -> bool {
     let text = later_sentences(step);
     text.is_empty() || Outcome::of(own, &text) == Outcome::of(scene, &text)
 }
 
-/// The conclusion, and a prediction with its explanations if the end of the step decides it.
+/// The text about the step's outcome: `then`, plus the question and answers unless they are judged at the start.
 fn later_sentences(step: &Step) -> String {
     let section = &step.section;
     let mut fields: Vec<_> = section.get("then").into_iter().collect();
@@ -41,9 +41,9 @@ fn later_sentences(step: &Step) -> String {
 #[derive(PartialEq)]
 struct Outcome {
     named: Vec<NamedServer>,
-    /// For each server, the named commands that it has, with their indexes.
+    /// For each server, the commands in its log that the text names, with their indexes.
     commands: Vec<Vec<(u64, String)>>,
-    /// The number of those copies that their servers know to be committed.
+    /// The number of entries in `commands` that their server knows to be committed.
     committed: usize,
     /// The numbers of crashed servers and of candidates.
     roles: [usize; 2],
@@ -55,7 +55,7 @@ struct Outcome {
 struct NamedServer {
     role: Option<RoleName>,
     term: Term,
-    /// The inner `None` stands for any server that is not named.
+    /// The server's vote. `Some(None)` is a vote for any server that the text does not name.
     vote: Option<Option<ServerId>>,
     entries: Vec<Entry>,
     commit: Option<Index>,
@@ -97,7 +97,7 @@ impl Outcome {
     }
 }
 
-/// `None` if the server is down. A candidate in its Pre-Vote counts as a follower, because it has changed nothing.
+/// The server's role, or `None` if it is down. A pre-candidate counts as a follower, because it has changed nothing.
 fn role(node: &Node) -> Option<RoleName> {
     Some(match node.server()?.role() {
         Role::Leader(_) => RoleName::Leader,
@@ -106,7 +106,7 @@ fn role(node: &Node) -> Option<RoleName> {
     })
 }
 
-/// An index, its term, and its command if that matters.
+/// An entry's index and term, and its command if the comparison includes it.
 type Entry = (u64, Option<Term>, Option<String>);
 
 fn entries(node: &Node, matters: &dyn Fn(&str) -> bool) -> Vec<Entry> {

@@ -1,7 +1,7 @@
-//! Lessons: scenes whose inputs are left to a learner (docs/lesson-format.md).
+//! Lessons: scenarios ("scenes") in which a learner makes some of the inputs (docs/lesson-format.md).
 //!
-//! The check, the page and grading all use [`Lesson`]. It has no state: each step starts from the scene's own run, and a
-//! learner's work is the list of their inputs.
+//! The lesson checker, the page and grading all use [`Lesson`]. It keeps no learner state: each step starts from the
+//! scene's own run, and a learner's work is the list of their inputs.
 //!
 //! ```
 //! # use raft_sim_teaching as raft_sim;
@@ -53,12 +53,12 @@ use raft_sim_world::internal::quoted;
 use definition::Step;
 use script::Script;
 
-/// A fault in a lesson, a translation or a completion code.
+/// An error in a lesson, a translation or a completion code.
 #[derive(Clone, PartialEq, Eq, Debug, serde::Serialize)]
 #[serde(tag = "kind", rename = "lesson")]
 #[non_exhaustive]
 pub struct LessonError {
-    /// The line, from 1; 0 if the fault has no line.
+    /// The line number, from 1, or 0 if the error has no line.
     pub line: usize,
     /// A description of the invalid input.
     pub found: String,
@@ -87,7 +87,7 @@ impl fmt::Display for LessonError {
 
 impl std::error::Error for LessonError {}
 
-/// A lesson that works under its scenes' own seeds. Steps count from 0; methods return an error for an unknown step.
+/// A lesson that passed its checks with its scenes' own seeds. Steps count from 0, and an unknown step is an error.
 #[derive(Debug)]
 pub struct Lesson {
     definition: Definition,

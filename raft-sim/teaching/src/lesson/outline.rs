@@ -1,4 +1,4 @@
-//! The sentences of a lesson, in the original language or from a translation.
+//! The texts of a lesson, in the original language or from a translation.
 
 use raft_sim_world::internal::quoted;
 use serde::Serialize;
@@ -18,7 +18,7 @@ pub struct Outline {
     pub title: String,
     /// The text before the first step.
     pub text: Option<String>,
-    /// The time that a learner needs.
+    /// The estimated number of minutes that a learner needs.
     pub minutes: Option<u32>,
     /// The closing sentence.
     pub closing: Option<String>,
@@ -42,15 +42,15 @@ pub struct StepText {
     pub text: Option<String>,
     /// The question.
     pub question: Option<String>,
-    /// Its answers.
+    /// The answers to choose from.
     pub answers: Vec<AnswerText>,
-    /// The sentence of `do`.
+    /// The description of the task, from `do`.
     pub task: Option<String>,
     /// The hint.
     pub hint: Option<String>,
-    /// Whether finding the action is the task, so that the page names its control only after a try.
+    /// Whether the learner must find the right action, so that the page names its control only after an attempt.
     pub puzzle: bool,
-    /// The sentence of `then`.
+    /// The text to show after the step, from `then`.
     pub after: Option<String>,
     /// The view to open.
     pub view: Option<String>,
@@ -58,21 +58,21 @@ pub struct StepText {
     pub points: Vec<Point>,
     /// The highlights at the end.
     pub marks: Vec<Point>,
-    /// The rule for the learner's picks.
+    /// What the learner must pick, if the task is to pick servers, entries or indexes.
     pub pick: Option<PickRule>,
     /// The ranges of the timeout laboratory.
     pub laboratory: Vec<TimeoutRange>,
 }
 
-/// An answer without its claim.
+/// The displayed part of an answer, without the condition that makes it true.
 #[derive(Clone, Debug, Serialize)]
 #[non_exhaustive]
 pub struct AnswerText {
     /// The sentence.
     pub text: String,
-    /// The text for learners who chose it.
+    /// The explanation for learners who chose this answer.
     pub reveal: Option<String>,
-    /// The terms of the log that the answer stands for, if its claim names exactly one.
+    /// The terms of the log that the answer is about, if its condition names exactly one log.
     pub log: Option<Vec<u32>>,
 }
 
@@ -86,7 +86,7 @@ impl Definition {
     /// The lesson with the sentences of a translation.
     ///
     /// # Errors
-    /// All missing and extra parts, at least one. The lines are those of the translation.
+    /// Lists all missing and extra parts, so the list is never empty. Line numbers refer to the translation.
     pub fn translated(&self, translation: &str) -> Result<Outline, Vec<LessonError>> {
         let document = Document::parse(translation).map_err(|wrong| vec![wrong])?;
         let mut errors = Vec::new();

@@ -1,7 +1,7 @@
-//! Chooses what the page shows during a step, so that the step's subject is the main thing.
+//! Chooses which parts of the page to show during a step, so that the step's subject stands out.
 //!
-//! The choice follows from the step's keywords, the names in its expressions, and the scene's own run. So it is the same
-//! in every language and for every learner.
+//! The choice depends only on the step's keywords, the names in its expressions, and the scene's own run. It is
+//! therefore the same in every language and for every learner.
 
 use std::collections::BTreeSet;
 
@@ -14,10 +14,10 @@ use super::definition::Step;
 use super::document::SENTENCES;
 use super::point::{PickKind, Point};
 
-/// The names in expressions whose values only the ring shows.
+/// The names in expressions whose values are visible only in the ring of servers.
 const RING_NAMES: &str = "term vote votes leader followers value applied reaches in_flight held_messages messages_to \
     held_to voters learners joint counts paused disk_lies clock_ppm";
-/// Those that the table of logs shows, apart from the names for commits and clients.
+/// The names in expressions that the table of logs shows, except those for commits and clients.
 const LOG_NAMES: &str =
     "last last_term term_at value_at held held_term copies snapshot possible overwritten overwritten_entry";
 const COMMIT_NAMES: &str = "commit committed commit_term figure_8_c";
@@ -30,7 +30,7 @@ const TERM_NAMES: &str = "term last_term term_at commit_term held_term possible 
 #[non_exhaustive]
 #[allow(clippy::struct_excessive_bools)] // Each part is chosen by itself.
 pub struct StepPicture {
-    /// The ring of servers, with their messages.
+    /// The servers, drawn in a ring, with their messages.
     pub ring: bool,
     /// The table of logs.
     pub logs: bool,
@@ -40,17 +40,17 @@ pub struct StepPicture {
     pub timers: bool,
     /// The value that each server has applied.
     pub values: bool,
-    /// The commands in entries. Without it, a narrow table leaves all of them out.
+    /// The commands in entries. If false, a narrow table leaves all commands out.
     pub commands: bool,
     /// The copies that a leader has counted.
     pub counts: bool,
     /// The entries that a leader has just replaced.
     pub replaced: bool,
-    /// The results that the client has got.
+    /// The results that the client has received.
     pub results: bool,
     /// A leader's nextIndex for each follower.
     pub next_index: bool,
-    /// Its matchIndex for each follower.
+    /// A leader's matchIndex for each follower.
     pub match_index: bool,
 }
 
@@ -69,7 +69,7 @@ impl StepPicture {
         let next_index = clues.names("next_index") || clues.says("nextIndex");
         let match_index = clues.names("match_index") || clues.says("matchIndex");
         let asks_client = reads || clues.view == Some("clients") || clues.names("answered unanswered");
-        // A violation's sentence stands below the table.
+        // A violation needs the table of logs, because its message is shown below the table.
         let needs_table = counts || asks_client || next_index || match_index || run.end.violation().is_some();
         let names_values = reads || clues.names(VALUE_NAMES) || clues.says("lastApplied");
         let replaced = run.removes_entries();
@@ -91,17 +91,17 @@ impl StepPicture {
         }
     }
 
-    /// Once a lesson has introduced terms or timers, its sentences rely on them.
+    /// Keeps terms and timers visible once an earlier step has shown them, because later texts rely on them.
     pub(super) const fn after(self, earlier: Self) -> Self {
         Self { terms: self.terms || earlier.terms, timers: self.timers || earlier.timers, ..self }
     }
 }
 
-/// What the lesson file says about a step's subject.
+/// The hints in the lesson file about a step's subject.
 struct Clues<'a> {
     step: &'a Step,
     view: Option<&'a str>,
-    /// The words of its goal, its claims and its pick.
+    /// The identifiers in the step's expressions: its goal, its answers' claims and its `pick`.
     words: Vec<&'a str>,
 }
 
@@ -122,7 +122,7 @@ impl<'a> Clues<'a> {
         self.step.points.iter().chain(&self.step.marks).any(|&(_, point)| is_wanted(point))
     }
 
-    /// Whether only the sentences could tell the subject.
+    /// Whether the step has no view, expression or specific highlight, so that only its prose reveals its subject.
     fn is_silent(&self) -> bool {
         self.view.is_none() && self.words.is_empty() && !self.points(|point| !matches!(point, Point::Server { .. }))
     }
@@ -137,12 +137,12 @@ impl<'a> Clues<'a> {
     fn is_about_ring(&self) -> bool {
         let is_on_ring =
             |point| matches!(point, Point::Link { .. } | Point::Vote { .. } | Point::Timer { .. } | Point::Term { .. });
-        // The laboratory is about elections, and leaves this picture behind if it ends the lesson.
+        // A laboratory step is about elections, and its picture stays on the page if it is the last step.
         let measures = !self.step.ranges.is_empty();
         measures || self.names(RING_NAMES) || self.points(is_on_ring) || self.view.is_some_and(|view| view != "logs")
     }
 
-    /// Only for texts that are the same in every language: commands, and the paper's names.
+    /// Whether the step's prose contains `text`. Use it only for untranslated texts: commands and the paper's names.
     fn says(&self, text: &str) -> bool {
         let section = &self.step.section;
         let answers = section.answers.iter().flat_map(|answer| answer.reveal.iter().chain([&answer.text]));
@@ -150,12 +150,12 @@ impl<'a> Clues<'a> {
     }
 }
 
-/// A step as the scene performs it.
+/// A step as it runs with the scene's own inputs.
 pub(super) struct StepRun<'a> {
     pub(super) scene: &'a Scenario,
     pub(super) start: &'a World,
     pub(super) end: &'a World,
-    /// All inputs between the two, and those of them that are left to the learner.
+    /// All inputs between `start` and `end`. `task` has those that the learner must make.
     pub(super) inputs: &'a [TimedInput],
     pub(super) task: &'a [TimedInput],
 }
@@ -181,7 +181,7 @@ impl StepRun<'_> {
         entries.filter_map(|(node, index)| value_at(node, index.0.try_into().ok()?)).collect()
     }
 
-    /// Whether servers apply commands, until all that run have the same values.
+    /// Whether servers apply commands during the step, and all running servers end with the same values.
     fn agrees_on_values(&self) -> bool {
         let stores: Vec<_> = self.end.servers().iter().filter(|node| node.is_up()).map(Node::store).collect();
         let applies = |(before, after): (&Node, &Node)| after.is_up() && before.store() != after.store();
@@ -200,7 +200,7 @@ impl StepRun<'_> {
         self.start.servers().iter().any(is_older)
     }
 
-    /// The no-op of an election does not make a step one about commits.
+    /// Whether the commit index rises and a log has a command. No-ops alone do not make a step about commits.
     fn commits_command(&self) -> bool {
         self.start.committed() < self.end.committed() && self.end.servers().iter().any(|node| count_writes(node) > 0)
     }
@@ -220,18 +220,20 @@ impl StepRun<'_> {
         self.start.servers().windows(2).any(|pair| log_of(&pair[0]).last() != log_of(&pair[1]).last())
     }
 
-    /// Whether the logs differ or get commands. If the file is silent about the subject, any entry may be meant.
+    /// Whether the logs are worth showing: they differ or gain commands. With `is_silent`, meaning that the lesson
+    /// gives no hint about the subject, any entry from the author is enough.
     fn has_telling_logs(&self, is_silent: bool) -> bool {
         if self.changes().any(|(before, after)| count_writes(before) != count_writes(after)) {
             return true;
         }
-        // Otherwise the logs hold only the no-ops of elections, which the author has not asked for.
+        // Ignore logs that hold only the no-ops of elections, because the author did not put those there.
         let has_own_entries = self.initial_servers().any(|server| !server.log.is_empty())
             || self.start.servers().iter().any(|node| count_writes(node) > 0);
         has_own_entries && (is_silent || self.logs_differ())
     }
 
-    /// The learner acts on the ring, except to write. Without `view: logs`, messages and cuts matter too.
+    /// Whether the ring of servers is needed. The learner makes all inputs on it, except writes. Unless the view is
+    /// `logs`, it is also needed to show messages and cut links.
     fn needs_ring(&self, view: Option<&str>) -> bool {
         if view == Some("logs") {
             return self.task.iter().any(|timed| timed.input.kind() != "propose");
@@ -248,7 +250,7 @@ fn term_of(node: &Node) -> u64 {
     node.server().map_or(node.durable().current_term, Server::current_term).0
 }
 
-/// The number of its commands and configurations.
+/// The number of commands and configurations in a server's log.
 fn count_writes(node: &Node) -> usize {
     let log = log_of(node);
     log.iter_from(Index::ZERO).filter(|(_, _, payload)| **payload != Payload::Noop).count()

@@ -1,4 +1,4 @@
-//! The things that a lesson points at and that a learner picks.
+//! The parts of the page that a lesson highlights and that a learner picks.
 
 use raft_core::{Index, ServerId};
 use raft_sim_world::explore::{Expression, Replay, Unmet};
@@ -10,10 +10,10 @@ use serde::Serialize;
 use super::document::{Field, words};
 use super::{Lesson, Result, at_most, claim};
 
-/// The most entries in one range, and in a log from which the learner picks.
+/// The maximum number of entries in one range, and in a log from which the learner picks.
 const ENTRIES_MAX: usize = 60;
 
-/// Something on the page. A part of a server without a `server` is that part of all servers.
+/// A part of the page that can be highlighted or picked. A `server` of `None` means all servers.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[serde(tag = "kind", rename_all = "snake_case")]
 #[non_exhaustive]
@@ -36,9 +36,9 @@ pub enum Point {
 pub enum PickKind {
     /// Servers.
     Server,
-    /// Entries of single logs.
+    /// Entries in one server's log.
     Entry,
-    /// Indexes of all logs.
+    /// Log indexes, across all servers.
     Index,
 }
 
@@ -46,9 +46,9 @@ pub enum PickKind {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
 pub struct PickRule {
-    /// The kind.
+    /// The kind of thing to pick.
     pub kind: PickKind,
-    /// Whether all true picks are needed. Otherwise any one is enough.
+    /// Whether all correct picks are needed. Otherwise any one is enough.
     pub all: bool,
 }
 
@@ -62,7 +62,7 @@ pub struct PickVerdict {
     pub extra: Vec<Point>,
     /// The number of picks that are still needed.
     pub missing: usize,
-    /// The part of the condition that the last extra pick fails.
+    /// The part of the condition that the last wrong pick fails.
     pub reason: Option<Unmet>,
 }
 
@@ -176,7 +176,7 @@ impl Pick {
         run.clone().unmet_for(&self.condition, server, index)
     }
 
-    /// Everything that meets the condition.
+    /// All servers, entries or indexes that meet the condition.
     pub(super) fn solutions(&self, line: usize, mut run: Replay) -> Result<Vec<Point>> {
         let mut candidates = Vec::new();
         for node in run.world().servers() {

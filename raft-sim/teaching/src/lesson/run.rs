@@ -10,24 +10,24 @@ pub(super) const TIME_US_MAX: u64 = 600_000_000;
 const EVENTS_MAX: u64 = 100_000;
 /// A goal is also tested at this interval, because time passes without events.
 const TICK_US: u64 = 10_000;
-/// The most operations for testing one goal. Nested quantifiers would otherwise take minutes.
+/// The maximum number of operations for testing one goal. Nested quantifiers could otherwise take minutes.
 const GOAL_COST_MAX: u64 = 30_000_000;
 
 pub(super) const fn moment_of(timed: &TimedInput) -> Moment {
     Moment { time_us: timed.at_us, events: timed.after_events }
 }
 
-/// The number of sorted inputs before a moment. The inputs of time 0 are the setup, and always come before it.
+/// Counts the sorted inputs before a moment. Inputs at time 0 are the setup, and count as before every moment.
 pub(super) fn count_before(inputs: &[TimedInput], moment: Moment) -> usize {
     inputs.partition_point(|timed| moment_of(timed) < moment || moment_of(timed) == Moment::default())
 }
 
-/// A scene with other inputs, and without the texts and bookmarks that would give away its outcome.
+/// A copy of a scene with other inputs, and without the texts and bookmarks that would reveal its outcome.
 pub(super) fn with_inputs(scene: &Scenario, inputs: &[&[TimedInput]]) -> Scenario {
     Scenario { title: None, text: None, page: None, inputs: in_order(&inputs.concat()), ..scene.clone() }
 }
 
-/// A replay before its first input. `line` is the line for errors, here and below.
+/// Starts a replay without inputs. As in the functions below, `line` is the lesson's line to report in errors.
 pub(super) fn begin(line: usize, scene: &Scenario) -> Result<Replay> {
     Replay::new(with_inputs(scene, &[])).map_err(|wrong| error(line, &wrong.found, &wrong.expected))
 }

@@ -18,11 +18,11 @@ pub(super) type ReadFile<'a> = dyn FnMut(&str) -> Result<String, String> + 'a;
 #[derive(Clone, Debug)]
 pub(super) struct Scene {
     pub(super) name: String,
-    /// Its inputs are sorted.
+    /// The scenario, with its inputs sorted by time.
     pub(super) scenario: Scenario,
 }
 
-/// The files that a lesson needs from its own folder. The names cannot lead anywhere else.
+/// The files that a lesson needs from its own folder. No returned name can point outside that folder.
 ///
 /// # Errors
 /// Names the first line with invalid syntax or an invalid file name.
@@ -88,7 +88,7 @@ impl Scene {
         Ok(Self { name: name.value.clone(), scenario: Scenario { inputs: in_order(&scenario.inputs), ..scenario } })
     }
 
-    /// A bookmark's name, or a time with its unit.
+    /// Resolves a bookmark's name, or a time with its unit, to a moment.
     pub(super) fn moment(&self, field: &Field) -> Result<Moment> {
         let bookmarks = || self.scenario.page.iter().flat_map(|page| &page.bookmarks);
         let mut named = bookmarks().filter(|bookmark| field.with(&bookmark.name).as_code().value == field.value);
@@ -125,13 +125,13 @@ fn time_us(text: &str) -> Option<u64> {
     format!("{whole}{fraction:0<decimals$}").parse().ok().filter(|_| !whole.is_empty() && fraction.len() <= decimals)
 }
 
-/// A time as `at` accepts it.
+/// Formats a time in the syntax of the keyword `at`.
 pub(super) fn time_text(time_us: u64) -> String {
     let number = format!("{}.{:03}", time_us / 1_000, time_us % 1_000);
     format!("{} ms", number.trim_end_matches('0').trim_end_matches('.'))
 }
 
-/// A scene as a fenced block, without default values. Lists and objects of the first `levels` levels get a line per item.
+/// Formats a scene as a fenced JSON block, without default values. The outer `levels` levels get one line per item.
 pub(super) fn block(name: &str, scenario: &Scenario, levels: usize) -> Result<String> {
     let tree = scenario.to_bytes().ok().and_then(|bytes| link::decode(Scenario::VERSION, &bytes).ok());
     let tree = tree.ok_or_else(|| error(0, "a scene that is too large", "at most 256 kB of data"))?;

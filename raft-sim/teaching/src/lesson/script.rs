@@ -1,4 +1,4 @@
-//! Runs a step by the scene's own inputs, to find its moments, the learner's inputs and the true answer.
+//! Runs a step with the scene's own inputs, to find its moments, the learner's inputs and the correct answer.
 
 use raft_sim_world::explore::Replay;
 use raft_sim_world::internal::StepContext;
@@ -22,17 +22,17 @@ const GOAL_WAIT_US: u64 = 20_000_000;
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum Mode {
-    /// Reads the text while the run is paused.
+    /// The learner reads the text while the run is paused.
     Read,
-    /// Watches the scene.
+    /// The learner watches the scene.
     Watch,
-    /// Runs or steps time.
+    /// The learner advances the time.
     Run,
-    /// Makes inputs.
+    /// The learner makes inputs.
     Act,
-    /// Picks servers, entries or indexes.
+    /// The learner picks servers, entries or indexes.
     Pick,
-    /// Finds a range in the timeout laboratory.
+    /// The learner finds a range of election timeouts in the laboratory.
     Measure,
 }
 
@@ -54,29 +54,29 @@ pub struct Clip {
 pub struct Plan {
     /// The learner's activity.
     pub mode: Mode,
-    /// The run that the learner gets: the scene's earlier inputs, and those that it still performs.
+    /// The learner's starting scenario: the scene's inputs before the step, and the automatic ones during it.
     pub scenario: Scenario,
     /// The start of the step.
     pub start: Moment,
     /// The end of the previous step, unless this step changes the scene or goes back in time.
     pub continues: Option<Moment>,
-    /// The step as the scene performs it.
+    /// The step as it runs with the scene's own inputs.
     pub script: Clip,
-    /// The inputs that are left to the learner.
+    /// The scene's inputs that the learner must make.
     pub inputs: Vec<TimedInput>,
-    /// The true answer.
+    /// The index of the correct answer.
     pub answer: Option<usize>,
     /// Whether the answer is revealed at the end of the step.
     pub reveal_later: bool,
     /// For each answer, the reason why a log in its claim is impossible.
     pub reasons: Vec<Option<String>>,
-    /// All true picks.
+    /// All correct picks.
     pub picks: Vec<Point>,
-    /// What the page shows.
+    /// The parts of the page to show.
     pub picture: StepPicture,
 }
 
-/// A place in the scene's own run. A moment is not enough, because several inputs can share it.
+/// A position in the scene's own run. A moment would be ambiguous, because several inputs can share it.
 #[derive(Clone, Debug)]
 pub(super) struct Place {
     pub(super) run: Replay,
@@ -88,10 +88,10 @@ pub(super) struct Place {
 pub(super) struct Script {
     pub(super) plan: Plan,
     pub(super) start: Place,
-    /// Where the goal first holds; without a goal, the end.
+    /// The position at which the goal first holds, or the end if the step has no goal.
     pub(super) goal: Place,
     pub(super) end: Place,
-    /// The inputs that the scene performs during the task, and after it.
+    /// The inputs that are applied automatically during the task. `remaining` has those after the goal.
     pub(super) auto: Vec<TimedInput>,
     pub(super) remaining: Vec<TimedInput>,
 }
@@ -115,7 +115,8 @@ impl Place {
 }
 
 impl Script {
-    /// `previous` is the end of the previous step, if that has the same scene. `known_answer` saves a second measurement.
+    /// Runs a step. `previous` is the end of the previous step, if that has the same scene. `known_answer` avoids
+    /// repeating a laboratory measurement.
     pub(super) fn new(
         step: &Step,
         scene: &Scenario,

@@ -1,4 +1,4 @@
-//! The whole answer for typed rows.
+//! The solver's complete answer for a set of typed logs.
 
 use raft_core::ServerId;
 use serde::Serialize;
@@ -8,17 +8,17 @@ use super::fates::fates;
 use super::logs::{Log, all_logs, highest_term, id, ids, majority, rank};
 use super::{Cell, Impossibility, Row, TermStep};
 
-/// Whether Raft can produce rows, and what follows from them.
+/// Whether Raft can produce the given logs (one row per server), and what follows from them.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
 #[non_exhaustive]
 pub struct Answer {
-    /// `None` if the search has reached its limit.
+    /// Whether Raft can produce the logs. `None` if that is undecided, as when the search reaches its limit.
     pub possible: Option<bool>,
     /// The servers that can win the next election, ascending. `None` unless the logs are possible and all known.
     pub winners: Option<Vec<ServerId>>,
-    /// A letter for each entry of each row: `c` certain to survive, `o` open, `d` doomed. `None` like `winners`.
+    /// A letter per entry of each row: `c` certain to survive, `o` open, `d` doomed. `None` whenever `winners` is.
     pub fates: Option<Vec<String>>,
-    /// The votes that each running server would get.
+    /// The votes that each running server would get as a candidate in the next election.
     pub ballots: Vec<Ballot>,
     /// The servers whose present log can win the next election or a later one.
     pub future_leaders: Vec<ServerId>,
@@ -28,11 +28,11 @@ pub struct Answer {
     pub needs_later_term: bool,
     /// The proof, if the rows are impossible.
     pub reason: Option<Impossibility>,
-    /// The cells that the proof is about.
+    /// The entries and servers that the proof refers to.
     pub cells: Vec<Cell>,
     /// Whether the rows would be possible with other current terms.
     pub due_to_terms: bool,
-    /// Whether exactly one row of a solved text has `commit`. As in a figure, its entries are then solid in all rows.
+    /// Whether exactly one row of the text has `commit`. As in a figure, it is then drawn as applying to all rows.
     pub has_single_commit: bool,
 }
 

@@ -7,9 +7,9 @@ use super::rules::{Proof, refute};
 use super::search::{OutOfSteps, Problem, search};
 use super::{Impossibility, Row, SERVERS_MAX, TermStep};
 
-/// The steps of the search for a verdict. A limit in seconds would give a link different answers.
+/// The search budget for a verdict, in steps. With a time limit, the same question could get different answers.
 pub(super) const STEPS_MAX: usize = 120_000;
-/// The steps of each further question about a verdict.
+/// The search budget for each follow-up question about a verdict.
 pub(super) const DETAIL_STEPS_MAX: usize = 15_000;
 
 pub(super) enum Verdict {
@@ -30,7 +30,7 @@ impl Verdict {
     }
 }
 
-/// Subtracts its work from `steps`.
+/// Decides whether Raft can produce the rows, and subtracts the search steps it used from `steps`.
 pub(super) fn decide(rows: &[Row], steps: &mut usize) -> Verdict {
     if !(1..=SERVERS_MAX).contains(&rows.len()) || !rows.iter().all(is_well_formed) {
         return Verdict::Undecided;
@@ -46,7 +46,7 @@ pub(super) fn decide(rows: &[Row], steps: &mut usize) -> Verdict {
     }
 }
 
-/// Rows that were not parsed can have anything. Terms leave room for later ones.
+/// Validates a row, which may not come from the parser. Terms are limited so that later terms cannot overflow.
 fn is_well_formed(row: &Row) -> bool {
     let is_term = |term: &u32| (1..u32::MAX / 2).contains(term);
     row.log.as_ref().map_or(!row.leader && row.commit == 0, |log| log.iter().all(is_term))
@@ -60,13 +60,14 @@ fn verified(rows: &[Row], mut history: Vec<TermStep>) -> Verdict {
     if is_valid { Verdict::Possible(history) } else { Verdict::Undecided }
 }
 
-/// The search writes only entries that a row shows. If a majority is unknown, another entry can have committed a claim.
+/// Whether an entry that no row shows may explain a commit index, which needs a majority of unknown rows. The search
+/// misses such histories, because it writes only entries that a row shows.
 fn may_hide_commit(rows: &[Row]) -> bool {
     let unknown = rows.iter().filter(|row| row.log.is_none()).count();
     unknown >= majority(rows.len()) && rows.iter().any(|row| row.commit > 0)
 }
 
-/// Tries to give the unknown rows an entry of a new term. A failure proves nothing.
+/// Tries to explain the commit indexes by giving the unknown rows an entry of a new term. A failure proves nothing.
 fn with_hidden_commit(rows: &[Row], steps: &mut usize) -> Verdict {
     if decide(&without_commits(rows), steps).possible() == Some(false) {
         return Verdict::Exhausted;
@@ -94,7 +95,7 @@ fn without_commits(rows: &[Row]) -> Vec<Row> {
     rows.iter().map(|row| Row { commit: 0, ..row.clone() }).collect()
 }
 
-/// The reason for rows that only the search refutes.
+/// Builds the explanation for rows that the search refutes, although no simple rule does.
 pub(super) fn explain_search(rows: &[Row]) -> Proof {
     let mut steps = DETAIL_STEPS_MAX;
     let plain = without_commits(rows);
@@ -114,7 +115,7 @@ pub(super) fn explain_search(rows: &[Row]) -> Proof {
     (Impossibility::Search { servers: ids(servers) }, cells)
 }
 
-/// The smallest set of rows that is impossible if nothing is known of the others, as far as the steps reach.
+/// The smallest set of rows that is still impossible if all other rows are unknown, within the search budget.
 fn fewest_rows(rows: &[Row]) -> Vec<usize> {
     /// Preparing a search costs about as much as this many steps.
     const SETUP_STEPS: usize = 50;
@@ -138,7 +139,7 @@ fn fewest_rows(rows: &[Row]) -> Vec<usize> {
             needed |= server;
         }
     }
-    // No single row can go, but another set can be smaller.
+    // No single row can be removed from `kept`, but a different set may still be smaller.
     for other in (1..all).filter(|other| other & needed == needed) {
         if other.count_ones() < kept.count_ones() && other & !kept != 0 && is_impossible(other) {
             kept = other;
@@ -153,7 +154,7 @@ pub(super) fn is_due_to_terms(rows: &[Row]) -> bool {
     free != rows && decide(&free, &mut { DETAIL_STEPS_MAX }).possible() == Some(true)
 }
 
-/// The verdict if no term follows the highest one that the rows name.
+/// Decides the rows under the assumption that no term is higher than the highest one they name.
 pub(super) fn without_later_terms(rows: &[Row]) -> Verdict {
     let highest = highest_term(rows);
     let capped: Vec<Row> = rows.iter().map(|row| Row { term: row.term.or(Some(highest)), ..row.clone() }).collect();

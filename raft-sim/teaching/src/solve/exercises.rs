@@ -1,7 +1,7 @@
-//! Draws questions from a seed: one for practice, or many of equal difficulty for a class.
+//! Generates random questions from a seed: one for practice, or many of equal difficulty for a class.
 //!
-//! These exercises are printed without `--kinds`. No proof of theirs counts votes. In a few, a fate shows only after
-//! several elections, which the key lists. `sheets/` has the exercises of `--kinds`.
+//! The command line prints these exercises without `--kinds`, and those of `sheets/` with it. Here no proof requires
+//! counting votes. In a few exercises, an entry's fate takes several elections, which the answer key lists.
 
 use std::collections::BTreeSet;
 
@@ -14,17 +14,17 @@ use super::fates::fates;
 use super::logs::{Log, elections, id, last_term, majority, rank};
 use super::{Impossibility, Row};
 
-/// The most exercises of one seed.
+/// The maximum number of exercises for one seed.
 pub const EXERCISES_MAX: usize = 2_000;
 pub(super) const SERVERS: usize = 5;
 const LENGTH_MAX: usize = 7;
 const VARIATIONS_TRIED: usize = 200;
 const TERM_MAX: u32 = 9;
 const CHANGES_TRIED: usize = 40;
-/// Each is as likely as the others, so that "possible" is right half of the time.
+/// The effects to draw from. `Possible` is listed twice, so that "possible" is the right answer half of the time.
 pub(super) const CHANGES: [Change; 4] = [Change::Possible, Change::Possible, Change::Conflicts, Change::LacksVotes];
 
-/// What a question asks.
+/// The kind of question.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Ask {
@@ -34,21 +34,21 @@ pub enum Ask {
     Winners,
     /// Which entries are certain to survive.
     Certain,
-    /// Which entries are doomed.
+    /// Which entries are certain to be lost.
     Doomed,
 }
 
 /// A question for practice. [`solve`](super::solve) answers it.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 pub struct Question {
-    /// What it asks.
+    /// The kind of question.
     pub ask: Ask,
     /// The logs.
     pub rows: Vec<Row>,
 }
 
 impl Question {
-    /// Draws a question on which a plausible shortcut fails. Consecutive seeds ask different things.
+    /// Generates a question that a plausible shortcut gets wrong. Consecutive seeds give different kinds of question.
     #[must_use]
     pub fn draw(seed: u64) -> Self {
         let ask = [Ask::Winners, Ask::Certain, Ask::Possible, Ask::Doomed][(seed % 4) as usize];
@@ -70,19 +70,19 @@ impl Question {
     }
 }
 
-/// Possible logs, and another log for one server, with which they may be impossible.
+/// Logs that Raft can produce, and a replacement for one server's log that may make them impossible.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 pub struct Exercise {
-    /// The logs.
+    /// The original logs, one row per server.
     pub rows: Vec<Row>,
     /// The server whose log is replaced.
     pub server: ServerId,
-    /// Its other log.
+    /// The replacement log.
     pub other_log: Vec<u32>,
 }
 
 impl Exercise {
-    /// The rows with the other log.
+    /// The rows after the replacement.
     #[must_use]
     pub fn changed_rows(&self) -> Vec<Row> {
         let mut rows = self.rows.clone();
@@ -93,8 +93,8 @@ impl Exercise {
 
 /// Up to [`EXERCISES_MAX`] exercises that differ in more than the order of their rows.
 ///
-/// Each has five different logs with 18 to 22 entries of four terms, and entries of every fate. Three servers can win,
-/// a longest log cannot, and an entry on a majority can still be lost.
+/// Each has five different logs, with 18 to 22 entries of four terms in total, and certain, open and doomed entries.
+/// Three servers can win, a longest log cannot, and an entry on a majority can still be lost.
 pub fn exercises(seed: u64) -> impl Iterator<Item = Exercise> {
     let mut rng = Rng::of_run(seed, 1, 0);
     let mut seen = BTreeSet::new();
@@ -122,7 +122,7 @@ pub(super) enum Change {
     LacksVotes,
 }
 
-/// Possible logs with their fates.
+/// Logs that Raft can produce, with the fate of each entry: certain to survive, open or doomed.
 pub(super) struct Case {
     pub(super) logs: Vec<Log>,
     rows: Vec<Row>,
@@ -139,7 +139,7 @@ impl Case {
         let is_possible = |case: &Self| decide(&case.rows, &mut { DETAIL_STEPS_MAX }).possible() == Some(true);
         loop {
             let Some(mut case) = Self::for_class(random_logs(rng), different_logs) else { continue };
-            // Random runs alone give only a few hundred different cases in reasonable time.
+            // Also vary the logs, because random runs alone give only a few hundred different cases in reasonable time.
             for _ in 0..VARIATIONS_TRIED {
                 case = Self::for_class(varied(&case.logs, rng), different_logs).filter(is_possible).unwrap_or(case);
             }
@@ -147,7 +147,7 @@ impl Case {
         }
     }
 
-    /// The case, if it has the size and the traps of an exercise.
+    /// Builds a case from the logs, if they have the size and the pitfalls that an exercise needs.
     fn for_class(logs: Vec<Log>, different_logs: usize) -> Option<Self> {
         let fits = (18..=22).contains(&logs.iter().map(Vec::len).sum::<usize>())
             && logs.iter().all(|log| log.len() <= LENGTH_MAX && log.is_sorted())
@@ -162,18 +162,18 @@ impl Case {
         ['c', 'o', 'd'].iter().all(|&letter| self.fates.iter().any(|row| row.contains(letter)))
     }
 
-    /// The number of servers that store the first open entry of each row.
+    /// For each row, the number of servers that store its first open entry: one that may survive or be lost.
     fn copies_of_open_entries(&self) -> impl Iterator<Item = usize> {
         let entries = self.logs.iter().zip(&self.fates).filter_map(|(log, fates)| Some(&log[..=fates.find('o')?]));
         entries.map(|entry| self.logs.iter().filter(|log| log.starts_with(entry)).count())
     }
 
-    /// Against "an entry on a majority is safe" (P Fig. 8).
+    /// Whether the case refutes the misconception "an entry on a majority is safe" (P Fig. 8).
     fn has_open_majority(&self) -> bool {
         self.copies_of_open_entries().any(|copies| copies >= majority(SERVERS))
     }
 
-    /// Against "a branch on one server is lost".
+    /// Whether the case refutes the misconception "an entry on only one server is lost".
     fn has_lone_survivor(&self) -> bool {
         self.copies_of_open_entries().any(|copies| copies == 1)
     }
@@ -184,7 +184,7 @@ impl Case {
         self.rows.iter().enumerate().map(|(server, row)| Row { down: server == down, ..row.clone() }).collect()
     }
 
-    /// Gives one log a new end, which no other log has, with the wanted effect.
+    /// Tries to replace one log with a log whose last entries are new, such that the change has the `wanted` effect.
     pub(super) fn exercise(&self, wanted: Change, rng: &mut Rng) -> Option<Exercise> {
         let highest = self.logs.iter().map(|log| last_term(log)).max()?;
         (0..CHANGES_TRIED).find_map(|_| {
@@ -216,7 +216,7 @@ fn random_logs(rng: &mut Rng) -> Vec<Log> {
     for election in 1..=elections {
         term += 1 + rng.below(3) as u32 / 2;
         let able: Vec<usize> = (0..SERVERS).filter(|&server| can_win(&logs, server)).collect();
-        // As in P Fig. 8 (c), the last leader often spreads old entries only. Otherwise few runs are instructive.
+        // As in P Fig. 8 (c), the last leader often replicates only old entries. Otherwise few runs are instructive.
         let spreads_old = election == elections && rng.permille(700);
         let oldest = able.iter().copied().min_by_key(|&server| rank(&logs[server]));
         let leader = oldest.filter(|_| rng.permille(500)).unwrap_or_else(|| able[rng.below(able.len())]);
@@ -251,7 +251,7 @@ fn varied(logs: &[Log], rng: &mut Rng) -> Vec<Log> {
     logs
 }
 
-/// Against "the longest log wins".
+/// Whether the logs refute the misconception "the longest log wins".
 fn has_longest_loser(logs: &[Log]) -> bool {
     let longest = logs.iter().map(Vec::len).max();
     (0..SERVERS).any(|server| Some(logs[server].len()) == longest && !can_win(logs, server))

@@ -1,7 +1,7 @@
-//! What becomes of each entry, and futures that show it.
+//! Decides whether each entry survives, and finds example continuations ("futures") in which it survives or is lost.
 //!
-//! An entry is certain if every log that can ever win has it, and doomed if none has. The next election does not decide
-//! this: a leader can cut its followers back, so that they vote for a log that cannot win yet.
+//! An entry is certain if every log that can ever win has it, doomed if none has, and otherwise open. Looking at the
+//! next election is not enough: a leader can truncate its followers, so that they vote for a log that cannot win yet.
 //! In `- / 2 / 1 1 / 1 3 / 1 3`, S3 cannot win. But S5 can lead and replace S2's log by `1`, and then S3 can win.
 
 use std::cmp::Reverse;
@@ -15,7 +15,7 @@ use super::logs::{Log, all_logs, highest_term, id, ids, majority, rank, shared};
 use super::search::{Problem, search};
 use super::{Cell, Delivery, Row, TermStep};
 
-/// The end of a future.
+/// The outcome for an entry at the end of a [`future`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Outcome {
     /// The entry is committed, and every server has it.
@@ -28,7 +28,7 @@ pub enum Outcome {
 fn winning_rank(logs: &[Log]) -> (u32, usize) {
     let mut ranks: Vec<_> = logs.iter().map(|log| rank(log)).collect();
     ranks.sort_unstable();
-    // A log gets the vote of every log that is not ahead of it, so it must reach the highest of the lowest majority.
+    // A candidate gets the vote of each log that is not more up to date, so it must match the lowest-ranked majority.
     ranks[majority(logs.len()) - 1]
 }
 
@@ -39,33 +39,33 @@ fn able_servers(logs: &[Log]) -> Vec<usize> {
         let able: Vec<usize> = (0..logs.len()).filter(|&server| rank(&logs[server]) >= bar).collect();
         // All these logs agree on their first `fork` entries, so no leader replaces those.
         let fork = able.iter().map(|&server| shared(&logs[server], &logs[able[0]])).min().unwrap_or(0);
-        // Leaders on two branches can cut each other's followers back to the first entry after the fork.
+        // Leaders on two branches can truncate each other's followers to the first entry after the fork.
         let rank_when_cut = |log: &Log| rank(log.get(..=fork).unwrap_or(log));
         let lowest = able.iter().map(|&server| rank_when_cut(&logs[server])).min();
         match lowest {
-            // Those followers then vote for further logs, which may fork earlier.
+            // Truncated followers vote for less up-to-date logs, which may fork earlier. So repeat with the lower bar.
             Some(lower) if lower < bar => bar = lower,
             _ => return able,
         }
     }
 }
 
-/// Logs from which the next election can start, and the steps that lead to them.
+/// A possible state of the logs before the next election, and the steps of stale leaders that lead to it.
 #[derive(Clone)]
 struct Start {
     logs: Vec<Log>,
     steps: Vec<TermStep>,
 }
 
-/// The typed logs, and those that deposed leaders can still make of them. Such a leader can write, and can cut back the
-/// servers that have seen no later term. A leader that can win again needs no such treatment.
+/// The typed logs, and all logs that stale leaders can still turn them into. A stale leader can append, and can
+/// truncate the servers that have seen no later term. A leader that can win again needs no special handling.
 fn starts(rows: &[Row], logs: &[Log]) -> Vec<Start> {
     let is_deposed = |&at: &usize| rows[at].leader && !rows[at].down && rank(&logs[at]) < winning_rank(logs);
     let mut deposed: Vec<usize> = (0..rows.len()).filter(is_deposed).collect();
     deposed.sort_by_key(|&leader| rows[leader].term);
     let mut starts = vec![Start { logs: logs.to_vec(), steps: Vec::new() }];
     for leader in deposed {
-        // The list includes what the leaders of earlier terms have made.
+        // `starts` already includes the logs that stale leaders of earlier terms can produce.
         for start in starts.clone() {
             for step in steps_of_deposed(rows, &start.logs, leader) {
                 let mut next = start.clone();
@@ -80,7 +80,7 @@ fn starts(rows: &[Row], logs: &[Log]) -> Vec<Start> {
     starts
 }
 
-/// What a deposed leader can try in its term: it writes one entry or none, and reaches any set of its followers.
+/// The possible actions of a stale leader in its term: it appends one entry or none, and reaches any set of followers.
 fn steps_of_deposed(rows: &[Row], logs: &[Log], leader: usize) -> Vec<TermStep> {
     let term = rows[leader].term.unwrap_or(0);
     let follows = |&at: &usize| at != leader && rows[at].term.is_some_and(|current| current <= term);
@@ -119,7 +119,7 @@ struct Winner<'a> {
     log: &'a Log,
 }
 
-/// A letter for each entry, and the servers that can lead with their present log.
+/// Returns a letter for each entry's fate, and the servers that can become leader with their current log.
 pub(super) fn fates(rows: &[Row], logs: &[Log]) -> (Vec<String>, Vec<ServerId>) {
     let starts = starts(rows, logs);
     let mut winners = Vec::new();
@@ -129,15 +129,15 @@ pub(super) fn fates(rows: &[Row], logs: &[Log]) -> (Vec<String>, Vec<ServerId>) 
         }
     }
     let letters = logs.iter().map(|log| letters_of(log, &winners)).collect();
-    // A server that wins only after it was cut back does not lead with its present log.
+    // A server that can win only after its log is truncated does not count as winning with its current log.
     let is_uncut = |winner: &Winner<'_>| winner.log.starts_with(&logs[winner.server]);
     let can_lead = |&server: &usize| winners.iter().any(|winner| winner.server == server && is_uncut(winner));
     (letters, ids((0..logs.len()).filter(can_lead)))
 }
 
-/// `c` for a certain entry, `o` for an open one and `d` for a doomed one.
+/// A letter per entry: `c` if it is certain to survive, `o` if that is open, and `d` if it is doomed to be lost.
 fn letters_of(log: &Log, winners: &[Winner<'_>]) -> String {
-    // A winner keeps a prefix of the log, so the letters come in this order.
+    // A winner keeps a prefix of the log, so certain entries come first, then open ones, then doomed ones.
     let kept = winners.iter().map(|winner| shared(log, winner.log));
     let kept_by_all = kept.clone().min().unwrap_or(0);
     let kept_by_any = kept.max().unwrap_or(0);
@@ -147,8 +147,8 @@ fn letters_of(log: &Log, winners: &[Winner<'_>]) -> String {
     [certain, open, doomed].concat()
 }
 
-/// The terms after `history`, which leads to the rows, in which an entry survives or is lost. They are verified.
-/// Returns `None` if there is no such entry or future, or if the search reaches its limit.
+/// Finds a verified sequence of further terms that gives `entry` the wanted outcome. `history` must lead to the rows.
+/// Returns `None` if the entry or such a sequence does not exist, or if the search reaches its limit.
 #[must_use]
 pub fn future(rows: &[Row], history: &[TermStep], entry: Cell, outcome: Outcome) -> Option<Vec<TermStep>> {
     let logs = all_logs(rows)?;
@@ -169,14 +169,14 @@ pub fn future(rows: &[Row], history: &[TermStep], entry: Cell, outcome: Outcome)
     })
 }
 
-/// `None` if a step is not legal.
+/// Applies the steps to a copy of the logs. Returns `None` if a step is not legal.
 fn logs_after(logs: &[Log], steps: &[TermStep]) -> Option<Vec<Log>> {
     let mut logs = logs.to_vec();
     let are_legal = steps.iter().all(|step| step.play(&mut logs));
     are_legal.then_some(logs)
 }
 
-/// The logs to which one server can cut back another: their common entries, and the sender's next.
+/// The logs that result when one server overwrites another: their common prefix, plus the sender's next entry.
 fn cut_logs(logs: &[Log]) -> Vec<Log> {
     let mut cuts = Vec::new();
     for sender in logs {
@@ -188,7 +188,7 @@ fn cut_logs(logs: &[Log]) -> Vec<Log> {
     cuts
 }
 
-/// The terms until the log of `winner` wins. That leader then commits an entry on all servers.
+/// Finds the terms that lead to an election win for the log of `winner`, which then commits an entry on all servers.
 fn takeover(logs: &[Log], winner: usize, first_term: u32, budget: &mut usize) -> Option<Vec<TermStep>> {
     let problem = Problem::of_future(logs, winner, first_term, cut_logs(logs))?;
     let Ok(Some(mut steps)) = search(&problem, budget) else { return None };

@@ -10,40 +10,39 @@ use super::Row;
 use super::logs::{Log, id, last_term, majority, rank, term_limit};
 use super::reason::listed;
 
-/// What happens in one term.
+/// The election, writes and replication of one term.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 pub struct TermStep {
     /// The term.
     pub term: u32,
-    /// Its leader.
+    /// The term's leader.
     pub leader: ServerId,
-    /// The other servers that vote for it. `None` in a future in which a leader of the rows continues.
+    /// The other servers that vote for the leader. `None` if a leader from the typed rows continues its term.
     pub voters: Option<Vec<ServerId>>,
-    /// The number of entries that it appends.
+    /// The number of entries that the leader appends.
     pub writes: usize,
-    /// The followers whose logs it changes.
+    /// The followers whose logs the leader changes.
     pub sends: Vec<Delivery>,
-    /// The index up to which it commits, where the answer depends on it. Otherwise 0.
+    /// The index up to which the leader commits, if that matters for the answer. Otherwise 0.
     pub commits: usize,
 }
 
-/// A follower takes a prefix of the leader's log.
+/// The replication of a prefix of the leader's log to one follower.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 pub struct Delivery {
     /// The follower.
     pub to: ServerId,
-    /// The last index that it receives.
+    /// The last index that the follower receives.
     pub up_to: usize,
 }
 
 impl TermStep {
-    /// The leader, its voters and the followers that it reaches.
     fn participants(&self) -> impl Iterator<Item = usize> {
         let followers = self.sends.iter().map(|send| &send.to);
         self.voters.iter().flatten().chain(followers).chain([&self.leader]).copied().map(index_of)
     }
 
-    /// Plays the term. Returns false if Raft does not allow it.
+    /// Applies this term to the logs. Returns false if Raft does not allow it.
     pub(super) fn play(&self, logs: &mut [Log]) -> bool {
         let (leader, need) = (index_of(self.leader), majority(logs.len()));
         if let Some(voters) = &self.voters {
@@ -97,7 +96,7 @@ pub(super) fn verify(rows: &[Row], history: &[TermStep]) -> bool {
     })
 }
 
-/// Removes the terms and deliveries without which a history is still valid.
+/// Removes each term and delivery that the history does not need to stay valid.
 pub(super) fn shorten(history: &mut Vec<TermStep>, is_valid: impl Fn(&[TermStep]) -> bool) {
     for at in (0..history.len()).rev() {
         for send in (0..history[at].sends.len()).rev() {

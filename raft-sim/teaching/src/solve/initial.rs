@@ -1,4 +1,4 @@
-//! Judges the initial state of a scenario by the rules for typed rows.
+//! Checks whether Raft can reach a scenario's initial state, using the solver for typed logs.
 
 use raft_sim_world::internal::LOG_MAX;
 use raft_sim_world::{InitialEntry, InitialRole, InitialServer, Scenario};
@@ -53,7 +53,7 @@ fn row_of(server: &InitialServer, highest: u32) -> Option<Row> {
     }
     let term = Some(server.term.map_or(highest, |term| term as u32));
     if let Some(snapshot) = &server.snapshot {
-        // A snapshot hides the terms before it.
+        // A snapshot does not record the terms of its entries, so treat the log as unknown.
         return snapshot.configuration.is_none().then(|| Row { term, ..Row::default() });
     }
     let commit = u32::try_from(server.commit_index.unwrap_or(0)).ok()?;

@@ -6,7 +6,7 @@ use super::Row;
 
 pub(super) type Log = Vec<u32>;
 
-/// The term limit of a server whose current term is not given.
+/// The result of [`term_limit`] for a server whose current term is not given.
 pub(super) const ANY_TERM: u32 = u32::MAX;
 
 pub(crate) const fn id(server: usize) -> ServerId {
@@ -35,7 +35,7 @@ pub(crate) fn shared(a: &[u32], b: &[u32]) -> usize {
     a.iter().zip(b).take_while(|(a, b)| a == b).count()
 }
 
-/// The last term in which a server can have taken part. It can reach any higher term alone.
+/// The highest term in which a server can have taken part. It can reach a higher current term by timing out alone.
 pub(super) fn term_limit(row: &Row) -> u32 {
     row.term.unwrap_or(ANY_TERM)
 }
@@ -45,12 +45,10 @@ pub(super) fn highest_term(rows: &[Row]) -> u32 {
     rows.iter().flat_map(|row| row.log.iter().flatten().chain(&row.term)).copied().max().unwrap_or(0)
 }
 
-/// The known logs with their servers.
 pub(super) fn known(rows: &[Row]) -> impl Iterator<Item = (usize, &Log)> {
     rows.iter().enumerate().filter_map(|(server, row)| Some((server, row.log.as_ref()?)))
 }
 
-/// All logs, unless one is unknown.
 pub(super) fn all_logs(rows: &[Row]) -> Option<Vec<Log>> {
     rows.iter().map(|row| row.log.clone()).collect()
 }
@@ -61,15 +59,15 @@ pub(super) struct Election {
     pub(super) term: u32,
     /// The winner's log at the election.
     pub(super) base: Log,
-    /// The winner's log up to the last entry of this term that a row has.
+    /// The winner's log up to the last entry of this term that appears in any row.
     pub(super) top: Log,
     /// A server whose log starts with `top`.
     pub(super) holder: usize,
-    /// The winner, if a row names it.
+    /// The winner, if a row is marked as the leader of this term.
     pub(super) leader: Option<usize>,
 }
 
-/// The elections of the terms with entries or with a named leader, in order. No log may have a falling term.
+/// The elections that the rows imply, in order: one per term with an entry or a leader. Terms in a log must not fall.
 pub(super) fn elections(rows: &[Row]) -> Vec<Election> {
     let mut found: Vec<Election> = Vec::new();
     let mut add = |new: Election| match found.binary_search_by_key(&new.term, |old| old.term) {

@@ -1,4 +1,5 @@
-//! Typed logs: whether Raft can produce them, who can win the next election, and which entries survive.
+//! A solver for logs that a user types, one row per server: whether Raft can produce them, who can win the next
+//! election, and which entries survive.
 //!
 //! A server's term never falls, and it ignores older terms. So every run can be sorted by term without changing its
 //! result. In each term at most one server wins, writes entries, and sends each follower one prefix of its log.

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::logs::{Log, id};
 
-/// A place in the rows.
+/// An entry or a server in the rows.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 pub struct Cell {
     /// The row.
@@ -44,9 +44,10 @@ pub enum Impossibility {
     LeaderLacksEntry { leader: ServerId, holder: ServerId, term: u32 },
     /// The leader of `term` needed `need` votes, but the `absent` servers never reached that term.
     TooFew { term: u32, need: usize, absent: Vec<ServerId> },
-    /// The leader of `term` had the log `base`. Different servers held the more up-to-date `branches` by then.
+    /// The leader of `term` was elected with the log `base`, and needed `need` votes. Each of the more up-to-date
+    /// `branches` was on a different server by then, which leaves at most `left` votes.
     Branches { term: u32, base: Vec<u32>, need: usize, branches: Vec<Vec<u32>>, left: usize },
-    /// Like `Branches`, but also the `absent` servers, and those `ahead` of the leader, cannot have voted.
+    /// Like `Branches`, but the `absent` servers never reached `term`, and those `ahead` had a more up-to-date log.
     Votes {
         term: u32,
         base: Vec<u32>,
@@ -58,7 +59,7 @@ pub enum Impossibility {
     },
     /// The logs are possible, but no history commits this entry.
     Uncommitted { server: ServerId, index: usize },
-    /// The search found no history, even with all rows unknown except these.
+    /// The search found no history, even when it treated all rows except those of `servers` as unknown.
     Search { servers: Vec<ServerId> },
 }
 
@@ -80,7 +81,7 @@ fn election(term: u32, base: &Log, need: usize) -> String {
     format!("The leader of term {term} was elected with {} and needed {need} votes.", quoted(base))
 }
 
-/// A sentence with a space before it, or nothing.
+/// The sentence about more up-to-date logs, with a leading space. Empty if there are none.
 fn held(branches: &[Log]) -> String {
     let logs = listed(branches.iter().map(quoted));
     match branches.len() {

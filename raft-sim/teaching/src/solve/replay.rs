@@ -1,7 +1,7 @@
-//! Plays a history on the real engine, and records the inputs as a scenario.
+//! Replays the solver's history in the simulator, and records the inputs as a scenario.
 //!
-//! The run has ordinary timers, so that a user can continue it. Servers that have no part in a term are down, and
-//! cannot time out. Leaders send one entry at a time, and a follower crashes when it has enough.
+//! The run has ordinary timers, so that a user can continue it. Servers that have no part in a term are crashed, so
+//! they cannot time out. Leaders send one entry at a time, and a follower is crashed once it has the wanted prefix.
 
 use raft_core::{EntryId, Index, Server, ServerId};
 use raft_sim_world::internal::index_of;
@@ -11,7 +11,7 @@ use serde::Serialize;
 use super::logs::id;
 use super::{Row, TermStep};
 
-/// Longer than a save with the default options.
+/// Longer than a disk write takes with the default options.
 const SAVE_US: u64 = 2_000;
 /// Longer than a message's delay, and much shorter than an election timeout.
 const MESSAGE_US: u64 = 30_000;
@@ -22,16 +22,16 @@ const EVENTS_MAX: u32 = 100_000;
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
 pub struct Playback {
-    /// The run, with a bookmark at the end of each term and at the rows.
+    /// The run, with a bookmark at the end of each term and at the moment when the logs match the rows.
     pub scenario: Scenario,
-    /// The end of each term of the history, and then of the future.
+    /// The end time of each term of the history, followed by those of the future.
     pub term_ends_us: Vec<u64>,
     /// The moment at which the servers have the rows' logs, terms and leaders. Commit indexes can differ.
     pub rows_us: u64,
 }
 
-/// Plays the history of [`solve`](super::solve), and then a [`future`](super::future), which may be empty.
-/// Returns `None` if the engine does not follow them.
+/// Simulates a history from [`solve`](super::solve), and then a [`future`](super::future), which may be empty. Returns
+/// `None` if the simulation deviates from them.
 #[must_use]
 pub fn playback(rows: &[Row], history: &[TermStep], future: &[TermStep]) -> Option<Playback> {
     let options = WorldOptions {
@@ -57,7 +57,7 @@ pub fn playback(rows: &[Row], history: &[TermStep], future: &[TermStep]) -> Opti
     let rows_us = director.bookmark("The typed logs".into());
     director.world.advance(if future.is_empty() { 0 } else { MESSAGE_US }, u64::MAX);
     for step in future {
-        // A leader of the rows stays up only while it has a step to come.
+        // A leader from the typed rows stays up only while the steps still continue existing terms.
         let continues = |leader: &ServerId| step.voters.is_none() && *leader != step.leader;
         let waiting: Vec<ServerId> = director.isolated.iter().copied().filter(continues).collect();
         director.crash_all(|server| waiting.contains(&server) || (step.voters.is_none() && server == step.leader));
@@ -72,7 +72,7 @@ pub fn playback(rows: &[Row], history: &[TermStep], future: &[TermStep]) -> Opti
 
 struct Director {
     world: World,
-    /// The leaders of the rows that are in office. They stay up, without links.
+    /// The servers that must be leaders in the end. They stay up with their links cut, so they are not deposed.
     isolated: Vec<ServerId>,
     bookmarks: Vec<Bookmark>,
     term_ends_us: Vec<u64>,
@@ -91,7 +91,7 @@ impl Director {
         self.world.servers()[index_of(server)].durable().log.last()
     }
 
-    /// Applies an input that is refused only if it would change nothing.
+    /// Applies an input, and ignores a refusal, which only means that the input would change nothing.
     fn ensure(&mut self, input: Input) {
         let _unchanged = self.world.apply(input);
     }
@@ -100,7 +100,7 @@ impl Director {
         self.world.advance(us, u64::MAX);
     }
 
-    /// Runs until `is_done`, which may apply inputs.
+    /// Runs until `is_done` returns true. `is_done` may apply inputs.
     fn run_until(&mut self, mut is_done: impl FnMut(&mut Self) -> bool) -> Option<()> {
         (0..EVENTS_MAX).find(|_| is_done(self) || !self.world.step_event()).filter(|_| is_done(self)).map(drop)
     }
@@ -111,7 +111,7 @@ impl Director {
         }
     }
 
-    /// Crashes all servers except the isolated leaders and `except`, and lets their messages end.
+    /// Crashes all servers except the isolated leaders and `except`, and waits until no old message is in flight.
     fn clear(&mut self, except: Option<ServerId>) {
         let isolated = self.isolated.clone();
         self.crash_all(|server| isolated.contains(&server) || except == Some(server));
@@ -127,7 +127,7 @@ impl Director {
     }
 
     fn bookmark(&mut self, name: String) -> u64 {
-        // A later microsecond than the last input's is after it, whatever the order within one.
+        // Advance to the next whole millisecond, so that the bookmark comes after every input so far.
         self.wait(1_000 - self.world.now().0 % 1_000);
         let at_us = self.world.now().0;
         self.bookmarks.push(Bookmark { at_us, after_events: 0, name });
@@ -162,11 +162,11 @@ impl Director {
             self.clear(Some(leader));
         }
         self.replicate(step)?;
-        // The last acknowledgements arrive.
+        // Wait for the last acknowledgements to arrive.
         self.wait(MESSAGE_US);
         let end_us = self.bookmark(format!("Term {}: {leader}", step.term));
         self.term_ends_us.push(end_us);
-        // Otherwise the crashes before the next term would be part of the bookmark's moment.
+        // Wait, so that the crashes before the next term do not happen at the bookmark's time.
         self.wait(SAVE_US);
         (self.server(leader)?.current_term().0 == u64::from(step.term)).then_some(())
     }

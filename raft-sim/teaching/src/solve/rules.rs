@@ -1,10 +1,10 @@
-//! The rules that refute rows without a search. Each is a proof with one sentence.
+//! The rules that prove logs impossible without a search. Each has a short explanation.
 
 use super::Row;
 use super::logs::{Election, Log, elections, id, ids, known, last_term, majority, rank, shared, term_limit};
 use super::reason::{Cell, Impossibility, cell};
 
-/// A reason and the cells that it is about.
+/// The reason why rows are impossible, and the entries and servers that it refers to.
 pub(super) type Proof = (Impossibility, Vec<Cell>);
 
 pub(crate) fn refute(rows: &[Row]) -> Option<Proof> {
@@ -64,7 +64,7 @@ fn leader_lacks_entry(rows: &[Row], Election { term, top, holder, leader, .. }: 
     Some((reason, vec![cell(leader, 0), cell(*holder, top.len())]))
 }
 
-/// Counts the servers that cannot have voted in an election, whatever was overwritten since.
+/// Refutes an election if too many servers cannot have voted in it, whatever was overwritten later.
 fn count_votes(rows: &[Row], all: &[Election], election: &Election) -> Option<Proof> {
     let Election { term, ref base, holder, .. } = *election;
     let need = majority(rows.len());
@@ -76,7 +76,7 @@ fn count_votes(rows: &[Row], all: &[Election], election: &Election) -> Option<Pr
         return Some((Impossibility::TooFew { term, need, absent: ids(absent) }, cells));
     }
 
-    // The end of each branch that still exists was stored somewhere, each on another server.
+    // The tip of each more up-to-date branch was stored on a different server, and none of those can have voted.
     let is_newer = |log: &Log| last_term(log) < term && rank(log) > rank(base);
     let newer = || all.iter().filter(|other| other.top != other.base && is_newer(&other.top));
     let is_tip = |tip: &&Election| !newer().any(|other| other.term > tip.term && other.top.starts_with(&tip.top));
@@ -88,7 +88,7 @@ fn count_votes(rows: &[Row], all: &[Election], election: &Election) -> Option<Pr
         return Some((Impossibility::Branches { term, base: base.clone(), need, branches: tops(&tips), left }, cells));
     }
 
-    // A newer log that no later leader can have delivered was already there.
+    // If no later leader can have sent a server its more up-to-date log, the server had it at this election.
     let later = || all.iter().filter(|other| other.term > term);
     let has_free_term = rows.iter().any(|row| term_limit(row).saturating_sub(term) as usize > later().count());
     let can_come_later = |log: &Log| has_free_term || later().any(|other| other.top.starts_with(log));

@@ -1,4 +1,4 @@
-//! The servers of a figure by hand, the commands that change one of them, and their picture.
+//! The servers of a manual figure, the commands that act on single servers, and the picture of the cluster.
 
 use raft_core::{Index, Input, RuleSet, ServerId, Term};
 use raft_sim_world::internal::index_of;
@@ -18,7 +18,7 @@ use crate::figure::typed_logs::TypedLogs;
 use crate::solve::majority;
 use crate::solve::server::Machine;
 
-/// Why a command cannot be played: a [`Mistake`] without its place.
+/// Why a command cannot run. Becomes a [`Mistake`] once the command's text is added.
 pub(super) enum Refusal {
     Detail(Expected, String),
     Because(Expected, Reason),
@@ -40,16 +40,16 @@ impl Refusal {
 }
 
 pub(super) struct Cluster {
-    /// All servers but the rows `?`.
+    /// All servers, except those whose row is `?`.
     members: Vec<Member>,
     servers: usize,
     /// The number of entries before `first-index`.
     pub(super) hidden: u32,
     pub(super) waiting: Vec<WaitingReply>,
     pub(super) guarantees: Guarantees,
-    /// The turns since the last picture.
+    /// The messages and other actions since the last picture.
     pub(super) turns: Vec<Turn>,
-    /// The title of the next turn.
+    /// The author's name for the current step. The next [`Turn`] takes it.
     pub(super) title: String,
     acknowledged: Vec<String>,
 }
@@ -71,8 +71,8 @@ impl Cluster {
         }
     }
 
-    /// Starts each nextIndex where the leader's first append to that follower says, as in `append after 3`.
-    /// Sending it has the same effect, so this changes only the pictures before it.
+    /// Initializes each follower's nextIndex from the leader's first append to it, such as `append after 3`. Sending
+    /// that append sets the same value, so this affects only the pictures before it.
     pub(super) fn anticipate_appends(&mut self, script: &Script) {
         let Some(leader) = self.leader().and_then(|id| self.member(id).ok()) else { return };
         let mut addressed = Vec::new();
@@ -120,7 +120,7 @@ impl Cluster {
             Command::Restart(servers) => (servers, ConsequenceKind::Restarts),
             _ => return Err(Expected::ByHand.into()),
         };
-        // `timeout S1, timeout S2` is one moment, as `timeout S1 S2` is.
+        // Merge `timeout S1, timeout S2` into one turn, like `timeout S1 S2`.
         let is_alike = |one: &Consequence| one.kind == kind && !servers.contains(&one.server);
         if !self.turns.last().is_some_and(|last| last.content.is_none() && last.consequences.iter().all(is_alike)) {
             self.begin_turn(servers[0], None);
@@ -178,7 +178,7 @@ impl Cluster {
         });
     }
 
-    /// Equal requests that leave a server together are one turn.
+    /// Records a message. Identical requests from one server to several receivers share one turn.
     pub(super) fn draw_arrow(&mut self, from: ServerId, to: ServerId, content: Content, is_lost: bool) {
         let is_request = matches!(content, Content::Append { .. } | Content::RequestVote { .. });
         let content = Some(content);
@@ -193,7 +193,8 @@ impl Cluster {
         }
     }
 
-    /// Adds what a server has just done to the last turn, after `cause`, and answers the writes that it has committed.
+    /// Adds `cause` and the server's state changes to the last turn, checks the guarantees, and answers the client's
+    /// writes that the server has committed.
     pub(super) fn observe(&mut self, server: ServerId, cause: Option<ConsequenceKind>) -> Result<(), Refusal> {
         let member = self.member(server)?;
         let changes = member.catch_up();
@@ -216,7 +217,7 @@ impl Cluster {
         Ok(())
     }
 
-    /// The present state, with the turns since the picture `before`.
+    /// The picture of the current state, with the turns since the previous picture, `before`.
     pub(super) fn picture(&mut self, outline: &Outline, before: Option<&Picture>) -> Picture {
         let down = self.members.iter().filter(|member| member.is_down).count();
         let mut picture = Picture {

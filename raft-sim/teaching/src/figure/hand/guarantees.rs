@@ -1,21 +1,21 @@
-//! The guarantees of the paper's Figure 3 that a disabled rule can break. The simulator's checkers need its world.
+//! Checks the guarantees of the paper's Figure 3 in a manual figure. The simulator's checkers need a `World`.
 
 use raft_core::{Payload, ServerId};
 use raft_sim_world::Property;
 
 use super::member::Member;
 
-/// The entry that was committed first at its index.
+/// The first entry that any server committed at an index.
 struct Committed {
     term: u32,
     payload: Payload,
-    /// The term of the server that knew of the commit first. Leaders of earlier terms may lack the entry.
+    /// The term of the first server that knew of the commit. Leaders of earlier terms may lack the entry.
     known_in: u32,
 }
 
 #[derive(Default)]
 pub(super) struct Guarantees {
-    /// The first that was broken.
+    /// The first violated property.
     pub(super) violated: Option<Property>,
     leaders: Vec<(u32, ServerId)>,
     committed: Vec<Committed>,
@@ -32,12 +32,12 @@ impl Guarantees {
         }
     }
 
-    /// Whether a server has the committed entry at a position from 0.
+    /// Whether a server's log has the committed entry at position `at`, counted from 0.
     pub(super) fn has_committed(&self, member: &Member, at: usize) -> bool {
         self.committed.get(at).is_some_and(|first| member.entry(at) == Some((first.term, &first.payload)))
     }
 
-    /// Call it for each server that has changed.
+    /// Checks the guarantees. Call it after each change to a server.
     pub(super) fn check(&mut self, changed: &Member, all: &[Member]) {
         self.remember(changed);
         let has_rival = self.leaders.iter().any(|&(term, leader)| term == changed.state.term && leader != changed.id);

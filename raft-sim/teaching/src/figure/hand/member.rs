@@ -1,4 +1,4 @@
-//! One server of a figure by hand: raft-core, and nextIndex as Figure 2 keeps it.
+//! One server of a manual figure: a raft-core server, plus nextIndex as the paper's Figure 2 defines it.
 
 use raft_core::{Event, Ignored, Index, Payload, RoleName, RuleSet, ServerId, Term, Time};
 use raft_sim_world::internal::index_of;
@@ -11,23 +11,25 @@ use crate::solve::{self, Typed, shared};
 
 pub(super) struct Member {
     pub(super) id: ServerId,
-    /// raft-core does not start from some impossible logs, which are only drawn.
+    /// The raft-core server. `None` if it cannot start from impossible logs, which are then only drawn.
     pub(super) machine: Option<Machine>,
     pub(super) state: ServerState,
-    /// One for each entry of `state`.
+    /// The payload of each entry of `state.log`.
     pub(super) payloads: Vec<Payload>,
     pub(super) is_down: bool,
-    /// While it leads, for each server. raft-core's own runs ahead with the messages that the figure discards.
+    /// A leader's nextIndex for each server. raft-core's own value is unusable: it advances with each message that
+    /// raft-core sends, and the figure discards those.
     pub(super) next_index: Vec<u32>,
-    /// The typed matchIndex of each server. raft-core gets them with the first success, or it might commit unasked.
+    /// Each server's matchIndex from `logs`. raft-core gets these only with the first successful reply, because it
+    /// might otherwise commit before the script sends anything.
     pub(super) untold_matches: Vec<u32>,
-    /// The indexes of the client's writes that it has yet to answer.
+    /// The log indexes of the client writes that this server has not answered yet.
     pub(super) unanswered: Vec<u32>,
-    /// The term in which its vote is an assumption, and so is not drawn.
+    /// The term in which this server's vote is only a guess, and so is not drawn.
     pub(super) assumed_vote: Option<u32>,
-    /// The leader of its term in the rows, which it knows until something happens to it.
+    /// The leader of this server's term according to `logs`. Used only until the server handles its first input.
     pub(super) typed_leader: Option<ServerId>,
-    /// The number of things that have happened to it.
+    /// The number of inputs that this server has handled, including crashes and restarts.
     pub(super) age: u32,
 }
 
@@ -38,7 +40,8 @@ pub(super) fn text_of(payload: &Payload) -> String {
     }
 }
 
-/// The leader of a term, or else the server with most of its entries. Without votes, the term could be won again.
+/// Guesses who won a term: its typed leader, or else the server with the most entries of that term. Servers are assumed
+/// to have voted for it, because otherwise the term could be won a second time.
 fn likely_winner(logs: &TypedLogs, term: u32) -> Option<u32> {
     let claim = |&(at, log): &(usize, &[u32])| {
         (logs.rows[at].row.leader && logs.term(at) == term, log.iter().filter(|&&own| own == term).count())
@@ -104,7 +107,7 @@ impl Member {
         self.state.match_index.get(at).max(self.untold_matches.get(at)).copied().unwrap_or(0)
     }
 
-    /// nextIndex stays above matchIndex, whatever a late reply or a repeated request says.
+    /// Sets nextIndex, clamped so that a late reply or a repeated request cannot lower it to matchIndex or below.
     pub(super) fn set_next_index(&mut self, follower: ServerId, index: u32) {
         let index = index.max(self.match_index(follower) + 1).min(self.last_index() + 1);
         self.next_index[index_of(follower)] = index;

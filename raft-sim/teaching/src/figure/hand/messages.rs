@@ -1,4 +1,4 @@
-//! Plays arrows. Every field of a request comes from its sender's state, and every reply from raft-core.
+//! Delivers the messages that a script lists. Requests are built from the sender's state, and raft-core replies.
 
 use raft_core::{AppendOutcome, Body, Input, Message, Payload, ServerId};
 use raft_sim_world::internal::{index_of, of_event};
@@ -11,11 +11,11 @@ use crate::figure::mistake::Expected;
 use crate::figure::reason::Reason;
 use crate::solve::server::{Action, Reason as Decision, ServerRole};
 
-/// A reply that no line has delivered yet.
+/// A reply that the script has not delivered yet.
 pub(super) struct WaitingReply {
     message: Message,
     content: Content,
-    /// The age of its sender then.
+    /// The sender's [`age`](super::member::Member::age) when it replied. A higher age at delivery makes the reply late.
     age: u32,
 }
 
@@ -35,7 +35,7 @@ impl WaitingReply {
     }
 }
 
-/// The reply that one of a server's decisions leads to, unless that is a success of AppendEntries.
+/// The reply that a server's decision implies, if any. A successful AppendEntries gives `None`.
 const fn reply_for(decision: &Decision) -> Option<Content> {
     Some(match *decision {
         Decision::OldRequest { own_term, .. } => Content::OldTerm { term: own_term },
@@ -78,7 +78,7 @@ impl Cluster {
         let Some(reply) = self.waiting.get(earlier) else { return Ok(false) };
         let refused = if let Content::Mismatch { index, .. } = reply.content { index } else { 0 };
         self.deliver_reply(earlier, false)?;
-        // With a disabled rule, a false matchIndex can hold nextIndex up for ever.
+        // Stop unless nextIndex went down. With a disabled rule, a wrong matchIndex can keep it too high for ever.
         Ok(self.member(leader)?.next_index[index_of(follower)] <= refused)
     }
 
@@ -156,7 +156,7 @@ impl Cluster {
         Ok(())
     }
 
-    /// Only with a disabled rule can a running server leave a request without a reply.
+    /// Delivers a request, and returns the reply. Only a disabled rule can make a running server send none.
     fn answer(
         &mut self,
         server: ServerId,
@@ -172,7 +172,7 @@ impl Cluster {
         self.observe(server, result.is_err().then_some(ConsequenceKind::Drops))?;
         let age = self.member(server)?.age;
         let Ok(Some(message)) = result else { return Ok(None) };
-        // In a pipeline, a server gets the next request before its reply has arrived. That is no delay.
+        // Handling the leader's next pipelined request does not make an earlier reply count as late.
         let way = |one: &Message| (one.from, one.to, one.term);
         for earlier in &mut self.waiting {
             if way(&earlier.message) == way(&message) && earlier.age == age_before {
@@ -211,7 +211,7 @@ impl Cluster {
         self.move_next_index(to, from, term, &content)
     }
 
-    /// After a follower's reply of this term.
+    /// Updates the nextIndex of leader `to` after a reply that follower `from` sent in `term`.
     fn move_next_index(&mut self, to: ServerId, from: ServerId, term: u32, reply: &Content) -> Result<(), Refusal> {
         let leader = self.member(to)?;
         let before = leader.next_index[index_of(from)];
@@ -219,7 +219,7 @@ impl Cluster {
             _ if !leader.leads() || leader.state.term != term => {}
             Content::Accepted => leader.set_next_index(from, leader.match_index(from) + 1),
             Content::Mismatch { index, hint: None, .. } => leader.set_next_index(from, index),
-            // P§5.3, end: go to after the own entries of the conflicting term, or else to where that term starts.
+            // P§5.3, end: resume after the leader's last entry of the conflicting term, or else at the follower's hint.
             Content::Mismatch { index, term, hint: Some(hint) } => {
                 let last_of_term = leader.state.log.iter().rposition(|&own| Some(own) == term);
                 leader.set_next_index(from, last_of_term.map_or(hint, |at| at as u32 + 2).min(index));
@@ -237,7 +237,7 @@ impl Cluster {
         let member = self.member(leader)?;
         let (term, matches) = (member.state.term, std::mem::take(&mut member.untold_matches));
         for (from, match_index) in (1..).zip(matches).filter(|&(_, index)| index > 0) {
-            // Each is within the leader's log, so raft-core takes it.
+            // raft-core cannot reject this, because each index is within the leader's log.
             let _ = self.machine(leader)?.receive(&Action::Success { from, term, match_index }, &[]);
         }
         Ok(())

@@ -1,4 +1,4 @@
-//! Figures by hand: the author picks the messages, and raft-core answers them. No time passes, and nothing is simulated.
+//! Manual figures ("by hand"): the author lists the messages, and raft-core replies. Time is not simulated.
 
 mod cluster;
 mod guarantees;
@@ -27,7 +27,7 @@ use super::typed_logs::TypedLogs;
 use crate::solve::Typed;
 use cluster::Cluster;
 
-/// Each round trip of `repairs` counts.
+/// The maximum number of steps. Each round trip of `repairs` is one step.
 const STEPS_MAX: usize = 120;
 
 pub(super) fn is_by_hand(tag: &Tag, logs: Option<&TypedLogs>, script: &Script) -> bool {
@@ -38,7 +38,7 @@ pub(super) fn is_by_hand(tag: &Tag, logs: Option<&TypedLogs>, script: &Script) -
     script.has_exchanges() || tag.has("impossible") || logs.is_some_and(is_drawn_as_typed)
 }
 
-/// The outline, and the picture of each step. A step's time is its position.
+/// Builds the outline and the picture of each step. A step's time is just its index.
 pub(super) fn plan(
     tag: &Tag,
     names: &Names,
@@ -72,7 +72,7 @@ pub(super) fn plan(
     let servers = || pictures.iter().flat_map(|picture| &picture.servers);
     outline.columns = servers().map(|server| server.log.len() + logs.hidden).max().unwrap_or(0) as u64;
     outline.shows_terms = servers().flat_map(|server| &server.log).all(|cell| cell.text.is_empty());
-    // A follower's term matters if the author has typed it, or if it is the reason for a refusal.
+    // Show the followers' terms if the author typed one, or if a term is the reason for a refusal.
     let mut turns = pictures.iter().flat_map(|picture| &picture.turns);
     outline.shows_own_terms = turns.any(|turn| matches!(turn.content, Some(Content::OldTerm { .. })))
         || logs.rows.iter().any(|Typed { row, vote, .. }| row.term.is_some() && !row.leader && !vote.is_candidate);
@@ -85,7 +85,7 @@ pub(super) fn plan(
     Ok((outline, pictures))
 }
 
-/// Refuses what needs time, a network or a second run.
+/// Rejects attributes that need the simulator: time, a network or a second run.
 fn refuse_simulation(tag: &Tag, outline: &Outline) -> Result<(), Mistake> {
     let with_value = ["scenario", "src", "range", "seed", "write-quorum", "election-quorum"];
     let switches = ["pre-vote", "check-quorum", "lease-reads", "timeline", "clocks"];
@@ -120,7 +120,7 @@ struct Player {
     cluster: Cluster,
     outline: Outline,
     pictures: Vec<Picture>,
-    /// The time after each of the script's steps from `start` on.
+    /// The index of the last picture of each script step, from `start` on.
     ends_us: Vec<u64>,
 }
 
@@ -135,7 +135,7 @@ impl Player {
                 }
                 command => self.cluster.obey(&command).map_err(|refusal| refusal.of(text))?,
             }
-            // The checks of typed logs miss a few impossible ones. Those must not seem to refute Raft.
+            // The check of `logs` misses a few impossible ones. Report those as impossible, not as a violation by Raft.
             if let Some(property) = self.cluster.guarantees.violated.filter(|_| self.outline.without.is_empty()) {
                 return Err(Mistake::new("do", text, Expected::Reachable, "").because(Reason::Broken { property }));
             }
@@ -150,7 +150,7 @@ impl Player {
         Ok(())
     }
 
-    /// Each round trip is a step, and the caller ends the last one.
+    /// Runs `repairs`. Each round trip is a separate step, and the caller ends the last one.
     fn repair(&mut self, text: &str, repair: &Exchange) -> Result<(), Mistake> {
         let mut is_first = true;
         for &leader in &repair.senders {
@@ -174,7 +174,7 @@ impl Player {
         self.ends_us.clear();
     }
 
-    /// `text` names a step that has neither a title nor a message between servers.
+    /// Takes the step's picture. `text` is the step's name if it has neither a title nor a message between servers.
     fn end_step(&mut self, text: &str) -> Result<(), Mistake> {
         if self.pictures.len() > STEPS_MAX {
             return Err(Mistake::new("do", text, Expected::FewerSteps, &STEPS_MAX.to_string()));

@@ -1,4 +1,4 @@
-//! What happens in a figure by hand, as data that the page words in the reader's language.
+//! The actions in a manual figure, as data that the page describes in the reader's language.
 
 use raft_core::ServerId;
 use raft_sim_world::internal::index_of;
@@ -11,25 +11,25 @@ use crate::figure::past::Phase;
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
 pub struct Turn {
-    /// The author's name for the step, at its first turn.
+    /// The author's name for the step. Set only on the step's first turn.
     pub title: String,
-    /// What the message says, if there is one.
+    /// The message, or `None` for a timeout, a crash or a restart.
     pub content: Option<Content>,
     /// The sender, or the first server that acts.
     pub from: ServerId,
     /// The receivers.
     pub to: Vec<ServerId>,
-    /// Those of them that do not get it.
+    /// The receivers that the message does not reach.
     pub lost: Vec<ServerId>,
-    /// Whether it is a reply whose sender has gone on to something else since.
+    /// Whether this is a late reply: its sender has handled something else since sending it.
     pub is_late: bool,
-    /// What it changes.
+    /// The resulting changes in the servers.
     pub consequences: Vec<Consequence>,
     /// Each server's term and role afterwards.
     pub phases: Vec<Phase>,
 }
 
-/// What a message says. The term of an entry before `first-index` is unknown.
+/// The content of a message. The term of an entry before `first-index` is unknown, and given as `None`.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[serde(tag = "kind", rename_all = "snake_case")]
 #[non_exhaustive]
@@ -45,17 +45,17 @@ pub enum Content {
     Granted,
     /// A request is refused, because its receiver is in this later term.
     OldTerm { term: u32 },
-    /// The vote has gone to another.
+    /// The voter has already voted for another candidate.
     AlreadyVoted,
     /// The voter's log is more up to date.
     LogNewer,
-    /// The follower has another `term` at `index`, or no entry. In a repair by term, `hint` is its conflictIndex.
+    /// The follower has a different `term` at `index`, or no entry. In a repair by term, `hint` is its conflictIndex.
     Mismatch { index: u32, term: Option<u32>, hint: Option<u32> },
     /// The client's request.
     Write { value: String },
-    /// The leader's answer to it.
+    /// The leader's confirmation of a write.
     Written { value: String },
-    /// The answer of a server that does not lead.
+    /// The answer to a write from a server that is not the leader.
     Redirect { leader: Option<ServerId> },
 }
 
@@ -65,46 +65,46 @@ pub enum Content {
 pub struct Consequence {
     /// The server.
     pub server: ServerId,
-    /// What it does.
+    /// The kind of change.
     pub kind: ConsequenceKind,
-    /// Their meaning depends on the kind.
+    /// Up to two numbers, as described at each [`ConsequenceKind`].
     pub numbers: [u32; 2],
 }
 
-/// What a server does. The comments give the [`Consequence::numbers`].
+/// A kind of change in a server. Each variant describes its [`Consequence::numbers`], if any.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum ConsequenceKind {
-    /// It becomes a candidate.
+    /// The server becomes a candidate.
     TimesOut,
-    /// It counts a vote: its votes.
+    /// A candidate counts a vote. The number is its total of votes.
     Counts,
-    /// It becomes the leader: its votes.
+    /// A candidate becomes the leader. The number is its total of votes.
     Wins,
-    /// It becomes a follower.
+    /// The server becomes a follower.
     StepsDown,
-    /// It deletes entries: the first and the last.
+    /// The server deletes entries. The numbers are the first and last index.
     Deletes,
-    /// It appends entries: the first and the last.
+    /// The server appends entries. The numbers are the first and last index.
     Appends,
-    /// It raises its commit index: that index and, for a leader, the copies that it knows of.
+    /// The commit index rises. The numbers are the new index and, for a leader, the count of known copies.
     Commits,
-    /// It does not commit an entry of an older term that is on a majority: the index.
+    /// A leader does not commit an older term's entry that is on a majority. The number is the entry's index.
     Withholds,
-    /// It lowers a nextIndex: the new one.
+    /// A leader lowers a nextIndex. The number is the new value.
     Retries,
-    /// It ignores a reply of an older term.
+    /// The server ignores a reply from an older term.
     Ignores,
     /// raft-core drops a message that no correct server sends.
     Drops,
-    /// It crashes.
+    /// The server crashes.
     Crashes,
-    /// It restarts.
+    /// The server restarts.
     Restarts,
 }
 
-/// The title of a step, or else who talks to whom, as in `S1 ↔ S2 S3`. That needs no translation.
+/// Names a step by its title, or else by its senders and receivers, as in `S1 ↔ S2, S3`, which needs no translation.
 pub(super) fn name_of(turns: &[Turn], names: &[String]) -> Option<String> {
     if let Some(titled) = turns.first().filter(|turn| !turn.title.is_empty()) {
         return Some(titled.title.clone());
@@ -129,7 +129,7 @@ pub(super) fn name_of(turns: &[Turn], names: &[String]) -> Option<String> {
         [name(sender), sign, &receivers.iter().map(name).collect::<Vec<_>>().join(", ")].join(" ")
     });
     let name = Some(written.collect::<Vec<_>>().join("; ")).filter(|name| !name.is_empty())?;
-    // The round trips of a repair differ only in this.
+    // Add prevLogIndex to the name, because the round trips of a repair differ only in that.
     match turns {
         [Turn { content: Some(Content::Append { prev_index: index @ 1.., .. }), from, .. }, reply]
             if reply.to == [*from] =>

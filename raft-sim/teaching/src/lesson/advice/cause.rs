@@ -22,9 +22,9 @@ pub enum Cause {
     },
     /// The learner has done something that the scene does not do.
     OtherAction {
-        /// The latest such input.
+        /// The learner's latest input that the scene does not make.
         input: Input,
-        /// The server at which the scene makes an input of this kind.
+        /// The server at which the scene makes this kind of input instead.
         instead: Option<ServerId>,
     },
     /// The learner has crashed the leader, which the scene does not do, and no other server leads.
@@ -40,7 +40,7 @@ pub enum Cause {
         term: Term,
         /// The servers that refused for the most common reason.
         voters: Vec<ServerId>,
-        /// That reason, as the first of them recorded it.
+        /// The most common reason, as the first of these voters recorded it.
         reason: VoteRefusal,
     },
     /// A candidate or leader cannot exchange messages with a majority.
@@ -61,7 +61,7 @@ pub(super) struct Situation<'a> {
     pub(super) world: &'a World,
     /// The run at the step's start.
     pub(super) start: &'a World,
-    /// The inputs that the scene leaves to the learner.
+    /// The inputs that the task expects from the learner. `own` has those that the learner made.
     pub(super) asked: &'a [TimedInput],
     pub(super) own: &'a [TimedInput],
     pub(super) way: &'a WayOn,
@@ -73,7 +73,7 @@ impl Situation<'_> {
             return Some(Cause::Violation { property: violation.property });
         }
         let other_action = self.other_action().filter(|_| !self.way.keeps_choices);
-        // Where any server may win, the choice of the candidate is no mistake in itself.
+        // If the goal only needs some leader, choosing another candidate than the scene does is not a mistake.
         let any_candidate = missing.is_some_and(|unmet| unmet.reading.name == "leaders");
         let lost_election = self.lost_election().filter(|_| other_action.is_none() || any_candidate);
         let changed_links = self.own.iter().any(|timed| class_of(&timed.input) == Some(LINKS));
@@ -100,7 +100,7 @@ impl Situation<'_> {
         Some(Cause::OtherAction { input: input.clone(), instead })
     }
 
-    /// The failure of the election that the learner has started last.
+    /// Why the learner's latest action failed, if that action started an election.
     fn lost_election(&self) -> Option<Cause> {
         let latest = self.own.iter().rfind(|timed| class_of(&timed.input).is_some())?;
         let Input::TimeOut { server: candidate } = latest.input else { return None };

@@ -24,7 +24,7 @@ pub struct Advice {
     pub missing: Option<Unmet>,
     /// The likely reason.
     pub cause: Option<Cause>,
-    /// The next action of a continuation that was simulated and reaches the goal. Empty if none was found.
+    /// The next action of a simulated continuation that reaches the goal. Empty if none was found.
     pub next: Vec<Input>,
     /// Whether no election starts unless the learner starts it.
     pub timers_held: bool,

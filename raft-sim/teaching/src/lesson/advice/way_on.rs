@@ -1,4 +1,4 @@
-//! Finds the learner's next action, by simulating parts of the scene's inputs after their own.
+//! Finds the next action to suggest, by simulating the learner's inputs followed by parts of the scene's inputs.
 
 use raft_sim_world::internal::server_of;
 use raft_sim_world::{Input, Moment, TimedInput};
@@ -8,15 +8,15 @@ use crate::lesson::judge::{LINKS, class_of, shifted};
 use crate::lesson::run::moment_of;
 use crate::lesson::script::Script;
 
-/// The most places in the scene's inputs from which a way to the goal is tried.
+/// The maximum number of suffixes of the scene's inputs to try as continuations.
 const CONTINUATIONS_MAX: usize = 12;
 
 /// The start of a continuation that reaches the goal.
 #[derive(Default)]
 pub(super) struct WayOn {
-    /// Empty if there is none.
+    /// The inputs of the next action. Empty if no continuation reaches the goal.
     pub(super) next: Vec<Input>,
-    /// Whether the learner's actions count in place of the scene's, even if they are at other servers.
+    /// Whether each of the learner's actions can stand in for one of the scene's, even if at another server.
     pub(super) keeps_choices: bool,
 }
 
@@ -32,7 +32,7 @@ impl Script {
             let inputs: Vec<_> = own.iter().cloned().chain(moved).collect();
             self.attempt(step, &inputs, now.time_us).is_ok_and(|(reached, _)| reached)
         };
-        // What the task's sentence still asks for comes first, although less may be enough.
+        // First try all of the task's remaining inputs, as its text asks, even though fewer may reach the goal.
         let matchings: [(&[Test], bool); 2] = [(&[is_same, is_like], true), (&[is_same], false)];
         for (tests, keeps_choices) in matchings {
             let (rest, unmatched) = without(asked, own, tests);
@@ -48,7 +48,8 @@ impl Script {
 
 type Test = fn(&Input, &Input) -> bool;
 
-/// Removes one input of `asked` for each of `own` that passes a test with it. Also counts the rest of `own`.
+/// Pairs each input of `own` with one of `asked` that passes a test. Returns the unpaired inputs of `asked`, and the
+/// number of unpaired inputs of `own`.
 fn without(asked: &[TimedInput], own: &[TimedInput], tests: &[Test]) -> (Vec<TimedInput>, usize) {
     let mut rest = asked.to_vec();
     let mut own: Vec<_> = own.iter().filter(|timed| class_of(&timed.input).is_some()).collect();
@@ -61,13 +62,13 @@ fn without(asked: &[TimedInput], own: &[TimedInput], tests: &[Test]) -> (Vec<Tim
     (rest, own.len())
 }
 
-/// Whether two inputs do the same kind of thing, wherever.
+/// Whether two inputs are the same kind of action, at any servers.
 pub(super) fn is_like(one: &Input, other: &Input) -> bool {
     let cuts = |input: &Input| matches!(input, Input::Wall { .. } | Input::Cut { .. } | Input::Partition { .. });
     class_of(one) == class_of(other) && cuts(one) == cuts(other)
 }
 
-/// Whether they also do it at the same server.
+/// Whether two inputs are the same kind of action at the same server.
 pub(super) fn is_same(one: &Input, other: &Input) -> bool {
     is_like(one, other) && target_of(one).zip(target_of(other)).is_none_or(|(one, other)| one == other)
 }
@@ -77,7 +78,7 @@ pub(super) const fn target_of(input: &Input) -> Option<raft_core::ServerId> {
     if let Input::Transfer { to, .. } = *input { Some(to) } else { server_of(input) }
 }
 
-/// Link changes of one moment are one action, such as drawing a wall.
+/// Whether two inputs are simultaneous link changes. These count as one action, such as drawing a wall.
 fn is_one_action(one: &TimedInput, other: &TimedInput) -> bool {
     moment_of(one) == moment_of(other) && [one, other].iter().all(|timed| class_of(&timed.input) == Some(LINKS))
 }
@@ -88,7 +89,8 @@ fn first_action(inputs: &[TimedInput]) -> Vec<Input> {
     first.iter().map(|timed| timed.input.clone()).collect()
 }
 
-/// A wall of the scene would replace the learner's wall of the same number, whereas a new drag leaves it standing.
+/// Whether `rest` would replace a wall of the learner that has the same number. The learner could not reproduce that,
+/// because drawing a new wall leaves the old one standing.
 fn moves_a_wall(rest: &[TimedInput], own: &[TimedInput]) -> bool {
     let number = |timed: &TimedInput| if let Input::Wall { wall, .. } = timed.input { Some(wall) } else { None };
     let removes_walls = |timed: &&TimedInput| matches!(timed.input, Input::Heal {} | Input::RemoveWall { .. });

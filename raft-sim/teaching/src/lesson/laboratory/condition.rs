@@ -10,7 +10,7 @@ use super::{Invalid, LESSON_RUNS, Summary, TimeoutRange};
 
 const COMPARISONS_MAX: usize = 6;
 const CACHED_MAX: usize = 64;
-/// Longer operators come first, because the shorter ones are part of them.
+/// `<=` and `>=` come first, because the one-character operators are substrings of them.
 const OPERATORS: [(&str, &[Ordering]); 5] =
     [("<=", &[Less, Equal]), (">=", &[Greater, Equal]), ("<", &[Less]), (">", &[Greater]), ("=", &[Equal])];
 
@@ -32,7 +32,7 @@ type Comparison = (Operand, &'static [Ordering], Operand);
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Operand {
     Milliseconds(u32),
-    /// Without a range, it refers to the one that the learner measured.
+    /// A statistic of a timeout range, times `factor`. Without `range`, it refers to the learner's range.
     Figure {
         factor: u32,
         figure: Figure,
@@ -70,7 +70,7 @@ impl Condition {
         comparisons.collect::<Result<_, _>>().map(Self)
     }
 
-    /// The ranges that it names.
+    /// The timeout ranges that the condition names.
     pub(crate) fn ranges(&self) -> impl Iterator<Item = TimeoutRange> {
         self.0.iter().flat_map(|&(left, _, right)| [left, right]).filter_map(|operand| match operand {
             Operand::Figure { range, .. } => range,
@@ -85,7 +85,7 @@ impl Condition {
         self.0.iter().all(|comparison| is_true(comparison, measured))
     }
 
-    /// The first comparison that is false for the learner's range, in milliseconds.
+    /// The first comparison that is false for the learner's range, with its values in milliseconds.
     pub(crate) fn unmet(&self, measured: TimeoutRange) -> Option<Unmet> {
         let &(left, orderings, right) = self.0.iter().find(|comparison| !is_true(comparison, Some(measured)))?;
         let &(relation, _) = OPERATORS.iter().find(|&&(_, known)| known == orderings)?;
@@ -102,7 +102,7 @@ impl Condition {
 
 fn is_true((left, orderings, right): &Comparison, measured: Option<TimeoutRange>) -> bool {
     let (Some(left), Some(right)) = (left.bounds_us(measured), right.bounds_us(measured)) else { return false };
-    // A comparison holds only if it does for all values that stopped runs leave possible.
+    // A run that hit the time limit gives only bounds, so the comparison must hold for all values within them.
     orderings.contains(&left.0.cmp(&right.1)) && orderings.contains(&left.1.cmp(&right.0))
 }
 
@@ -123,13 +123,13 @@ impl Operand {
         Ok(Self::Figure { factor, figure, range })
     }
 
-    /// The name of a plain figure of the learner's range.
+    /// The statistic's name, if the operand is a statistic of the learner's range without a factor.
     fn own_name(self) -> Option<&'static str> {
         let Self::Figure { factor: 1, figure, range: None } = self else { return None };
         FIGURES.iter().find(|&&(_, known)| known == figure).map(|&(name, _)| name)
     }
 
-    /// The lowest and the highest possible value. They differ if the figure depends on a run without a leader.
+    /// The lowest and highest possible value. They differ if the statistic depends on a run that elected no leader.
     fn bounds_us(self, measured: Option<TimeoutRange>) -> Option<(u64, u64)> {
         let (factor, figure, range) = match self {
             Self::Milliseconds(ms) => return Some((u64::from(ms) * 1_000, u64::from(ms) * 1_000)),
@@ -148,7 +148,7 @@ impl Operand {
     }
 }
 
-/// Measures a range once. The answers of a question name the same ranges, and so do the codes of a class.
+/// Measures a range, with a cache. The same ranges recur in a question's answers, and in students' completion codes.
 fn summary(range: TimeoutRange) -> Summary {
     thread_local! {
         static CACHE: RefCell<Vec<(TimeoutRange, Summary)>> = const { RefCell::new(Vec::new()) };

@@ -1,8 +1,8 @@
 //! The timeout laboratory: the time to replace a crashed leader, over many seeds (P§9.3, Fig. 16).
 //!
 //! The set-up follows the paper: five servers with unequal logs, a broadcast time of about 15 ms, and heartbeats at
-//! half the shortest timeout. The paper gives neither the log lengths nor the distribution of delays. Of four
-//! distributions that were tried, this one came closest to its results, so they are no independent confirmation.
+//! half the shortest timeout. The paper gives neither the log lengths nor the distribution of delays. The distribution
+//! here is the best fit among four, so these results do not confirm the paper's independently.
 
 mod condition;
 #[cfg(test)]
@@ -20,7 +20,7 @@ use serde::Serialize;
 
 pub use self::condition::Condition;
 
-/// A lesson's conditions are judged on the seeds 1 to this number.
+/// A lesson's conditions are evaluated on runs with the seeds from 1 to this number.
 pub const LESSON_RUNS: u32 = 300;
 
 const LEADER: ServerId = ServerId(1);
@@ -50,7 +50,7 @@ impl fmt::Display for Invalid {
 
 impl std::error::Error for Invalid {}
 
-/// The range from which election timeouts are drawn.
+/// The range from which election timeouts are chosen at random.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 pub struct TimeoutRange {
     min_ms: u32,
@@ -63,7 +63,7 @@ impl TimeoutRange {
     /// A range with both ends included.
     ///
     /// # Errors
-    /// Unless `5 <= min_ms <= max_ms <= 2000`.
+    /// Fails unless `5 <= min_ms <= max_ms <= 2000`.
     pub fn new(min_ms: u32, max_ms: u32) -> Result<Self, Invalid> {
         if 5 <= min_ms && min_ms <= max_ms && max_ms <= 2_000 {
             Ok(Self { min_ms, max_ms })
@@ -83,13 +83,13 @@ impl TimeoutRange {
         }
     }
 
-    /// The shortest timeout.
+    /// The shortest election timeout.
     #[must_use]
     pub const fn min_ms(self) -> u32 {
         self.min_ms
     }
 
-    /// The longest timeout.
+    /// The longest election timeout.
     #[must_use]
     pub const fn max_ms(self) -> u32 {
         self.max_ms
@@ -121,9 +121,9 @@ impl TimeoutRange {
             ..InitialServer::default()
         });
         let timed = |at_us, after_events, input| TimedInput { at_us, after_events, input };
-        // Without their replies, the leader cannot repair the short logs before it crashes.
+        // Block the replies of S4 and S5, so that the leader cannot repair their short logs before it crashes.
         let cuts = [4, 5].map(|from| timed(0, 0, Input::Cut { from: ServerId(from), to: LEADER }));
-        // The paper's "synchronized broadcast": the heartbeats of the first event arrive together.
+        // The paper's "synchronized broadcast": the leader's first heartbeats all arrive at the same time.
         let heartbeats = (1..=4).map(|message| timed(0, 1, Input::SetDelay { message, us: 1_000 }));
         let crash = timed(self.crash_us(seed), 0, Input::Crash { server: LEADER, written: 0 });
         Scenario {
@@ -177,7 +177,7 @@ impl fmt::Display for TimeoutRange {
     }
 }
 
-/// Statistics of downtimes. Runs without a leader rank last, and a figure that depends on one of them is `None`.
+/// Statistics of downtimes. Runs that elected no leader sort last, and a statistic that depends on one is `None`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
 pub struct Summary {

@@ -1,4 +1,4 @@
-//! Decides a typed history.
+//! Decides whether a typed history is linearizable.
 
 use std::collections::BTreeMap;
 
@@ -12,36 +12,36 @@ use super::outcomes::{Orders, Outcomes, values};
 use super::text::parse;
 use super::ticks::{self, ByKey};
 
-/// The limit for the verdict on one key.
+/// The search budget for deciding whether the operations on one key are linearizable.
 const VERDICT_WORK: usize = 40_000_000;
-/// The limit for each of `outcomes`, `values` and `final`.
+/// The search budget for each of the lists `outcomes`, `values` and `final`.
 const LIST_WORK: usize = 3_000_000;
 
-/// The answer for a history. Among values, an unset key is null and sorts first.
+/// The answer for a history. In lists of values, an unset key is null and sorts first.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
 pub struct HistoryAnswer {
-    /// Whether an order explains all reads. Null if the columns seem lost, or the search reached its limit.
+    /// Whether the history is linearizable. Null if copying seems to have misaligned the text, or at the search limit.
     pub linearizable: Option<bool>,
-    /// The sorted combinations of values that the unknown reads can return, each in the order of the text.
+    /// The sorted combinations of values that the unknown reads (`?`) can return. Each lists the reads in text order.
     pub outcomes: Vec<Vec<Option<String>>>,
-    /// Whether a limit has ended that list, so that there may be more.
+    /// Whether `outcomes` was cut off at a limit, so that there may be more.
     pub more_outcomes: bool,
-    /// One order for each outcome, as positions of operations. One without an answer may be absent.
+    /// A linearization for each outcome, as indexes of operations. An unanswered operation may be left out.
     pub orders: Vec<Vec<usize>>,
     /// The sorted values of each unknown read, or null if listing them reached a limit.
     pub values: Vec<Option<Vec<Option<String>>>>,
     /// The sorted values that each key can have at the end, or null if listing them reached a limit.
     #[serde(rename = "final")]
     pub final_values: BTreeMap<String, Option<Vec<Option<String>>>>,
-    /// Why there is no order.
+    /// Why the history is not linearizable.
     pub contradiction: Option<HistoryContradiction>,
     /// The answer in English.
     pub sentence: String,
-    /// The history as it was read.
+    /// The parsed history.
     pub history: TypedHistory,
 }
 
-/// Reads and decides a history.
+/// Parses a history, and decides whether it is linearizable.
 ///
 /// # Errors
 /// If a part of the text is invalid or ambiguous, or exceeds a limit.

@@ -1,6 +1,6 @@
-//! Explains a history without an order by as few reads as possible.
+//! Explains why a history is not linearizable, using as few reads as possible.
 //!
-//! At the limit of work, the contradiction may name more reads than necessary.
+//! If the search budget runs out, the contradiction may name more reads than necessary.
 
 use raft_sim_world::ClientOperation;
 use raft_sim_world::internal::Searcher;
@@ -8,34 +8,34 @@ use serde::Serialize;
 
 use super::ticks::{self, BEGINNING};
 
-/// The limit of each of the three steps. Beyond it, the explanation is longer than necessary, or has no cause.
+/// The search budget of each of the three phases. Beyond it, the explanation is longer than needed, or has no cause.
 const WORK: usize = 2_000_000;
 
-/// Operations on one key that have no order, whether or not the other writes and appends take effect.
+/// Operations on one key that cannot be linearized, whether or not the other writes and appends take effect.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 pub struct HistoryContradiction {
-    /// Their positions in the history. The last is the read that the others contradict.
+    /// The operations' indexes in the history. The last is the read that the others contradict.
     pub operations: Vec<usize>,
-    /// The same operations, as a violation lists them. Their times only give their order.
+    /// The same operations, in the format of a violation. Their times are meaningful only relative to each other.
     pub facts: Vec<ClientOperation>,
     /// The key's initial value, if it has one.
     pub start: Option<String>,
-    /// A fault of a store that would explain these reads.
+    /// A bug in the store that would explain these reads.
     pub cause: Option<ContradictionCause>,
 }
 
-/// A fault of a store.
+/// A bug in a key-value store that can make a history non-linearizable.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum ContradictionCause {
-    /// A read returns a value from before its request.
+    /// A read returns a value that was already overwritten when the read was requested.
     StaleRead,
     /// A write or append takes effect twice.
     AppliedTwice,
 }
 
 impl HistoryContradiction {
-    /// `of_key` has no order.
+    /// Finds a small contradiction in `of_key`, the operations on one key, which must not be linearizable.
     pub(super) fn find(of_key: &[ClientOperation]) -> Option<Self> {
         let (reads, mut changes): (Vec<_>, Vec<_>) = of_key.iter().partition(|operation| operation.is_read());
         let reads = fewest_reads(&reads, &changes).unwrap_or(reads);
@@ -51,13 +51,14 @@ impl HistoryContradiction {
         })
     }
 
-    /// The number of reads, and of all operations.
+    /// The number of reads and the total number of operations, for choosing the smallest contradiction.
     pub(super) fn size(&self) -> (usize, usize) {
         (self.facts.iter().filter(|fact| fact.is_read()).count(), self.facts.len())
     }
 }
 
-/// Tries the sets of reads by size. Dropping reads one by one could leave three where two others suffice.
+/// Finds a smallest contradictory set of reads, by trying the sets in order of size. Dropping reads one by one could
+/// leave three where two others suffice.
 fn fewest_reads<'a>(reads: &[&'a ClientOperation], changes: &[&ClientOperation]) -> Option<Vec<&'a ClientOperation>> {
     let mut searcher = Searcher::new(WORK);
     for size in 1..reads.len() as u32 {

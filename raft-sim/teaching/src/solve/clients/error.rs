@@ -17,7 +17,7 @@ pub struct HistoryError {
     pub problem: HistoryProblem,
 }
 
-/// What is invalid or ambiguous in a history.
+/// The kind of error in the text of a history.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[serde(tag = "kind", rename_all = "snake_case")]
 #[non_exhaustive]
@@ -35,11 +35,11 @@ pub enum HistoryProblem {
     LongWord { at_most: usize },
     /// A time is too high.
     TimeRange { at_most: u32 },
-    /// A word or a sign has no meaning at its place.
+    /// A word or character is not valid at its position.
     Unexpected,
-    /// A bar has no end.
+    /// An operation's bar, such as `|--Wx1--|`, is not closed.
     OpenBar,
-    /// A tab leaves the column of a bar open.
+    /// A tab makes the column of a bar ambiguous.
     Tab,
     /// An operation lacks its value.
     NoValue,
@@ -55,11 +55,11 @@ pub enum HistoryProblem {
     StartTwice,
     /// A read returns 0, which may be meant as the key's initial value.
     StartUnknown,
-    /// An operation's key cannot be told from its value, or is missing.
+    /// An operation's key is missing, or cannot be distinguished from its value.
     UnclearKey,
     /// A key or a value differs from another only in letter case.
     LetterCase,
-    /// A read returns a word that nobody wrote, and that may stand for an unset key.
+    /// A read returns a word that nobody wrote, and that may mean "unset", such as `undefined`.
     UnsetWord,
 }
 

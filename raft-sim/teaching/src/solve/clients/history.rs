@@ -1,4 +1,4 @@
-//! A history as it was read from a text.
+//! A parsed history of client operations.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -6,19 +6,19 @@ use std::fmt;
 use raft_sim_world::OperationKind;
 use serde::Serialize;
 
-/// The most operations in a history.
+/// The maximum number of operations in a history.
 pub const OPERATIONS_MAX: usize = 16;
-/// The most reads whose value is sought.
+/// The maximum number of reads with `?`, whose possible values the solver lists.
 pub const UNKNOWN_READS_MAX: usize = 4;
 
 /// How a text gives the times of its operations.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum HistoryNotation {
-    /// By their columns, from 0.
+    /// Operations are drawn as bars, and a time is a column, counted from 0.
     #[default]
     Bars,
-    /// By numbers.
+    /// Times are written as numbers.
     Times,
 }
 
@@ -29,18 +29,18 @@ pub struct TypedHistory {
     pub clients: Vec<String>,
     /// The initial values. Other keys are unset.
     pub start: BTreeMap<String, String>,
-    /// In the order of the text.
+    /// The operations, in the order of the text.
     pub operations: Vec<TypedOperation>,
     /// How the text gives times.
     pub notation: HistoryNotation,
-    /// Whether the bars look as if copying has moved them. Such a history gets no verdict.
+    /// Whether copying seems to have shifted the bars out of their columns. Such a history gets no verdict.
     pub columns_lost: bool,
 }
 
 /// An operation of a typed history.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 pub struct TypedOperation {
-    /// Its client's position among the names.
+    /// The index of the operation's client in the history's `clients`.
     pub client: usize,
     /// The kind.
     pub kind: OperationKind,
@@ -48,7 +48,7 @@ pub struct TypedOperation {
     pub key: String,
     /// The text to write or append, or the value that was read, if any.
     pub value: Option<String>,
-    /// Whether it is a read whose value is sought.
+    /// Whether this is a read with `?`, whose possible values the solver lists.
     pub unknown: bool,
     /// The time of the request.
     pub from: u32,
@@ -59,13 +59,13 @@ pub struct TypedOperation {
 }
 
 impl TypedHistory {
-    /// The positions of the reads whose value is sought.
+    /// The indexes of the reads with `?`.
     pub(super) fn unknown_reads(&self) -> Vec<usize> {
         (0..self.operations.len()).filter(|&at| self.operations[at].unknown).collect()
     }
 }
 
-/// The notation with times.
+/// Writes the operation in the notation with numeric times, such as `put(x,1) 0..5`.
 impl fmt::Display for TypedOperation {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Self { key, from, to, .. } = self;

@@ -1,6 +1,6 @@
-//! Typed histories of clients: whether they are linearizable, and what a read can return.
+//! A solver for client histories that a user types: whether they are linearizable, and what a read can return.
 //!
-//! docs/solve.md has the notation. The search is the one that checks simulated runs and traces.
+//! docs/solve.md has the notation. The linearizability search is the same one that checks simulated runs and traces.
 //!
 //! ```
 //! # use raft_sim_teaching as raft_sim;

@@ -1,4 +1,4 @@
-//! Lists what reads can return, by giving each candidate value to the search.
+//! Lists the values that reads can return, by testing each candidate value for linearizability.
 
 use std::collections::BTreeMap;
 
@@ -9,15 +9,15 @@ use raft_sim_world::{ClientOperation, OperationKind};
 use super::history::TypedHistory;
 use super::ticks::{self, BEGINNING, ByKey};
 
-/// The most outcomes in an answer, and the most values of one read or key.
+/// The maximum number of outcomes in an answer, and of values for one read or key.
 pub const OUTCOMES_MAX: usize = 256;
 
-/// `None` if the key is unset.
+/// The value of a key, or `None` if the key is unset.
 type Value = Option<String>;
-/// An order for each key.
+/// A linearization for each key, in which each operation is identified by its request time.
 pub(super) type Orders<'a> = BTreeMap<&'a str, Vec<Time>>;
 
-/// The sorted values that `read` can return beside the `others` of its key. `None` if they are too many to list.
+/// The sorted values that `read` can return, given the other operations on its key. `None` if there are too many.
 pub(super) fn values(
     others: &[ClientOperation],
     read: &ClientOperation,
@@ -34,14 +34,14 @@ pub(super) fn values(
     Some(values)
 }
 
-/// The values that a read may return: none or that of a write, followed by the texts of appends.
+/// Enumerates the candidate values of a read: unset or a written value, optionally followed by appended texts.
 struct Candidates<'a> {
     others: &'a [&'a ClientOperation],
     read: ClientOperation,
-    /// In descending order. A value precedes its extensions, so none returns after it was tried.
+    /// The values still to try, in descending order. A value sorts before its extensions, so none is tried twice.
     untried: Vec<Value>,
     appends: Vec<&'a str>,
-    /// The texts of all writes and appends.
+    /// The texts of all writes and appends that can precede the read, concatenated.
     material: String,
 }
 
@@ -70,7 +70,7 @@ impl<'a> Candidates<'a> {
         }
     }
 
-    /// The next value that the read can return, and an order for it.
+    /// The next value that the read can return, and a linearization in which it does.
     fn next_possible(&mut self, searcher: &mut Searcher) -> Result<Option<(Value, Vec<Time>)>, OutOfWork> {
         while let Some(value) = self.untried.pop() {
             self.read.value = value;
@@ -85,7 +85,7 @@ impl<'a> Candidates<'a> {
         Ok(None)
     }
 
-    /// Whether the key can have the value at any time before the answer. Only then can an append extend it.
+    /// Whether the key can have this value at any time before the read's answer. Only then can an append extend it.
     fn is_possible_earlier(&self, searcher: &mut Searcher) -> Result<bool, OutOfWork> {
         let early = ClientOperation { asked_us: BEGINNING, ..self.read.clone() };
         Ok(searcher.order(&[self.others, &[&early]].concat())?.is_some())
@@ -95,7 +95,7 @@ impl<'a> Candidates<'a> {
         let count = |text: &str, byte| text.bytes().filter(|&other| other == byte).count();
         for text in self.appends.clone() {
             let longer = [self.read.text(), text].concat();
-            // This saves most searches for values that use an append twice.
+            // A cheap filter that skips most values that would use an append twice.
             if text.bytes().next_back().is_some_and(|byte| count(&longer, byte) <= count(&self.material, byte)) {
                 self.add(Some(longer));
             }
@@ -107,20 +107,20 @@ impl<'a> Candidates<'a> {
 #[derive(Default)]
 pub(super) struct Outcomes {
     pub(super) values: Vec<Vec<Value>>,
-    /// One for each combination.
+    /// A linearization for each combination.
     pub(super) orders: Vec<Vec<usize>>,
-    /// Whether a limit has ended the list.
+    /// Whether the list was cut off at a limit.
     pub(super) is_cut: bool,
 }
 
 impl Outcomes {
-    /// `orders` are those of `keys`, without the unknown reads.
+    /// Lists the outcomes. `orders` has a linearization of each key in `keys`, without the unknown reads.
     pub(super) fn of(history: &TypedHistory, keys: &ByKey<'_>, orders: &Orders<'_>, searcher: &mut Searcher) -> Self {
         let mut reads: Vec<_> = history.unknown_reads().into_iter().map(|at| ticks::operation(history, at)).collect();
         let mut outcomes = Self::default();
         outcomes.is_cut = outcomes.list(keys, orders.clone(), &mut reads, 0, searcher).is_err();
         if outcomes.values.is_empty() {
-            // A read changes nothing, so it fits into any order at the time of its request.
+            // Fall back to one outcome. A read changes nothing, so it fits into any order at the time of its request.
             let alone: Vec<_> = reads.iter().map(|read| vec![read.asked_us]).collect();
             let order = ticks::join_orders(&mut orders.values().chain(&alone));
             outcomes.values.push(history.unknown_reads().into_iter().map(|at| replay(history, &order, at)).collect());
@@ -129,7 +129,7 @@ impl Outcomes {
         outcomes
     }
 
-    /// Adds the outcomes in which the first `chosen` reads have their present values.
+    /// Recursively adds all outcomes in which the first `chosen` reads keep the values already assigned to them.
     fn list(
         &mut self,
         keys: &ByKey<'_>,
@@ -160,7 +160,7 @@ impl Outcomes {
     }
 }
 
-/// The value that a read returns in an order.
+/// The value that the read with index `read` returns if the operations run in the given order.
 pub(super) fn replay(history: &TypedHistory, order: &[usize], read: usize) -> Value {
     let key = &history.operations[read].key;
     let before = order.iter().take_while(|&&at| at != read).map(|&at| &history.operations[at]);

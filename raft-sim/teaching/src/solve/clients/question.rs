@@ -1,4 +1,4 @@
-//! Draws a question about a history from a seed.
+//! Generates a random linearizability question from a seed.
 
 use raft_sim_world::internal::Rng;
 use serde::Serialize;
@@ -8,12 +8,12 @@ use super::answer::{HistoryAnswer, solve_history};
 const CLIENTS: usize = 3;
 const WRITES: usize = 3;
 const OPERATIONS: usize = 6;
-/// The columns from one end of a bar to the next end of any bar, so that every overlap is plain to see.
+/// The minimum number of columns between the ends of any two bars, so that every overlap is easy to see.
 const STEP: usize = 3;
 const BAR_MIN: usize = "|-Wx1-|".len();
 const COLUMNS_MAX: usize = 52;
 
-/// What a question about a history asks.
+/// The kind of question about a history.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum HistoryAsk {
@@ -28,25 +28,25 @@ pub enum HistoryAsk {
 pub struct HistoryChoice {
     /// The value.
     pub value: String,
-    /// The answer for the history in which the read returns it.
+    /// The solver's answer for the history in which the read returns this value.
     pub answer: HistoryAnswer,
 }
 
 /// A question about three writes and three reads of three clients.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 pub struct HistoryQuestion {
-    /// What it asks.
+    /// The kind of question.
     pub ask: HistoryAsk,
     /// The history, as bars.
     pub text: String,
     /// The answer for that text.
     pub answer: HistoryAnswer,
-    /// The initial value and each written one, if it asks for values.
+    /// The choices for the unknown read: the initial value and each written value. Empty unless `ask` is `Values`.
     pub choices: Vec<HistoryChoice>,
 }
 
 impl HistoryQuestion {
-    /// Draws a question in which one read limits what another can return. Odd seeds ask for values.
+    /// Generates a question in which one read limits what another can return. Odd seeds ask for values.
     #[must_use]
     pub fn draw(seed: u64) -> Self {
         let ask = [HistoryAsk::Linearizable, HistoryAsk::Values][(seed % 2) as usize];
@@ -59,8 +59,8 @@ impl HistoryQuestion {
         }
     }
 
-    /// Draws as [`Self::draw`] does, and renames the values at random. There they rise with time, so that the last
-    /// two are a good guess.
+    /// Like [`Self::draw`], but permutes the values at random. Without that, the values rise with time, so the last two
+    /// are a good guess.
     #[must_use]
     pub fn draw_shuffled(seed: u64) -> Self {
         let question = Self::draw(seed);
@@ -81,7 +81,7 @@ impl HistoryQuestion {
         if ask == HistoryAsk::Values {
             return Some(Self { ask, text, answer, choices });
         }
-        // The oldest possible value looks most like a stale one.
+        // For a linearizable history, choose the oldest possible value, because it looks most like a stale read.
         let oldest = choices.iter().find(|choice| choice.answer.linearizable == Some(true))?;
         let HistoryChoice { value, answer } = if is_linearizable { oldest } else { tempting }.clone();
         Some(Self { ask, text: text.replace('?', &value), answer, choices: Vec::new() })
@@ -96,7 +96,7 @@ fn choices_in(text: &str) -> Option<Vec<HistoryChoice>> {
     (0..=WRITES).map(choice).collect()
 }
 
-/// Every digit is a value, except in a client's name.
+/// Permutes the values in a history's text. Every digit is a value, except in a client's name.
 fn shuffle_values(text: &str, rng: &mut Rng) -> String {
     let mut left: Vec<char> = ('0'..).take(WRITES + 1).collect();
     let names = [(); WRITES + 1].map(|()| left.swap_remove(rng.below(left.len())));
@@ -108,7 +108,7 @@ fn shuffle_values(text: &str, rng: &mut Rng) -> String {
     text.chars().zip(previous).map(rename).collect()
 }
 
-/// The labels in the order of their requests. The writes count from 1, and the last read is unknown.
+/// Generates the operations' labels in request order. The writes count from 1, and the last read has `?`.
 fn random_labels(rng: &mut Rng) -> Vec<String> {
     let (mut labels, mut writes) = (Vec::new(), 0);
     for at in 0..OPERATIONS {
@@ -124,7 +124,7 @@ fn random_labels(rng: &mut Rng) -> Vec<String> {
     labels
 }
 
-/// Lets random clients start or end an operation. `None` if a client stays idle, or the text is too wide.
+/// Generates a random history as bars. Returns `None` if a client stays idle, or the text is too wide.
 fn random_bars(rng: &mut Rng) -> Option<String> {
     let mut labels = random_labels(rng).into_iter();
     let mut lines: Vec<_> = (1..=CLIENTS).map(|client| format!("C{client}: ")).collect();

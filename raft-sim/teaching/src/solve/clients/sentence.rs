@@ -6,7 +6,7 @@ use raft_sim_world::internal::describe_with_names;
 use super::answer::HistoryAnswer;
 use super::outcomes::replay;
 
-/// A sentence gives the number of alternatives beyond this.
+/// With more alternatives than this, a sentence gives only their number.
 const LISTED_MAX: usize = 8;
 const COLUMNS_LOST: &str = "No verdict. The bars seem to have lost their columns in copying. \
     Restore them with spaces, or give times. If they are right, add the line `aligned`.";

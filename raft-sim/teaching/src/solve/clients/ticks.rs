@@ -1,6 +1,7 @@
 //! Converts typed operations for the search, which needs a different time for each request and answer.
 //!
-//! Each typed time becomes a block of ticks: first one per request, then one per answer. So equal times overlap.
+//! Each typed time becomes a block of ticks: first one per request, then one per answer. An answer and a request with
+//! the same typed time therefore overlap.
 
 use std::collections::BTreeMap;
 
@@ -9,7 +10,7 @@ use raft_sim_world::{ClientOperation, OperationKind};
 
 use super::history::{OPERATIONS_MAX, TypedHistory};
 
-/// Every other tick stays free, for a copy of an operation.
+/// The distance between the ticks of two operations. The tick in between is left free for [`copy`].
 const SPACING: u64 = 2;
 const BLOCK: u64 = 2 * SPACING * OPERATIONS_MAX as u64;
 /// A tick after the initial values are written, and before the first request.
@@ -42,19 +43,19 @@ pub(super) fn operation(history: &TypedHistory, at: usize) -> ClientOperation {
     }
 }
 
-/// The position of the typed operation with this request. `None` for the write of an initial value.
+/// The index of the operation that was requested at this tick. `None` for the write of an initial value.
 pub(super) fn position(asked: Time) -> Option<usize> {
     (asked.0 >= BLOCK).then_some((asked.0 % BLOCK / SPACING) as usize)
 }
 
-/// The same operation once more.
+/// A duplicate of an operation, one tick later.
 pub(super) fn copy(operation: &ClientOperation) -> ClientOperation {
     let next = |Time(tick)| Time(tick + 1);
     let (asked_us, answered_us) = (next(operation.asked_us), operation.answered_us.map(next));
     ClientOperation { asked_us, answered_us, ..operation.clone() }
 }
 
-/// A read after all typed operations.
+/// A read that comes after all operations of the history.
 pub(super) fn final_read(key: &str) -> ClientOperation {
     untyped(OperationKind::Read, key, None, END)
 }
@@ -64,7 +65,7 @@ fn untyped(kind: OperationKind, key: &str, value: Option<String>, asked: u64) ->
     ClientOperation { client: 0, sequence: 0, kind, key: key.to_owned(), value, asked_us, answered_us }
 }
 
-/// Joins independent orders into one, as positions. Each operation takes effect as early as its own order allows.
+/// Merges the keys' linearizations into one list of operation indexes. Each operation takes effect as early as it can.
 pub(super) fn join_orders(orders: &mut dyn Iterator<Item = &Vec<Time>>) -> Vec<usize> {
     let mut effects: Vec<(Time, Time)> = Vec::new();
     for order in orders {

@@ -1,7 +1,7 @@
 //! A random run of five correct servers, term by term, and the requests that it sends to S1.
 //!
-//! S1 takes part in the first terms. Afterwards the others need none of its votes or copies, so the run stays valid
-//! whichever requests reach S1.
+//! S1 takes part in the first terms. Afterwards the other servers do not need its votes or copies, so the run stays
+//! valid whichever requests reach S1.
 
 use raft_sim_world::internal::Rng;
 
@@ -9,11 +9,11 @@ use crate::solve::server::{Action, ServerRole, ServerState};
 
 pub(super) const SERVERS: usize = 5;
 const MAJORITY: usize = SERVERS / 2 + 1;
-/// A phone has room for this many entries at the size of a finger.
+/// The number of entries that fit on a phone screen while still being large enough to tap.
 const LOG_MAX: usize = 6;
 const ENTRIES_PER_REQUEST: usize = 2;
 const TERMS_WITH_S1: u32 = 2;
-/// The page also offers the next term as an answer, and stores it as one digit.
+/// The maximum term. The page also offers the next term as an answer, and stores that as one digit.
 const TERMS: u32 = 8;
 
 /// A request to S1, with its sender's log and commit index at that time.
@@ -29,7 +29,7 @@ pub(super) fn log_end(log: &[u32]) -> (u32, u32) {
     (log.last().copied().unwrap_or(0), log.len() as u32)
 }
 
-/// Servers count from 0 here.
+/// The five servers and the requests sent to S1. Servers are indexed from 0 here, so S1 is index 0.
 #[derive(Default)]
 pub(super) struct Cluster {
     term: u32,
@@ -38,7 +38,7 @@ pub(super) struct Cluster {
 }
 
 impl Cluster {
-    /// S1's state at the start of a game, and the run up to there. S1 has entries that a later leader can replace.
+    /// Returns S1's state at the start of a game, and the run so far. S1 has entries that a later leader can replace.
     pub(super) fn start(rng: &mut Rng) -> (ServerState, Self) {
         let mut cluster = Self::default();
         (0..TERMS_WITH_S1).for_each(|_| cluster.run_term(rng));
@@ -86,7 +86,7 @@ impl Cluster {
         self.send(server, Action::RequestVote { from, term, last_log_index, last_log_term });
     }
 
-    /// The candidate's request reaches the others before its rival's does.
+    /// Whether the candidate wins, given that its vote requests arrive before those of its rival.
     fn wins(&mut self, candidate: usize, others: &[usize]) -> bool {
         let (term, end) = (self.servers[candidate].term, log_end(&self.servers[candidate].log));
         let vote = Some(candidate as u32 + 1);
@@ -104,7 +104,7 @@ impl Cluster {
         self.servers[leader].role = ServerRole::Leader;
         let room = LOG_MAX - self.servers[leader].log.len();
         let extra = usize::from(rng.permille(400));
-        // Term 1 gives all logs a common start. Term 2 reaches few but S1, and so leaves entries that later conflict.
+        // Term 1 gives all logs a common start. Term 2 reaches S1 and few others, so its entries conflict later.
         let (writes, reach_permille) = match self.term {
             1 => return self.write(leader, 2 + extra, others),
             2 => (2, 100),
@@ -117,7 +117,7 @@ impl Cluster {
         }
     }
 
-    /// Appends entries, and brings these followers up to date.
+    /// Appends entries to the leader's log, and replicates that log to `followers`.
     fn write(&mut self, leader: usize, entries: usize, followers: &[usize]) {
         let state = &mut self.servers[leader];
         state.log.resize(state.log.len() + entries, state.term);
@@ -133,7 +133,7 @@ impl Cluster {
         }
     }
 
-    /// nextIndex is only a guess, so a leader may send any part of its log.
+    /// Sends S1 every short slice of the leader's log. nextIndex is only a guess, so a leader may send any slice.
     fn send_appends(&mut self, leader: usize) {
         let ServerState { term, log, commit: leader_commit, .. } = self.servers[leader].clone();
         let from = leader as u32 + 1;

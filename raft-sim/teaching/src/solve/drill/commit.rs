@@ -1,4 +1,4 @@
-//! The round on a leader's commit index: S1 leads, and a follower acknowledges entries (P§5.3, P§5.4.2).
+//! A question on a leader's commit index: S1 leads, and a follower acknowledges entries (P§5.3, P§5.4.2).
 
 use raft_core::RuleSet;
 use raft_sim_world::internal::Rng;
@@ -8,14 +8,14 @@ use crate::solve::server::{Action, Case, PlayedStep, ServerRole, ServerState};
 
 const LOG_LENGTH: usize = 6;
 
-/// Draws a reply to the leader of five servers, with raft-core's result.
+/// Generates a follower's reply to the leader of five servers, with raft-core's result.
 ///
 /// With an even seed, only the number of copies decides. With an odd seed, the leader has uncommitted entries of an
 /// earlier term, and a majority stores one of them after the reply.
 #[must_use]
 pub fn commit_round(seed: u64) -> PlayedStep {
     let mut rng = Rng::of_run(seed, 0, 1);
-    // The answer is drawn first, so that no index, nor "unchanged", nor the index of the reply is a good guess.
+    // Pick the answer first, so that guessing a fixed index, "unchanged" or the reply's index does not pay.
     let answer = 1 + rng.below(LOG_LENGTH) as u32;
     let stays = answer <= 2;
     let may_echo = answer == LOG_LENGTH as u32 || rng.permille(300);
@@ -39,7 +39,7 @@ fn leader(has_inherited: bool, rng: &mut Rng) -> ServerState {
     ServerState { role: ServerRole::Leader, term, log, commit: committed as u32, ..ServerState::default() }
 }
 
-/// Every follower replies once, and one of them again.
+/// Tries one random case: every follower replies once, then one replies again. That last reply is the question.
 fn attempt(has_inherited: bool, rng: &mut Rng) -> Option<PlayedStep> {
     let state = leader(has_inherited, rng);
     let (term, commit) = (state.term, state.commit);

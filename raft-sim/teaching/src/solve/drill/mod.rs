@@ -1,7 +1,7 @@
-//! "Be the server": ten requests arrive at S1, one after another, and together need every receiver's rule of Figure 2.
+//! The game "Be the server": ten requests arrive at S1 in turn, and together cover all receiver rules of Figure 2.
 //!
-//! `cluster.rs` draws a run of five servers, with the requests that it sends to S1. The network may lose, delay and
-//! duplicate them, so they can arrive in any order. This file extends the run and picks from its requests.
+//! `cluster.rs` generates a run of five servers, with the requests that they send to S1. The network may lose, delay
+//! and duplicate requests, so they can arrive in any order. This file extends the run and picks from its requests.
 //!
 //! ```
 //! # use raft_sim_teaching as raft_sim;
@@ -26,10 +26,10 @@ pub use round::{GameRound, Mistake, Part, Response};
 pub use topic::Topic;
 use topic::{ROUNDS, Topics};
 
-/// A random run hardly ever has requests on all topics, so each term is chosen from this many.
+/// The number of candidate runs generated for each next term. A single random run rarely covers all topics.
 const FUTURES: usize = 6;
 
-/// The rounds of one seed. Each starts from the right result of the one before.
+/// The rounds of one game. Each round starts from the correct result of the previous round.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
 pub struct Game {
@@ -38,7 +38,7 @@ pub struct Game {
 }
 
 impl Game {
-    /// Draws the game of a seed.
+    /// Generates the game for a seed.
     #[must_use]
     pub fn draw(seed: u64) -> Self {
         let mut rng = Rng::of_run(seed, 0, 0);
@@ -50,7 +50,7 @@ impl Game {
     }
 }
 
-/// Draws a round on one topic. Each topic has its own games: a later state of the same game would give an answer away.
+/// Generates a round on one topic. Topics use separate games, as rounds of one game reveal each other's answers.
 #[must_use]
 pub fn round_on(topic: Topic, seed: u64) -> GameRound {
     let mut rng = Rng::of_run(seed, 1, topic as u64);
@@ -61,12 +61,12 @@ pub fn round_on(topic: Topic, seed: u64) -> GameRound {
     }
 }
 
-/// A game in the making. It fails if no request fits a topic that is left.
+/// An attempt to generate a game. It fails if no request fits any remaining topic.
 struct Attempt {
     state: ServerState,
-    /// The run up to S1's term.
+    /// The run of the cluster up to S1's current term.
     cluster: Cluster,
-    /// Ways in which the next term can go. One becomes the run when S1 enters that term.
+    /// Candidate runs for the next term. One of them replaces `cluster` when S1 enters that term.
     futures: Vec<Cluster>,
     topics: Topics,
 }
@@ -86,18 +86,18 @@ impl Attempt {
     fn round(&mut self, timer_fires: bool, rng: &mut Rng) -> Option<GameRound> {
         let timed_out = timer_fires && self.state.role != ServerRole::Leader;
         if timed_out {
-            // S1's own requests are lost.
+            // S1 starts an election, but its vote requests are lost.
             self.state = round::play(&self.state, &Action::TimesOut, RuleSet::default())?.after;
             self.enter(self.cluster.next_term(rng)?);
         }
         let (topic, request) = self.choose(rng)?;
-        // A learner may go by the paper or by raft-core, so both must give the same answer.
+        // A learner may follow the paper or raft-core, so use only requests on which both agree.
         let played = round::play(&self.state, &request.action, RuleSet::default()).filter(|it| it.figure2.is_none())?;
         self.state = played.after.clone();
         Some(GameRound::new(topic, timed_out, request, self.cluster.committed_log(), played))
     }
 
-    /// Chooses a topic, and a request on it. There are few terms, so a request in flight goes before a future one.
+    /// Chooses a topic and a request for it. Prefers the current term's requests, because a game has only a few terms.
     fn choose(&mut self, rng: &mut Rng) -> Option<(Topic, Request)> {
         if self.futures.is_empty() {
             self.futures = (0..FUTURES).filter_map(|_| self.cluster.next_term(rng)).collect();

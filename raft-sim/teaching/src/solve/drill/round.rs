@@ -1,4 +1,4 @@
-//! One request with raft-core's answer, and the answers that it gives when a rule is disabled.
+//! One round of the game: a request, raft-core's response, and the wrong responses that disabled rules produce.
 
 use raft_core::{Rule, RuleSet};
 use serde::Serialize;
@@ -7,7 +7,7 @@ use super::Topic;
 use super::cluster::{Request, SERVERS};
 use crate::solve::server::{Action, Case, PlayedStep, ServerRole, ServerState};
 
-/// The rules that can change a response, each with the part that it governs. A narrow rule precedes a wider one.
+/// The rules that can change a response, each with the field that it affects. More specific rules come first.
 const RULES: [(Rule, Part); 10] = [
     (Rule::OldTermAppendRefused, Part::Ok),
     (Rule::PreviousEntryChecked, Part::Ok),
@@ -21,7 +21,7 @@ const RULES: [(Rule, Part); 10] = [
     (Rule::CandidateYieldsToLeader, Part::Role),
 ];
 
-/// What the learner decides: the reply, and the state afterwards.
+/// The learner's answer in a round: the server's reply, and its state afterwards.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 pub struct Response {
     /// `success` or `voteGranted`.
@@ -53,7 +53,7 @@ pub enum Part {
 pub struct Mistake {
     /// The disabled rule.
     pub rule: Rule,
-    /// The part that is wrong for that reason.
+    /// The field of the response that is wrong because the rule is disabled.
     pub part: Part,
     /// The response.
     pub response: Response,
@@ -63,25 +63,25 @@ pub struct Mistake {
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
 pub struct GameRound {
-    /// Its point, which gives the answer away.
+    /// The situation that the round tests. Showing it early would reveal the answer.
     pub topic: Topic,
     /// Whether S1 has started an election since the previous round.
     pub timed_out: bool,
     /// The sender's whole log when it sent the request.
     pub sender_log: Vec<u32>,
-    /// Its commit index at that time.
+    /// The sender's commit index when it sent the request.
     pub sender_commit: u32,
-    /// The entries that the cluster has committed when the request arrives, at the end of the latest term.
+    /// The terms of the entries that the cluster has committed by the end of the latest term.
     pub committed_log: Vec<u32>,
-    /// The state, the request and the reasons.
+    /// S1's state before and after the request, the request itself, and the reasons for the result.
     pub played: PlayedStep,
-    /// The right response.
+    /// The correct response.
     pub right: Response,
-    /// The known mistakes, the most specific first.
+    /// The wrong responses that a missing rule explains, the most specific first.
     pub mistakes: Vec<Mistake>,
 }
 
-/// Returns `None` if raft-core drops the message.
+/// Passes one action to a server in the given state. Returns `None` if raft-core drops the message.
 pub(super) fn play(state: &ServerState, action: &Action, disabled: RuleSet) -> Option<PlayedStep> {
     let played = Case::of_one(state.clone(), SERVERS, vec![action.clone()]).play(disabled).ok()?.pop()?;
     (!played.is_rejected()).then_some(played)
@@ -116,10 +116,10 @@ impl GameRound {
         Self { topic, timed_out, sender_log, sender_commit, committed_log, right, played, mistakes: Vec::new() }
     }
 
-    /// This plays the request once per rule, so it waits until a game is complete.
+    /// Fills in `mistakes`. This runs the request once per rule, so it is done only for a complete game.
     pub(super) fn with_mistakes(self) -> Self {
         let PlayedStep { before, step, .. } = &self.played;
-        // Whichever rule is disabled, raft-core refuses to delete committed entries. A learner has no such guard.
+        // Reset the commit index, because raft-core never deletes committed entries, whereas a learner might.
         let unguarded = ServerState { commit: 0, ..before.clone() };
         let mistake = |&(rule, part): &(Rule, Part)| {
             let mut response = Response::of(&play(&unguarded, &step.action, RuleSet::from_iter([rule]))?);

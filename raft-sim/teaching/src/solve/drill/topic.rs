@@ -1,4 +1,4 @@
-//! Selects the requests that are worth a round: those in which one rule alone decides. raft-core gives the answers.
+//! Selects the requests that make good rounds: those in which a single rule decides the outcome.
 
 use raft_sim_world::internal::Rng;
 use serde::{Deserialize, Serialize};
@@ -6,30 +6,30 @@ use serde::{Deserialize, Serialize};
 use super::cluster::log_end;
 use crate::solve::server::{Action, ServerState};
 
-/// The point of a round.
+/// The situation that a round tests.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum Topic {
-    /// Entries that would fit come from an older term.
+    /// An AppendEntries would match the log, but comes from an older term.
     OldLeader,
     /// The log ends before prevLogIndex.
     Gap,
     /// The entry at prevLogIndex has another term.
     Mismatch,
-    /// A new entry conflicts with a stored one, which others follow.
+    /// A new entry conflicts with a stored entry, and the log has further entries after the request's last one.
     Conflict,
-    /// The log has the entries already, and more.
+    /// The log already has the request's entries, and more after them.
     LateAppend,
     /// The log and the commit index grow.
     Append,
     /// leaderCommit covers stored entries that the request does not verify.
     CommitLimit,
-    /// A suitable candidate asks in an older term.
+    /// A candidate with an up-to-date log asks for a vote in an older term.
     OldCandidate,
-    /// A suitable candidate asks after the vote is given.
+    /// A candidate with an up-to-date log asks after the server has voted for another.
     SecondCandidate,
-    /// The candidate that has the vote asks again.
+    /// The candidate that the server voted for asks again.
     SameCandidate,
     /// The candidate's log is at least as long, and ends in an older term.
     OlderLog,
@@ -43,7 +43,7 @@ pub enum Topic {
 
 pub(super) const ROUNDS: usize = 10;
 
-/// A game has one topic of each line. A topic that few states allow has a high weight, so that its chance is taken.
+/// A game has one topic from each row. Topics that are rarely possible have high weights, so that they get chosen.
 const GAME: [&[(Topic, u32)]; ROUNDS] = [
     &[(Topic::OldLeader, 8)],
     &[(Topic::Gap, 2), (Topic::Mismatch, 4)],
@@ -57,7 +57,7 @@ const GAME: [&[(Topic, u32)]; ROUNDS] = [
     &[(Topic::Append, 2), (Topic::SameCandidate, 1)],
 ];
 
-/// The lines of `GAME` that have no round yet.
+/// The rows of `GAME` that have no round yet.
 pub(super) struct Topics(Vec<&'static [(Topic, u32)]>);
 
 impl Default for Topics {
@@ -67,7 +67,7 @@ impl Default for Topics {
 }
 
 impl Topics {
-    /// Draws one of the offered topics, and removes its line.
+    /// Picks one of the offered topics at random by weight, and removes its row.
     pub(super) fn take(&mut self, is_offered: impl Fn(Topic) -> bool, rng: &mut Rng) -> Option<Topic> {
         let (topics, weights): (Vec<_>, Vec<_>) = self.0.concat().into_iter().filter(|&(it, _)| is_offered(it)).unzip();
         let topic = topics[rng.weighted(&weights)?];
@@ -104,7 +104,7 @@ impl Topic {
     fn of_accepted(state: &ServerState, prev: usize, entries: &[u32], leader_commit: usize) -> Option<Self> {
         let (last, verified, commit) = (state.log.len(), prev + entries.len(), state.commit as usize);
         if state.log[prev..].iter().zip(entries).any(|(own, new)| own != new) {
-            // Overwriting alone must not give the right log.
+            // Require entries after the request's last one, so that overwriting without truncating gives a wrong log.
             (last > verified).then_some(Self::Conflict)
         } else if verified >= last {
             (verified > last && leader_commit > commit).then_some(Self::Append)

@@ -17,7 +17,7 @@ pub struct RowsError {
     pub problem: RowsProblem,
 }
 
-/// What is invalid or ambiguous in a text.
+/// The kind of error in a text of rows.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[serde(tag = "kind", rename_all = "snake_case")]
 #[non_exhaustive]
@@ -33,11 +33,11 @@ pub enum RowsProblem {
     TooManyEntries { at_most: usize },
     /// A term is 0 or too high.
     TermRange { at_most: u32 },
-    /// A word or a sign has no meaning at its place.
+    /// A word or character is not valid at its position.
     Unexpected,
     /// An entry follows an empty cell.
     Gap,
-    /// A row has `?` beside entries, `leader` or `commit`.
+    /// A row has `?` together with entries, `leader` or `commit`.
     PartlyUnknown,
     /// `term` or `commit` is not followed by exactly one number, or occurs twice.
     OneNumber,
@@ -55,9 +55,9 @@ pub enum RowsProblem {
     BlankLine,
     /// A number could be one term or several.
     JoinedDigits,
-    /// A sign could separate entries or rows.
+    /// A separator could be between entries or between rows.
     CellsOrRows,
-    /// A part of the text has no single meaning.
+    /// A part of the text is ambiguous in some other way.
     Ambiguous,
     /// A row has more entries than the header has indexes.
     PastHeader,

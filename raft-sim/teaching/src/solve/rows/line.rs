@@ -37,18 +37,18 @@ pub(super) fn split(text: &str, tokens: Tokenizer) -> Result<Lines, RowsError> {
     Ok(Lines { pieces, blank: blank.into_iter().map(|(line, _)| line).collect() })
 }
 
-/// Removes the marks of a quotation, and those of a list or a comment before a server's name.
+/// Strips leading quote marks (`>`). Before a server's name, also strips list bullets and comment marks.
 fn without_margin(mut line: Vec<Token>) -> Vec<Token> {
     let count = |signs| line.iter().take_while(|token| token.is(signs)).count();
     let (quotes, marks) = (count(">"), count(">-*•/#"));
-    // In `- / S2: 1`, the marks are a row.
+    // In `- / S2: 1`, the `-` is an empty log and not a bullet.
     let is_row = line[..marks].iter().filter(|token| token.is("/")).count() == 1;
     let is_named = line.get(marks).is_some_and(Token::is_numbered_server);
     line.drain(..if is_named && !is_row { marks } else { quotes });
     line
 }
 
-/// The rule of a table, or the outer bracket of a list.
+/// Whether a line is only a table's horizontal rule, or the outer bracket of a list.
 fn is_decoration(line: &[Token]) -> bool {
     let is_rule = line.len() > 3 && line.iter().all(|token| token.is("-=|+:"));
     let has_stroke = line.windows(3).any(|three| three.iter().all(|token| token.is("-=")));
@@ -69,8 +69,8 @@ fn at_server_names(mut rest: &[Token]) -> Vec<&[Token]> {
     }
 }
 
-/// `;`, `|` and `]` separate rows if there are several entries between two of them, and otherwise cells.
-/// Returns the mark as an error if a text of one line could mean either.
+/// Splits a line at `;`, `|` or `]` if a part has several entries. Otherwise these separate the cells of one row.
+/// Returns the separator as an error if a one-line text could mean either.
 fn at_marks(tokens: &[Token], is_only_row: bool) -> Result<Vec<&[Token]>, &Token> {
     for mark in [";", "|", "]"] {
         let parts: Vec<_> = tokens.split_inclusive(|token| token.is(mark)).collect();
@@ -88,7 +88,7 @@ fn at_marks(tokens: &[Token], is_only_row: bool) -> Result<Vec<&[Token]>, &Token
     Ok(vec![tokens])
 }
 
-/// The tokens before the first note, such as `term 3`.
+/// The tokens before the first annotation, such as `term 3` or `commit 2`.
 fn before_notes(part: &[Token]) -> impl Iterator<Item = &Token> {
     part.iter().take_while(|token| !matches!(token.keyword(), Some(Keyword::Term | Keyword::Commit)))
 }

@@ -1,15 +1,15 @@
-//! The ways to read a text that leaves a doubt.
+//! The possible interpretations ("readings") of an ambiguous text.
 
 use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
-/// One way to read a text.
+/// One interpretation of an ambiguous text.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 pub struct Reading {
-    /// What it assumes.
+    /// The assumptions that this interpretation makes.
     pub meanings: Vec<Meaning>,
-    /// A text that has only this reading.
+    /// The text, rewritten so that it has only this interpretation.
     pub text: String,
 }
 
@@ -21,29 +21,29 @@ impl fmt::Display for Reading {
     }
 }
 
-/// What a reading assumes.
+/// An assumption that resolves one ambiguity in a text.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(tag = "kind", rename_all = "snake_case")]
 #[non_exhaustive]
 #[allow(missing_docs)] // Each variant describes its field.
 pub enum Meaning {
-    /// The words that were not understood change nothing.
+    /// The words that were not understood can be ignored.
     WithoutProse,
-    /// Only the first part of each pair counts.
+    /// In entries such as `(2,5)`, the first part is the term.
     TermFirst,
-    /// Only the second part of each pair counts.
+    /// In entries such as `(2,5)`, the second part is the term.
     TermSecond,
     /// Entries with the same index and term are equal, although their commands differ.
     TermsOnly,
     /// All logs have entries of term 1 before the index `first`.
     Padded { first: u32 },
-    /// The index `first` becomes 1.
+    /// The entries are renumbered, so that index `first` becomes index 1.
     Renumbered { first: u32 },
-    /// Each group of numbers is a log.
+    /// Each group of numbers is a separate log.
     SeveralLogs,
     /// The groups of numbers form one log.
     OneLog,
-    /// The first row has indexes.
+    /// The first row is a header of indexes.
     Header,
     /// The first row is a log.
     NoHeader,
@@ -51,19 +51,19 @@ pub enum Meaning {
     NumberedRows,
     /// The first column has entries.
     UnnumberedRows,
-    /// A row without entries is a server.
+    /// A row without entries is a server with an empty log.
     EmptyLogs,
-    /// A row without entries is no server.
+    /// A row without entries is ignored.
     NoEmptyLogs,
-    /// A row that is named unlike the others is a server.
+    /// A row whose name has a different style from the others is a server.
     OddRows,
-    /// A row that is named unlike the others is no server.
+    /// A row whose name has a different style from the others is ignored.
     NoOddRows,
     /// The lines below a name form its log.
     LinesJoined,
-    /// Each digit is a term.
+    /// Each digit is a term, so `112` is three entries.
     Digits,
-    /// Each number is a term.
+    /// Each number is a term, so `112` is one entry.
     Numbers,
     /// The leader's current term is that of its last entry.
     LeadsLastTerm,
@@ -71,11 +71,11 @@ pub enum Meaning {
     NoLeader,
     /// Keys and values of a history that differ only in letter case are the same.
     CaseIgnored,
-    /// They are different.
+    /// Keys and values of a history that differ only in letter case are different.
     CaseMatters,
-    /// A read of a word such as `undefined` has found its key unset.
+    /// A read that returns a word such as `undefined` found its key unset.
     WordIsUnset,
-    /// That word is a value.
+    /// A word such as `undefined` that a read returns is an ordinary value.
     WordIsValue,
 }
 

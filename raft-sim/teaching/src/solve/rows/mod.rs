@@ -31,25 +31,25 @@ pub const ENTRIES_MAX: usize = 100;
 /// The highest term.
 pub const TERM_MAX: u32 = 999;
 pub(super) const TEXT_BYTES_MAX: usize = 20_000;
-/// Slides and word processors also end lines with the rarer of these.
+/// The characters that end a line. Slides and word processors use the unusual ones.
 pub(super) const LINE_ENDS: [char; 7] = ['\n', '\r', '\u{2028}', '\u{2029}', '\u{b}', '\u{c}', '\u{85}'];
-/// A shorter first row such as `1 2 3` is too common as a log to suspect a header.
+/// The minimum length of a first row `1 2 3 …` that is suspected of being a header. Shorter ones are common logs.
 const SUSPECTED_HEADER_MIN: usize = 4;
 
-/// What is known of one server. The first row is S1.
+/// The typed state of one server. The first row is S1.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
 pub struct Row {
     /// A name other than the server's number, such as `a`.
     pub label: Option<String>,
-    /// The terms of its entries, or `None` if the log is unknown.
+    /// The terms of the server's entries, or `None` if the log is unknown.
     pub log: Option<Vec<u32>>,
-    /// Its current term, or `None` if any is allowed.
+    /// The server's current term, or `None` if it is not given.
     pub term: Option<u32>,
-    /// Whether it is the leader of its current term.
+    /// Whether the server is the leader of its current term.
     pub leader: bool,
-    /// Its commit index.
+    /// The server's commit index.
     pub commit: u32,
-    /// Whether it is down.
+    /// Whether the server is down.
     pub down: bool,
 }
 
@@ -83,7 +83,7 @@ pub fn format_rows(rows: &[Row]) -> String {
     rows.iter().map(Row::to_string).collect::<Vec<_>>().join(" / ")
 }
 
-/// Reads one row per server. It checks the notation and the limits, not whether Raft can produce the logs.
+/// Parses one row per server. Checks the notation and the limits, but not whether Raft can produce the logs.
 ///
 /// ```
 /// # use raft_sim_teaching as raft_sim;
@@ -118,7 +118,7 @@ fn check_count(typed: &[Typed]) -> Result<(), RowsError> {
     }
 }
 
-/// If no row has two numbers, `112` could be three entries.
+/// Rejects a number such as `112` as ambiguous if no row has several entries, because it could mean `1 1 2`.
 fn check_joined_digits(typed: &[Typed]) -> Result<(), RowsError> {
     if typed.iter().any(|one| one.has_brackets || one.row.log.as_ref().is_some_and(|log| log.len() > 1)) {
         return Ok(());
@@ -132,7 +132,7 @@ fn check_joined_digits(typed: &[Typed]) -> Result<(), RowsError> {
     Ok(())
 }
 
-/// A row without a number is the server of its position.
+/// Sorts the rows by server number. A row without a number belongs to the server of its position.
 fn in_order_of_numbers(typed: Vec<Typed>) -> Result<Vec<Option<Typed>>, RowsError> {
     let servers = typed.len();
     let mut rows = vec![None; servers];

@@ -1,4 +1,4 @@
-//! Reads the rows that an author types into a figure. The notations of pasted text would not fit its module.
+//! Parses the rows that an author types into a figure. The parser for pasted text would enlarge the download too much.
 
 use super::line::{self, Piece};
 use super::row::{self, Typed, value};
@@ -14,7 +14,7 @@ pub(crate) fn parse_plain_rows(text: &str) -> Result<Vec<Typed>, RowsError> {
     if text.lines().any(has_values) {
         return parse(text, tokens_with_values);
     }
-    // In `candidate: 1 1`, the word is the row's name.
+    // Try without the extra keywords first, because in `candidate: 1 1` the word is the row's name.
     parse(text, tokens).or_else(|_| parse(text, tokens_with_match))
 }
 
@@ -63,7 +63,7 @@ fn starts_with_bare_header(typed: &[Typed]) -> Result<bool, RowsError> {
     Ok(false)
 }
 
-/// Between rows without names, a blank line could be an empty log.
+/// Rejects a blank line before an unnamed row, because it could mean an empty log.
 fn check_blank_lines(typed: &[Typed], blank: &[u32]) -> Result<(), RowsError> {
     for pair in typed.windows(2).filter(|pair| !pair[1].is_named()) {
         if let Some(&line) = blank.iter().find(|&&line| pair[0].line < line && line < pair[1].line) {

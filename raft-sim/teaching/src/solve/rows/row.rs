@@ -1,4 +1,4 @@
-//! Reads one row: a name, entries, and notes such as `term 3`.
+//! Parses one row: a name, entries, and annotations such as `term 3`.
 
 use super::line::Piece;
 use super::token::{Keyword, Token};
@@ -7,21 +7,21 @@ use super::{ENTRIES_MAX, Row, RowsError, RowsProblem, TERM_MAX, Vote};
 pub(super) const CELL_SEPARATORS: &str = ",\t|;";
 const LABEL_CHARS_MAX: usize = 12;
 
-/// A row with the details of its notation.
+/// A parsed row, with the details of how it was written.
 #[derive(Clone, Default)]
 pub(crate) struct Typed {
     pub(crate) line: u32,
-    /// The number in its name.
+    /// The server number in the row's name, such as 2 for `S2`.
     pub(super) number: Option<u32>,
     pub(super) has_brackets: bool,
     pub(crate) row: Row,
     pub(crate) vote: Vote,
-    /// Tells `commit 0` from no `commit`.
+    /// Whether the row has `commit`. This distinguishes `commit 0` from no `commit`.
     pub(crate) has_commit: bool,
-    /// The values of entries, each after its index.
+    /// The index and the value of each entry that has a value.
     #[cfg(feature = "figure")]
     pub(crate) values: Vec<(usize, String)>,
-    /// The leader's matchIndex for it.
+    /// The leader's matchIndex for this server, from `match`.
     #[cfg(feature = "figure")]
     pub(crate) matched: Option<u32>,
 }
@@ -37,7 +37,7 @@ impl Typed {
     }
 }
 
-/// Numbers that exceed `u32` also exceed every limit.
+/// Parses digits, saturating at `u32::MAX`, which exceeds every limit.
 pub(super) fn value(digits: &str) -> u32 {
     digits.parse().unwrap_or(u32::MAX)
 }
@@ -49,7 +49,7 @@ fn after_name(piece: &Piece) -> Reader<'_> {
     reader
 }
 
-/// A row with only its name, and the tokens after that.
+/// Parses only a row's name. Returns a row with just that name, and the remaining tokens.
 pub(super) fn name(piece: &Piece) -> (Typed, &[Token]) {
     let Reader { typed, rest, .. } = after_name(piece);
     (typed, rest)
@@ -83,7 +83,7 @@ impl Reader<'_> {
         self.skip(|token| token.is(CELL_SEPARATORS) || token.is("(") || token.keyword() == Some(Keyword::Filler));
         let [first, rest @ ..] = self.rest else { return };
         let is_followed_by = |signs| rest.first().is_some_and(|next| next.is(signs));
-        // `(1)` alone is a log, and `1.5` is an error.
+        // `(1)` is a name only if a log follows it. Alone it is a log itself.
         let is_list_item = is_followed_by(")") && rest.get(1).is_some_and(|next| next.is_number() || next.is("-?[\t"));
         match first {
             Token::Word(_, digits) if first.is_numbered_server() => self.typed.number = Some(value(digits)),

@@ -1,4 +1,4 @@
-//! Splits a line into numbers, words and signs.
+//! Splits a line into numbers, words and punctuation.
 
 use std::fmt;
 
@@ -6,19 +6,19 @@ pub(super) type Tokenizer = fn(&str) -> Vec<Token>;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) enum Token {
-    /// Digits, which may exceed any integer.
+    /// A run of digits, kept as text because it may overflow any integer.
     Number(String),
     /// Letters, and the digits that follow them directly, as in `S1`.
     Word(String, String),
     Sign(char),
-    /// The note `voted S2`, or `voted none`.
+    /// The annotation `voted S2`, or `voted none`.
     Voted(Option<u32>),
-    /// The note `candidate`.
+    /// The annotation `candidate`.
     Candidate,
-    /// In a figure, the value of the entry before it.
+    /// In a figure, the value of the preceding entry.
     #[cfg(feature = "figure")]
     Value(String),
-    /// In a figure, the note `match 4`.
+    /// In a figure, the annotation `match 4`.
     #[cfg(feature = "figure")]
     Match(u32),
 }
@@ -33,7 +33,7 @@ pub(super) enum Keyword {
     Empty,
     Server,
     Index,
-    /// A word without effect, as in "leader for term 8".
+    /// A word that is ignored, such as `for` in "leader for term 8".
     Filler,
 }
 
@@ -53,7 +53,7 @@ impl Token {
         })
     }
 
-    /// Whether it is a name with a number, such as `S1` or `node2`.
+    /// Whether the token is a name with a number, such as `S1` or `node2`.
     pub(super) fn is_numbered_server(&self) -> bool {
         matches!(self, Self::Word(_, digits) if !digits.is_empty())
             && matches!(self.keyword(), None | Some(Keyword::Server))
@@ -67,7 +67,7 @@ impl Token {
         matches!(self, Self::Number(_))
     }
 
-    /// Whether it is one of these signs.
+    /// Whether the token is one of the characters in `signs`.
     pub(super) fn is(&self, signs: &str) -> bool {
         matches!(self, Self::Sign(sign) if signs.chars().any(|each| each == *sign))
     }
@@ -104,7 +104,7 @@ pub(super) fn plain(character: char) -> char {
     }
 }
 
-/// ASCII letters and Chinese characters. A table of all letters would enlarge the WebAssembly modules.
+/// Accepts only ASCII letters and Chinese characters. A table of all letters would enlarge the WebAssembly modules.
 const fn is_letter(character: char) -> bool {
     matches!(character, 'a'..='z' | 'A'..='Z' | '\u{4e00}'..='\u{9fff}')
 }
@@ -117,7 +117,7 @@ pub(super) fn tokens(line: &str) -> Vec<Token> {
         let digits: String = std::iter::from_fn(|| rest.next_if(char::is_ascii_digit)).collect();
         match (word.as_str(), digits.is_empty(), tokens.last_mut()) {
             ("", true, _) => tokens.extend(rest.next().filter(|&sign| sign != ' ').map(Token::Sign)),
-            // `Server 1` is read as `Server1`.
+            // Join `Server 1` into the one token `Server1`.
             ("", false, Some(last)) if last.keyword() == Some(Keyword::Server) && !last.is_numbered_server() => {
                 *last = Token::Word(last.to_string(), digits);
             }

@@ -6,7 +6,6 @@ use super::votes::{is_word, tokens_with_votes};
 
 const QUOTES: [char; 4] = ['"', '\'', '“', '”'];
 
-/// An entry with a value, and the text around it.
 struct Pair<'a> {
     before: &'a str,
     term: &'a str,
@@ -14,7 +13,7 @@ struct Pair<'a> {
     after: &'a str,
 }
 
-/// The text up to the bracket that closes an open one, and the rest. A value such as `put(x)` has its own.
+/// Splits at the `)` that closes an already open bracket. Skips nested brackets, as in the value `put(x)`.
 fn split_at_closing(text: &str) -> Option<(&str, &str)> {
     let mut depth = 1;
     text.split_once(|sign| {
@@ -34,7 +33,7 @@ fn first_pair(line: &str) -> Option<Pair<'_>> {
     Some(Pair { before: line.get(..at)?, term, value: value.trim(), after })
 }
 
-/// Whether a pair can only be a term and a value. `(1, 2)` and `(1, term 2)` are logs in brackets.
+/// Whether the text clearly has a `(term, value)` pair. `(1, 2)` and `(1, term 2)` count as logs in brackets.
 pub(super) fn has_values(mut text: &str) -> bool {
     let fits_log = |token: &Token| token.is_number() || token.keyword().is_some() || token.is(",;|-=:/\t");
     while let Some(Pair { value, after, .. }) = first_pair(text) {

@@ -1,27 +1,27 @@
-//! The notes `voted S2` and `candidate`. Only rows before steps have them: the search for a history ignores votes.
+//! The annotations `voted S2` and `candidate`, for steps and figures. The search for a history ignores votes.
 
 use super::token::{Token, tokens};
 use super::{Row, RowsError, pasted};
 
-/// A server's part in the election of its current term.
+/// A server's candidacy and vote in its current term.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub(crate) struct Vote {
     pub(crate) is_candidate: bool,
-    /// `Some(None)` if the row says that there is no vote.
+    /// The server that received the vote. `None` if the row does not say, and `Some(None)` for `voted none`.
     pub(crate) voted: Option<Option<u32>>,
 }
 
-/// Reads rows that may have these notes.
+/// Parses rows that may have `voted` and `candidate`.
 pub(crate) fn parse_rows_with_votes(text: &str) -> Result<Vec<(Row, Vote)>, RowsError> {
     Ok(pasted::read(text, tokens_with_votes)?.into_iter().map(|typed| (typed.row, typed.vote)).collect())
 }
 
-/// Whether a text has a word that is neither a note of any row nor a numbered server.
+/// Whether a text has a word that is neither a keyword of rows nor a numbered server.
 pub(crate) fn has_unknown_word(text: &str) -> bool {
     tokens_with_votes(text).iter().any(Token::is_unknown_word)
 }
 
-/// Makes one token of each note, so that the name in `voted S2` starts no row.
+/// Tokenizes a line, with one token for each `voted …` or `candidate`, so that the `S2` in `voted S2` starts no row.
 pub(super) fn tokens_with_votes(line: &str) -> Vec<Token> {
     let all = tokens(line);
     let (mut rest, mut joined) = (all.as_slice(), Vec::new());

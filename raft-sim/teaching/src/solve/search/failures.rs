@@ -1,4 +1,4 @@
-//! The states that have failed. A state fails too if one of them had all its options.
+//! A cache of failed search states. A state also fails if a failed state allowed everything that it allows.
 
 use super::State;
 use super::problem::{Problem, Sets};
@@ -6,9 +6,9 @@ use super::tree::Set;
 use crate::solve::SERVERS_MAX;
 use crate::solve::logs::ANY_TERM;
 
-/// A state with interchangeable servers in a fixed order.
+/// A search state in canonical form: interchangeable servers are sorted.
 pub(super) struct Key {
-    /// All sets overlaid, for a quick first comparison.
+    /// All sets folded into one bit mask, for a quick first comparison.
     summary: Set,
     sets: Sets,
     term: u32,
@@ -38,7 +38,7 @@ impl Key {
             && (0..SERVERS_MAX).all(|server| self.sets[server] & !other.sets[server] == 0)
     }
 
-    /// After the last election, the term does not matter if every server that still takes part has no limit.
+    /// Normalizes the term. After the last election, it matters only if a remaining server has a term limit.
     pub(super) fn ignore_term_if_unlimited(&mut self, problem: &Problem) {
         if problem.limits.iter().all(|&limit| limit == ANY_TERM || limit < self.term) {
             self.term = problem.limits.iter().filter(|&&limit| limit != ANY_TERM).max().map_or(0, |last| last + 1);
@@ -46,7 +46,7 @@ impl Key {
     }
 }
 
-/// The failures after one number of elections.
+/// The failed states that have the same number of completed elections.
 #[derive(Default)]
 pub(super) struct Failures {
     summaries: Vec<Set>,
@@ -54,7 +54,7 @@ pub(super) struct Failures {
 }
 
 impl Failures {
-    /// Returns whether the state must fail, and the number of comparisons made.
+    /// Returns whether a known failure implies that this state fails, and the number of comparisons made.
     pub(super) fn cover(&self, key: &Key) -> (bool, usize) {
         let mut at = self.summaries.len();
         while at > 0 {

@@ -1,7 +1,8 @@
-//! Searches for a history, term by term.
+//! Searches term by term for a history that produces the given logs.
 //!
-//! Each server has the set of logs that it could hold, so the search branches only on the leader, and on voters that
-//! lose an option by voting. A term without entries is skipped, or gets a spare leader, which only spreads old entries.
+//! The search tracks the set of logs that each server could hold, its "options". It therefore branches only on the
+//! leader, and on voters that lose an option by voting. A term without entries is skipped, or gets a "spare leader": a
+//! leader that writes nothing and only replicates old entries.
 
 mod failures;
 mod narrow;
@@ -16,21 +17,21 @@ use tree::{Set, members, only, subsets, up_to};
 use super::logs::{id, ids, majority};
 use super::{Delivery, TermStep};
 
-/// The most terms of a history. It bounds the recursion.
+/// The maximum number of terms in a history. It bounds the recursion.
 const DEPTH_MAX: u32 = 160;
-/// This many comparisons with failed states take about as long as one step.
+/// The number of comparisons with failed states that take about as long as one search step.
 const COMPARISONS_PER_STEP: usize = 400;
 const FIRST_SHARE: usize = 300;
 
-/// The search has used up its steps.
+/// The search has used up its budget of steps.
 pub(super) struct OutOfSteps;
 
 type Found<T> = Result<Option<T>, OutOfSteps>;
 
-/// Returns a history, or `None` if there is none. It subtracts its work from `steps`.
+/// Returns a history, or `None` if there is none. Subtracts the steps it used from `steps`.
 ///
-/// Few spare leaders give short histories, but ruling a number out can be slow. So the numbers take turns, with growing
-/// shares of the steps.
+/// Allowing few spare leaders (leaders that write nothing) gives short histories, but ruling out a limit can be slow.
+/// So the search cycles through several limits, with a growing budget for each.
 pub(super) fn search(problem: &Problem, steps: &mut usize) -> Found<Vec<TermStep>> {
     if !problem.has_room() {
         return Ok(None);
@@ -55,36 +56,36 @@ pub(super) fn search(problem: &Problem, steps: &mut usize) -> Found<Vec<TermStep
     Err(OutOfSteps)
 }
 
-/// The state before a term.
+/// The search state before a term.
 #[derive(Clone, Copy)]
 struct State {
     term: u32,
-    /// The number of required elections that are over.
+    /// The number of required elections that have already taken place.
     past: usize,
     sets: Sets,
-    /// The number of spare leaders that are still allowed.
+    /// The number of further leaders that are allowed in terms without a required election.
     spare: u32,
     /// The length of the committed prefix.
     committed: usize,
 }
 
-/// A term on the search's path.
+/// The search's decisions for one term.
 struct Choice {
     term: u32,
     leader: usize,
     voters: Vec<usize>,
     base: usize,
     top: usize,
-    /// The options at the election.
+    /// The logs that each server could hold at the time of the election.
     before: Sets,
     commits: usize,
 }
 
-/// A depth-first search with a fixed number of spare leaders.
+/// A depth-first search with a fixed limit on spare leaders, which write nothing and only replicate old entries.
 struct Attempt<'a> {
     problem: &'a Problem,
     steps: usize,
-    /// Whether the number of spare leaders has ended a path.
+    /// Whether the limit on spare leaders has cut off a path, so that a higher limit might succeed.
     needs_more_spares: bool,
     failures: Vec<Failures>,
     path: Vec<Choice>,
@@ -107,12 +108,12 @@ impl<'a> Attempt<'a> {
         left.map(drop).ok_or(OutOfSteps)
     }
 
-    /// Returns the final options of a path from this state to the goal.
+    /// Searches from this state to the goal. Returns the logs that each server could hold at the end.
     fn visit(&mut self, mut state: State) -> Found<Sets> {
         self.spend(1)?;
         let problem = self.problem;
         let next = problem.required.get(state.past);
-        // Only a leader that writes can commit.
+        // Give up if a required commit is overdue, or if no election is left: only a leader that writes can commit.
         let is_unmet = |claim: &&problem::Claim| problem.tree.logs[claim.log].len() > state.committed;
         if problem.claims.iter().filter(is_unmet).any(|claim| claim.by < state.term || next.is_none()) {
             return Ok(None);
@@ -139,7 +140,7 @@ impl<'a> Attempt<'a> {
             Some(next) => self.visit(State { term: next.term, ..state })?,
             None => None,
         };
-        // Stored before the spare leaders are tried, it also ends paths on which they achieve nothing.
+        // Record the failure before trying spare leaders, so that it also prunes paths on which they change nothing.
         self.failures[state.past].add(key);
         if found.is_some() || next.is_some_and(|next| next.term == state.term) {
             return Ok(found);
@@ -170,7 +171,7 @@ impl<'a> Attempt<'a> {
         Ok(None)
     }
 
-    /// Tries each leader and set of voters for an election with the log `base`. The winner writes up to `top`.
+    /// Tries each leader and set of voters for an election won with the log `base`, which the winner extends to `top`.
     fn elect(&mut self, state: &State, base: usize, top: usize, named: Option<usize>) -> Found<Sets> {
         let (problem, sets, older) = (self.problem, &state.sets, up_to(base));
         let votes = majority(problem.servers) - 1;
@@ -179,7 +180,7 @@ impl<'a> Attempt<'a> {
         if able.len() <= votes {
             return Ok(None);
         }
-        // Servers that would lose their final log by voting come last.
+        // Try as voters last the servers that cannot both vote and already hold their final log.
         let loses_goal =
             |server: usize| problem.goal[server] != Set::MAX && sets[server] & problem.goal[server] > older;
         able.sort_by_key(|&server| loses_goal(server));
@@ -203,7 +204,8 @@ impl<'a> Attempt<'a> {
         Ok(None)
     }
 
-    /// One server of each kind that can hold `base`. Those that end with most of `top` come first.
+    /// The possible leaders: servers that can hold `base`, one per group of interchangeable servers. Those whose final
+    /// log has most of `top` come first.
     fn candidates(&self, state: &State, able: &[usize], base: usize, top: usize, named: Option<usize>) -> Vec<usize> {
         let Problem { tree, kinds, goal, .. } = self.problem;
         let mut candidates: Vec<usize> = Vec::new();
@@ -222,7 +224,7 @@ impl<'a> Attempt<'a> {
         candidates
     }
 
-    /// Continues after an election, first without a commit and then with each one that a row claims.
+    /// Continues after an election: first without a commit, and then with each commit that the rows require.
     fn lead(&mut self, state: &State, choice: Choice) -> Found<Sets> {
         let Problem { tree, limits, claims, servers, .. } = self.problem;
         let Choice { leader, base, top, before, .. } = choice;
@@ -243,7 +245,7 @@ impl<'a> Attempt<'a> {
             if committed <= state.committed {
                 continue;
             }
-            // A majority stores an entry of this term, at the claimed index or later (P§5.4.2).
+            // A commit needs a majority to store an entry of this term, at the required index or later (P§5.4.2).
             let enough = tree.prefixes[top] & !tree.prefixes[base] & !(up_to(claim.log) >> 1);
             let holders: Vec<usize> = (0..*servers).filter(|&server| after.sets[server] & enough != 0).collect();
             self.path[at].commits = committed;

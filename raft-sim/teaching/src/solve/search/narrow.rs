@@ -1,4 +1,4 @@
-//! Discards the options that cannot lead to the goal. This only makes the search faster.
+//! Prunes the possible logs that cannot lead to the goal. This only makes the search faster.
 
 use super::problem::Sets;
 use super::tree::{Set, only};
@@ -6,7 +6,7 @@ use super::{Attempt, State};
 use crate::solve::SERVERS_MAX;
 
 impl Attempt<'_> {
-    /// Returns false if no option is left.
+    /// Prunes the logs that each server could hold. Returns false if the goal is unreachable.
     pub(super) fn narrow(&mut self, state: &mut State) -> bool {
         let problem = self.problem;
         let mut offered = [0; SERVERS_MAX];
@@ -28,7 +28,7 @@ impl Attempt<'_> {
             let Some(wanted) = self.wanted(state, &offered).filter(|&wanted| self.can_spread(state, wanted)) else {
                 return false;
             };
-            // A server that has its final log keeps it if nobody could deliver it again.
+            // If a server can have its final log now, and no later leader could deliver it, the server must keep it.
             let mut has_changed = false;
             for (server, &goal) in problem.goal[..problem.servers].iter().enumerate() {
                 let set = state.sets[server];
@@ -47,13 +47,13 @@ impl Attempt<'_> {
         }
     }
 
-    /// The number of terms from now to `until` that have no required election.
+    /// The number of terms from the current one to `until` that have no required election.
     fn free_terms(&self, state: &State, until: u32) -> u32 {
         let coming = self.problem.required[state.past..].iter().take_while(|election| election.term <= until);
         until.saturating_sub(state.term - 1 + coming.count() as u32)
     }
 
-    /// The end of each branch that was written so far is stored somewhere.
+    /// Enforces that some server stores the tip of each branch written so far. Returns false if that is impossible.
     fn keep_branches(&self, state: &mut State) -> bool {
         loop {
             let (mut once, mut twice) = (0, 0);
@@ -73,7 +73,7 @@ impl Attempt<'_> {
         }
     }
 
-    /// The logs that a spare leader must deliver, or `None` if there is no term for it.
+    /// The logs that only a spare leader, which writes nothing, can deliver. `None` if no term is free for it.
     fn wanted(&self, state: &State, offered: &Sets) -> Option<Set> {
         let problem = self.problem;
         let (mut wanted, mut available) = (0, 0);
@@ -92,7 +92,7 @@ impl Attempt<'_> {
         Some(wanted)
     }
 
-    /// Each branch of the wanted logs needs a spare leader of its own.
+    /// Whether enough spare leaders and terms are left to deliver the wanted logs. Each branch needs its own leader.
     fn can_spread(&mut self, state: &State, wanted: Set) -> bool {
         let leaders = self.problem.tree.tips(wanted).count_ones();
         let has_terms = leaders == 0 || leaders <= self.free_terms(state, self.problem.last_term);

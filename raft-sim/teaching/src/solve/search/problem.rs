@@ -1,4 +1,4 @@
-//! What a search starts from and must reach.
+//! The start, the goal and the constraints of a search.
 
 use super::tree::{Set, Tree, only, subsets, up_to};
 use crate::solve::logs::{ANY_TERM, Election, Log, elections, known, majority, term_limit};
@@ -7,17 +7,17 @@ use crate::solve::{Row, SERVERS_MAX};
 /// For each server, the logs that it could hold.
 pub(super) type Sets = [Set; SERVERS_MAX];
 
-/// An election that must be won, with its logs as places in the tree.
+/// An election that must be won. `base` and `top` index the tree: the winner's log before and after its writes.
 pub(super) struct Required {
     pub(super) term: u32,
     pub(super) base: usize,
     pub(super) top: usize,
     pub(super) leader: Option<usize>,
-    /// The least number of spare leaders after it: a voter that ends with a newer log gets it from one of them.
+    /// The minimum number of later spare leaders, needed to give voters newer logs that no required leader can send.
     pub(super) reserve: u32,
 }
 
-/// A prefix that must be committed in a term up to `by`.
+/// A log prefix that must be committed in term `by` or earlier.
 pub(super) struct Claim {
     pub(super) log: usize,
     pub(super) by: u32,
@@ -34,19 +34,19 @@ pub(in crate::solve) struct Problem {
     pub(super) last_term: u32,
     pub(super) required: Vec<Required>,
     pub(super) claims: Vec<Claim>,
-    /// Servers with the same number have the same goal and limit, and are interchangeable.
+    /// A class for each server. Servers of one class have the same goal and term limit, and are interchangeable.
     pub(super) kinds: Vec<usize>,
-    /// By the number of past elections: the ends of the branches that they wrote.
+    /// For each number of completed elections, the tips of the log branches that their leaders wrote.
     pub(super) written: Vec<Set>,
 }
 
 impl Problem {
-    /// From empty logs to rows that no rule refutes. Returns `None` if too many logs matter.
+    /// The problem of reaching `rows`, which must pass `refute`, from empty logs. `None` if too many logs matter.
     pub(in crate::solve) fn of_rows(rows: &[Row]) -> Option<Self> {
         Self::new(rows, &elections(rows), Vec::new())
     }
 
-    /// From `logs` to an election that is won with the log of `winner`, in `first_term` or later.
+    /// The problem of getting from `logs` to an election won with the log of `winner`, in `first_term` or later.
     pub(in crate::solve) fn of_future(logs: &[Log], winner: usize, first_term: u32, cuts: Vec<Log>) -> Option<Self> {
         let log = &logs[winner];
         let term = first_term + super::DEPTH_MAX;
@@ -112,7 +112,7 @@ impl Problem {
         wanted.map(|wanted| self.tree.tips(wanted).count_ones()).min().unwrap_or(u32::MAX)
     }
 
-    /// Whether every election is followed by enough free terms for its spare leaders.
+    /// Whether every election is followed by enough unused terms for the spare leaders that it needs.
     pub(super) fn has_room(&self) -> bool {
         self.required.iter().enumerate().all(|(at, election)| {
             let later = (self.required.len() - at - 1) as u32;

@@ -2,7 +2,7 @@
 
 use crate::solve::logs::{Log, rank};
 
-/// A set of logs, by their places in a `Tree`.
+/// A set of logs, as a bit mask over their indexes in a `Tree`.
 pub(super) type Set = u128;
 
 /// Logs that satisfy Log Matching, from the least to the most up to date.
@@ -16,7 +16,7 @@ pub(super) const fn only(log: usize) -> Set {
     1 << log
 }
 
-/// The logs whose holders vote for a candidate with this log.
+/// The set of logs that are no more up to date than `log`. Their holders would vote for a candidate with `log`.
 pub(super) const fn up_to(log: usize) -> Set {
     Set::MAX >> (Set::BITS as usize - 1 - log)
 }
@@ -35,7 +35,7 @@ pub(super) fn members(mut set: Set) -> impl Iterator<Item = usize> {
 }
 
 impl Tree {
-    /// Returns `None` if a set cannot hold so many logs.
+    /// Builds the tree. Returns `None` if there are more logs than a `Set` has bits.
     pub(super) fn new(mut logs: Vec<Log>) -> Option<Self> {
         logs.sort_unstable_by_key(|log| rank(log));
         logs.dedup();
@@ -46,12 +46,12 @@ impl Tree {
         Some(Self { prefixes: logs.iter().map(prefixes_of).collect(), logs })
     }
 
-    /// The place of a log that is in the tree.
+    /// The index of a log, which must be in the tree.
     pub(super) fn place(&self, log: &[u32]) -> usize {
         self.logs.partition_point(|other| rank(other) < rank(log))
     }
 
-    /// The members that are no prefix of another member.
+    /// The logs in `set` that are not a prefix of another log in `set`.
     pub(super) fn tips(&self, mut set: Set) -> Set {
         let mut tips = 0;
         while set != 0 {
@@ -62,7 +62,8 @@ impl Tree {
         tips
     }
 
-    /// The logs that a follower can have after a leader with the log `top`. It can take any prefix that it lacks.
+    /// The logs that a follower with the possible logs `set` can have after a leader with the log `top`. It can keep
+    /// its log, or receive any prefix of `top` that it lacks.
     pub(super) fn after_leader(&self, set: Set, top: usize) -> Set {
         let (mut rest, mut held) = (set, self.prefixes[top]);
         while rest != 0 && held & !set != 0 {
@@ -73,7 +74,7 @@ impl Tree {
     }
 }
 
-/// The subsets of `size` items. Those of early items come first.
+/// The subsets with `size` items. Subsets of the earlier items come first.
 pub(super) fn subsets(items: &[usize], size: usize) -> impl Iterator<Item = impl Iterator<Item = usize> + Clone> {
     let masks = (0..1_u32 << items.len()).filter(move |mask| mask.count_ones() as usize == size);
     masks.map(move |mask| (0..items.len()).filter(move |at| mask >> at & 1 == 1).map(move |at| items[at]))

@@ -12,17 +12,17 @@ use crate::solve::Row;
 pub struct StepsAnswer {
     /// The reply to each request, or `None` if raft-core dropped it.
     pub replies: Vec<Option<Reply>>,
-    /// The state of the last step's server.
+    /// The final state of the server that acts in the last step.
     pub after: ServerState,
     /// Whether the last step resets the election timer.
     pub timer_reset: bool,
-    /// The last repair.
+    /// The result of the last `repairs` step, if any.
     pub repair: Option<Repair>,
-    /// The rows as they were read.
+    /// The parsed rows.
     pub rows: Vec<Row>,
     /// The final state of each server whose log and term are known.
     pub servers: Vec<Option<ServerState>>,
-    /// The repaired servers whose rows have no term. The answer holds unless it exceeds the leader's.
+    /// The repaired followers whose rows give no term. The answer assumes that their term is at most the leader's.
     pub without_term: Vec<u32>,
     /// Each step with its result.
     pub steps: Vec<PlayedStep>,
@@ -36,7 +36,7 @@ impl StepsAnswer {
     }
 }
 
-/// Reads rows and steps, and plays them with all rules enabled.
+/// Parses rows and steps, and runs the steps with all rules enabled.
 ///
 /// # Errors
 /// Names the first part of the text that is invalid, ambiguous or missing.

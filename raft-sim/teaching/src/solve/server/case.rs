@@ -1,4 +1,4 @@
-//! States and steps as data, and as text that reads back. Servers and indexes count from 1.
+//! Server states and steps, as data and as text that can be parsed again. Servers and indexes count from 1.
 
 use std::fmt;
 
@@ -18,23 +18,23 @@ pub enum ServerRole {
 /// The state of one server.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
 pub struct ServerState {
-    /// Its role.
+    /// The server's role.
     pub role: ServerRole,
-    /// Its current term.
+    /// The server's current term.
     pub term: u32,
-    /// Its vote in that term. An initial candidate or leader may omit its vote for itself.
+    /// The server's vote in its current term. An initial candidate or leader may omit its vote for itself.
     pub voted: Option<u32>,
-    /// The terms of its entries.
+    /// The terms of the log's entries.
     pub log: Vec<u32>,
-    /// Its commit index.
+    /// The server's commit index.
     pub commit: u32,
-    /// A candidate's voters, ascending. An initial state ignores them.
+    /// The servers that voted for a candidate, ascending. Ignored in an initial state.
     pub votes: Vec<u32>,
-    /// A leader's matchIndex for each server, with its own last index. An initial state ignores them.
+    /// A leader's matchIndex for each server, and its last index for itself. Ignored in an initial state.
     pub match_index: Vec<u32>,
 }
 
-/// What happens to a server.
+/// An input to a server.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[serde(tag = "kind", rename_all = "snake_case")]
 #[allow(missing_docs)] // The fields are those of Figure 2.
@@ -65,7 +65,7 @@ pub enum Action {
 }
 
 impl Action {
-    /// The other server.
+    /// The other server involved: the message's sender, or the follower to repair.
     pub(super) const fn peer(&self) -> Option<u32> {
         match *self {
             Self::AppendEntries { from, .. }
@@ -101,10 +101,10 @@ pub struct Reply {
     pub ok: bool,
 }
 
-/// Initial states, and the steps to play on them.
+/// The servers' initial states, and the steps to run on them.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Case {
-    /// The whole cluster. A server that never acts may be unknown.
+    /// The state of each server in the cluster. It may be `None` for a server that never acts.
     pub servers: Vec<Option<ServerState>>,
     /// The steps, in order.
     pub steps: Vec<Step>,

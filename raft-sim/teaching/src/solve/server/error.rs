@@ -1,4 +1,4 @@
-//! Errors in typed steps, and states on which no step can be played.
+//! Errors in typed steps, and in the server states that they start from.
 
 use std::fmt;
 
@@ -8,7 +8,7 @@ use crate::solve::RowsError;
 
 const FOUND_CHARS_MAX: usize = 32;
 
-/// A text or a case that has no answer.
+/// An error that prevents solving a text or a case.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 pub struct StepsError {
     /// The line, from 1, if the problem has one.
@@ -19,7 +19,7 @@ pub struct StepsError {
     pub problem: StepsProblem,
 }
 
-/// What is invalid, ambiguous or missing.
+/// The kind of error in the rows or the steps.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[serde(tag = "kind", rename_all = "snake_case")]
 #[non_exhaustive]
@@ -29,13 +29,13 @@ pub enum StepsProblem {
     Rows { error: Box<RowsError> },
     /// The text has too many bytes.
     TooLong { at_most: usize },
-    /// No row stands before the steps.
+    /// No row precedes the steps.
     NoState,
     /// A row has a vote, but no step follows.
     NoSteps,
     /// There are too many steps.
     TooManySteps { at_most: usize },
-    /// A word or a sign has no meaning at its place.
+    /// A word or character is not valid at its position.
     Unexpected,
     /// A step names no message.
     NoMessage,
@@ -43,13 +43,13 @@ pub enum StepsProblem {
     Missing,
     /// A field occurs twice, or contradicts the rest of its step.
     Twice,
-    /// A field belongs to another message.
+    /// A field belongs to another kind of message.
     OtherField,
     /// A field has no number within its range.
     Number { at_most: u32 },
     /// A field is neither true nor false.
     TrueOrFalse,
-    /// The entries are no list of terms.
+    /// The entries are not a list of terms.
     Entries { at_most: usize },
     /// An entry's index does not follow prevLogIndex.
     EntryIndex { expected: u32 },
@@ -57,7 +57,7 @@ pub enum StepsProblem {
     TwoServers,
     /// A server has no row.
     NoSuchServer { servers: usize },
-    /// The rows number their servers or entries differently from steps.
+    /// The rows do not number their servers or entries from 1, as steps do.
     Numbering,
     /// A server acts, but its log or its term is unknown.
     UnknownState,
@@ -69,9 +69,9 @@ pub enum StepsProblem {
     CommitPastLog { last: u32 },
     /// A role contradicts the rest of its row.
     Role,
-    /// A server repairs another, but does not lead.
+    /// A server that is not a leader is asked to repair another.
     NotLeader,
-    /// A follower lacks entries that it has acknowledged.
+    /// A follower's row lacks entries that the follower has acknowledged in a step.
     FalseMatch { match_index: u32 },
 }
 

@@ -1,7 +1,7 @@
-//! The result that the wording of Figure 2 gives, for the steps at which raft-core departs from it.
+//! The result that a literal reading of the paper's Figure 2 gives, for steps at which raft-core differs from it.
 //!
-//! Where Figure 2 is silent, it is read as raft-core reads it. Replies of older terms are ignored, and the "last new
-//! entry" of a heartbeat is `prevLogIndex`.
+//! Where Figure 2 says nothing, this follows raft-core: replies of older terms are ignored, and the "last new entry" of
+//! a heartbeat is `prevLogIndex`.
 //!
 //! raft-core drops a message that comes from a second leader of a term, replaces a committed entry, or acknowledges
 //! more than the leader has. It also drops one that contradicts itself: its terms fall, an entry's term exceeds the
@@ -24,7 +24,7 @@ pub enum Difference {
     DeposedTimer,
 }
 
-/// The result of one step by Figure 2. The next step continues from raft-core's state.
+/// The result of one step according to Figure 2. The next step still continues from raft-core's state.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 pub struct Figure2 {
     /// The cause of the difference.
@@ -38,7 +38,7 @@ pub struct Figure2 {
 }
 
 impl Figure2 {
-    /// Applies a request, or a success of the leader's own term.
+    /// Applies a request, or a successful reply in the leader's own term, as Figure 2 describes.
     pub(super) fn apply(difference: Difference, before: &ServerState, action: &Action) -> Option<Self> {
         let mut after = before.clone();
         let (ok, timer_reset) = match *action {
@@ -78,7 +78,7 @@ fn become_follower(state: &mut ServerState) {
     state.match_index.clear();
 }
 
-/// Adopts a higher term. Returns whether the message is of the current term then.
+/// Adopts a higher term. Returns whether the message's term equals the current term afterwards.
 fn observe_term(state: &mut ServerState, term: u32) -> bool {
     if term > state.term {
         (state.term, state.voted) = (term, None);
@@ -87,7 +87,7 @@ fn observe_term(state: &mut ServerState, term: u32) -> bool {
     term == state.term
 }
 
-/// The receiver's rules 2 to 5. Index 0 has term 0.
+/// Rules 2 to 5 for the receiver of AppendEntries in Figure 2. Index 0 has term 0.
 fn append(state: &mut ServerState, prev_index: usize, prev_term: u32, entries: &[u32], leader_commit: u32) -> bool {
     if prev_index.checked_sub(1).map_or(Some(&0), |at| state.log.get(at)) != Some(&prev_term) {
         return false;

@@ -1,4 +1,4 @@
-//! One raft-core server with a disk that saves at once. Its clock stands still, so no timer fires unasked.
+//! One raft-core server with a disk that saves at once. Its clock stands still, so timers never fire by themselves.
 
 use raft_core::{
     AppendOutcome, Body, Configuration, Durable, Effect, Effects, Entries, Entry, Event, Index, Input, InvalidStart,
@@ -10,7 +10,7 @@ use super::{Action, Reply, ServerRole, ServerState, StepsError, StepsProblem};
 
 const NOW: Time = Time(0);
 
-/// What the servers of a cluster have in common.
+/// The settings that all servers of a cluster share.
 #[derive(Clone, Copy)]
 pub(crate) struct Setup {
     pub(crate) servers: usize,
@@ -33,7 +33,7 @@ fn boot(id: ServerId, members: Configuration, disk: &Durable, setup: Setup) -> R
     Ok(Server::start(id, members, options, disk.clone(), NOW)?.with_disabled_rules(setup.disabled))
 }
 
-/// Entries with these terms. Those beyond the payloads are empty.
+/// Builds entries with these terms and payloads. Entries without a payload are no-ops.
 fn entries_of(terms: &[u32], payloads: &[Payload]) -> Vec<Entry> {
     let payload = |at: usize| payloads.get(at).cloned().unwrap_or(Payload::Noop);
     terms.iter().enumerate().map(|(at, &term)| Entry { term: Term(term.into()), payload: payload(at) }).collect()
@@ -110,7 +110,7 @@ impl Machine {
         match server.role() {
             Role::Candidate { .. } => {
                 state.role = ServerRole::Candidate;
-                // In the order of the voters. A sort would add 2 kB to the download of a figure.
+                // Filter the ordered voters, because sorting the votes would add 2 kB to the download of a figure.
                 let voters = server.configuration().voters().iter();
                 state.votes = voters.filter(|id| server.votes().granted.contains(id)).map(|id| id.0).collect();
             }
@@ -126,7 +126,7 @@ impl Machine {
         state
     }
 
-    /// Passes one input, and returns the messages sent.
+    /// Passes one input to the server, and returns the messages that it sends.
     pub(crate) fn input(&mut self, input: Input) -> Result<Vec<Message>, Rejected> {
         let mut effects = Effects::observed().saved_at_once();
         self.server.step(NOW, input, &mut effects)?;
@@ -142,7 +142,8 @@ impl Machine {
         Ok(sent)
     }
 
-    /// Passes a typed message or a timeout, and returns the reply. After an error, a part may have taken effect.
+    /// Passes a message or a timeout to the server, and returns the reply. A message that is split into several parts
+    /// may have partly taken effect after an error.
     pub(crate) fn receive(&mut self, action: &Action, payloads: &[Payload]) -> Result<Option<Message>, Rejected> {
         let mut reply = None;
         for input in inputs(self.id(), action, payloads) {
@@ -169,7 +170,7 @@ fn inputs(to: ServerId, action: &Action, payloads: &[Payload]) -> Vec<Input> {
         Action::Success { from, term, match_index } => {
             (from, term, append_reply(AppendOutcome::Success { match_index: Index(match_index.into()) }))
         }
-        // Like a failure of Figure 2, this outcome has only a term.
+        // `StaleTerm` models a failure of Figure 2, because it carries nothing but the term.
         Action::Failure { from, term } => (from, term, append_reply(AppendOutcome::StaleTerm)),
         Action::TimesOut => return vec![Input::TimeOut],
         Action::Restarts | Action::Repairs { .. } => return Vec::new(),
@@ -178,7 +179,8 @@ fn inputs(to: ServerId, action: &Action, payloads: &[Payload]) -> Vec<Input> {
     bodies.into_iter().map(message).collect()
 }
 
-/// raft-core's appends hold entries of one term. Only the last part has leaderCommit, so that the server commits once.
+/// Splits an append into one message per term, as raft-core requires. Only the last message carries leaderCommit, so
+/// that the server commits once.
 fn split_append(mut prev_index: u32, mut prev_term: u32, mut entries: &[Entry], leader_commit: u32) -> Vec<Body> {
     let mut parts = Vec::new();
     loop {

@@ -1,4 +1,4 @@
-//! One server by hand: a state and a message give the reply, the new state and the reasons, from raft-core.
+//! A solver for single steps: from a server's state and a message, raft-core computes the reply and the new state.
 //!
 //! docs/solve.md has the notation.
 //!

@@ -16,19 +16,19 @@ pub struct PlayedStep {
     pub step: Step,
     /// The step in the standard notation.
     pub text: String,
-    /// The server's state before it.
+    /// The server's state before the step.
     pub before: ServerState,
-    /// The server's state after it.
+    /// The server's state after the step.
     pub after: ServerState,
     /// The reply, if the step is a request that was not dropped.
     pub reply: Option<Reply>,
-    /// Whether the election timer starts anew.
+    /// Whether the step resets the election timer.
     pub timer_reset: bool,
     /// The server's decisions.
     pub reasons: Vec<Reason>,
-    /// The tries, if the step is a repair.
+    /// The leader's attempts, if the step is a log repair.
     pub repair: Option<Repair>,
-    /// The result by Figure 2, if it differs from that of raft-core with all rules enabled.
+    /// The result according to Figure 2, if it differs from that of raft-core with all rules enabled.
     pub figure2: Option<Figure2>,
 }
 
@@ -77,7 +77,7 @@ impl Case {
     }
 }
 
-/// The known servers, by their position.
+/// The servers by position, with `None` for a server whose state is unknown.
 pub(super) struct Cluster(Vec<Option<Machine>>);
 
 impl Cluster {
@@ -91,7 +91,7 @@ impl Cluster {
         place.ok_or_else(|| StepsProblem::NoSuchServer { servers }.of_server(server))
     }
 
-    /// A step works on copies, so that a message which is rejected in a later part changes nothing.
+    /// Clones a server. A step works on clones, so that a split message whose later part is rejected changes nothing.
     fn copy(&mut self, server: u32) -> Result<Machine, StepsError> {
         self.place(server)?.clone().ok_or_else(|| StepsProblem::UnknownState.of_server(server))
     }

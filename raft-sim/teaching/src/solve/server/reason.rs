@@ -48,7 +48,7 @@ pub(super) fn reasons(action: &Action, events: &[Event], before: &Server, after:
     reasons
 }
 
-/// A repair is acknowledged in parts, of which the last states the result. Commits on the way stay.
+/// A repair has several acknowledgements. Keeps only the reasons from the last one on, and any earlier commits.
 fn keep_last_match(reasons: &mut Vec<Reason>) {
     let last = reasons.iter().rposition(|reason| matches!(reason, Reason::Matched { .. })).unwrap_or(0);
     let result = reasons.split_off(last);

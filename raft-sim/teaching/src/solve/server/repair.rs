@@ -10,19 +10,19 @@ use serde::Serialize;
 use super::machine::{Machine, reply_of};
 use super::{ServerRole, ServerState, StepsError, StepsProblem};
 
-/// With all rules enabled, a repair ends long before this.
+/// A bound on the messages of one repair. With all rules enabled, a repair needs far fewer.
 const MESSAGES_MAX: usize = 10_000;
 
 /// Each prevLogIndex that a leader tries, up to the first that the follower accepts.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 pub struct Repair {
-    /// As in Figure 2, where each refusal lowers nextIndex by one.
+    /// The attempts as in Figure 2, where each refusal lowers nextIndex by one.
     pub one_by_one: Vec<u32>,
-    /// As in raft-core, where each refusal skips a term or the missing end of the log.
+    /// The attempts as in raft-core, where each refusal skips a whole term, or all entries that the follower lacks.
     pub by_term: Vec<u32>,
-    /// The follower's log afterwards.
+    /// The follower's log after the repair.
     pub log: Vec<u32>,
-    /// The follower's log before.
+    /// The follower's log before the repair.
     pub log_before: Vec<u32>,
 }
 
@@ -30,7 +30,7 @@ fn agree_at(leader: &ServerState, follower: &ServerState, index: u32) -> bool {
     (index as usize).checked_sub(1).is_none_or(|at| leader.log.get(at) == follower.log.get(at))
 }
 
-/// The tries of Figure 2.
+/// The prevLogIndex values that the leader tries according to Figure 2.
 pub(super) fn one_by_one(leader: &Machine, follower: &Machine) -> Result<Vec<u32>, StepsError> {
     let (own, other) = (leader.state(), follower.state());
     if own.role != ServerRole::Leader {
@@ -49,7 +49,7 @@ pub(super) fn one_by_one(leader: &Machine, follower: &Machine) -> Result<Vec<u32
     Ok((accepted..=first).rev().collect())
 }
 
-/// Starts with a heartbeat, and delivers all messages between the two in order.
+/// Runs a repair on raft-core: starts with a heartbeat, and delivers all messages between the two servers in order.
 pub(super) fn run(leader: &mut Machine, follower: &mut Machine, one_by_one: Vec<u32>) -> Result<Repair, Rejected> {
     let log_before = follower.state().log;
     let mut in_flight = VecDeque::from(leader.input(Input::Heartbeat)?);

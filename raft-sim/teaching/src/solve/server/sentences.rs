@@ -8,7 +8,7 @@ use super::case::joined;
 use super::{Action, Difference, PlayedStep, Reply};
 
 impl PlayedStep {
-    /// The tries of a repair, and one text for each reason.
+    /// Describes the step in English: the attempts of a repair, if any, and then one text per reason.
     #[must_use]
     pub fn sentences(&self) -> Vec<String> {
         let me = format!("S{}", self.step.server);
@@ -23,7 +23,7 @@ impl PlayedStep {
 }
 
 impl Reply {
-    /// The reply to this request with the fields of Figure 2, such as `term 2, success true`.
+    /// Formats this reply to `request` with the field names of Figure 2, such as `term 2, success true`.
     #[must_use]
     pub fn text(self, request: &Action) -> String {
         let field = if matches!(request, Action::RequestVote { .. }) { "voteGranted" } else { "success" };

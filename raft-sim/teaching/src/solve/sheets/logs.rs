@@ -1,4 +1,4 @@
-//! Exercises on logs, in which the number of winners and the kind of proof vary.
+//! Exercises on logs, which vary in the number of servers that can win and in the kind of proof.
 
 use std::collections::BTreeSet;
 
@@ -13,11 +13,11 @@ use crate::solve::{Exercise, Row, solve};
 const WINNERS_MAX: usize = 4;
 const OUTAGES_TRIED: usize = 20;
 
-/// An exercise whose next election may lack some servers.
+/// An exercise on logs in which some servers may be down for the next election.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct LogsExercise {
-    /// The logs, and another log for one server.
+    /// The logs, and a replacement log for one server.
     pub exercise: Exercise,
     /// The servers that are down in the question on the next election, ascending.
     pub down: Vec<ServerId>,
@@ -37,7 +37,7 @@ impl LogsExercise {
         self.exercise.rows.iter().enumerate().map(row).collect()
     }
 
-    /// Takes at most two servers down, so that this many can win.
+    /// Marks at most two random servers as down, so that exactly `count` servers can win.
     fn with_winners(exercise: &Exercise, count: usize, rng: &mut Rng) -> Option<Self> {
         (0..OUTAGES_TRIED).find_map(|_| {
             let down: BTreeSet<ServerId> = (0..rng.below(3)).map(|_| id(rng.below(SERVERS))).collect();
@@ -47,13 +47,13 @@ impl LogsExercise {
     }
 }
 
-/// Exercises with the size and the traps of [`exercises`](crate::solve::exercises), whose answers are harder to guess.
+/// Exercises with the size and pitfalls of [`exercises`](crate::solve::exercises), but harder to guess.
 ///
 /// One to four servers can win. Half of the changed logs are possible, and a quarter are refuted only by counting votes.
 pub fn logs_exercises(seed: u64) -> impl Iterator<Item = LogsExercise> {
     let mut seen = BTreeSet::new();
     sequence(seed, Kind::Logs, move |rng| {
-        // The answers are drawn first. Otherwise those that are easy to find would prevail.
+        // Pick the answers first. Otherwise the answers that are easy to generate would dominate.
         let (winners, change) = (1 + rng.below(WINNERS_MAX), *rng.one_of(&CHANGES)?);
         loop {
             // Four servers can win only if two have the same log.
@@ -72,7 +72,7 @@ pub fn logs_exercises(seed: u64) -> impl Iterator<Item = LogsExercise> {
     })
 }
 
-/// A fate that shows only after several elections would make one student's exercise much harder.
+/// Whether the next election alone decides which entries survive. Otherwise the exercise would be unfairly hard.
 fn next_election_decides(Case { logs, fates, .. }: &Case) -> bool {
     let winners: Vec<&Log> = (0..SERVERS).filter(|&server| can_win(logs, server)).map(|server| &logs[server]).collect();
     logs.iter().zip(fates).all(|(log, letters)| {

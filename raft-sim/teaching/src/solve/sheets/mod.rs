@@ -1,7 +1,7 @@
 //! Exercises for a class, on logs, histories and one server.
 //!
 //! Each kind has its own sequence for a seed, so an exercise depends neither on the count nor on the other kinds.
-//! Teachers print them: a change must keep the exercises of every seed.
+//! Teachers print these exercises, so a code change must not alter the exercises of any seed.
 //!
 //! ```
 //! # use raft_sim_teaching as raft_sim;
@@ -21,7 +21,7 @@ pub use survival::fate_reasons;
 
 use raft_sim_world::internal::Rng;
 
-/// The numbers are the epochs of the random numbers, after those of the quizzes.
+/// The kinds of exercise. Each number selects a separate random stream. Other generators use 0 to 2.
 #[derive(Clone, Copy)]
 enum Kind {
     Logs = 3,
@@ -29,7 +29,7 @@ enum Kind {
     Server = 5,
 }
 
-/// Repeats an attempt, and yields its successes.
+/// Calls `attempt` repeatedly, and yields its successful results, at most `EXERCISES_MAX`.
 fn sequence<T>(seed: u64, kind: Kind, mut attempt: impl FnMut(&mut Rng) -> Option<T>) -> impl Iterator<Item = T> {
     let mut rng = Rng::of_run(seed, kind as u64, 0);
     std::iter::repeat_with(move || attempt(&mut rng)).flatten().take(super::EXERCISES_MAX)

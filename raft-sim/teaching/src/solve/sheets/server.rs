@@ -30,7 +30,7 @@ impl PlayedCase {
     }
 }
 
-/// Four cases. Each has its own state, so that one mistake costs one part.
+/// Four cases. Each has its own initial state, so that a student's mistake in one does not affect the others.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
 pub struct ServerExercise {
@@ -54,7 +54,7 @@ fn requests(rng: &mut Rng) -> Option<Vec<PlayedCase>> {
     let is_granted = rng.permille(500);
     let is_vote = |round: &GameRound| matches!(round.played.step.action, Action::RequestVote { .. });
     let vote = request(rng, |round| is_vote(round) && round.right.ok == is_granted)?;
-    // In these, the receiver's log goes on after the request's entries.
+    // In the hard topics, the receiver's log continues after the request's entries.
     let is_hard = |round: &GameRound| matches!(round.topic, Topic::Conflict | Topic::LateAppend | Topic::CommitLimit);
     let mut cases = vec![request(rng, is_hard)?, request(rng, |round| !is_vote(round) && !is_hard(round))?];
     cases.rotate_left(rng.below(2));
@@ -62,14 +62,14 @@ fn requests(rng: &mut Rng) -> Option<Vec<PlayedCase>> {
     Some(cases)
 }
 
-/// Each request comes from its own game: a later state of the same game would give an answer away.
+/// Takes a request from a new game, because a later state of the same game would reveal an earlier answer.
 fn request(rng: &mut Rng, is_wanted: impl Fn(&GameRound) -> bool) -> Option<PlayedCase> {
     let rounds: Vec<GameRound> = Game::draw(rng.next()).rounds.into_iter().filter(is_wanted).collect();
     let played = &rng.one_of(&rounds)?.played;
     PlayedCase::of(played.before.clone(), vec![played.step.action.clone()])
 }
 
-/// At some reply, a majority stores an entry of an older term, and the leader must not commit it (P Fig. 8).
+/// Generates replies to a leader. At one, a majority stores an older term's entry, which must not commit (P Fig. 8).
 fn replies_to_leader(rng: &mut Rng) -> Option<PlayedCase> {
     let old_term = 2 + rng.below(2) as u32;
     let term = old_term + 1 + rng.below(3) as u32;

@@ -1,4 +1,4 @@
-//! The reasons for the fates of an exercise's entries, in English.
+//! Explains in English why each entry of an exercise is certain to survive, open or doomed.
 
 use raft_core::ServerId;
 use raft_sim_world::internal::index_of;
@@ -7,7 +7,7 @@ use crate::solve::logs::{Log, all_logs, id, rank, shared};
 use crate::solve::reason::{cell, listed, quoted};
 use crate::solve::{Answer, Exercise, Outcome, Row, future, solve};
 
-/// Paragraphs that prove the fate of every entry. There are none unless the logs are possible and all known.
+/// Paragraphs that prove for every entry whether it survives. Empty unless the logs are possible and all known.
 #[must_use]
 pub fn fate_reasons(Exercise { rows, .. }: &Exercise) -> Vec<String> {
     let answer = solve(rows);
@@ -27,9 +27,9 @@ pub fn fate_reasons(Exercise { rows, .. }: &Exercise) -> Vec<String> {
     paragraphs
 }
 
-/// Consecutive entries of one term on the same servers. They share their fate and its reason.
+/// Consecutive entries of one term that are on the same servers. They survive or are lost together.
 struct Span {
-    /// The first of these servers.
+    /// The first server that holds the entries.
     server: usize,
     first: usize,
     last: usize,
@@ -65,7 +65,7 @@ struct Proof<'a> {
 }
 
 impl Proof<'_> {
-    /// Why the other logs never win, even after leaders have cut back their followers.
+    /// Explains why the losing logs can never win, even after leaders have truncated their followers.
     fn losers(&self) -> Option<String> {
         let able = &self.answer.future_leaders;
         let losers: Vec<ServerId> = (0..self.logs.len()).map(id).filter(|server| !able.contains(server)).collect();
@@ -84,7 +84,8 @@ impl Proof<'_> {
         })
     }
 
-    /// Names a next leader for each outcome. Where there is none, the terms of a longer future follow.
+    /// Explains an open entry by naming a next leader that keeps it and one that deletes it. If an outcome takes
+    /// several elections, lists their terms.
     fn both_futures(&self, span: &Span) -> Vec<String> {
         let prefix = &self.logs[span.server][..span.last];
         let mut terms = Vec::new();

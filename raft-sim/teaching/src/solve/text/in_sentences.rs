@@ -3,7 +3,7 @@
 use super::{Doubt, ProseLine, SolvedText};
 use crate::solve::{Meaning, Reading, parse_rows};
 
-/// Offers the lists of a text as its logs, if there are several and each has a name.
+/// Offers the bracketed lists in a text as its logs, if there are several and each has a name.
 pub(super) fn named_lists(text: &str) -> Option<SolvedText> {
     let (mut rows, mut lines) = (Vec::new(), Vec::new());
     for (line, mut rest) in (1..).zip(text.lines()) {

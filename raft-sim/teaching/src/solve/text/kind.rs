@@ -1,4 +1,4 @@
-//! The three kinds of question, each solved as it is written.
+//! The three kinds of question. Each is solved here from the exact text, without removing prose.
 
 use super::{Doubt, SolvedText};
 use crate::solve::clients::{self, is_history, solve_history};
@@ -14,7 +14,7 @@ pub(super) enum Kind {
 }
 
 impl Kind {
-    /// The kinds that a text has signs of, the likeliest first. A sentence can mention a step or an operation.
+    /// The kinds of question that a text may be, the likeliest first. Prose that mentions a step can add a false one.
     pub(super) fn candidates(text: &str) -> Vec<Self> {
         let signs = [has_steps(text).then_some(Self::Steps), is_history(text).then_some(Self::History)];
         signs.into_iter().flatten().chain([Self::Logs]).collect()
@@ -55,7 +55,7 @@ fn unclear(error: &RowsError, readings: Vec<Reading>) -> Option<SolvedText> {
     (!readings.is_empty()).then(|| SolvedText::Unclear { doubt: Doubt::Rows { error: error.clone() }, readings })
 }
 
-/// Whether a step, valid or not, stands at the start of the line.
+/// Whether the line starts with a step, valid or not.
 pub(super) fn begins_step(line: &str) -> bool {
     solve_steps(line).is_err_and(|error| error.problem == StepsProblem::NoState)
 }
@@ -64,7 +64,7 @@ fn readings_before_steps(text: &str) -> Vec<Reading> {
     let lines: Vec<&str> = text.lines().collect();
     let (rows, steps) = lines.split_at(lines.iter().position(|line| begins_step(line)).unwrap_or(0));
     let mut readings = readings(&rows.join("\n"), true);
-    // The steps would keep their old indexes.
+    // Drop interpretations that renumber the entries, because the steps would keep the old indexes.
     readings.retain(|one| !one.meanings.iter().any(|meaning| matches!(meaning, Meaning::Renumbered { .. })));
     readings.iter_mut().for_each(|one| one.text += &format!("\n{}", steps.join("\n")));
     readings

@@ -1,4 +1,4 @@
-//! A request that a text describes in its own words, and what it lacks to be a step.
+//! Finds a request that a text describes in prose, and reports what is missing to make it a valid step.
 
 use crate::solve::server::{StepsError, StepsProblem};
 
@@ -9,7 +9,7 @@ const REQUESTS: [(&str, &[&str]); 2] = [
 ];
 
 pub(super) struct Mention {
-    /// Whether it gives values, so that the question is about this request.
+    /// Whether the text gives values for the request's first two fields, so that the question is about this request.
     pub(super) has_values: bool,
     pub(super) error: StepsError,
 }

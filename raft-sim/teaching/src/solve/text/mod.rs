@@ -15,17 +15,17 @@ use super::rows::TEXT_BYTES_MAX;
 use super::server::{StepsAnswer, StepsError};
 use super::{Answer, Reading, Row, RowsError};
 
-/// The answer to a text, or why it has none.
+/// The solver's answer to a text, or the reason why there is none.
 #[derive(Clone, Debug, Serialize)]
 #[serde(tag = "kind", rename_all = "snake_case")]
 #[non_exhaustive]
 #[allow(missing_docs)] // Each variant describes its fields.
 pub enum SolvedText {
-    /// Logs, their answer, and the logs after each term of its history.
+    /// The parsed logs, the solver's answer, and the logs after each term of the answer's history.
     Solved { rows: Vec<Row>, answer: Box<Answer>, logs_by_term: Vec<Vec<Vec<u32>>> },
-    /// A history of clients.
+    /// The answer for a history of client operations.
     History { answer: Box<HistoryAnswer> },
-    /// Rows, and steps of their servers.
+    /// The answer for server states and the steps that follow them.
     Steps { answer: Box<StepsAnswer> },
     /// Logs with an error.
     Invalid { error: RowsError },
@@ -33,11 +33,11 @@ pub enum SolvedText {
     InvalidHistory { error: HistoryError },
     /// Steps with an error.
     InvalidSteps { error: StepsError },
-    /// A text that needs an assumption, and at least one reading of it.
+    /// An ambiguous text, with at least one possible interpretation.
     Unclear { doubt: Doubt, readings: Vec<Reading> },
 }
 
-/// Solves a text of any kind. It gives a verdict only if it has understood the whole text.
+/// Solves a text of any kind. Gives a verdict only if the whole text was understood.
 ///
 /// ```
 /// # use raft_sim_teaching as raft_sim;
@@ -56,7 +56,7 @@ pub fn solve_text(text: &str) -> SolvedText {
     if !is_invalid || text.len() > TEXT_BYTES_MAX {
         return as_written;
     }
-    // A later kind's error would be about a notation that the author did not mean.
+    // Ignore an error from a less likely kind, because it would be about a notation that the author did not mean.
     let without_prose = |&kind: &Kind| {
         prose::without_prose(kind, text)
             .filter(|solved| kind == kinds[0] || !matches!(solved, SolvedText::Invalid { .. }))

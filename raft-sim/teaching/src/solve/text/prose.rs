@@ -1,7 +1,7 @@
-//! Tells the sentences, titles and options of a pasted question from its notation.
+//! Separates the sentences, titles and answer options of a pasted question from its notation.
 //!
-//! These are rules of thumb, and no verdict depends on them: what they remove is listed, and the rest is only offered.
-//! They keep a line that looks like notation with a typing error, because its error is the better message.
+//! These are heuristics, and no verdict depends on them: removed text is listed, and the rest is only suggested to the
+//! user. A line that looks like notation with a typo is kept, because its parse error is the better message.
 
 use std::ops::Range;
 
@@ -13,15 +13,15 @@ use crate::solve::rows::{LINE_ENDS, has_unknown_word, parse_rows_with_votes, rea
 use crate::solve::server::{StepsProblem, solve_steps};
 use crate::solve::{Meaning, Reading, RowsError, RowsProblem, parse_rows};
 
-/// Each attempt reads the whole text again. This bounds their sum.
+/// Each attempt parses the whole text again. This bounds the total number of bytes parsed.
 const BYTES_READ_MAX: usize = 100_000;
-/// Fewer words may be a step or an operation that is still being typed.
+/// The minimum number of words in a sentence. Fewer may be a step or an operation that is still being typed.
 const SENTENCE_WORDS_MIN: usize = 5;
 const REMARK_MARKS: [&str; 11] = ["<-", "<=", "->", "←", "→", "(", "（", "-- ", "— ", "✓", "✗"];
 const REMARK_STARTS_MAX: usize = 8;
 const NOTHING: Range<usize> = 0..0;
 
-/// A text whose prose is being removed. An emptied line stays, so that errors keep their lines.
+/// A text whose prose is being removed. A removed line stays as an empty line, so that line numbers do not change.
 struct Parts<'a> {
     lines: Vec<&'a str>,
     prose: Vec<ProseLine>,
@@ -42,25 +42,25 @@ impl Parts<'_> {
     }
 }
 
-/// The readings of a text without its prose, or the error that remains. `None` if nothing of this kind remains.
+/// Removes the prose, and returns the interpretations of the rest, or its error. `None` if nothing of `kind` remains.
 pub(super) fn without_prose(kind: Kind, text: &str) -> Option<SolvedText> {
     let text = text.replace("\r\n", "\n");
     let mut parts = Parts { lines: text.split(LINE_ENDS).collect(), prose: Vec::new() };
     let lines_of_rows = match kind {
         Kind::Steps => parts.lines.iter().position(|line| is_step(line))?,
         Kind::History => 0,
-        // A vote is no prose: its step is still missing.
+        // Do not strip `voted` or `candidate` as prose. They are valid, and only the steps after them are missing.
         Kind::Logs if parse_rows(&text).is_err() && parse_rows_with_votes(&text).is_ok() => return None,
         Kind::Logs => parts.lines.len(),
     };
-    // Rows are read as a whole, so a sentence could cause an error in another line.
+    // Strip the rows' prose up front. Rows are parsed together, so a sentence could cause an error in another line.
     for at in 0..lines_of_rows {
         let line = parts.lines[at];
         if let Some(kept) = before_remark(line).or_else(|| has_foreign_words(line).then(|| rows_in(line))?) {
             parts.keep(at, kept);
         }
     }
-    // Twice: a name can pass for a server's only because a title is like it.
+    // Run twice, because a title may pass for a server's name until a similar title has been removed.
     for _ in 0..2 {
         for line in title_lines(&parts.lines[..lines_of_rows].join("\n")) {
             parts.keep(line as usize - 1, NOTHING);
@@ -102,7 +102,7 @@ pub(super) fn without_prose(kind: Kind, text: &str) -> Option<SolvedText> {
     None
 }
 
-/// The line of an error that a title such as `3.` or an option such as `S1, S2` can cause.
+/// The line of an error, if a title such as `3.` or an answer option such as `S1, S2` can have caused it.
 fn line_of_title(error: &RowsError) -> Option<u32> {
     matches!(error.problem, RowsProblem::Unexpected | RowsProblem::ServerTwice).then_some(error.line)
 }
@@ -111,14 +111,14 @@ fn is_rows(text: &str) -> bool {
     parse_rows_with_votes(text).is_ok() || !readings(text, true).is_empty()
 }
 
-/// Judges the name and the log apart, because a row by itself lacks the servers before it.
+/// Whether a line is a named row. Checks the name and the log separately, because `S3: 1` alone lacks S1 and S2.
 fn is_named_row(line: &str) -> bool {
     let Some((name, log)) = line.split_once([':', '：']) else { return false };
     let problem = parse_rows_with_votes(&format!("{name}: 1")).err().map(|error| error.problem);
     matches!(problem, None | Some(RowsProblem::ServerNumber { .. } | RowsProblem::LeaderWithoutTerm)) && is_rows(log)
 }
 
-/// The row before a remark that an arrow, a bracket, a dash or a wide gap sets apart.
+/// The byte range of the row in a line that ends in a remark, set apart by an arrow, a bracket, a dash or a wide gap.
 fn before_remark(line: &str) -> Option<Range<usize>> {
     let is_row = |text: &str| is_named_row(text) || (numbers(text) > 1 && is_rows(text));
     let starts_remark = |&at: &usize| {
@@ -135,7 +135,7 @@ fn before_remark(line: &str) -> Option<Range<usize>> {
         line.char_indices().map(|(at, _)| at).filter(starts_remark).take(REMARK_STARTS_MAX).collect();
     let row = starts.iter().rev().map(|&at| line[..at].trim_end()).find(|row| is_row(row))?;
     let remark = &line[row.len()..];
-    // In `1 2 (crashes) 3`, the log goes on after the remark.
+    // In `1 2 (crashes) 3`, the log continues after the remark, so the line must not be cut.
     let has_entries = remark.rsplit_once(')').is_some_and(|(_, end)| numbers(end) > foreign_words(end));
     (!is_row(line) && first_name(remark).is_none() && !has_entries).then_some(0..row.len())
 }
@@ -148,13 +148,13 @@ fn foreign_words(text: &str) -> usize {
     text.split_whitespace().filter(|word| is_foreign(word)).count()
 }
 
-/// The numbers that are no part of a word.
+/// Counts the numbers that are not part of a word.
 fn numbers(text: &str) -> usize {
     let words = text.split(|sign: char| sign.is_whitespace() || ",;|/:=()[]{}".contains(sign));
     words.filter(|word| word.parse::<u32>().is_ok()).count()
 }
 
-/// Whether a line has words, and can be no part of any rows.
+/// Whether a line has unknown words, and cannot be part of any rows.
 fn has_foreign_words(line: &str) -> bool {
     use RowsProblem as P;
     let is_final = |error: RowsError| match error.problem {
@@ -162,7 +162,7 @@ fn has_foreign_words(line: &str) -> bool {
         P::Unexpected | P::OneNumber | P::PartlyUnknown | P::Gap | P::TermRange { .. } => true,
         _ => foreign_words(line) > 1,
     };
-    // The marks of the command's grid are read only below a header.
+    // Also try below a header, because annotated entries such as `1c` in the solver's own output parse only there.
     let fails = |above| parse_rows_with_votes(&format!("{above}{line}")).is_err_and(is_final);
     is_foreign(line) && fails("") && fails("index\n") && !is_rows(line) && !is_named_row(line)
 }
@@ -192,7 +192,7 @@ fn rows_in(line: &str) -> Option<Range<usize>> {
     let (rows, rest) = (line[start..end].trim_end(), &line[end..]);
     let rows = rows.trim_end_matches("<--").trim_end_matches("<-").trim_end_matches([' ', '.', '。', ',', '←']);
     let is_remark = (rest.is_empty() || foreign_words(rest) > numbers(rest)) && first_name(rest).is_none();
-    // A row by itself lacks the servers before it.
+    // A single row such as `S3: 1` fails only because S1 and S2 are missing, which is fine here.
     let is_one_row =
         || parse_rows_with_votes(rows).is_err_and(|error| matches!(error.problem, RowsProblem::ServerNumber { .. }));
     if is_remark && numbers(rows) > usize::from(name.is_none()) && (is_rows(rows) || is_one_row()) {
@@ -208,14 +208,14 @@ fn is_sentence(line: &str) -> bool {
     line.split_whitespace().filter(is_plain).count() >= SENTENCE_WORDS_MIN + 2 * numbers(line)
 }
 
-/// Whether a line is meant as a step, and is no sentence that begins like one.
+/// Whether a line is meant as a step, and is not a sentence that merely begins like one.
 fn is_step(line: &str) -> bool {
     let has_other_words =
         || solve_steps(&format!("?\n{line}")).is_err_and(|error| error.problem == StepsProblem::Unexpected);
     begins_step(line) && !(is_sentence(first_sentence(line)) && has_other_words())
 }
 
-/// The dot in `1. S1 restarts` ends no sentence.
+/// The first sentence of a line. The dot in `1. S1 restarts` does not end a sentence.
 fn first_sentence(line: &str) -> &str {
     let end = line.match_indices(". ").find(|(at, _)| line[..*at].trim().contains(' '));
     end.map_or(line, |(at, _)| &line[..=at])

@@ -1,4 +1,4 @@
-//! A text that gets no verdict until its author has chosen a reading.
+//! An ambiguous text, which gets no verdict until its author has chosen an interpretation.
 
 use std::fmt;
 

@@ -5,20 +5,20 @@ use crate::solve::clients::error::{HistoryError, HistoryProblem};
 const NAME_CHARS_MAX: usize = 16;
 const WORD_CHARS_MAX: usize = 32;
 const QUOTES: [char; 6] = ['"', '\'', '“', '”', '‘', '’'];
-/// Without quotes, these are not meant literally.
+/// Words that describe a failed or unknown result. They are rejected as values unless they are quoted.
 const NO_VALUES: &str = "err error ErrMaybe fail failed timeout pending unknown zero";
 const INVISIBLE: [char; 2] = ['\u{feff}', '\u{200b}'];
 
 #[derive(Clone, Copy)]
 pub(super) struct Cursor<'a> {
     pub(super) text: &'a str,
-    /// From 1.
+    /// The line number, from 1.
     pub(super) line: u32,
-    /// In bytes.
+    /// The byte offset in `text`.
     pub(super) at: usize,
 }
 
-/// The lines of a text with their ends, of any system or word processor. CRLF is one end.
+/// Splits a text into lines, keeping the line endings. Accepts those of any system or word processor, such as CRLF.
 pub(super) fn lines(text: &str) -> impl Iterator<Item = Cursor<'_>> {
     let parts = text.split_inclusive(['\n', '\r', '\u{b}', '\u{c}', '\u{2028}', '\u{2029}']);
     let mut end = 0;
@@ -31,7 +31,7 @@ pub(super) fn lines(text: &str) -> impl Iterator<Item = Cursor<'_>> {
     (1..).zip(lines).map(|(line, text)| Cursor { text, line, at: 0 })
 }
 
-/// The columns of a text in a font of fixed width, where East Asian characters take two.
+/// The width of a text in a monospace font, where East Asian characters take two columns.
 pub(super) fn width(text: &str) -> u32 {
     let columns = |sign| match sign {
         '\u{2e80}'..='\u{9fff}' | '\u{ac00}'..='\u{d7a3}' | '\u{ff01}'..='\u{ff60}' => 2,
@@ -44,7 +44,7 @@ pub(super) fn is_space(sign: char) -> bool {
     sign.is_whitespace() || INVISIBLE.contains(&sign)
 }
 
-/// Whether `word` is among the `words`, which are separated by spaces, in any case.
+/// Whether `word` is in the space-separated list `words`, ignoring ASCII case.
 pub(super) fn is_among(word: &str, words: &str) -> bool {
     words.split(' ').any(|known| known.eq_ignore_ascii_case(word))
 }
@@ -62,7 +62,7 @@ impl<'a> Cursor<'a> {
         &self.text[start..self.at]
     }
 
-    /// The text since `start`, if a client's name can be that long.
+    /// The text since `start`, if its length is valid for a client's name.
     pub(super) fn name_since(&self, start: usize) -> Option<&'a str> {
         Some(self.since(start)).filter(|name| (1..=NAME_CHARS_MAX).contains(&name.chars().count()))
     }
@@ -82,13 +82,13 @@ impl<'a> Cursor<'a> {
         self
     }
 
-    /// Runs `read`, and moves only if it finds something.
+    /// Runs `read`, and advances the cursor only if `read` returns `Some`.
     pub(super) fn attempt<T>(&mut self, read: impl FnOnce(&mut Self) -> Option<T>) -> Option<T> {
         let mut ahead = *self;
         read(&mut ahead).inspect(|_| *self = ahead)
     }
 
-    /// Takes spaces and the first of `signs` that follows them. The signs are separated by spaces.
+    /// Consumes spaces and the first matching item of the space-separated list `signs`. Returns whether one matched.
     pub(super) fn sign(&mut self, signs: &str) -> bool {
         let found = self.attempt(|ahead| {
             let rest = ahead.skip_spaces().rest();
@@ -97,7 +97,7 @@ impl<'a> Cursor<'a> {
         found.is_some()
     }
 
-    /// Takes spaces and one of `words`.
+    /// Consumes spaces and one word of the space-separated list `words`. Returns whether one matched.
     pub(super) fn keyword(&mut self, words: &str) -> bool {
         self.attempt(|ahead| is_among(ahead.skip_spaces().word(), words).then_some(())).is_some()
     }
@@ -106,7 +106,7 @@ impl<'a> Cursor<'a> {
         self.take_while(|sign| sign.is_alphanumeric() || sign == '_')
     }
 
-    /// Takes spaces and a key or a value, with its quotes.
+    /// Consumes spaces and an atom, which is a key or a value. The result includes any quotes.
     pub(super) fn atom(&mut self) -> Option<&'a str> {
         self.attempt(|ahead| {
             let start = ahead.skip_spaces().at;
@@ -121,7 +121,7 @@ impl<'a> Cursor<'a> {
         })
     }
 
-    /// The text of an atom.
+    /// Strips the quotes from a key or a value, and checks its length.
     pub(super) fn unquoted(&self, atom: &str) -> Result<String, HistoryError> {
         let text = atom.trim_matches(QUOTES);
         if text.chars().count() > WORD_CHARS_MAX {
@@ -130,7 +130,7 @@ impl<'a> Cursor<'a> {
         Ok(text.to_owned())
     }
 
-    /// The value of an atom. Stores in courses return an empty text for an unset key, so both count as none.
+    /// Parses a value. `None` means unset, as does the empty text, which course labs return for an unset key.
     pub(super) fn value(&self, atom: &str) -> Result<Option<String>, HistoryError> {
         if is_among(atom, NO_VALUES) {
             return Err(HistoryProblem::Unexpected.at(self.line, atom));

@@ -10,7 +10,7 @@ use super::{Parsed, parse};
 /// The last column to which a bar can be moved.
 const COLUMN_MAX: u32 = 400;
 
-/// The text in which an operation lasts from `from` to `to`, as far as its label and its client's others allow.
+/// Rewrites the text so that an operation lasts from `from` to `to`, as far as its label and neighbours allow.
 ///
 /// The notation and all other times stay. An operation without an answer ignores `to`. Returns `None` if the text has
 /// no such operation, or would exceed a limit.
@@ -22,7 +22,7 @@ pub fn move_operation(text: &str, operation: usize, from: u32, to: u32) -> Optio
     let changed = changed_line(lane, placed, from, to);
     let mut moved: String =
         lines(text).map(|line| if line.line == placed.start.line { &changed } else { line.text }).collect();
-    // Bars that were moved together only look like a bad copy.
+    // If the move made the bars look like a misaligned copy, add the line that confirms the columns.
     if parse(&moved).ok()?.history.columns_lost && !parsed.history.columns_lost {
         moved = format!("{}\n{ALIGNED}", moved.trim_end());
     }
@@ -33,12 +33,12 @@ fn with_lanes<'a>(parsed: &'a Parsed<'a>) -> impl Iterator<Item = (&'a Lane<'a>,
     parsed.lanes.iter().flat_map(|lane| lane.operations.iter().map(move |placed| (lane, placed)))
 }
 
-/// The times between an operation's neighbours. They include its present times.
+/// The time range between the client's previous and next operation. It always includes the operation's own times.
 fn room(parsed: &Parsed<'_>, operation: usize, lane: &Lane<'_>, placed: &Placed<'_>) -> RangeInclusive<u32> {
     let after_name = lane.start.column() + u32::from(lane.name.is_some());
     let (mut first, mut last, gap) = if placed.has_times() { (0, TIME_MAX, 1) } else { (after_name, COLUMN_MAX, 2) };
     if let Some(line) = lane.time_line.filter(|line| line.at < placed.start.at && !placed.has_times()) {
-        // One stroke stays, so that it remains a time line.
+        // Keep at least one dash before the bar, so that the line still parses as a time line.
         first = line.column() + 1;
     }
     let gap_after = |one: &Placed<'_>| gap + if one.has_times() { 0 } else { width(one.tail) };
@@ -54,7 +54,7 @@ fn room(parsed: &Parsed<'_>, operation: usize, lane: &Lane<'_>, placed: &Placed<
     first.min(placed.from)..=last.max(placed.busy_until())
 }
 
-/// The nearest possible times. A move keeps the length, and a change of one end keeps the other.
+/// Clamps the requested times to `room`. A move keeps the duration, and a change of one end keeps the other end.
 fn fit(placed: &Placed<'_>, room: &RangeInclusive<u32>, from: u32, to: u32) -> (u32, u32) {
     let (first, last) = (*room.start(), *room.end());
     let length = placed.busy_until() - placed.from;
@@ -66,7 +66,7 @@ fn fit(placed: &Placed<'_>, room: &RangeInclusive<u32>, from: u32, to: u32) -> (
         Shape::Times { .. } => 0,
         Shape::Bare => length,
         Shape::Joined { response } => length.min(width(placed.label.text) + width(response) + 1),
-        // A stroke on each side keeps the text recognisable as a history.
+        // Keep a dash on each side of the label, so that the text is still recognised as a history.
         Shape::Bar { opener, closer } => length.min(width(opener) + width(placed.label.text) + width(closer) + 1),
     };
     let latest_end = if placed.to == Some(to) { to } else { last };
@@ -79,7 +79,7 @@ fn fit(placed: &Placed<'_>, room: &RangeInclusive<u32>, from: u32, to: u32) -> (
 fn changed_line(lane: &Lane<'_>, placed: &Placed<'_>, from: u32, to: u32) -> String {
     if let Shape::Times { from: first, to: second } = &placed.shape {
         let mut changes: Vec<_> = [first].into_iter().chain(second).zip([from, to]).collect();
-        // A table can have its columns in any order, and a change shifts the bytes after it.
+        // Replace from right to left, because a change shifts later bytes. A table's columns can be in any order.
         changes.sort_by_key(|(time, _)| time.digits.start);
         let mut line = placed.start.text.to_owned();
         for (time, value) in changes.into_iter().rev() {
@@ -92,12 +92,12 @@ fn changed_line(lane: &Lane<'_>, placed: &Placed<'_>, from: u32, to: u32) -> Str
     moved + &after
 }
 
-/// What fills the space between bars: the stroke of a time line, or a space.
+/// The character that fills a gap between bars: the dash of a time line, or a space.
 fn fill_of(gap: &str) -> &str {
     gap.matches(is_stroke).next().unwrap_or(" ")
 }
 
-/// The line before an operation, filled up to the column `from`.
+/// The part of the line before an operation, padded up to the column `from`.
 fn before(lane: &Lane<'_>, placed: &Placed<'_>, from: u32) -> String {
     let text = placed.start.since(0);
     let line_start = lane.time_line.map(|line| line.at).filter(|&at| at < text.len()).unwrap_or(0);
@@ -106,7 +106,7 @@ fn before(lane: &Lane<'_>, placed: &Placed<'_>, from: u32) -> String {
     kept.to_owned() + &fill_of(gap).repeat((from - width(kept)) as usize)
 }
 
-/// The line after an operation, from `column` on. What follows keeps its place, if it can.
+/// The part of the line after an operation, to be placed at `column`. Later text keeps its columns if possible.
 fn after(placed: &Placed<'_>, column: u32) -> String {
     let mut next = placed.end;
     if next.is_at_end() {

@@ -1,6 +1,6 @@
-//! Reads what an operation does: `Wx1`, `W(x)1`, `Put("x","1")`, `x.read() -> 1` or `write x=1`.
+//! Parses an operation's label: `Wx1`, `W(x)1`, `Put("x","1")`, `x.read() -> 1` or `write x=1`.
 //!
-//! Beside a short append such as `Ap`, labels have no key: `Rpq` then reads the value pq.
+//! If the history has a compact append such as `Ap`, compact labels have no key: `Rpq` then reads the value pq.
 
 use raft_sim_world::OperationKind;
 use raft_sim_world::OperationKind::{Append, Read, Write};
@@ -12,16 +12,16 @@ const VERBS: [(&str, OperationKind); 3] = [("w write put set", Write), ("r read 
 const RESULT_SIGNS: &str = "-> => == = : → ⇒";
 const ARGUMENT_SIGNS: &str = ", ， := = <- ←";
 
-/// Keys and values are atoms.
+/// An operation's kind, key and value. The key and the value are as typed, including any quotes.
 #[derive(Clone, Copy)]
 pub(super) struct Label<'a> {
     pub(super) text: &'a str,
     pub(super) kind: OperationKind,
     pub(super) key: Option<&'a str>,
     pub(super) value: Option<&'a str>,
-    /// Whether the value may begin with a key, as in `Wx1`. That depends on the other operations.
+    /// Whether `value` may start with the key, as in `Wx1`. The history's other operations decide whether it does.
     pub(super) is_compact: bool,
-    /// Whether the value stands outside of `text`.
+    /// Whether the value comes from a separate result, and so is not part of `text`.
     has_late_result: bool,
 }
 
@@ -39,7 +39,7 @@ impl<'a> Label<'a> {
         Some(Self { text: cursor.since(start), ..label })
     }
 
-    /// Adds a result that stands apart: `ok` for a write, or the value of a read that has none yet.
+    /// Adds a result that was written separately: `ok` for a write, or the value of a read that has none yet.
     pub(super) fn with_result(self, result: &'a str) -> Option<Self> {
         let is_ok = is_among(result, "ok ack");
         if self.kind != Read {
@@ -54,7 +54,7 @@ impl<'a> Label<'a> {
         })
     }
 
-    /// Takes a result after a bar or times, such as `-> 1` or `and gets 1`.
+    /// Consumes a result after a bar or times, such as `-> 1` or `and gets 1`.
     pub(super) fn read_result(self, cursor: &mut Cursor<'a>) -> Option<Self> {
         cursor.sign(",");
         cursor.keyword("and");
@@ -62,7 +62,7 @@ impl<'a> Label<'a> {
         self.with_result(cursor.atom()?)
     }
 
-    /// Takes the response to this request: `OK`, `Put_OK`, `Get_OK(1)` or `Get_OK(x=1)`.
+    /// Consumes the response to this request: `OK`, `Put_OK`, `Get_OK(1)` or `Get_OK(x=1)`.
     pub(super) fn read_response(self, cursor: &mut Cursor<'a>) -> Option<Self> {
         let word = cursor.word();
         let status =
@@ -79,13 +79,13 @@ impl<'a> Label<'a> {
         self.with_result(value).filter(|_| cursor.sign(")"))
     }
 
-    /// The text for a drawing, which needs the result too.
+    /// The label to draw, with the result appended if that was written separately.
     pub(super) fn caption(&self) -> String {
         let result = self.value.filter(|_| self.has_late_result);
         result.map_or_else(|| self.text.to_owned(), |result| format!("{}→{result}", self.text))
     }
 
-    /// Whether it could also be plain words, such as `Read` or `a b`.
+    /// Whether the label could also be ordinary words, such as `Read` or `a b`.
     pub(super) fn is_like_prose(&self) -> bool {
         self.text.chars().all(|sign| sign.is_alphabetic() || sign.is_whitespace())
     }
@@ -94,7 +94,7 @@ impl<'a> Label<'a> {
         self.value.is_some() && self.key.is_some_and(|key| is_among(key, "x y z"))
     }
 
-    /// Whether a compact label may be meant otherwise, as `Wfoo1`, `Rp?` beside an append, and `Retry` are.
+    /// Whether a compact label is ambiguous, like `Wfoo1`, `Retry`, or `Rp?` in a history with an append.
     pub(super) fn has_doubtful_value(&self) -> bool {
         let Some(value) = self.value.filter(|value| self.is_compact && value.chars().count() > 1) else { return false };
         let is_all = |accepts: fn(char) -> bool| value.chars().all(accepts);
@@ -151,7 +151,7 @@ impl<'a> Label<'a> {
         let start = cursor.at;
         let word = cursor.word();
         let (letter, rest) = word.split_at_checked(1)?;
-        // `write1` is no write to the key r.
+        // Do not parse `write1` as `W` with the key `r`.
         let letters = word.trim_end_matches(|sign: char| sign.is_ascii_digit());
         let kind = verb(letter).filter(|_| !is_among(letters, "write read append"))?;
         if rest.chars().all(char::is_alphabetic)
@@ -163,7 +163,7 @@ impl<'a> Label<'a> {
         Some(Self { is_compact: true, ..Self::new(kind, None, Some(cursor.since(start + 1))) })
     }
 
-    /// The reading of a compact label in which its first letter is the key.
+    /// Interprets the first letter of a compact label's value as its key.
     pub(super) fn with_key(self) -> Self {
         let parts = self.value.filter(|value| self.is_compact && !is_no_key(value));
         let Some((key, value)) = parts.and_then(|parts| parts.split_at_checked(1)) else { return self };
@@ -183,7 +183,7 @@ fn result_sign(cursor: &mut Cursor<'_>) -> bool {
     cursor.sign(":=") || cursor.sign(RESULT_SIGNS) || cursor.keyword("returns returned")
 }
 
-/// An atom that belongs neither to a bar, nor to a result, nor to the times.
+/// Consumes a key or a value, unless it is part of a bar, a result or the times.
 fn plain_atom<'a>(cursor: &mut Cursor<'a>) -> Option<&'a str> {
     cursor.attempt(|ahead| {
         if { *ahead }.keyword("at from during t time") && times(&mut { *ahead }).is_some() {

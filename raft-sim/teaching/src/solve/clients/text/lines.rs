@@ -6,21 +6,21 @@ use super::table::{Table, is_rule};
 use crate::solve::clients::error::{HistoryError, HistoryProblem};
 
 const START_WORDS: &str = "start init initial initially";
-/// The line that confirms the columns.
+/// The line with which a user confirms that the bars are in the right columns.
 pub(super) const ALIGNED: &str = "aligned";
-/// Other words could state an assumption, or ask for another kind of consistency.
+/// The only words allowed in a title. Other words could state an assumption, or ask about another consistency model.
 const TITLE_WORDS: &str = "is this the following it history execution example question consider linearizable \
     linearisable time";
 
-/// The operations after one name, or of a line without one.
+/// The operations after one client name, or on a line without a name.
 pub(super) struct Lane<'a> {
     pub(super) name: Option<&'a str>,
     /// The position after the name.
     pub(super) start: Cursor<'a>,
     pub(super) operations: Vec<Placed<'a>>,
-    /// Whether signs such as `;` make it a list, whose columns mean nothing.
+    /// Whether the operations form a list, separated by `;` for example, so that their columns do not give times.
     pub(super) is_list: bool,
-    /// The first stroke of the time line that its bars lie on.
+    /// The position of the first dash, if the bars lie on a time line such as `---[Wx1]--->`.
     pub(super) time_line: Option<Cursor<'a>>,
 }
 
@@ -31,7 +31,7 @@ pub(super) struct Lines<'a> {
     pub(super) is_aligned: bool,
 }
 
-/// Whether a line can only belong to a history.
+/// Whether a line is clearly part of a client history, and not of another kind of question.
 pub(super) fn is_of_history(mut cursor: Cursor<'_>) -> bool {
     let mut start = cursor;
     if start.keyword(START_WORDS) && start.atom().is_some_and(|key| key.len() == 1) && start.sign("=") {
@@ -78,7 +78,7 @@ impl<'a> Lines<'a> {
             if ends_sentence && is_title(cursor) && { cursor }.keyword(TITLE_WORDS) {
                 break;
             }
-            // A sentence without a name could be about the same client, or about another.
+            // Require a subject in the next sentence. Without one, it is unclear which client the sentence is about.
             let has_subject = name(&mut { cursor }).is_some() || start_sentence(&mut { cursor }).is_some();
             if !(cursor.is_at_end() || cursor.sign("/") || (ends_sentence && has_subject)) {
                 return Err(cursor.unexpected());
@@ -112,7 +112,7 @@ impl<'a> Lines<'a> {
     }
 }
 
-/// The key and the value in `Register x starts at 0.` In `A starts at 0`, they may be a client and a time.
+/// Parses `Register x starts at 0.` into key and value. Rejects `A starts at 0`, which may mean a client and a time.
 fn start_sentence<'a>(cursor: &mut Cursor<'a>) -> Option<(&'a str, &'a str)> {
     cursor.keyword("the");
     let has_noun = cursor.keyword("register key variable");
@@ -136,7 +136,7 @@ fn lane<'a>(cursor: &mut Cursor<'a>) -> Result<Lane<'a>, HistoryError> {
         lane.time_line = lane.time_line.or(cursor.attempt(line_before_bar));
         let operation = Placed::read(cursor)?;
         let ends_sentence = operation.has_times() && cursor.attempt(full_stop).is_some();
-        // Strokes that only follow a label or a single bar may be meant as its duration.
+        // Allow trailing dashes only on a time line. After a bare label or a lone bar, they may mean its duration.
         let is_on_line = lane.time_line.is_some() && matches!(operation.shape, Shape::Bar { .. });
         let is_bare = matches!(operation.shape, Shape::Bare);
         lane.operations.push(operation);
@@ -151,7 +151,7 @@ fn lane<'a>(cursor: &mut Cursor<'a>) -> Result<Lane<'a>, HistoryError> {
     Ok(lane)
 }
 
-/// `Alice:`, `Client 1:`, or `C1` without a colon.
+/// Parses a client's name: `Alice:`, `Client 1:`, or `C1` without a colon.
 fn name<'a>(cursor: &mut Cursor<'a>) -> Option<&'a str> {
     let start = cursor.skip_spaces().at;
     let word = cursor.word();

@@ -1,4 +1,4 @@
-//! Reads the text of a history. Every part of it is either understood, or named in an error.
+//! Parses the text of a history. Nothing is skipped silently: every part is either understood or reported.
 
 mod cursor;
 mod edit;
@@ -21,19 +21,19 @@ use placed::{LONG_DASHES, Placed};
 pub(in crate::solve) use spelling::readings;
 
 const BYTES_MAX: usize = 8_192;
-/// The key of operations that name none.
+/// The default key, for operations that name no key.
 const ONLY_KEY: &str = "x";
 
-/// A history, and the places of its parts in the text.
+/// A parsed history, with the positions of its parts in the text.
 pub(super) struct Parsed<'a> {
     pub(super) history: TypedHistory,
     lanes: Vec<Lane<'a>>,
-    /// The initial values, also those that say "unset".
+    /// The initial values, including those that are explicitly unset.
     start: Vec<(String, Option<String>)>,
 }
 
 impl<'a> Parsed<'a> {
-    /// In the order of the history's operations.
+    /// The operations with their positions in the text, in the same order as `history.operations`.
     fn placed(&self) -> impl Iterator<Item = &Placed<'a>> {
         self.lanes.iter().flat_map(|lane| &lane.operations)
     }
@@ -48,7 +48,7 @@ pub fn is_history(text: &str) -> bool {
 
 pub(super) fn parse(text: &str) -> Result<Parsed<'_>, HistoryError> {
     let parsed = parse_literally(text)?;
-    // Lost columns already prevent a verdict, and a reading would turn them into times.
+    // Offer no interpretations if the columns look shifted: they would turn the wrong columns into numeric times.
     spelling::doubt(&parsed).filter(|_| !parsed.history.columns_lost).map_or(Ok(parsed), Err)
 }
 
@@ -57,7 +57,7 @@ fn parse_literally(text: &str) -> Result<Parsed<'_>, HistoryError> {
         return Err(Problem::TooLong { at_most: BYTES_MAX }.at(1, &text.len().to_string()));
     }
     let Lines { mut lanes, start, is_aligned } = Lines::read(text)?;
-    // A table that is copied cell by cell has each name on a line of its own.
+    // A name on a line of its own suggests a table that was copied cell by cell.
     let has_lone_name = lanes.windows(2).any(|pair| pair[0].operations.is_empty() && pair[1].name.is_none());
     lanes.retain(|lane| !lane.operations.is_empty());
     let placed: Vec<_> = lanes.iter().flat_map(|lane| &lane.operations).collect();
@@ -116,9 +116,9 @@ fn notation(lanes: &[Lane<'_>], placed: &[&Placed<'_>]) -> Result<HistoryNotatio
     }
 }
 
-/// Whether the lines look like a copy from a PDF or a web page, which reduces each run of spaces to one.
+/// Whether the bars look misaligned by a copy from a PDF or a web page, which collapses each run of spaces.
 fn seem_shifted(lanes: &[Lane<'_>]) -> bool {
-    // A margin that all lines share places nothing.
+    // Indentation that all lines share is no evidence that the columns are intact.
     let margin = lanes.iter().filter(|lane| lane.name.is_none()).map(|lane| lane.operations[0].from).min();
     let is_packed = |lane: &Lane<'_>| {
         let mut free = margin.filter(|_| lane.name.is_none()).unwrap_or(lane.start.column());
@@ -129,7 +129,7 @@ fn seem_shifted(lanes: &[Lane<'_>]) -> bool {
     lanes.len() > 1 && (lanes.iter().all(is_packed) || lanes.iter().any(is_typeset))
 }
 
-/// Collects the names, and returns the client of each operation. A line without a name gets an unused one.
+/// Collects the client names, and returns each operation's client index. An unnamed line gets an unused name.
 fn name_clients(lanes: &[Lane<'_>], names: &mut Vec<String>) -> Vec<usize> {
     let is_unused = |name: &String| lanes.iter().all(|lane| lane.name != Some(name));
     let mut unused = (1..=OPERATIONS_MAX).map(|number| format!("C{number}")).filter(is_unused);
@@ -145,11 +145,12 @@ fn name_clients(lanes: &[Lane<'_>], names: &mut Vec<String>) -> Vec<usize> {
     clients
 }
 
-/// Decides whether compact labels have keys: `Rxy` reads y from x, but beside an append such as `Ax`, it reads xy.
+/// Decides whether compact labels include keys. `Rxy` normally reads the value y from key x. If the history has an
+/// append such as `Ax`, it reads the value xy.
 fn labels_with_keys<'a>(placed: &[&Placed<'a>]) -> Result<Vec<Label<'a>>, HistoryError> {
     let mut labels: Vec<_> = placed.iter().map(|placed| placed.label.with_key()).collect();
     if let Some(append) = placed.iter().find(|placed| placed.label.is_compact && placed.label.kind == Append) {
-        // `Ap Wx1` and `Axa Rxa` may be meant to have keys.
+        // Reject `Ap Wx1` and `Axa Rxa` as ambiguous, because their labels may be meant to include keys.
         let has_number = |label: &Label<'_>| label.has_usual_key() && label.value.is_some_and(is_no_key);
         if labels.iter().any(has_number) || labels.iter().all(Label::has_usual_key) {
             return Err(append.error(Problem::UnclearKey));
@@ -182,7 +183,7 @@ fn operation(
     }))
 }
 
-/// A client's operations are meant to follow each other. If they overlapped, the search could swap them.
+/// Rejects overlapping operations of one client. They are meant to be sequential, but the search could swap them.
 fn check_overlaps(placed: &[&Placed<'_>], clients: &[usize]) -> Result<(), HistoryError> {
     for (at, one) in placed.iter().enumerate() {
         let overlaps = |other: &Placed<'_>| one.from <= other.busy_until() && other.from <= one.busy_until();
@@ -193,7 +194,7 @@ fn check_overlaps(placed: &[&Placed<'_>], clients: &[usize]) -> Result<(), Histo
     Ok(())
 }
 
-/// Many courses let keys start at 0, and state that only in the text around the history.
+/// Rejects a read of 0 that nothing explains. Many courses start keys at 0, but say so only outside the history.
 fn check_initial_values(
     operations: &[TypedOperation],
     placed: &[&Placed<'_>],

@@ -1,10 +1,10 @@
 //! Reads one operation with its bar or its times.
 //!
-//! Bars are `|--Wx1--|`, `[--Wx1--]`, `<--Wx1-->`, `---[Wx1]--->` on a time line, and `Put(x=1)---Put_OK`.
-//! Without a bar or times, an operation covers the columns of its label.
+//! Bars are `|--Wx1--|`, `[--Wx1--]`, `<--Wx1-->`, `---[Wx1]--->` on a time line, and `Put(x=1)---Put_OK`. Without a
+//! bar or times, an operation covers the columns of its label.
 //!
-//! Columns are times, so doubtful columns get no verdict. A tab has no certain width. Copying from a PDF or a web page
-//! reduces each run of spaces to one, which packs all bars to the left. Other shifts cannot be detected.
+//! Columns are times, so a text with unreliable columns gets no verdict. A tab has no fixed width. Copying from a PDF
+//! or a web page collapses each run of spaces, which packs all bars to the left. Other shifts cannot be detected.
 
 use super::cursor::Cursor;
 use super::label::Label;
@@ -15,7 +15,7 @@ pub(super) const TIME_MAX: u32 = 999_999_999;
 const OPENERS: &str = "|< | [ < ├ │";
 const CLOSERS: &str = ">| | ] > ┤ │";
 pub(super) const ARROW_HEADS: &str = "> → ⟶ ► ▶";
-/// Typesetting puts these in the place of two or three hyphens.
+/// The dashes that typesetting substitutes for two or three hyphens.
 pub(super) const LONG_DASHES: [char; 2] = ['–', '—'];
 
 /// How the text gives an operation's times.
@@ -25,9 +25,9 @@ pub(super) enum Shape<'a> {
         opener: &'a str,
         closer: &'a str,
     },
-    /// The label is its own bar.
+    /// There is no bar, and the label's own columns give the times.
     Bare,
-    /// Strokes join the label to its response.
+    /// Dashes join the label to its response, as in `Put(x=1)---Put_OK`.
     Joined {
         response: &'a str,
     },
@@ -37,7 +37,7 @@ pub(super) enum Shape<'a> {
     },
 }
 
-/// An operation at its place in the text.
+/// An operation with its times and its position in the text.
 #[derive(Clone)]
 pub(super) struct Placed<'a> {
     pub(super) label: Label<'a>,
@@ -46,7 +46,7 @@ pub(super) struct Placed<'a> {
     pub(super) to: Option<u32>,
     pub(super) start: Cursor<'a>,
     pub(super) end: Cursor<'a>,
-    /// The text between its bar or times and `end`, which gives its result.
+    /// The text after the bar or times, up to `end`. It holds the operation's result, if any.
     pub(super) tail: &'a str,
 }
 
@@ -58,7 +58,7 @@ pub(super) fn is_fill(sign: char) -> bool {
     is_stroke(sign) || sign.is_whitespace()
 }
 
-/// Takes the strokes of a time line up to the next bar, and returns where they begin.
+/// Consumes the dashes of a time line up to the next bar, and returns the position where they begin.
 pub(super) fn line_before_bar<'a>(cursor: &mut Cursor<'a>) -> Option<Cursor<'a>> {
     let start = *cursor.skip_spaces();
     let strokes = cursor.take_while(is_fill);
@@ -66,7 +66,7 @@ pub(super) fn line_before_bar<'a>(cursor: &mut Cursor<'a>) -> Option<Cursor<'a>>
     (!strokes.is_empty() && !is_bullet && { *cursor }.sign(OPENERS)).then_some(start)
 }
 
-/// Takes the strokes and the arrow head that end a time line.
+/// Consumes the dashes and the arrow head that end a time line.
 pub(super) fn end_of_line(cursor: &mut Cursor<'_>) -> Option<()> {
     cursor.take_while(is_fill);
     if cursor.sign(ARROW_HEADS) {
@@ -75,7 +75,7 @@ pub(super) fn end_of_line(cursor: &mut Cursor<'_>) -> Option<()> {
     cursor.is_at_end().then_some(())
 }
 
-/// Whether an operation follows that cannot be a part of typed logs, as `R1`, `| A |` and `A(leader)` can.
+/// Whether the text ahead is clearly a client operation. `R1`, `| A |` and `A(leader)` are not: they could be logs.
 pub(super) fn is_evident(mut cursor: Cursor<'_>) -> bool {
     cursor.attempt(line_before_bar);
     let has_stroke = cursor.sign(OPENERS) && cursor.take_while(is_fill).contains(is_stroke);
@@ -150,7 +150,7 @@ impl<'a> Placed<'a> {
         Ok(Self { label, shape, from: start.column(), to, start, end: *cursor, tail: "" })
     }
 
-    /// Without the tail.
+    /// The operation's text, without `tail`.
     pub(super) fn text(&self) -> &'a str {
         &self.start.text[self.start.at..self.end.at - self.tail.len()]
     }
@@ -164,7 +164,7 @@ impl<'a> Placed<'a> {
         matches!(self.shape, Shape::Times { .. })
     }
 
-    /// The time after which its client can send the next request.
+    /// The time after which the operation's client can send its next request.
     pub(super) fn busy_until(&self) -> u32 {
         self.to.unwrap_or_else(|| if self.has_times() { self.from } else { self.end.column() - 1 })
     }

@@ -1,6 +1,6 @@
-//! Finds the words of a history that may not be meant literally, and writes a text for each way to read them.
+//! Finds words in a history that may not be meant literally, and writes an unambiguous text for each interpretation.
 //!
-//! A word in quotes is literal, so quotes settle each of these doubts.
+//! A word in quotes is always literal, so quotes resolve each of these ambiguities.
 
 use raft_sim_world::OperationKind::{Append, Read};
 
@@ -10,17 +10,17 @@ use crate::solve::clients::error::{HistoryError, HistoryProblem};
 use crate::solve::clients::history::TypedOperation;
 use crate::solve::{Meaning, Reading};
 
-/// What programs and people answer for an unset key, besides the words that the notation has for it.
+/// Words that programs and people use for an unset key, other than those that the notation defines for it.
 const LIKE_UNSET: &str = "undefined undef nothing missing absent blank void nul nullptr nullopt nan na false default \
     initial init uninitialized uninitialised notset not_set nokey no_key novalue no_value notfound not_found \
     ErrNotFound KeyNotFound KeyError ENOENT 404 -1 空 空值 无 未定义 不存在";
 
-/// The first doubt that keeps a history from a verdict.
+/// The first ambiguity that prevents a verdict on the history.
 pub(super) fn doubt(parsed: &Parsed<'_>) -> Option<HistoryError> {
     other_case(parsed).or_else(|| unset_word(parsed))
 }
 
-/// A key, or a value that is read, which differs from another only in letter case.
+/// Finds a key, or a value returned by a read, that differs from another only in letter case.
 fn other_case(parsed: &Parsed<'_>) -> Option<HistoryError> {
     let is_twin = |one: &str, other: &str| one != other && one.to_lowercase() == other.to_lowercase();
     let operations = &parsed.history.operations;
@@ -45,13 +45,13 @@ fn seeming_unset<'a>(parsed: &Parsed<'_>, operation: &'a TypedOperation, atom: O
     unexplained(parsed, operation, atom).filter(|value| is_among(value, LIKE_UNSET))
 }
 
-/// The value of a read, if its `atom` has no quotes and nothing in the history can have stored it.
+/// The value that a read returned, if it is unquoted (`atom` is its text) and nothing can have stored it.
 fn unexplained<'a>(parsed: &Parsed<'_>, operation: &'a TypedOperation, atom: Option<&str>) -> Option<&'a str> {
     let value = operation.value.as_deref().filter(|_| operation.kind == Read && !atom.is_some_and(is_quoted))?;
     stored(parsed, &operation.key, value).all(|(part, stored)| part != stored).then_some(value)
 }
 
-/// Each text that is stored under a key, after the part of `value` that it would explain: for an append, only the end.
+/// Pairs each text stored under `key` with the part of `value` to compare it to: the end for an append, else all.
 fn stored<'a>(parsed: &'a Parsed<'_>, key: &'a str, value: &'a str) -> impl Iterator<Item = (&'a str, &'a str)> {
     let changes = parsed.history.operations.iter().filter(move |change| change.kind != Read && change.key == key);
     let changes = changes.filter_map(move |change| {
@@ -62,7 +62,7 @@ fn stored<'a>(parsed: &'a Parsed<'_>, key: &'a str, value: &'a str) -> impl Iter
     changes.chain(parsed.history.start.get(key).map(|start| (value, start.as_str())))
 }
 
-/// The readings of a history that has such a doubt.
+/// The possible interpretations of a history that is ambiguous about letter case or an unset key.
 pub(in crate::solve) fn readings(text: &str) -> Vec<Reading> {
     let Ok(parsed) = parse_literally(text) else { return Vec::new() };
     let choices = |doubt: Option<HistoryError>, meanings: [Meaning; 2]| match doubt {
@@ -79,14 +79,14 @@ pub(in crate::solve) fn readings(text: &str) -> Vec<Reading> {
     readings
 }
 
-/// The text of a reading, with quotes only if it needs them. `None` if the reading is invalid.
+/// Writes one interpretation, with quotes only if it needs them. Returns `None` if that interpretation is invalid.
 fn settled_text(parsed: &Parsed<'_>, meanings: &[Meaning]) -> Option<String> {
     let (bare, quoted) = (write(parsed, meanings, ""), write(parsed, meanings, "\""));
     let is_meant = |text: &String| parse(text).is_ok_and(|again| write(&again, &[], "\"") == quoted);
     [bare, quoted.clone()].into_iter().find(is_meant)
 }
 
-/// Writes the history with times, because another word or a quote would shift the bars after it.
+/// Writes the history with numeric times, because a changed word or an added quote would shift the bars after it.
 fn write(parsed: &Parsed<'_>, meanings: &[Meaning], quote: &str) -> String {
     let spell = |word: &str| {
         let word = if meanings.contains(&Meaning::CaseIgnored) { &word.to_lowercase() } else { word };

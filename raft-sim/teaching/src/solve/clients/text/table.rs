@@ -1,4 +1,4 @@
-//! Reads a table with one operation in each row. Only its header tells what the columns mean.
+//! Parses a history written as a table, with one operation per row. The header determines what each column means.
 
 use super::cursor::{Cursor, is_space};
 use super::label::Label;
@@ -30,7 +30,7 @@ pub(super) struct Table<'a> {
 }
 
 impl<'a> Table<'a> {
-    /// The table that this line is the header of. Every column must be known.
+    /// Parses a line as a table's header. Returns `None` unless every column title is known.
     pub(super) fn of_header(line: Cursor<'a>) -> Option<Self> {
         let separator = ['|', ',', ';', '\t'].into_iter().find(|&sign| line.text.contains(sign))?;
         let cells = cells(line, separator);
@@ -45,7 +45,7 @@ impl<'a> Table<'a> {
         cells(line, self.separator).len() > 1
     }
 
-    /// The client and the operation of a row.
+    /// Parses a row into its client's name and its operation.
     pub(super) fn read(&self, line: Cursor<'a>) -> Result<(Option<&'a str>, Placed<'a>), HistoryError> {
         let cells = cells(line, self.separator);
         if let Some(surplus) = cells.iter().skip(self.width).find(|cell| !cell.rest().is_empty()) {
@@ -73,7 +73,7 @@ pub(super) fn is_rule(line: Cursor<'_>) -> bool {
     line.text.chars().all(|sign| is_stroke(sign) || is_space(sign) || "|:+".contains(sign))
 }
 
-/// A title such as `Start time (ms)`.
+/// Parses a column title that starts with one of `words`, such as `Start time (ms)`.
 fn column<'a>(mut cell: Cursor<'a>, position: usize, words: &str) -> Option<Column<'a>> {
     cell.keyword(words).then_some(())?;
     cell.keyword("time at id");
@@ -88,13 +88,13 @@ fn client<'a>(cell: &mut Cursor<'a>) -> Option<&'a str> {
     cell.name_since(start)
 }
 
-/// Reads a cell, of which nothing may remain.
+/// Parses a cell with `read`, which must consume all of it.
 fn whole<'a, T>(cell: Cursor<'a>, read: impl FnOnce(&mut Cursor<'a>) -> Option<T>) -> Result<T, HistoryError> {
     let mut ahead = cell;
     read(&mut ahead).filter(|_| ahead.rest().is_empty()).ok_or_else(|| cell.unexpected())
 }
 
-/// A cursor for each cell up to the last filled one. The comma in `put(x,1)` separates none.
+/// Splits a line into cells, without trailing empty ones. The comma in `put(x,1)` is not a separator.
 fn cells(mut line: Cursor<'_>, separator: char) -> Vec<Cursor<'_>> {
     if separator == '|' {
         line.sign("|");
@@ -113,7 +113,7 @@ fn cells(mut line: Cursor<'_>, separator: char) -> Vec<Cursor<'_>> {
     cells
 }
 
-/// A cell without the quotes of CSV, or Markdown's marks for code and bold text.
+/// Strips CSV quotes, or Markdown's marks for code and bold text, from a cell.
 fn without_marks(cell: Cursor<'_>) -> Cursor<'_> {
     let inside = |mark: &str| {
         cell.rest().strip_prefix(mark)?.strip_suffix(mark).filter(|inner| !inner.is_empty())?;

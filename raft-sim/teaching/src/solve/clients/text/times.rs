@@ -8,7 +8,7 @@ const UNITS: &str = "ns us µs μs ms s sec seconds min 毫秒 秒";
 
 #[derive(Clone)]
 pub(super) struct Time<'a> {
-    /// The bytes of the number in its line.
+    /// The byte range of the number in its line.
     pub(super) digits: Range<usize>,
     pub(super) unit: Option<&'a str>,
 }
@@ -17,7 +17,7 @@ pub(super) fn unit<'a>(cursor: &mut Cursor<'a>) -> Option<&'a str> {
     cursor.attempt(|ahead| Some(ahead.skip_spaces().word()).filter(|word| is_among(word, UNITS)))
 }
 
-/// `t1` is no time: it names a moment, whose order is not given.
+/// Parses a time. `t1` is not accepted, because such a name does not say how moments are ordered.
 pub(super) fn time<'a>(cursor: &mut Cursor<'a>) -> Option<Time<'a>> {
     if cursor.keyword("t time") {
         cursor.sign("=");
@@ -28,7 +28,7 @@ pub(super) fn time<'a>(cursor: &mut Cursor<'a>) -> Option<Time<'a>> {
     Some(Time { digits, unit: unit(cursor) })
 }
 
-/// The time of the request, and that of the answer if one came.
+/// Parses the time of the request, and the time of the answer if there is one.
 pub(super) fn times<'a>(cursor: &mut Cursor<'a>) -> Option<(Time<'a>, Option<Time<'a>>)> {
     cursor.sign("@");
     cursor.keyword("at during");
@@ -39,7 +39,7 @@ pub(super) fn times<'a>(cursor: &mut Cursor<'a>) -> Option<(Time<'a>, Option<Tim
     let to = if cursor.sign("... .. …") {
         cursor.attempt(time)
     } else {
-        // `(0, 5)` could be arguments, or exclude its ends.
+        // Accept a comma only in `[0, 5]`. `(0, 5)` could be a list of arguments, or an open interval.
         (cursor.sign("- –") || cursor.keyword("to until") || (closer == Some("]") && cursor.sign(","))).then_some(())?;
         Some(time(cursor)?)
     };

@@ -1,4 +1,4 @@
-//! Finds all readings of a text, by reading it again with each answer to each doubt.
+//! Finds all interpretations of a text, by parsing it again with each option for each ambiguity.
 
 use super::{read, read_with};
 use crate::solve::rows::row::Typed;
@@ -6,19 +6,19 @@ use crate::solve::rows::token::tokens;
 use crate::solve::rows::votes::tokens_with_votes;
 use crate::solve::{Meaning, Reading, RowsError};
 
-/// More readings are harder to compare than the text is to correct.
+/// With more interpretations than this, correcting the text is easier than comparing them.
 const READINGS_MAX: usize = 6;
 
 /// The assumptions of one attempt to read a text.
 #[derive(Default)]
 pub(super) struct Choices {
     assumed: Vec<Meaning>,
-    /// The answers to the doubt that ended the attempt.
+    /// The options for the unresolved ambiguity that ended the attempt.
     open: Vec<Meaning>,
 }
 
 impl Choices {
-    /// The option that this attempt assumes. Without one, the doubt is the text's error.
+    /// Returns the option that this attempt assumes. If there is none, records the options and fails with `doubt`.
     pub(super) fn choose(&mut self, options: &[Meaning], doubt: RowsError) -> Result<Meaning, RowsError> {
         options.iter().copied().find(|option| self.assumed.contains(option)).ok_or_else(|| {
             self.open = options.to_vec();
@@ -27,7 +27,7 @@ impl Choices {
     }
 }
 
-/// The different readings of rows. Invalid rows have none.
+/// The distinct interpretations of a text as rows. Empty if the text is invalid.
 pub(crate) fn readings(text: &str, has_votes: bool) -> Vec<Reading> {
     let tokens = if has_votes { tokens_with_votes } else { tokens };
     let (mut found, mut attempts) = (Vec::<Reading>::new(), vec![Vec::new()]);
@@ -35,7 +35,7 @@ pub(crate) fn readings(text: &str, has_votes: bool) -> Vec<Reading> {
         let mut choices = Choices { assumed, open: Vec::new() };
         let text = read_with(text, tokens, &mut choices).ok().and_then(|mut rows| {
             let reads_back = |text: &String| read(text, tokens).is_ok();
-            // Names in several styles would be a new doubt.
+            // Retry without the labels, because names in mixed styles would be ambiguous again.
             Some(written(&rows)).filter(reads_back).or_else(|| {
                 rows.iter_mut().for_each(|typed| typed.row.label = None);
                 Some(written(&rows)).filter(reads_back)
@@ -52,7 +52,7 @@ pub(crate) fn readings(text: &str, has_votes: bool) -> Vec<Reading> {
     found
 }
 
-/// Writes rows so that they leave no doubt.
+/// Formats rows in an unambiguous notation.
 fn written(rows: &[Typed]) -> String {
     let line = |(number, Typed { row, vote, .. }): (u32, &Typed)| {
         let name = row.label.clone().unwrap_or_else(|| format!("S{number}"));

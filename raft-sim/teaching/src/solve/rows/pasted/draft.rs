@@ -1,4 +1,4 @@
-//! A name and tokens that may turn out to be a server's row, a part of one, a header or a title.
+//! A `Draft` is a name and tokens that may turn out to be a server's row, part of a row, a header or a title.
 
 use super::choices::Choices;
 use super::names::{Name, Style};
@@ -31,7 +31,7 @@ impl Draft {
         self.tokens.iter().any(|token| token.keyword() == Some(keyword))
     }
 
-    /// The positions of the numbers that belong to no note.
+    /// The token positions of the log's entries: all numbers except those after `term` and `commit`.
     pub(super) fn entries(&self) -> Vec<usize> {
         let mut is_in_note = false;
         let is_entry = |at: &usize| {
@@ -45,14 +45,14 @@ impl Draft {
         self.entries().into_iter().map(|at| value(&self.tokens[at].to_string())).collect()
     }
 
-    /// Leaves an empty log if there is no other entry.
+    /// Removes the first entry. A colon takes its place, so that a row without other entries stays an empty log.
     pub(super) fn remove_first_entry(&mut self) {
         if let Some(&at) = self.entries().first() {
             self.tokens[at] = Token::Sign(':');
         }
     }
 
-    /// Whether it has entries, or says that its log is empty or unknown.
+    /// Whether the draft has entries, or says that its log is empty or unknown.
     pub(super) fn has_log(&self) -> bool {
         let has_empty_list = self.tokens.windows(2).any(|two| two[0].is("[(") && two[1].is("])"));
         has_empty_list || self.has("-?") || self.says(Keyword::Empty) || !self.entries().is_empty()
@@ -72,7 +72,7 @@ impl Draft {
     }
 
     pub(super) fn read(&self) -> Result<Typed, RowsError> {
-        // After a colon, nothing is taken for a second name.
+        // Prepend a colon, so that the row parser does not take the first token for a name.
         let mut typed =
             row::read(&Piece { line: self.line, tokens: [&[Token::Sign(':')], &self.tokens[..]].concat() })?;
         (typed.number, typed.row.label) = (self.name.number, self.name.label.clone());
@@ -80,7 +80,7 @@ impl Draft {
     }
 }
 
-/// Returns the drafts, and the numbers of the blank lines.
+/// Splits the lines into drafts. Also returns the numbers of the blank lines.
 pub(super) fn split(
     lines: &[String],
     tokens: Tokenizer,
@@ -103,7 +103,7 @@ pub(super) fn split(
     Ok((split.pieces.iter().map(draft).collect(), split.blank))
 }
 
-/// Finds the errors that no reading would remove.
+/// Reports the errors that remain under every interpretation.
 pub(super) fn check(drafts: &[Draft], lines: &[String]) -> Result<(), RowsError> {
     use RowsProblem as P;
     for draft in drafts {
@@ -112,12 +112,12 @@ pub(super) fn check(drafts: &[Draft], lines: &[String]) -> Result<(), RowsError>
         {
             return Err(error);
         }
-        // `3)` is the number of a question.
+        // Reject an unmatched `)`: `3)` is the number of an exam question.
         if !draft.is_named() && draft.has(")") && !draft.has("(") {
             return Err(P::Unexpected.at(draft.line, ")"));
         }
     }
-    // In `S1 | 3 | 1 1 2`, the marks separate columns of unknown meaning, not servers.
+    // Reject `S1 | 3 | 1 1 2`, where the bars separate columns of unknown meaning and not servers.
     for same_line in drafts.chunk_by(|one, next| one.line == next.line) {
         let (first, line) = (&same_line[0], &lines[same_line[0].line as usize - 1]);
         let is_whole_list =

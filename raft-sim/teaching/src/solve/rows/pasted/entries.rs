@@ -9,7 +9,7 @@ use crate::solve::rows::row::{CELL_SEPARATORS, Typed};
 use crate::solve::rows::token::{Keyword, Token};
 use crate::solve::{ENTRIES_MAX, Meaning, RowsError, RowsProblem};
 
-/// If the gaps between entries differ, as in `1 1 2, 1 1` or `1 1 (2)`, the difference may mean something.
+/// Resolves rows with uneven separators, as in `1 1 2, 1 1` or `1 1 (2)`, which may mean one log or several.
 pub(super) fn settle_groups(drafts: Vec<Draft>, choices: &mut Choices) -> Result<Vec<Draft>, RowsError> {
     let mut rows = Vec::new();
     for draft in drafts {
@@ -39,7 +39,7 @@ pub(super) fn read(
     choices: &mut Choices,
 ) -> Result<Vec<Typed>, RowsError> {
     check_first_cells(&drafts)?;
-    // Labs begin each log with a placeholder of term 0 at index 0.
+    // Course labs often begin each log with a placeholder of term 0 at index 0.
     let has_placeholders = start.is_none_or(|start| start.index == 0)
         && drafts.iter().all(|draft| draft.has("?") || draft.terms().first() == Some(&0));
     if has_placeholders {
@@ -66,7 +66,7 @@ pub(super) fn read(
     Ok(rows)
 }
 
-/// In `S1,1,1` above `S2,,1`, the second log has a gap at its start. Tabs may only align the rows.
+/// Rejects a log that starts with an empty cell, like `S2,,1` below `S1,1,1`. Tabs do not count: they may only align.
 fn check_first_cells(drafts: &[Draft]) -> Result<(), RowsError> {
     let empty_cells = |draft: &Draft| {
         let margin = &draft.tokens[..*draft.entries().first()?];
@@ -78,7 +78,7 @@ fn check_first_cells(drafts: &[Draft]) -> Result<(), RowsError> {
     late.map_or(Ok(()), |draft| Err(RowsProblem::Gap.at(draft.line, draft.terms()[0])))
 }
 
-/// Exams often call a row "Leader", and state its term elsewhere or not at all.
+/// Parses a row, and treats a leader without a term as an ambiguity. Exams often name a row "Leader" without its term.
 fn read_row(draft: &mut Draft, choices: &mut Choices) -> Result<Typed, RowsError> {
     let doubt = match draft.read() {
         Err(error) if error.problem == RowsProblem::LeaderWithoutTerm && !draft.says(Keyword::Term) => error,

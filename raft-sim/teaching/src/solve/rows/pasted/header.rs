@@ -1,4 +1,4 @@
-//! The margins of a table: a first row of indexes, and a first column of servers' numbers.
+//! Recognises a table's header row of indexes, and its first column of server numbers.
 
 use super::choices::Choices;
 use super::draft::Draft;
@@ -9,14 +9,14 @@ use crate::solve::rows::row::CELL_SEPARATORS;
 use crate::solve::rows::token::{Keyword, Token};
 use crate::solve::{Meaning, RowsError, RowsProblem};
 
-/// Words that make a row a header, beside those for an index and a server.
+/// Words that make a row a header, in addition to the keywords for an index and a server.
 const TITLES: [&str; 5] = ["slot", "position", "name", "id", "#"];
-/// Other words in a header. One such as `term` would give a column another meaning.
+/// Other words that a header may have. `term` is not allowed, because it would give a column another meaning.
 const CAPTIONS: [&str; 5] = ["logs", "entry", "entries", "terms", "条目"];
-/// Two rows that begin with 1 and 2 are too common as logs to suspect their numbers.
+/// The minimum number of rows that start with 1, 2, 3 … to suspect server numbers. Two such rows are common logs.
 const SUSPECTED_COLUMN_MIN: usize = 3;
 
-/// The index of the first entry, and the line that states it.
+/// The index of the logs' first entry, and the line that states it.
 #[derive(Clone, Copy)]
 pub(super) struct Start {
     pub(super) line: u32,
@@ -26,17 +26,17 @@ pub(super) struct Start {
 #[derive(Clone, Copy)]
 pub(super) struct Header {
     pub(super) start: Option<Start>,
-    /// How many indexes it has.
+    /// The number of indexes in the header.
     pub(super) indexes: usize,
     has_server_column: bool,
 }
 
-/// The first number that does not follow its predecessor.
+/// The first number that is not its predecessor plus one.
 fn out_of_step(numbers: &[u32]) -> Option<u32> {
     numbers.windows(2).find(|two| two[0].checked_add(1) != Some(two[1])).map(|two| two[1])
 }
 
-/// Removes the first row, and Markdown's rule below it.
+/// Removes the first row as the header, along with a Markdown rule below it.
 fn take(drafts: &mut Vec<Draft>) -> Header {
     let first = drafts.remove(0);
     if drafts.first().is_some_and(|second| is_short_rule(second) && second.line == first.line + 1) {
@@ -51,7 +51,7 @@ fn is_short_rule(draft: &Draft) -> bool {
     !draft.is_named() && draft.has("|") && draft.has("-") && draft.tokens.iter().all(|token| token.is("|-"))
 }
 
-/// Takes a header such as `index: 1 2 3`.
+/// Removes and returns a header with a title, such as `index: 1 2 3`.
 pub(super) fn take_titled(drafts: &mut Vec<Draft>) -> Result<Option<Header>, RowsError> {
     let Some(first) = drafts.first() else { return Ok(None) };
     let is_among = |words: &[&str], word: &str| words.contains(&word.to_ascii_lowercase().as_str());
@@ -76,7 +76,7 @@ pub(super) fn take_titled(drafts: &mut Vec<Draft>) -> Result<Option<Header>, Row
     }
 }
 
-/// Takes a header that has only indexes.
+/// Removes and returns a header that has only indexes.
 pub(super) fn take_bare(
     drafts: &mut Vec<Draft>,
     lines: &[String],
@@ -111,7 +111,7 @@ pub(super) fn take_bare(
     Ok(is_header.then(|| take(drafts)))
 }
 
-/// The first number of each row, if each has one, and has its own line but no name or list.
+/// The first number of each row. `None` unless each row is unnamed, is on its own line, and starts outside brackets.
 fn first_column(drafts: &[Draft]) -> Option<Vec<u32>> {
     let first = |draft: &Draft| {
         let is_in_list = draft.tokens[..*draft.entries().first()?].iter().any(|token| token.is("[("));
@@ -124,13 +124,13 @@ fn are_numbered(drafts: &[Draft]) -> bool {
     first_column(drafts).is_some_and(|numbers| matches!(numbers[..], [0 | 1, ..]) && out_of_step(&numbers).is_none())
 }
 
-/// Turns the first number of each row into its name, if it is one.
+/// Turns the first number of each row into the row's name, if those numbers are server numbers.
 pub(super) fn take_server_column(
     drafts: &mut [Draft],
     header: Option<Header>,
     choices: &mut Choices,
 ) -> Result<(), RowsError> {
-    // A leader among numbered followers has no number.
+    // Skip a leader's row above numbered followers, because it has no number.
     let is_leader_above =
         matches!(&*drafts, [first, second, ..] if first.says(Keyword::Leader) && second.says(Keyword::Filler));
     let drafts = &mut drafts[usize::from(is_leader_above)..];

@@ -1,9 +1,9 @@
-//! Removes what belongs to the document around the logs: comments, rules, fences and the marks of a printed answer.
+//! Removes the markup around the logs: comments, horizontal rules, code fences, and the solver's own annotations.
 
 use crate::solve::rows::LINE_ENDS;
 use crate::solve::rows::token::{Token, plain, tokens};
 
-/// Replaces a line, so that the others keep their numbers. Like a rule, it is neither a row nor a blank line.
+/// Replaces a removed line, so that the other lines keep their numbers. It parses as neither a row nor a blank line.
 pub(super) const REMOVED: &str = "====";
 pub(super) const RULE: &str = "----";
 /// Words before a name that add nothing to it.
@@ -18,7 +18,7 @@ pub(super) fn tidied(text: &str) -> Vec<String> {
         if is_fence(line.trim()) || line.trim() == LEGEND {
             return REMOVED.into();
         }
-        // Quotes become spaces, which would join two quoted logs. Braces tell entries from logs.
+        // Separate adjacent quoted logs before their quotes become spaces. Keep braces, which mark entries.
         let line = line.replace("\" \"", ",").replace("' '", ",").replace('⟨', "<").replace('⟩', ">").replace("**", "");
         let line: String = line.chars().map(|sign| if "{}".contains(sign) { sign } else { plain(sign) }).collect();
         match without_comment(&line) {
@@ -37,7 +37,7 @@ pub(super) fn tidied(text: &str) -> Vec<String> {
 /// Shortens names such as `Node A:` and `S1's log:`, and spells out the initials of roles.
 fn with_plain_name(line: &str, has_initials: bool) -> Option<String> {
     let (name, log) = line.split_once(':').filter(|(name, _)| !name.contains(['\t', '|', '/']))?;
-    // The apostrophe is a space by now, unless it is typographic.
+    // An ASCII apostrophe has already become a space, but a typographic one has not.
     let name = name.replace('’', " ").replace(" s log", "").replace(" s Log", "").replace("的日志", "");
     let name = name.replace("(L)", "(leader)").replace("(F)", "(follower)");
     let (name, notes) = name.split_at(name.find('(').unwrap_or(name.len()));
@@ -64,13 +64,13 @@ fn is_fence(line: &str) -> bool {
     line.strip_prefix("```").is_some_and(|language| language.bytes().all(|byte| byte.is_ascii_alphabetic()))
 }
 
-/// `| - | - |` is no rule here: it can be an empty log.
+/// Whether a line is a horizontal rule. `| - | - |` is not, because it can be an empty log.
 fn is_rule(line: &str) -> bool {
     line.chars().all(|sign| "-=_|+: ".contains(sign))
         && ["---", "===", "___", ":-", "-:", "-+-", "| -- |", "|--|"].iter().any(|stroke| line.contains(stroke))
 }
 
-/// A comment has words of its own: `# 1 2 3` and `# a b c` are headers, and `// S1: 1 1` a row.
+/// Strips a comment, which must contain ordinary words. `# 1 2 3` and `# a b c` are headers, and `// S1: 1 1` is a row.
 fn without_comment(line: &str) -> &str {
     let Some(at) = line.find('#').or_else(|| line.find("//")) else { return line };
     let (before, comment) = line.split_at(at);
@@ -84,7 +84,7 @@ fn without_comment(line: &str) -> &str {
     if is_apart && !has_log && has_word { before } else { line }
 }
 
-/// `S2 (a)! 1c 2o` in the command's grid becomes `(a) 1 2`.
+/// Strips the annotations from a row that the solver printed: `S2 (a)! 1c 2o` becomes `(a) 1 2`.
 fn without_marks(line: &str) -> String {
     let unmarked = |word| {
         let is_term = |digits: &&str| digits.parse::<u32>().is_ok();
@@ -96,7 +96,7 @@ fn without_marks(line: &str) -> String {
     words[usize::from(has_label)..].join(" ")
 }
 
-/// `2. 1 1` and `S2 -> 1 1` get a colon after their name.
+/// Rewrites `2. 1 1` and `S2 -> 1 1` to have a colon after the name.
 fn with_colon(line: &str) -> String {
     for mark in [". ", "->", "→", "=>"] {
         if let Some((name, log)) = line.split_once(mark)

@@ -1,4 +1,4 @@
-//! Lists as programs write them: with a variable's name, over several lines, or in round brackets.
+//! Normalizes lists as programs print them: with a variable's name, over several lines, or in round brackets.
 
 use super::lines::REMOVED;
 use crate::solve::rows::token::{Token, tokens};
@@ -25,7 +25,7 @@ pub(super) fn unfold(lines: &mut [String]) {
             line.drain(..at);
         }
     }
-    // Twice, for `{"logs": [...]}`.
+    // Unwrap twice, because `{"logs": [...]}` has two outer levels.
     unwrap(lines);
     unwrap(lines);
     let (mut start, mut depth) = (0, 0);
@@ -65,11 +65,11 @@ fn unwrap(lines: &mut [String]) {
     }
 }
 
-/// Rewrites the lists whose structure would be lost in tokens. Pairs have been read by now.
+/// Rewrites the lists whose structure tokenizing would lose. Call it after the pairs have been replaced.
 pub(super) fn unify(lines: &mut [String]) -> Result<(), RowsError> {
     let is_one_line = lines.iter().filter(|line| line.contains(|sign: char| sign.is_ascii_digit())).count() == 1;
     for (number, line) in (1..).zip(lines) {
-        // In `1/1 2/1 3/2`, the slashes join pairs or separate rows.
+        // In `1/1 2/1 3/2`, the slashes could join pairs or separate rows, so it is ambiguous.
         let is_pair = |word: &&str| matches!(&tokens(word)[..], [Token::Number(_), Token::Sign('/'), Token::Number(_)]);
         let words: Vec<&str> = line.split_whitespace().filter(|word| !word.ends_with(':')).collect();
         let has_slashed_pairs = !is_one_line && words.len() > 1 && words.iter().all(is_pair);
@@ -80,7 +80,7 @@ pub(super) fn unify(lines: &mut [String]) -> Result<(), RowsError> {
         if is_one_line && is_bare && line.matches('(').count() > 1 {
             *line = line.replace('(', "[").replace(')', "]");
         }
-        // In `1,1,2, 1,1`, only the space separates the groups.
+        // In `1,1,2, 1,1`, only the space separates the groups, so turn that into the only comma.
         let stands_between_digits = |gap: &str| {
             let is_digit = |sign: char| sign.is_ascii_digit();
             line.match_indices(gap)

@@ -14,7 +14,7 @@ fn is_empty_log(line: u32, choices: &mut Choices) -> Result<bool, RowsError> {
     Ok(choices.choose(&options, RowsProblem::BlankLine.at(line, ""))? == Meaning::EmptyLogs)
 }
 
-/// Rows of empty cells, as in `,,,` or after a final `/`. Where servers have names, these are none.
+/// Resolves rows of empty cells, as in `,,,` or after a final `/`. If the servers have names, such rows are dropped.
 pub(super) fn settle_blank_rows(drafts: &mut Vec<Draft>, choices: &mut Choices) -> Result<(), RowsError> {
     let Some(blank) = drafts.iter().find(|draft| draft.is_blank()) else { return Ok(()) };
     let have_names = drafts.iter().filter(|draft| draft.is_named()).count() > 1;
@@ -25,7 +25,7 @@ pub(super) fn settle_blank_rows(drafts: &mut Vec<Draft>, choices: &mut Choices) 
     Ok(())
 }
 
-/// Blank lines between rows without names.
+/// Resolves each blank line before an unnamed row, which may or may not be an empty log.
 pub(super) fn settle_blank_lines(
     drafts: &mut Vec<Draft>,
     blank: &[u32],
@@ -40,7 +40,7 @@ pub(super) fn settle_blank_lines(
     Ok(())
 }
 
-/// Whether the name is a server's, or is in the style of another row's. A title such as `Q1:` is not.
+/// Whether a draft's name is like `S1`, or has the same style as another row's name. A lone title such as `Q1:` is not.
 fn is_like_server(draft: &Draft, drafts: &[Draft]) -> bool {
     let mut alike =
         (0..drafts.len()).filter(|&at| drafts[at].name.style == draft.name.style && !std::ptr::eq(&drafts[at], draft));
@@ -49,7 +49,7 @@ fn is_like_server(draft: &Draft, drafts: &[Draft]) -> bool {
     match draft.name.style {
         Style::Server => true,
         Style::Unnamed => false,
-        // `Logs:` and `Answer:` do not make each other servers.
+        // Another such row must have a log. Otherwise `Logs:` and `Answer:` would both count as servers.
         Style::Word => alike.any(has_log),
         _ => alike.next().is_some(),
     }
@@ -60,7 +60,7 @@ pub(super) fn is_title(draft: &Draft, drafts: &[Draft]) -> bool {
     is_bare && !draft.is_blank() && !is_like_server(draft, drafts)
 }
 
-/// A table that is copied from a PDF has each name on one line, and its log below.
+/// Joins a name with the log on the lines below it, as in a table copied from a PDF.
 pub(super) fn join_lines(drafts: Vec<Draft>, choices: &mut Choices) -> Result<Vec<Draft>, RowsError> {
     let is_head = |draft: &Draft| !draft.has_log() && (is_like_server(draft, &drafts) || draft.says(Keyword::Leader));
     let heads: Vec<bool> = drafts.iter().map(is_head).collect();
@@ -73,7 +73,7 @@ pub(super) fn join_lines(drafts: Vec<Draft>, choices: &mut Choices) -> Result<Ve
                 if row.has_log() || !row.is_named() {
                     choices.choose(&[Meaning::LinesJoined], draft.error(RowsProblem::Ambiguous))?;
                 }
-                // The colon keeps the entries apart from a note's number before them.
+                // Insert a colon, so that the entries are not read as part of a preceding `term 3`.
                 row.tokens.extend((!row.has_log()).then_some(Token::Sign(':')));
                 row.tokens.extend(draft.tokens);
             }
@@ -86,7 +86,7 @@ pub(super) fn join_lines(drafts: Vec<Draft>, choices: &mut Choices) -> Result<Ve
     Ok(rows)
 }
 
-/// A row without a log is an empty log, as `S3:` is, or a title, as `Logs:` is.
+/// Resolves each name without a log, which is either an empty log (`S3:`) or a title (`Logs:`).
 pub(super) fn settle_lone_names(drafts: &mut Vec<Draft>, choices: &mut Choices) -> Result<(), RowsError> {
     let is_server = |draft: &Draft| {
         // `S3 crashed` does not say that its log is empty.
@@ -118,7 +118,8 @@ pub(super) fn settle_lone_names(drafts: &mut Vec<Draft>, choices: &mut Choices) 
     Ok(())
 }
 
-/// Beside `S1` and `S2`, a row such as `a) 3`, `Points: 10` or `7` may be an option, a remark or a page number.
+/// Resolves rows whose names differ in style. Among `S1` and `S2`, a row such as `a) 3`, `Points: 10` or `7` may be an
+/// answer option, a remark or a page number.
 pub(super) fn settle_odd_rows(drafts: &mut Vec<Draft>, choices: &mut Choices) -> Result<(), RowsError> {
     let is_added = |draft: &Draft| !draft.is_named() && draft.has("?");
     let styles: Vec<&Style> = drafts.iter().filter(|draft| !is_added(draft)).map(|draft| &draft.name.style).collect();

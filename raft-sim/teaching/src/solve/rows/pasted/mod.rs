@@ -1,6 +1,6 @@
 //! Reads logs as exams, spreadsheets and programs print them.
 //!
-//! Each step removes one kind of notation, until plain rows remain. No step guesses: it asks [`Choices`].
+//! Each pass removes one kind of notation, until plain rows remain. A pass never guesses: it asks [`Choices`].
 
 mod choices;
 mod draft;
@@ -19,15 +19,15 @@ use super::row::Typed;
 use super::token::{Tokenizer, tokens};
 use super::{ENTRIES_MAX, RowsError, RowsProblem, SERVERS_MAX, check_count, check_length};
 
-/// Some steps compare each draft with each other. At most, every name and entry has its own line.
+/// Bounds the passes that compare all pairs of drafts. It allows a separate line for every name and entry.
 const DRAFTS_MAX: usize = SERVERS_MAX * (ENTRIES_MAX + 1);
 
-/// Reads a text that has only one reading.
+/// Parses a text. Any ambiguity is an error.
 pub(super) fn read(text: &str, tokens: Tokenizer) -> Result<Vec<Typed>, RowsError> {
     read_with(text, tokens, &mut Choices::default())
 }
 
-/// The lines, from 1, that have only a name which is no server's.
+/// The numbers (from 1) of the lines that hold only a title, such as `Logs:`, and not a server's name.
 pub(crate) fn title_lines(text: &str) -> Vec<u32> {
     let mut lines = lines::tidied(text);
     lists::unfold(&mut lines);

@@ -7,14 +7,14 @@ use crate::solve::rows::row::{self, Typed};
 use crate::solve::rows::token::{Keyword, Token};
 use crate::solve::{RowsError, RowsProblem};
 
-/// The servers of one question are usually named in one style.
+/// The style of a row's name. The servers of one question usually share a style.
 #[derive(Clone, PartialEq, Eq, Default)]
 pub(super) enum Style {
     #[default]
     Unnamed,
     /// `S2` or `node 2`.
     Server,
-    /// A number after these letters, if any: `P2`, `Follower 2`, `2)`.
+    /// A number with this prefix, which may be empty: `P2`, `Follower 2`, `2)`.
     Numbered(String),
     Letter {
         is_capital: bool,
@@ -65,12 +65,12 @@ impl Name {
     }
 }
 
-/// As after the name in `Follower 2 (term 3): 1 1`.
+/// Whether the tokens start with a parenthesis that a colon follows, as after the name in `Follower 2 (term 3): 1 1`.
 fn is_note_before_colon(tokens: &[Token]) -> bool {
     tokens.first().is_some_and(|first| first.is("(")) && tokens.windows(2).any(|two| two[0].is(")") && two[1].is(":"))
 }
 
-/// Servers from `S0` are numbered from 1, and keep their names as labels.
+/// If the servers are numbered from `S0`, renumbers them from 1, and keeps their original names as labels.
 pub(super) fn count_from_one(drafts: &mut [Draft]) {
     let numbers = (0..).zip(&*drafts).map(|(position, draft)| draft.name.number.unwrap_or(position));
     if drafts.iter().any(|draft| draft.name.number == Some(0)) && numbers.max() < Some(drafts.len() as u32) {

@@ -1,23 +1,23 @@
-//! The words, numbers and signs of a text, and a cursor over them.
+//! Splits a text into words, numbers and punctuation, and provides a cursor over them.
 
 use crate::solve::server::{StepsError, StepsProblem};
 
-/// The longest name, such as `leader commit index`, has this many words. A Chinese character is a word.
+/// The maximum number of tokens in a name such as `leader commit index`. Each Chinese character is one token.
 const NAME_WORDS_MAX: usize = 4;
 
 /// A run of ASCII letters, a run of digits, or any other character.
 #[derive(Clone, Copy)]
 pub(super) struct Token<'a> {
     pub(super) text: &'a str,
-    /// Its line, from 1.
+    /// The line number, from 1.
     pub(super) line: u32,
-    /// The bytes before it in its line.
+    /// The token's byte offset in its line.
     pub(super) column: usize,
     whole_line: &'a str,
 }
 
 impl<'a> Token<'a> {
-    /// The text before it in its line.
+    /// The text before the token in its line.
     pub(super) fn margin(&self) -> &'a str {
         &self.whole_line[..self.column]
     }
@@ -45,7 +45,7 @@ pub(super) fn plain(text: &str) -> String {
     text.replace("\r\n", "\n").chars().map(ascii).collect()
 }
 
-/// Quotes and `_` separate like spaces. A line that starts with `#` is a comment.
+/// Tokenizes a text. Quotes and `_` count as spaces, and a line that starts with `#` is a comment.
 pub(super) fn tokens(text: &str) -> Vec<Token<'_>> {
     let mut tokens = Vec::new();
     for (line, whole_line) in (1..).zip(text.split('\n')).filter(|(_, text)| !text.trim_start().starts_with('#')) {
@@ -62,7 +62,7 @@ pub(super) fn tokens(text: &str) -> Vec<Token<'_>> {
     tokens
 }
 
-/// The tokens that are still unread. A method that finds nothing takes nothing.
+/// The remaining tokens. A method that finds no match consumes nothing.
 #[derive(Clone, Copy)]
 pub(super) struct Cursor<'a>(pub(super) &'a [Token<'a>]);
 
@@ -75,7 +75,7 @@ impl<'a> Cursor<'a> {
         self.0.split_off_first().copied()
     }
 
-    /// The number of tokens that spell `name` in any case: `prevLogIndex` is also `prev_log_index`.
+    /// The number of tokens that together spell `name`, ignoring case. `prev_log_index` thus matches `prevLogIndex`.
     fn spelling(&self, mut name: &str) -> Option<usize> {
         for (count, token) in (1..=NAME_WORDS_MAX).zip(self.0) {
             let (start, rest) = name.split_at_checked(token.text.len())?;
@@ -87,12 +87,12 @@ impl<'a> Cursor<'a> {
         None
     }
 
-    /// Takes the longest of these names, which spaces separate.
+    /// Consumes the longest match among the space-separated `names`. Returns whether one matched.
     pub(super) fn take(&mut self, names: &str) -> bool {
         self.choose(&[((), names)]).is_some()
     }
 
-    /// Takes the longest name of a table, and returns its meaning.
+    /// Consumes the longest matching name in a table, and returns the value of that name's row.
     pub(super) fn choose<T: Copy>(&mut self, table: &[(T, &str)]) -> Option<T> {
         let longest = |names: &str| names.split(' ').filter_map(|name| self.spelling(name)).max();
         let found = table.iter().filter_map(|&(meaning, names)| Some((meaning, longest(names)?)));
@@ -101,7 +101,7 @@ impl<'a> Cursor<'a> {
         Some(meaning)
     }
 
-    /// Takes a number, optionally after one of these prefixes.
+    /// Consumes a number, optionally after one of these prefixes.
     pub(super) fn number(&mut self, prefixes: &str) -> Option<u32> {
         let mut ahead = *self;
         ahead.take(prefixes);
@@ -110,7 +110,7 @@ impl<'a> Cursor<'a> {
         Some(number)
     }
 
-    /// Takes a name such as `S2` or `server 2`.
+    /// Consumes a server's name, such as `S2` or `server 2`.
     pub(super) fn server(&mut self) -> Option<u32> {
         self.peek().filter(|first| !first.text.starts_with(|c: char| c.is_ascii_digit()))?;
         self.number("s n server serverS node peer leaderS followerS candidateS 服务器 节点")

@@ -11,7 +11,7 @@ pub(super) struct TypedEntry {
 
 /// Reads `[2 4]`, `[{Term:2 Command:101}]` or `nil` after the name `field`.
 ///
-/// It refuses `2`, which could be a count, and `[{2 101}]`, in which either number could be the term.
+/// Rejects `2`, which could be a count, and `[{2 101}]`, in which either number could be the term.
 pub(super) fn read(cursor: &mut Cursor<'_>, field: Token<'_>) -> Result<Vec<TypedEntry>, StepsError> {
     let invalid = |at: Option<Token<'_>>| at.unwrap_or(field).error(StepsProblem::Entries { at_most: ENTRIES_MAX });
     let mut entries = Vec::new();
@@ -31,7 +31,7 @@ pub(super) fn read(cursor: &mut Cursor<'_>, field: Token<'_>) -> Result<Vec<Type
     Ok(entries)
 }
 
-/// An entry with named fields.
+/// Parses an entry with named fields, such as `{Term:2 Command:101}`.
 fn record(cursor: &mut Cursor<'_>) -> Option<TypedEntry> {
     cursor.take("Entry LogEntry");
     cursor.take("{ (").then_some(())?;
@@ -51,7 +51,7 @@ fn record(cursor: &mut Cursor<'_>) -> Option<TypedEntry> {
     Some(TypedEntry { term: term?, index })
 }
 
-/// Raft never looks into a command. It ends at the entry's next field or closing bracket.
+/// Skips an entry's command, which Raft never interprets. It ends at the next field or the closing bracket.
 fn skip_command(cursor: &mut Cursor<'_>) -> Option<()> {
     let mut depth = 0_u32;
     while depth > 0 || !{ *cursor }.take("} ) , term index idx") {

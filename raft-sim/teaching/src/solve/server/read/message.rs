@@ -6,7 +6,7 @@ use crate::solve::TERM_MAX;
 use crate::solve::server::{Action, Step, StepsError, StepsProblem};
 
 const INDEX_MAX: u32 = 999_999;
-/// Signs and words between the parts of a message.
+/// Punctuation and words that are ignored between the parts of a message.
 const FILLERS: &str = ", ; : . / ( ) { } [ ] < > ⟨ ⟩ & * • | - a an the this following with and rpc request message args args= arguments raft 的";
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -49,7 +49,7 @@ enum Field {
     Success,
 }
 
-/// Errors use the first name of a field.
+/// The accepted names of each field. Error messages use the first name.
 const FIELDS: &[(Field, &str)] = &[
     (Field::From, "from 来自"),
     (Field::To, "to 给"),
@@ -66,17 +66,17 @@ const FIELDS: &[(Field, &str)] = &[
     (Field::Success, "success"),
 ];
 
-/// The parts of a message. Building the step removes each field that it uses.
+/// The parsed parts of a message. Building the step removes each field that it uses.
 #[derive(Default)]
 struct Parts<'a> {
     kind: Option<Kind>,
-    /// A truth value is 0 or 1, and the value of `Entries` is their count.
+    /// The fields read so far. A boolean is stored as 0 or 1, and the value of `Entries` is their count.
     fields: Vec<(Field, u32, Token<'a>)>,
     entries: Vec<TypedEntry>,
     missing: Vec<&'static str>,
 }
 
-/// The server that stands before the message.
+/// The server that is named before the message, as in `S1 gets` or `S1 sends`.
 #[derive(Clone, Copy)]
 pub(super) enum Subject {
     Receiver(u32),
@@ -122,7 +122,7 @@ impl<'a> Parts<'a> {
             let value = self.read_value(cursor, field, token)?;
             self.fields.push((field, value, token));
         } else if let Some(kind) = cursor.choose(MESSAGES) {
-            // A printed struct repeats the name.
+            // Allow the message's name twice, because a printed struct repeats it.
             match (self.kind, kind) {
                 (Some(Kind::Heartbeat), Kind::Append) | (Some(Kind::Append), Kind::Heartbeat) => {
                     self.kind = Some(Kind::Heartbeat)
@@ -168,7 +168,7 @@ impl<'a> Parts<'a> {
         Some((value, token))
     }
 
-    /// Notes a missing field and goes on, so that one error lists them all.
+    /// Takes a required field. Records a missing one and returns 0, so that one error can list all missing fields.
     fn required(&mut self, field: Field) -> u32 {
         if let Some((value, _)) = self.optional(field) {
             return value;
@@ -178,7 +178,7 @@ impl<'a> Parts<'a> {
         0
     }
 
-    /// A field whose value follows from the message's name, as a heartbeat has no entries.
+    /// Checks an optional field whose value the kind of message implies. For example, a heartbeat has no entries.
     fn implied(&mut self, field: Field, implied: u32) -> Result<u32, StepsError> {
         match self.optional(field) {
             Some((value, token)) if value != implied => Err(token.error(StepsProblem::Twice)),
@@ -186,7 +186,7 @@ impl<'a> Parts<'a> {
         }
     }
 
-    /// Labs number their servers from 0, so `from S2` agrees with the ids 2 and 1.
+    /// The sender, from `from` or an id field. Course labs count from 0, so `from S2` agrees with the id 2 or 1.
     fn sender(&mut self) -> Result<Option<u32>, StepsError> {
         match (self.optional(Field::From), self.optional(Field::SenderId)) {
             (Some((from, _)), Some((id, token))) if !matches!(from.checked_sub(id), Some(0 | 1)) => {

@@ -18,7 +18,7 @@ use crate::solve::rows::parse_rows_with_votes;
 pub const STEPS_MAX: usize = 20;
 const TEXT_BYTES_MAX: usize = 20_000;
 
-/// Whether the text is meant for [`solve_steps`](super::solve_steps): it has a step, or a note that only steps use.
+/// Whether the text is meant for [`solve_steps`](super::solve_steps): it has a step, a vote or a candidate.
 #[must_use]
 pub fn has_steps(text: &str) -> bool {
     let text = cursor::plain(&text.chars().take(TEXT_BYTES_MAX).collect::<String>());

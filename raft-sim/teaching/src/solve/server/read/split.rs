@@ -1,4 +1,4 @@
-//! Finds where each step begins. A step runs up to the next, so its fields can stand on several lines.
+//! Finds where each step begins. A step extends to the next one, so its fields can span several lines.
 
 use super::cursor::{Cursor, Token};
 use super::message::MESSAGES;
@@ -21,14 +21,14 @@ const VERBS: &[(Verb, &str)] = &[
     (Verb::Repairs, "repairs 修复"),
 ];
 
-/// Takes the start of a step, such as `S1 gets` or `S1] received`.
+/// Consumes the start of a step, such as `S1 gets` or `S1] received`.
 pub(super) fn head(cursor: &mut Cursor<'_>) -> Option<(u32, Verb)> {
     let mut ahead = *cursor;
     let server = ahead.server()?;
     ahead.take("] : ]: then now");
     let is_arrow = { ahead }.take("-> --> → <- ←");
     let verb = ahead.choose(VERBS)?;
-    // `S1 -> 1 1 2` is a row.
+    // A server must follow an arrow, because `S1 -> 1 1 2` is a row of logs.
     if is_arrow {
         { ahead }.server()?;
     }
@@ -36,7 +36,7 @@ pub(super) fn head(cursor: &mut Cursor<'_>) -> Option<(u32, Verb)> {
     Some((server, verb))
 }
 
-/// Whether only the mark of a list, a date or a time stands before the token in its line.
+/// Whether the token is preceded in its line only by a list marker, a date or a time.
 fn begins_line(token: &Token<'_>) -> bool {
     token.margin().split_whitespace().all(|word| {
         let word = word.trim_matches(['[', ']', '`', '&', '*']);
@@ -50,13 +50,13 @@ fn begins_line(token: &Token<'_>) -> bool {
     })
 }
 
-/// The position of each step's first token: a head, or a request without one at the start of a line.
+/// The index of each step's first token. A step starts like `S1 gets`, or with a request's name at the start of a line.
 pub(super) fn starts(tokens: &[Token<'_>]) -> Vec<usize> {
     let (mut starts, mut awaits_message) = (Vec::new(), false);
     let mut cursor = Cursor(tokens);
     while let Some(token) = cursor.peek() {
         let at = tokens.len() - cursor.0.len();
-        // A name at the end of a row is not the subject of the next line.
+        // Require the server and the verb on one line. A name at the end of a row is not the subject of the next line.
         let is_one_line = cursor.0.get(2).is_some_and(|third| third.line == token.line);
         if is_one_line && let Some((_, verb)) = head(&mut cursor) {
             starts.push(at);
@@ -72,7 +72,7 @@ pub(super) fn starts(tokens: &[Token<'_>]) -> Vec<usize> {
     starts
 }
 
-/// The position at which the text before a step ends: before the step's margin, or before its separator.
+/// The token index at which the text before a step ends, excluding the step's list marker or separator.
 pub(super) fn end_before(tokens: &[Token<'_>], start: usize) -> Result<usize, StepsError> {
     let line_start = tokens.partition_point(|token| token.line < tokens[start].line);
     if line_start == start || begins_line(&tokens[start]) {

@@ -1,7 +1,7 @@
-//! Turns rows into the initial states of their steps.
+//! Converts the parsed rows to the servers' initial states for the steps.
 //!
-//! A sender needs no row unless a step counts a majority. The follower of a repair may omit its term, unless that
-//! exceeds the leader's.
+//! A sender needs no row unless a step counts a majority. A repaired follower may omit its term, which is then assumed
+//! not to exceed the leader's.
 
 use crate::solve::rows::Vote;
 use crate::solve::server::{Action, Case, ServerRole, ServerState, Step, StepsError, StepsProblem};
@@ -10,7 +10,7 @@ use crate::solve::{Row, SERVERS_MAX};
 pub(in crate::solve::server) struct TypedCase {
     pub(in crate::solve::server) case: Case,
     pub(in crate::solve::server) rows: Vec<Row>,
-    /// The repaired servers that were given their leader's term.
+    /// The repaired followers whose rows give no term, and which were given their leader's term.
     pub(in crate::solve::server) without_term: Vec<u32>,
 }
 
@@ -25,7 +25,7 @@ pub(super) fn case(mut rows: Vec<(Row, Vote)>, steps: Vec<Step>) -> Result<Typed
             return Err(StepsProblem::Down.of_server(server));
         }
         let mut term = row.term;
-        // Every term up to the leader's gives the same repair.
+        // A repaired follower without a term gets the leader's. Any term up to the leader's gives the same repair.
         if term.is_none()
             && *vote == Vote::default()
             && let Some(repair) = first_step.filter(|step| is_repaired(step))
@@ -47,7 +47,7 @@ pub(super) fn case(mut rows: Vec<(Row, Vote)>, steps: Vec<Step>) -> Result<Typed
     Ok(TypedCase { case: Case { servers, steps }, rows: rows.into_iter().map(|(row, _)| row).collect(), without_term })
 }
 
-/// The rows are the whole cluster. But if no step counts a majority, a sender needs no row.
+/// The number of servers. This is the number of rows, but senders may add to it if no step counts a majority.
 fn cluster_size(rows: &[(Row, Vote)], steps: &[Step]) -> Result<usize, StepsError> {
     let is_size_free =
         |step: &Step| step.action.is_request() || matches!(step.action, Action::Restarts | Action::Failure { .. });
@@ -63,7 +63,7 @@ fn cluster_size(rows: &[(Row, Vote)], steps: &[Step]) -> Result<usize, StepsErro
     Ok(size)
 }
 
-/// If the first row is called `S0`, then `S1` in a step could be either of two rows.
+/// Rejects a row label with another number. If the first row is `S0`, then `S1` in a step is ambiguous.
 fn check_label(server: u32, row: &Row) -> Result<(), StepsError> {
     let Some(label) = &row.label else { return Ok(()) };
     match label.trim_start_matches(|c: char| !c.is_ascii_digit()).parse::<u32>() {

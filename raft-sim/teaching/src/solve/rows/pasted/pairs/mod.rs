@@ -1,4 +1,4 @@
-//! Entries of two parts. One is the term, and the other an index, a number within the term, or a command.
+//! Entries written as pairs. One part is the term, and the other is an index, a number within the term, or a command.
 
 mod scan;
 
@@ -56,7 +56,7 @@ pub(super) fn keep_terms(
     let first_index = match form {
         Form::Keyed if all(&runs).all(|pair| pair.index.is_none()) => None,
         Form::Keyed => Some(counts_from(&runs, |pair| pair.index).ok_or(doubt)?),
-        // Commands such as 101, 102, and the numbers within a term, count up too.
+        // Do not take these for indexes: commands such as 101, 102, and the numbers within a term, also count up.
         Form::Bracketed('{') => None,
         Form::Joined('.') if side == 0 && counts_within_terms(&runs) => None,
         _ => counts_from(&runs, |pair| pair.number(1 - side)),
@@ -79,7 +79,7 @@ fn is_in_list(run: &Run, lines: &[String]) -> bool {
     lines[run.line][..run.bytes.start].trim_end().ends_with('[')
 }
 
-/// A single `(1,2)` is a log of two entries, and a single `1:2` a name and an entry.
+/// Whether a run must be pairs. A single `(1,2)` may be a log of two entries, and `1:2` a name and an entry.
 fn is_no_plain_log(run: &Run, lines: &[String]) -> bool {
     let first = &run.pairs[0];
     run.pairs.len() > 1
@@ -90,11 +90,11 @@ fn is_no_plain_log(run: &Run, lines: &[String]) -> bool {
         || matches!(first.form, Form::Joined('.') | Form::Bracketed('<'))
 }
 
-/// The rows without their pairs, unless a line has other entries beside them.
+/// Parses the rows with their pairs removed. Returns `None` if a line has other entries besides its pairs.
 fn rows_around(runs: &[Run], lines: &[String], tokens: Tokenizer) -> Option<Vec<Draft>> {
     let (mut rest, mut has_pairs) = (lines.to_vec(), vec![false; lines.len()]);
     for run in runs.iter().rev() {
-        // In `[1,1], [1,1], []`, an empty list stands at the level of the pairs, so they are logs.
+        // In `[1,1], [1,1], []`, the empty list is a sibling of the pairs, so the pairs are logs.
         let line = &lines[run.line];
         let before = line[..run.bytes.start].trim_end_matches([' ', ',']);
         let after = line[run.bytes.end..].trim_start_matches([' ', ',']);
@@ -104,14 +104,14 @@ fn rows_around(runs: &[Run], lines: &[String], tokens: Tokenizer) -> Option<Vec<
         rest[run.line].replace_range(run.bytes.clone(), " - ");
         has_pairs[run.line] = true;
     }
-    // A second line makes `;` and `]` unambiguous.
+    // Add a dummy line, because `;` and `]` are ambiguous in a text of one line.
     rest.push("-".into());
     let (mut drafts, _) = draft::split(&rest, tokens, &mut Choices::default()).ok()?;
     drafts.pop();
     drafts.iter().all(|draft| !has_pairs[draft.line as usize - 1] || draft.terms().is_empty()).then_some(drafts)
 }
 
-/// The sides that can be the term, and whether the text proves that the first of them is.
+/// The parts of a pair (0 or 1) that can be the term, and whether the first of those is certainly the term.
 fn term_sides(runs: &[Run], form: Form, numeric: Vec<usize>) -> (Vec<usize>, bool) {
     let first_index = |side| counts_from(runs, |pair| pair.number(side));
     let is_index = |side| first_index(side).is_some_and(|first| first <= 1);
@@ -125,7 +125,7 @@ fn term_sides(runs: &[Run], form: Form, numeric: Vec<usize>) -> (Vec<usize>, boo
         (_, &[side]) if runs.iter().all(|run| run.pairs.len() == 1) => (numeric, !is_index(side)),
         (_, &[side]) => (numeric, first_index(side).is_none()),
         _ if all(runs).all(|pair| pair.number(0) == pair.number(1)) => (vec![0], true),
-        // Go prints the fields of an entry in the order of their declaration, and its command is often a number.
+        // Never certain for Go's `{1 101}`: the fields can be in any order, and the command is often a number.
         (Form::Bracketed('{'), _) => (numeric, false),
         (Form::Joined('.'), _) if counts_within_terms(runs) => (numeric, first_index(0).is_none()),
         _ if is_index(0) && first_index(1).is_none() => (vec![1], true),
@@ -134,7 +134,7 @@ fn term_sides(runs: &[Run], form: Form, numeric: Vec<usize>) -> (Vec<usize>, boo
     }
 }
 
-/// The number from which every log counts up.
+/// The number at which every log starts, if `number` counts up by one along each log.
 fn counts_from(runs: &[Run], number: impl Fn(&Pair) -> Option<u32>) -> Option<u32> {
     let first = number(&runs[0].pairs[0])?;
     let counts = |run: &Run| {
@@ -143,13 +143,13 @@ fn counts_from(runs: &[Run], number: impl Fn(&Pair) -> Option<u32>) -> Option<u3
     runs.iter().all(counts).then_some(first)
 }
 
-/// As in `2.1 2.2 4.1`.
+/// Whether the second part counts from 1 within each term, as in `2.1 2.2 4.1`.
 fn counts_within_terms(runs: &[Run]) -> bool {
     let mut terms = runs.iter().flat_map(|run| run.pairs.chunk_by(|one, next| one.number(0) == next.number(0)));
     terms.all(|term| (1..).zip(term).all(|(number, pair)| pair.number(1) == Some(number)))
 }
 
-/// An entry that differs from another with its index and term. The terms alone would hide that.
+/// Finds an entry whose command differs from another's with the same index and term. The terms alone would hide that.
 fn with_other_command(runs: &[Run], side: usize) -> Option<(&Run, &Pair)> {
     let differs = |(one, other): &(&Pair, &Pair)| {
         one.number(side) == other.number(side) && one.parts[1 - side] != other.parts[1 - side]

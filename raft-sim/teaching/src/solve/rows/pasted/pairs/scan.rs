@@ -9,18 +9,18 @@ const PAIR_CHARS_MAX: usize = 120;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Form {
-    /// In brackets that open with this sign.
+    /// The parts are in brackets that open with this character.
     Bracketed(char),
-    /// Joined by this sign.
+    /// The parts are joined by this character.
     Joined(char),
-    /// With the names of its fields. The parts are the term and the command.
+    /// The entry has named fields. The parts are the term and the command.
     Keyed,
 }
 
 pub(super) struct Pair {
     pub(super) form: Form,
     pub(super) parts: [String; 2],
-    /// The field `index`.
+    /// The value of the entry's named field `index`, if it has one.
     pub(super) index: Option<u32>,
 }
 
@@ -36,9 +36,9 @@ impl Pair {
     }
 }
 
-/// Pairs that follow each other: one log.
+/// A sequence of adjacent pairs, which forms one log.
 pub(super) struct Run {
-    /// From 0.
+    /// The line's index, from 0.
     pub(super) line: usize,
     pub(super) bytes: Range<usize>,
     pub(super) pairs: Vec<Pair>,
@@ -95,7 +95,7 @@ fn joined(text: &str) -> Option<(Pair, usize)> {
     (pair.number(0).is_some() && (sign == ':' || pair.number(1).is_some())).then_some((pair, length))
 }
 
-/// One part is a number. The other is a number or a command, but no note as in `(term 3)`.
+/// Builds a pair if one part is a number, and the other a number or a command. `(term 3)` is not a pair.
 fn of_parts(form: Form, parts: [&str; 2]) -> Option<Pair> {
     let pair = Pair { form, parts: parts.map(String::from), index: None };
     let is_command = |part| {
