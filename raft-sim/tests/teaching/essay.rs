@@ -1,4 +1,4 @@
-//! The essays' claims about their figures, checked on those figures. essay/README.md describes their form.
+//! Checks the claims that the essays make about their figures. essay/README.md describes the syntax of claims.
 
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
@@ -7,19 +7,19 @@ use raft_core::{RoleName, ServerId};
 use raft_sim::HarmKind;
 use raft_sim::figure::{Action, Block, Cell, Election, Figure, Picture, ServerPicture, Tag};
 
-/// Each essay's file name, and its number of figures.
+/// Each essay's file name, and the allowed range for its number of figures.
 pub(crate) const ESSAYS: [(&str, RangeInclusive<usize>); 2] =
     [("invent-raft", 25..=32), ("keep-raft-running", 20..=26)];
 
-/// A `<raft-figure>` or a `raft` block, and the comment after it.
+/// A `<raft-figure>` or a `raft` block in an essay, with the claims in the HTML comment after it.
 pub(crate) struct Written {
     pub(crate) line: usize,
     /// The caption, and the names of the steps.
     pub(crate) words: String,
-    /// The paragraphs before and after it.
+    /// The paragraphs before and after the figure.
     pub(crate) neighbours: [String; 2],
     attributes: Vec<(String, String)>,
-    /// Each has the reader's actions, and what the figure then shows.
+    /// Each claim is a pair: the reader's actions, and the facts that the figure must then show.
     claims: Vec<(String, String)>,
 }
 
@@ -79,7 +79,7 @@ pub(crate) fn open(tag: &Tag) -> Figure {
     Figure::new(tag).unwrap_or_else(|mistake| panic!("{mistake:?} in {:?}", tag.attributes))
 }
 
-/// The figure after the reader's actions, and the run that it shows.
+/// Applies the reader's actions to a figure. Returns the figure, and the index of the run that it shows.
 fn operated(written: &Written, actions: &str) -> (Figure, usize) {
     let actions = actions.split(", ").map(|action| action.split_once(' ').unwrap_or((action, "")));
     let mut tag = tag_of(written);
@@ -137,7 +137,7 @@ fn harm(picture: &Picture) -> String {
     }
 }
 
-/// The value of a name in a claim.
+/// The actual value of the fact that a claim calls `name`, such as `leaders`.
 fn observed(figure: &Figure, picture: &Picture, name: &str) -> String {
     let servers = || picture.servers.iter();
     let those =
@@ -176,7 +176,7 @@ fn observed(figure: &Figure, picture: &Picture, name: &str) -> String {
     }
 }
 
-/// Actions that start with `seeds 10` stand for those with each seed from 1 to 10.
+/// Expands actions that start with `seeds 10` into one list of actions for each seed from 1 to 10.
 fn with_each_seed(actions: &str) -> Vec<String> {
     let Some(rest) = actions.strip_prefix("seeds ") else { return vec![actions.to_owned()] };
     let (count, rest) = rest.split_once(", ").unwrap();
@@ -208,7 +208,7 @@ fn every_claim_holds_on_its_figure() {
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
-/// The actions that take a control to its ends.
+/// The actions that move a control to its extreme positions.
 fn ends(control: &str, servers: usize) -> Vec<String> {
     let (name, value) = control.split_once(':').unwrap_or((control, ""));
     match name {

@@ -1,6 +1,6 @@
 //! What the essays say about rules that are on or off, checked against the runs that the engine builds.
 //!
-//! The claims are read from the sentences themselves, so that no second list can drift from them.
+//! The claims are parsed from the sentences themselves, so there is no separate list that could become outdated.
 
 use std::collections::BTreeSet;
 
@@ -9,20 +9,20 @@ use raft_sim::{Input, Scenario};
 
 use crate::essay::{ESSAYS, Written, essay, figures, open, tag_of};
 
-/// Numbers of boxed rules.
+/// A set of rules, by the numbers that their boxes have in the essays.
 type Rules = BTreeSet<usize>;
 
 const RULE_COUNT: usize = 25;
-/// The second essay's introduction says that a figure may leave these out.
+/// The rules that a figure may disable without saying so, as the second essay's introduction states.
 const OPTIONAL: [usize; 5] = [13, 16, 17, 22, 25];
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 enum State {
-    /// In every run of the figure.
+    /// The rule is on in every run of the figure.
     On,
-    /// In every run of the figure.
+    /// The rule is off in every run of the figure.
     Off,
-    /// On in the first run, and off in the second.
+    /// The rule is on in the first run, and off in the second.
     Switched,
 }
 
@@ -31,15 +31,15 @@ struct Language {
     suffix: &'static str,
     box_start: &'static str,
     numbered: &'static str,
-    /// These mean all rules that are boxed before the figure.
+    /// Phrases that mean all rules that the essay has stated before the figure.
     every_rule: &'static [&'static str],
     first_essay: &'static str,
     names: &'static [(&'static str, usize)],
-    /// A form comes before those that it contains.
+    /// The phrases that claim a rule's state. A longer phrase comes before the phrases that it contains.
     forms: &'static [(&'static str, State)],
-    /// These claim only that the figure has a switch.
+    /// Phrases that claim only that the figure has a switch.
     switch: &'static [&'static str],
-    /// Outside a known form, each of these is a claim that cannot be checked.
+    /// Words that suggest a claim. Outside a known phrase they are errors, because the claim cannot be checked.
     signals: &'static [&'static str],
 }
 
@@ -88,7 +88,7 @@ const CHINESE: Language = Language {
     signals: &["规则", "遵守", "启用", "禁用", "打开", "开启", "关闭", "pre-vote", "no-op", "raft"],
 };
 
-/// The box that states a rule of raft-core.
+/// The number of the essay's box that states a rule of raft-core.
 fn box_of(rule: Rule) -> usize {
     match rule.name() {
         "vote_persisted" => 5,
@@ -107,7 +107,7 @@ fn box_of(rule: Rule) -> usize {
     }
 }
 
-/// The boxed rules of which a run lacks any part.
+/// The essay's rules that are wholly or partly disabled in a run.
 fn rules_off(Scenario { options, inputs, .. }: &Scenario) -> Rules {
     let erases_disk = inputs.iter().any(|timed| matches!(timed.input, Input::EditDisk { .. }));
     let by_option = [
@@ -124,7 +124,7 @@ fn rules_off(Scenario { options, inputs, .. }: &Scenario) -> Rules {
     lacking.chain(options.rules_off.iter().copied().map(box_of)).collect()
 }
 
-/// None for a figure without a scenario: a drawing, or one with other quorums than majorities.
+/// A rule's state in a figure. `None` if the figure has no scenario: it is manual, or has custom quorum sizes.
 fn state_of(rule: usize, runs: &[Rules]) -> Option<State> {
     Some(match (runs.first()?.contains(&rule), runs.last()?.contains(&rule)) {
         (false, false) => State::On,
@@ -133,12 +133,12 @@ fn state_of(rule: usize, runs: &[Rules]) -> Option<State> {
     })
 }
 
-/// Chinese has spaces beside digits and Latin letters, so texts are compared without any.
+/// Lower-cases a text and removes its spaces, because Chinese has spaces only beside digits and Latin letters.
 fn squeezed(text: &str) -> String {
     text.to_lowercase().split_whitespace().collect()
 }
 
-/// Removes a phrase from a squeezed text, and returns whether it was there.
+/// Removes a phrase from a text without spaces, and returns whether it was there.
 fn take(text: &mut String, phrase: &str) -> bool {
     let phrase = squeezed(phrase);
     let is_there = text.contains(&phrase);
@@ -147,12 +147,12 @@ fn take(text: &mut String, phrase: &str) -> bool {
 }
 
 impl Language {
-    /// Removes the claims from a squeezed text, and returns them.
+    /// Removes the claims from a text without spaces, and returns them.
     fn take_claims(&self, text: &mut String, rules_before: usize) -> BTreeSet<(usize, State)> {
         let mut subjects = vec![(self.first_essay.to_owned(), 1..=13)];
         subjects.extend(self.every_rule.iter().map(|&words| (words.to_owned(), 1..=rules_before)));
         subjects.extend(self.names.iter().map(|&(name, rule)| (name.to_owned(), rule..=rule)));
-        // Rule 22 comes before Rule 2, which it contains.
+        // Try higher numbers first, because "rule 22" contains "rule 2".
         subjects
             .extend((1..=RULE_COUNT).rev().map(|rule| (self.numbered.replace('_', &rule.to_string()), rule..=rule)));
         subjects.retain(|(subject, _)| text.contains(&squeezed(subject)));
@@ -173,7 +173,7 @@ impl Language {
         let runs: Vec<Rules> = (0..2).filter_map(|run| figure.scenario(run)).map(|run| rules_off(&run)).collect();
         let mut words = squeezed(&written.words);
         let mut claims = self.take_claims(&mut words, rules_before);
-        // In a paragraph, "with Pre-Vote" need not be about the figure.
+        // Ignore claims of a switch in nearby paragraphs, where "with Pre-Vote" need not be about the figure.
         let nearby = self.take_claims(&mut squeezed(&written.neighbours.join("|")), rules_before);
         claims.extend(nearby.into_iter().filter(|&(_, state)| state != State::Switched));
 

@@ -1,9 +1,9 @@
-//! Typed logs, marks and arrows: what is drawn, and what is refused. The solver's tests compare random scripts.
+//! Tests of manual figures: typed logs, marks and arrows. `solve/steps_drawn.rs` compares random scripts.
 
 use raft_sim::Property;
 use raft_sim::figure::{Block, Content, Expected, Figure, Mistake, Picture};
 
-/// `|` stands for the end of a line.
+/// Builds the figure of a block, in whose text `|` stands for a line break.
 fn figure(text: &str) -> Result<Figure, (u32, Mistake)> {
     let block = Block::parse(&text.replace('|', "\n")).unwrap();
     Figure::new(&block.tag()).map_err(|mistake| (block.line_of(mistake.attribute, mistake.line), mistake))
@@ -24,7 +24,7 @@ fn end(text: &str) -> Picture {
     pictures(text).pop().unwrap()
 }
 
-/// Each entry's term and value, with `!` if it is solid and underlined, `_` if only underlined, and `+` if outlined.
+/// Formats each entry's term and value. `!` is known to be committed, `_` committed in the cluster, and `+` new.
 fn logs(picture: &Picture) -> String {
     let rows = picture.servers.iter().map(|server| {
         let signs = |is_set, sign| if is_set { sign } else { "" };
@@ -138,7 +138,7 @@ fn impossible_logs_are_refused_with_a_proof() {
 
 #[test]
 fn logs_that_need_a_later_term_get_one_unless_terms_are_typed() {
-    // S1 has won term 3 with the vote of S2 or S3, before a leader of term 4 copied entry 2 of term 2 to that voter.
+    // S1 won term 3 with the vote of S2 or S3. Then a leader of term 4 copied entry 2 of term 2 to that voter.
     let terms = |rows: &str| {
         let moment = figure(&format!("logs: {rows}")).ok()?.moment();
         Some(moment.pictures[0].servers.iter().map(|server| server.term.0).collect::<Vec<_>>())
@@ -199,7 +199,7 @@ fn a_broken_guarantee_is_named() {
     }
 }
 
-/// Election Safety is left out: the simulator stops earlier, at the second vote.
+/// Election Safety is not compared, because the simulator stops earlier, at the second vote.
 #[test]
 fn arrows_and_the_simulator_name_the_same_guarantee() {
     for (rule, logs, arrows, commands) in [

@@ -1,4 +1,4 @@
-//! Randomly edited blocks. Each valid one is also played, so there are fewer cases than for other formats.
+//! Fuzzes blocks with random edits. Each valid block is also simulated, so there are fewer cases than elsewhere.
 
 use crate::figure_block::{BLOCK, mistake_of};
 use crate::mutation::mutate;

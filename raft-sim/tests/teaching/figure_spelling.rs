@@ -6,7 +6,7 @@ use raft_sim::figure::{Expected, Figure, Mistake, Outline, Tag};
 
 type Attributes<'a> = &'a [(&'a str, &'a str)];
 
-/// The first run, without the names of its steps.
+/// The scenario of the figure's first run, without the names of its steps.
 fn run(attributes: Attributes<'_>) -> Result<Scenario, Mistake> {
     let mut figure = Figure::new(&Tag::new(attributes))?;
     figure.go_to(u64::MAX);
@@ -21,7 +21,7 @@ fn outline(attributes: Attributes<'_>) -> Outline {
     Figure::new(&Tag::new(attributes)).unwrap().outline().clone()
 }
 
-/// A plain command, and others that mean the same while S2 leads.
+/// Each plain command, with other spellings that mean the same while S2 leads.
 const SPELLINGS: &[(&str, &[&str])] = &[
     ("write x=3", &["write x←3", "write x := 3", "write x<-3", "write “x=3”", "write x = 3", "write x：=3"]),
     ("write y+=a", &["write y += a", "write y+=a to S2", "write 'y+=a' AT the leader"]),

@@ -1,6 +1,6 @@
 //! The integration tests of raft-sim-teaching.
 //!
-//! They are one program, so that generic code is compiled once and slow tests run beside each other.
+//! They form one binary, so that generic code is compiled once and slow tests run in parallel.
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
 #[cfg(feature = "figure")]

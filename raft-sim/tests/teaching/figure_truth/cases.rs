@@ -1,10 +1,10 @@
-//! Figures whose statements were worked out by hand.
+//! Figures whose expected content was worked out manually.
 
 use raft_core::{RoleName, Rule, ServerId};
 use raft_sim::figure::{ArrowKind, Figure, Membership, NoteKind, Picture, Tag};
 use raft_sim::{HarmKind, scenes};
 
-/// The given attributes replace three servers in the view `sequence`.
+/// The final picture of a script. By default, it has three servers and the view `sequence`.
 fn played(script: &str, attributes: &[(&str, &str)]) -> Picture {
     let mut all = vec![("servers", "3"), ("view", "sequence"), ("do", script)];
     all.retain(|(name, _)| attributes.iter().all(|(given, _)| given != name));

@@ -1,6 +1,6 @@
-//! What the trace of a run says, read without any code of figures.
+//! The facts of a run according to its trace, derived without any code from the module `figure`.
 //!
-//! A trace has no line for a pre-candidate, a candidate that gives up, or a lost message. Those come from the event list.
+//! A trace omits pre-candidates, candidates that give up, and lost messages. These come from the event records.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -16,7 +16,7 @@ pub(super) struct Server {
     pub(super) commit: Index,
     pub(super) last: EntryId,
     pub(super) snapshot: EntryId,
-    /// Every change of term, and of role.
+    /// Every change of the term. `roles` has every change of the role.
     pub(super) terms: BTreeMap<Time, Term>,
     pub(super) roles: BTreeMap<Time, Option<RoleName>>,
     saved: (Term, EntryId),
@@ -39,7 +39,7 @@ pub(super) struct Request {
     which: (u32, u64),
     pub(super) text: String,
     pub(super) is_refused: bool,
-    /// When it got its answer or refusal.
+    /// The time at which the request was answered or refused.
     pub(super) ended: Option<Time>,
     pub(super) answer: Option<String>,
 }
@@ -55,7 +55,7 @@ pub(super) struct Facts {
     /// When and where a read was served.
     pub(super) reads: Vec<(Time, ServerId)>,
     first_members: Configuration,
-    /// Every entry that ever existed, with the one before it.
+    /// Every entry that ever existed, with the id of its predecessor.
     entries: BTreeMap<(Index, Term), (Payload, EntryId)>,
 }
 
@@ -84,7 +84,7 @@ impl Facts {
         self.read(records_seen);
     }
 
-    /// The log that ends with an entry, including what snapshots have replaced.
+    /// The log that ends with the entry `last`, including entries that snapshots have replaced.
     pub(super) fn log(&self, mut last: EntryId) -> Vec<(EntryId, &Payload)> {
         let mut log = Vec::new();
         while let Some((payload, previous)) = self.entries.get(&(last.index, last.term)) {
@@ -94,7 +94,7 @@ impl Facts {
         log
     }
 
-    /// The configurations of that log, from the initial one on.
+    /// The configurations in the log that ends with `last`, starting with the initial one.
     pub(super) fn configurations(&self, last: EntryId) -> Vec<&Configuration> {
         let mut all = vec![&self.first_members];
         for (_, payload) in self.log(last) {
@@ -210,7 +210,7 @@ impl Facts {
         }
     }
 
-    /// Puts a refused request, which a trace omits, behind the `asked` requests before it.
+    /// Adds a refused request, which a trace omits, at position `asked`, and counts the requests in `asked`.
     fn read_refusal(&mut self, record: &Record, asked: &mut usize) {
         let text_of = |input: &raft_sim::Input| match input {
             raft_sim::Input::Propose { value, server: Some(_) } => Some(value.clone()),

@@ -1,4 +1,4 @@
-//! Compares what figures state with the trace of their run.
+//! Checks that what a figure shows agrees with the trace of its run.
 
 mod cases;
 #[cfg(feature = "trace")]

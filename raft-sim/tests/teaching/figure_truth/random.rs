@@ -10,14 +10,14 @@ use raft_sim::{Input, Scenario, scenes};
 use super::facts::Facts;
 use super::statements::{OF_LOGS, OF_SEQUENCE};
 
-/// `@` is a server, `*` a set of servers, `%` a digit, and `~` a short time.
+/// Templates of steps: `@` is a server, `*` a set of servers, `%` a digit, and `~` a short time.
 const STEPS: &str = "elect @; elect @ @; timeout *; write x=%; write y=%; write x=% at @; read x; read x at @; \
     write x=1, write x=1, write y=%, write x=%, read x, write z=%; write x=%, wait ~, crash @; \
     send x+=%, wait ~; send x+=%, wait ~, crash @; send x+=%, wait ~, cut @; heartbeat, wait 600; wait 300; \
     crash @; restart @; restart @; cut @; cut @ @; partition *; heal; heal; slow @; heartbeat; snapshot @; \
     members *; members *; members *, wait ~, crash @; transfer @; transfer @, write x=%; start";
 
-/// Only seeds from [`MORE_STEPS_FROM`] on have these, so that the earlier ones keep their scripts.
+/// Extra templates for seeds from [`MORE_STEPS_FROM`] on. Lower seeds omit them, so that their scripts stay the same.
 const MORE_STEPS: &str =
     "learner @; learner @; clock @ 95; heartbeat, hold @ to @; write x=%, hold @ to @; release; release";
 const MORE_STEPS_FROM: u64 = 2_500;
@@ -61,7 +61,7 @@ fn tag_of(scenario: Scenario) -> Tag {
     tag
 }
 
-/// A script of random steps, without those that are mistakes.
+/// A tag with a script of random steps. Steps that the figure rejects are left out.
 fn random_tag(dice: &mut Dice) -> Tag {
     let servers = if dice.one_in(8) { dice.roll(1, 7) } else { dice.roll(3, 5) };
     let mut tag = Tag::new(&[("servers", &servers.to_string()), ("seed", &dice.seed.to_string())]);
@@ -80,7 +80,7 @@ fn random_tag(dice: &mut Dice) -> Tag {
     for _ in 0..12 {
         let pattern = steps[dice.roll(1, steps.len() as u64) as usize - 1];
         let longer = format!("{script}; {}", dice.fill(pattern, servers));
-        // The range saves playing the run a second time.
+        // The tiny `range` avoids simulating the whole run a second time.
         if Figure::new(&with(&with(&tag, "range", "0 1"), "do", &longer)).is_ok() {
             script = longer;
         }
@@ -88,7 +88,7 @@ fn random_tag(dice: &mut Dice) -> Tag {
     with(&tag, "do", &script)
 }
 
-/// The run of a script with what only a file can have: learners, one-way cuts, automatic snapshots, a client's reads.
+/// A script's scenario, with features that need a file: learners, one-way cuts, automatic snapshots, client reads.
 fn as_file(tag: &Tag, dice: &mut Dice) -> Tag {
     let mut scenario = whole_scenario(tag);
     scenario.options.snapshot_every = dice.roll(0, 3);
@@ -107,7 +107,7 @@ fn as_file(tag: &Tag, dice: &mut Dice) -> Tag {
     tag_of(scenario)
 }
 
-/// A run forgets a refused input once it has passed it.
+/// The scenario with all inputs. It is taken at the start, because a run drops a refused input once it is past it.
 fn whole_scenario(tag: &Tag) -> Scenario {
     Figure::new(&with(tag, "range", "0 1")).unwrap().scenario(0).unwrap()
 }
@@ -116,7 +116,7 @@ fn whole_scenario(tag: &Tag) -> Scenario {
 struct Report {
     /// For each kind of statement, the figures that are wrong, each with its first difference.
     wrong: BTreeMap<&'static str, BTreeMap<String, String>>,
-    /// The kinds of arrows and members that were drawn.
+    /// The kinds of arrow and of membership that were drawn.
     seen: BTreeSet<String>,
 }
 
@@ -170,7 +170,7 @@ fn compare_random_figures(seeds: impl Iterator<Item = u64>) {
 #[test]
 #[ignore = "slow"]
 fn random_figures_agree_with_their_traces() {
-    // In the last three, two attempts of one request are answered.
+    // In the last three seeds, two attempts of one request are both answered.
     compare_random_figures((0..150).chain(MORE_STEPS_FROM..MORE_STEPS_FROM + 50).chain([424, 1_032, 2_445]));
 }
 

@@ -1,4 +1,4 @@
-//! Compares each kind of statement of a picture with the facts.
+//! Compares each kind of information in a picture with the facts from the trace.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -20,7 +20,7 @@ macro_rules! agree {
 }
 
 type Verdict = Result<(), String>;
-/// Takes the time of the figure's start.
+/// Checks a picture against the facts. The `Time` is the figure's start.
 pub(super) type Comparison = fn(&Picture, &Facts, Time) -> Verdict;
 
 pub(super) const OF_LOGS: &[(&str, Comparison)] =
@@ -67,7 +67,7 @@ fn logs(picture: &Picture, facts: &Facts, _: Time) -> Verdict {
             agree!(drawn.id, (cell.index, cell.term, &cell.text), (index, term, &text(payload)));
             agree!((drawn.id, cell), cell.committed_in_cluster, facts.committed.contains(&(index, term)));
             agree!((drawn.id, cell), cell.known, index <= fact.commit);
-            // The Playground draws its line up to this index.
+            // The Playground underlines committed entries up to this index.
             let underlined = facts.world.committed_up_to(&facts.world.servers()[drawn.id.0 as usize - 1]);
             if facts.world.violation().is_none() {
                 agree!((drawn.id, cell), cell.committed_in_cluster, index <= underlined);
@@ -79,7 +79,7 @@ fn logs(picture: &Picture, facts: &Facts, _: Time) -> Verdict {
 }
 
 fn snapshots(picture: &Picture, facts: &Facts, _: Time) -> Verdict {
-    // A trace tells only at the restart whether a snapshot had reached the disk.
+    // Skip crashed servers: a trace shows only at the restart whether a snapshot had reached the disk.
     for (drawn, fact) in picture.servers.iter().zip(facts.servers.values()).filter(|(_, fact)| !fact.is_down) {
         agree!(drawn.id, (drawn.snapshot, drawn.snapshot_term), (fact.snapshot.index, fact.snapshot.term));
         let (mut values, mut applied) = (BTreeMap::<_, String>::new(), BTreeSet::new());
@@ -121,7 +121,7 @@ fn members(picture: &Picture, facts: &Facts, _: Time) -> Verdict {
                 ref all => voters_text(all.last().unwrap()),
             };
             agree!(server.id, server.voters, format!("{{{own}}}"));
-            // In correct Raft, only an uncommitted entry is in danger.
+            // In correct Raft, only an uncommitted entry can be overwritten.
             let has_open_entry = picture.servers.iter().flat_map(|one| &one.log).any(|cell| !cell.committed_in_cluster);
             agree!(("could win", server.id), server.could_overwrite && !has_open_entry, false);
         }
@@ -148,13 +148,13 @@ fn writes(picture: &Picture, facts: &Facts, _: Time) -> Verdict {
 fn client(picture: &Picture, facts: &Facts, start: Time) -> Verdict {
     let (now, delay_us) = (facts.world.now(), facts.world.options().delay_us_max);
     let answers: Vec<_> = picture.arrows.iter().filter(|arrow| arrow.kind == ArrowKind::Answer).collect();
-    // A figure counts an answer from when it leaves, and a trace from when it arrives. A direct one takes no time.
+    // A figure dates an answer by its sending, and a trace by its arrival. Without a session, the two are equal.
     let is_drawn_by = |ended, answer: &Option<String>, arrow: &Arrow| {
         [Some(arrow.sent_us), Some(arrow.arrives_us)].contains(&ended) && answer.as_ref() == Some(&arrow.text)
     };
     for arrow in answers.iter().filter(|arrow| arrow.arrives_us <= now) {
         let is_heard = facts.requests.iter().any(|request| is_drawn_by(request.ended, &request.answer, arrow));
-        // The client ignores the answer to a second attempt.
+        // The client ignores the answer to a second attempt, so also accept an answer that a server only sent.
         let is_sent = facts.acknowledged.iter().any(|&(at, _)| at == arrow.sent_us)
             || facts.reads.contains(&(arrow.sent_us, arrow.from));
         agree!(arrow, true, is_heard || is_sent);
@@ -237,7 +237,7 @@ fn arrows(picture: &Picture, facts: &Facts, start: Time) -> Verdict {
         agree!(("routine", message), true, message.name == "AppendEntries" || is_accepted);
         let Some(at) = message.received.filter(|&at| at > start) else { continue };
         let receiver = message.ends[1];
-        // A leader that steps down as an accepting reply arrives does so by CheckQuorum.
+        // If a leader steps down just as a successful reply arrives, the cause is CheckQuorum and not the reply.
         let changes = (!is_accepted
             && picture.phases.iter().any(|phase| (phase.server, phase.at_us) == (receiver, at)))
             || picture.notes.iter().any(|note| (note.server, note.at_us) == (receiver, at));
@@ -264,7 +264,7 @@ fn links(picture: &Picture, facts: &Facts, _: Time) -> Verdict {
     Ok(())
 }
 
-/// A count such as "2 of 3" is a majority, for an entry that is committed.
+/// Checks that each commit's count of copies, such as "2 of 3", is a majority, and that the entry is committed.
 fn counts(picture: &Picture, facts: &Facts, _: Time) -> Verdict {
     for note in picture.notes.iter().filter(|note| note.kind == NoteKind::Committed) {
         agree!(note, true, facts.committed.iter().any(|(index, _)| index.0 == note.number));

@@ -8,7 +8,7 @@ mod random;
 use raft_sim::lesson::{Definition, Lesson, LessonError, Work};
 use serde_json::{Value, json};
 
-/// The first lesson of the documentation.
+/// The first example lesson in docs/lesson-format.md.
 fn example() -> String {
     let document = include_str!("../../../../docs/lesson-format.md").replace("\r\n", "\n");
     document.split("````").nth(1).unwrap().trim_start_matches("markdown\n").into()
@@ -30,7 +30,7 @@ fn write(ms: u64) -> Value {
     at(ms, json!({"kind": "propose", "value": "x=1", "server": 1}))
 }
 
-/// Three servers with fixed delays and no timeouts of their own. S1 leads.
+/// A scene of three servers with fixed delays, whose election timers do not run out. S1 leads.
 fn scene(inputs: &[Value]) -> Value {
     json!({
         "servers": 3,

@@ -1,4 +1,4 @@
-//! The picture of each step. The expectations follow from reading the lessons' sentences.
+//! The parts of the page that each step shows. The expected values were derived from the lessons' texts.
 
 use std::fs;
 
@@ -27,7 +27,7 @@ fn subjects(pictures: &[StepPicture]) -> String {
     pictures.iter().map(name).collect::<Vec<_>>().join(" ")
 }
 
-/// The numbers of the steps that show a part.
+/// The numbers of the steps of a shipped lesson that show a given part of the page.
 fn steps_with(name: &str, part: fn(&StepPicture) -> bool) -> Vec<usize> {
     (1..).zip(shipped(name)).filter(|(_, picture)| part(picture)).map(|(number, _)| number).collect()
 }

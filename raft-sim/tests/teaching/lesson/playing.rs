@@ -10,7 +10,7 @@ fn lesson(steps: &str, inputs: &[Value]) -> Lesson {
     load(&text(steps, &scene(inputs))).unwrap()
 }
 
-/// Makes inputs manually in the first step.
+/// Applies inputs as a learner would in the lesson's first step, and returns the verdict.
 fn play(lesson: &Lesson, inputs: &[Value]) -> Verdict {
     let mut world = World::new(lesson.plan(0).unwrap().scenario.clone()).unwrap();
     let mut refused: Vec<TimedInput> = serde_json::from_value(json!(inputs)).unwrap();
@@ -113,7 +113,7 @@ fn a_code_survives_rewording_but_no_damage_or_forgery() {
     let grade = |text: &str, code: &str| load(text)?.grade(&Code::parse(code)?, &[0, 1]);
     let honest =
         code(json!([{"step": 0, "shown": true}, {"step": 1, "answer": 1, "inputs": [on(1_500, "time_out", 3)]}]));
-    // Learners hold codes of this form, so neither the encoding nor the lesson's id may change.
+    // Learners already have codes of this form, so neither the encoding nor the lesson's id may change.
     assert_eq!(honest, "raft1-l5HjVAEckOrt5m8cAAYWJAgIBgwFAhIWgLbcBQ0CGSVsGA");
     let result = grade(&example().replace("Crash S1.", "Stop it."), &honest).unwrap();
     assert_eq!((result.tasks, result.own, result.shown, result.true_answers), (2, 1, 1, 1));
@@ -152,7 +152,7 @@ fn the_draft_of_every_built_in_scene_passes_the_check() {
     }
 }
 
-/// The false part of a goal at the start of a step in which S1 is crashed and S2 elected.
+/// Describes the unmet part of `goal` at the start of a step whose task is to crash S1 and elect S2.
 fn missing(goal: &str) -> String {
     let lesson = lesson(&format!("at: 100 ms\ndo: .\nuntil: {goal}"), &[on(100, "crash", 1), on(100, "time_out", 2)]);
     let unmet = lesson.advise(0, &[], Moment::default()).unwrap().missing.unwrap();

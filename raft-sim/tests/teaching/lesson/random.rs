@@ -26,7 +26,7 @@ fn edited(seed: u64, original: &str) -> String {
     text
 }
 
-/// Returns whether the text is a lesson.
+/// Checks that a text is rejected with a line number or can be completed. Returns whether it is a valid lesson.
 fn refuse_or_play(text: &str, original: &Lesson) -> bool {
     drop(original.definition().translated(text));
     let lesson = match load(text) {

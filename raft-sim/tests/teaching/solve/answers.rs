@@ -14,7 +14,7 @@ fn answer(text: &str) -> Answer {
     solve(&parse_rows(text).unwrap())
 }
 
-/// A case with a source is from an exam, a lecture or the paper.
+/// The cases that name a source come from an exam, a lecture or the paper.
 #[test]
 fn the_cases_have_their_known_answers() {
     let cases: Vec<Value> = include_str!("cases.jsonl").lines().map(|line| line.parse().unwrap()).collect();

@@ -27,14 +27,14 @@ struct Server {
     leads: bool,
 }
 
-/// Unused places stay at their default.
+/// The state of the cluster. The slots of unused servers keep their default value.
 #[derive(Clone, Copy, PartialEq, Eq, Default)]
 struct State {
     servers: [Server; 5],
     committed: Log,
 }
 
-/// Writes one number. These tests are not optimised, and a write for each field would take most of their time.
+/// Hashes one packed number. These tests are not optimised, and hashing each field would take most of their time.
 impl Hash for State {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
         let mut packed = u128::from(self.committed);
@@ -45,10 +45,10 @@ impl Hash for State {
     }
 }
 
-/// What an input gives beside the logs.
+/// The information that an input gives besides the logs.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Given {
-    /// The model has three more terms than the rows.
+    /// Only the logs. The model then runs three more terms than the rows have.
     Nothing,
     /// All servers are in the last term.
     LastTerm,
@@ -77,7 +77,7 @@ impl Model {
         }
     }
 
-    /// The states after each election. The winner is first.
+    /// The states after each possible election. The winner is moved to position 0.
     fn elections(self, state: State, term: u32) -> impl Iterator<Item = State> {
         let rank = |server: Server| (server.log % 10, length(server.log));
         let majorities =
@@ -142,7 +142,7 @@ impl Model {
         }
     }
 
-    /// Every server of an input. Logs with a falling term are left out.
+    /// Every state that one server of an input can have. Logs with a falling term are left out.
     fn choices(self) -> Vec<Server> {
         let digits = |log: Log| prefixes(log).map(|prefix| prefix % 10).collect::<Vec<_>>();
         let is_log = |&log: &Log| {
@@ -189,7 +189,7 @@ impl Model {
         rows
     }
 
-    /// Returns the number of inputs.
+    /// Compares the solver's verdict with the model's on every input. Returns the number of inputs.
     fn compare_verdicts(self) -> usize {
         let mut reached = HashSet::from([State::default()]);
         (1..=self.terms + if self.given == Given::Nothing { 3 } else { 0 })
@@ -210,7 +210,7 @@ impl Model {
         count
     }
 
-    /// A leader can commit all of its log and overwrite the rest, so the logs of future leaders decide the fates.
+    /// Compares which entries survive. Future leaders' logs decide that, as a leader can overwrite all other logs.
     fn compare_fates(self, future_entries: u32) -> usize {
         let mut reached = HashSet::from([State::default()]);
         (1..=self.terms).for_each(|term| self.run_term(&mut reached, term));

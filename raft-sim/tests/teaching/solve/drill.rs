@@ -1,4 +1,4 @@
-//! "Be the server", against Figure 2 as the paper words it.
+//! Checks the game "Be the server" against an independent implementation of the paper's Figure 2.
 
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
@@ -25,7 +25,7 @@ const RECEIVER_RULES: [&str; 12] = [
     "vote 2: grant",
 ];
 
-/// A receiver that notes the rules which take effect.
+/// A receiver according to Figure 2, which records the rules that take effect.
 struct Paper {
     state: ServerState,
     used: BTreeSet<&'static str>,
@@ -110,14 +110,14 @@ fn one_server_plays_each_game_by_figure_2_and_needs_every_rule() {
     }
 }
 
-/// Also checks that the request is one which a server with this log sends.
+/// The solver's row for a request's sender. Also checks that a server with this log can send the request.
 fn sender_row(GameRound { sender_log: log, played, .. }: &GameRound) -> String {
     let mut log = log.as_slice();
     let rest = match played.step.action {
         Action::AppendEntries { term, prev_log_index, prev_log_term, ref entries, leader_commit, .. } => {
             let (start, rest) = log.split_at(prev_log_index as usize);
             assert!(rest.starts_with(entries) && *start.last().unwrap_or(&0) == prev_log_term);
-            // A late request is older than the entries that its sender has written since.
+            // If the request is late, S1 may already have entries that its sender wrote after it. Add those.
             let own = &played.before.log;
             if let Some(last) = own.iter().rposition(|&its| its == term).filter(|&last| last >= log.len()) {
                 assert!(own.starts_with(log));

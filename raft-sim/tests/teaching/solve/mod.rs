@@ -1,4 +1,4 @@
-//! Typed logs.
+//! Tests of the solver: logs, client histories and single steps of a server.
 
 mod answers;
 mod brute_force;

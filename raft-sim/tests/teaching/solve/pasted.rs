@@ -1,10 +1,10 @@
-//! Pasted questions: each is read rightly, or gets readings and no verdict.
+//! Pasted questions: each is either parsed correctly, or gets possible interpretations and no verdict.
 
 use raft_sim::solve::{Doubt, SolvedText, format_rows, parse_rows, solve_text};
 
 const LOGS: &str = "1 1 2 / 1 1 / 1";
 
-/// The rows, the rows of each reading after `either`, or the error.
+/// Formats the result for a text: the rows, or `either` and the rows of each interpretation, or the error.
 pub(super) fn outcome(text: &str) -> String {
     if let Ok(rows) = parse_rows(text) {
         return format_rows(&rows);
@@ -73,7 +73,7 @@ fn rows_of_one_entry_with_a_command_are_read() {
         ("(2, x=5)\n(2, x=5)", "2 / 2"),
         ("S1: (2, x=5)\nS2: -\nS3: (2, x=5)", "2 / - / 2"),
         ("(x←5, 2) / (y←1, 3)", "2 / 3"),
-        // These can be indexes.
+        // The numbers could be indexes instead of terms.
         ("(1, x=5)\n(1, x=5)", "either 1 / 1"),
         // Terms alone would hide that these entries differ.
         ("(2, x=5)\n(2, x=6)", "either 2 / 2"),
@@ -150,7 +150,7 @@ fn a_faulty_row_gets_its_error() {
     ]);
 }
 
-/// The lines that are named as prose, and the only reading.
+/// The numbers of the lines that are reported as prose, and the text of the only interpretation.
 fn separated(text: &str) -> (Vec<u32>, String) {
     match solve_text(text) {
         SolvedText::Unclear { doubt: Doubt::Prose { lines }, readings } if readings.len() == 1 => {

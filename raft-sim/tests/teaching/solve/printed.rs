@@ -16,7 +16,7 @@ fn dice(seed: u64) -> impl FnMut(usize) -> usize {
     }
 }
 
-/// Each log branches off the one before. Some are empty, and some sets are impossible.
+/// Random logs, each branching off the previous one. Some logs are empty, and some sets of logs are impossible.
 fn random_logs(below: &mut impl FnMut(usize) -> usize) -> Vec<Vec<u32>> {
     let (mut logs, mut log, mut term) = (Vec::new(), Vec::new(), 1);
     for server in 0..3 + below(4) {
@@ -31,7 +31,7 @@ fn random_logs(below: &mut impl FnMut(usize) -> usize) -> Vec<Vec<u32>> {
     logs
 }
 
-/// Fills in each entry's `I` index, `T` term, and `N` number within its term.
+/// Formats a log with a template for each entry: `I` is its index, `T` its term, and `N` its number in the term.
 fn entries(log: &[u32], entry: &str, gap: &str) -> String {
     let print = |(index, term): (usize, &u32)| {
         let number = log[..index].iter().filter(|other| *other == term).count();
@@ -40,7 +40,7 @@ fn entries(log: &[u32], entry: &str, gap: &str) -> String {
     (1..).zip(log).map(print).collect::<Vec<_>>().join(gap)
 }
 
-/// Fills in each row's `#` number from 1, `%` number from 0, `@` letter, and its log: `*`, or `+` with `-` if empty.
+/// Formats logs with a row template. `#` counts from 1, `%` from 0, `@` from A. `*` is the log, `+` the log or `-`.
 fn rows(logs: &Logs, row: &str, entry: &str, gap: &str) -> String {
     let print = |(at, log): (u8, &Vec<u32>)| {
         let log = entries(log, entry, gap);
@@ -57,7 +57,7 @@ fn header(logs: &Logs, cell: &str) -> String {
     entries(logs.iter().max_by_key(|log| log.len()).unwrap(), cell, "")
 }
 
-/// Notations that say what they mean, unless the numbers happen to fit another.
+/// Notations that are unambiguous, unless the numbers happen to fit another notation too.
 const CLEAR: &[Notation] = &[
     ("lines", |logs| rows(logs, "+\n", "T", " ")),
     ("slashes", |logs| rows(logs, "+ / ", "T", " ")),

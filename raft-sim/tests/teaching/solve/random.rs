@@ -1,4 +1,4 @@
-//! Random rows: each history and future replays on the real engine.
+//! Checks on random rows that the solver's histories and continuations replay in the simulator.
 
 use std::ops::Range;
 
@@ -11,7 +11,7 @@ pub(super) fn terms_of(log: &Log) -> Vec<u32> {
     log.from(Index(1)).map(|entry| entry.term.0 as u32).collect()
 }
 
-/// Rows from a random tree of logs, some with notes.
+/// Rows from a random tree of logs. Some also have a term, a role or a commit index.
 fn random_rows(seed: u64) -> Vec<Row> {
     let mut drawn = 0;
     let mut below = |count: usize| {
@@ -39,7 +39,7 @@ fn random_rows(seed: u64) -> Vec<Row> {
     rows
 }
 
-/// Runs the recorded scenario anew, and checks the moment of the rows.
+/// Replays the recorded scenario in a new world, and checks that the servers match the rows at `rows_us`.
 fn replay(rows: &[Row], history: &[TermStep], future: &[TermStep]) -> (World, Playback) {
     let text = format_rows(rows);
     let played = playback(rows, history, future).unwrap_or_else(|| panic!("{text}: {history:?} {future:?}"));
@@ -55,7 +55,7 @@ fn replay(rows: &[Row], history: &[TermStep], future: &[TermStep]) -> (World, Pl
     (world, played)
 }
 
-/// Returns the numbers of possible inputs and of futures.
+/// Returns the number of possible inputs, and the number of continuations that were replayed.
 fn check(seeds: Range<u64>) -> (usize, usize) {
     let (mut possible, mut futures) = (0, 0);
     for rows in seeds.map(random_rows) {

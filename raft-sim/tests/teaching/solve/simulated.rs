@@ -1,4 +1,4 @@
-//! The states of random runs of the real simulator are possible, and their certain entries are never lost.
+//! Checks that the solver accepts the states of random simulated runs, and that entries it calls certain survive.
 
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -73,7 +73,7 @@ fn check(seeds: Range<u64>) -> Counts {
                 answer(&memory);
                 memory_before = memory;
             }
-            // An entry that is only in memory is not stored yet, so the disks decide the fates.
+            // An entry that is only in memory can still be lost, so the logs on disk decide which entries survive.
             let disks: Vec<Row> = world.servers().iter().map(|node| Row { term: None, ..on_disk(node) }).collect();
             if disks == disks_before {
                 continue;

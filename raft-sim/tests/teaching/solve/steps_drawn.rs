@@ -1,4 +1,4 @@
-//! Random figures by hand against the solver and the separate Figure 2. The latter also writes every request.
+//! Compares random manual figures with the solver, and with an independent Figure 2 that also builds every request.
 
 use std::collections::BTreeSet;
 
@@ -9,19 +9,19 @@ use raft_sim::solve::server::{Action, Case, Reply, STEPS_MAX, ServerState, Step,
 use super::steps_figure2::{Dice, Paper};
 use crate::figure_by_hand::pictures;
 
-/// A cluster by the paper, which writes down what happens to it. Servers count from 0 here.
+/// A cluster according to the paper, which records its steps. Servers count from 0 here.
 struct Model {
     dice: Dice,
     servers: Vec<Paper>,
     next_index: Vec<Vec<u32>>,
-    /// Each reply with its sender, its receiver and the request.
+    /// Each undelivered reply, with its sender, its receiver and the request.
     waiting: Vec<(usize, usize, Reply, Action)>,
     steps: Vec<Step>,
     replies: Vec<Option<Reply>>,
 }
 
 impl Model {
-    /// Goes through a random past, so that the logs are possible.
+    /// Creates a cluster by running random steps, so that its logs are possible.
     fn new(seed: u64) -> Self {
         let mut dice = Dice { seed, throws: 0 };
         let size = dice.roll(3, 5) as usize;
@@ -31,7 +31,7 @@ impl Model {
         for _ in 0..model.dice.roll(0, 150) {
             model.act(true);
         }
-        // Rows have neither counted votes nor, for the solver, a matchIndex, which a leader's commit would imply.
+        // Reset what rows cannot express: counted votes, matchIndex, and a leader's commit that implies one.
         for (at, Paper { state, .. }) in model.servers.iter_mut().enumerate() {
             state.votes.retain(|&voter| voter as usize == at + 1);
             if state.role == Leader {
@@ -54,7 +54,7 @@ impl Model {
         let (size, server) = (self.servers.len(), &mut self.servers[at]);
         let before = server.state.clone();
         let reply = server.step(&action);
-        // The documented difference: Figure 2's `min` can lower commitIndex.
+        // Unlike a literal reading of Figure 2's `min`, raft-core never lowers commitIndex. This is documented.
         if action != Action::Restarts {
             server.state.commit = server.state.commit.max(before.commit);
         }
@@ -66,7 +66,7 @@ impl Model {
         reply
     }
 
-    /// Returns a line of the script, and its message as `said` writes it.
+    /// Performs a random action. Returns its script line, and its message in the format of `said`.
     fn act(&mut self, may_write: bool) -> (String, String) {
         loop {
             let size = self.servers.len();
@@ -188,7 +188,7 @@ fn written(states: &[Option<ServerState>]) -> Vec<String> {
     states.iter().flatten().map(row).collect()
 }
 
-/// The solver has no step for a write, so only scripts without any go to it.
+/// Compares figures with the model. Only scripts without writes also go to the solver, which has no step for a write.
 fn compare(seeds: u64, may_write: bool) {
     let mut kinds = BTreeSet::new();
     for seed in 0..seeds {

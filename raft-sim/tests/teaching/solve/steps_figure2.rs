@@ -1,4 +1,4 @@
-//! Random steps on raft-core and on a separate Figure 2. Each difference must be shown, with Figure 2's result.
+//! Runs random steps on raft-core and on an independent Figure 2. The solver must report each difference between them.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -8,7 +8,7 @@ use raft_core::{Rule, RuleSet};
 use raft_sim::solve::server::ServerRole::{Candidate, Follower, Leader};
 use raft_sim::solve::server::{Action, Case, PlayedStep, Reason, Reply, ServerState, Step, solve_steps};
 
-/// A server by the paper.
+/// A server that follows the paper's Figure 2 literally.
 pub(super) struct Paper {
     pub(super) id: u32,
     pub(super) state: ServerState,
@@ -120,7 +120,7 @@ impl Dice {
         log
     }
 
-    /// Most messages fit the initial log, and some are nonsense.
+    /// A random action. Most messages are consistent with the initial log, and some are nonsense.
     fn action(&mut self, log: &[u32], servers: u32) -> Action {
         let (from, term, index) = (self.roll(2, servers), self.roll(2, 4), self.roll(0, log.len() as u32 + 1));
         let fitting = [&[0], log, &[3]].concat()[index as usize];

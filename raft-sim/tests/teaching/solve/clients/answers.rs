@@ -38,7 +38,7 @@ fn a_contradiction_names_its_operations_and_its_cause() {
     }
 }
 
-/// Overlapping changes with the texts a, b, c and so on.
+/// A history of `count` overlapping writes or appends, with the values a, b, c and so on.
 fn overlapping(verb: &str, count: usize) -> String {
     ('a'..='z').take(count).map(|letter| format!("{verb}(x,{letter}) 0..9\n")).collect()
 }

@@ -1,4 +1,4 @@
-//! Compares the solver with trying every order.
+//! Compares the linearizability solver with a brute-force search over every order.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
@@ -8,7 +8,7 @@ use raft_sim::solve::clients::*;
 
 use super::dice;
 
-/// The limit of work may end a longer list, but the answer must then show that.
+/// A list up to this length must be complete. The solver may cut off a longer one, but must then say so.
 const SHORT_LIST_MAX: usize = 50;
 
 type Values = Vec<Option<String>>;
@@ -22,7 +22,7 @@ struct Run {
     results: BTreeMap<usize, Option<String>>,
 }
 
-/// The operations in `ignored` need not take effect, and their results are not checked.
+/// Tries orders of a history. Operations in the bit mask `ignored` are optional, and their results are not checked.
 struct Judge<'a> {
     history: &'a TypedHistory,
     ignored: u32,
@@ -104,7 +104,7 @@ fn check(history: &TypedHistory, answer: &HistoryAnswer, text: &str) {
     }
 }
 
-/// The named operations have no order, and every smaller set of reads has one.
+/// Checks that the named operations cannot be linearized, and that every smaller set of reads can.
 fn check_contradiction(history: &TypedHistory, named: &[usize], text: &str) {
     let has_order = |ignored| !Judge { history, ignored }.complete_runs().is_empty();
     let named: u32 = named.iter().map(|at| 1 << at).sum();

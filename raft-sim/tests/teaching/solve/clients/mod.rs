@@ -8,7 +8,7 @@ mod spelling;
 
 use raft_core::random::draw_between;
 
-/// Draws numbers below its argument.
+/// Returns a seeded generator of random numbers below its argument.
 fn dice(seed: u64) -> impl FnMut(usize) -> usize {
     let mut drawn = 0;
     move |count| {

@@ -6,7 +6,7 @@ use raft_sim::solve::{SolvedText, solve_text};
 use super::answers::cases;
 use super::dice;
 
-/// Texts in the notations of books and notes, each with its meaning.
+/// Histories in the notations of books and notes, each with its equivalent in the standard notation.
 const PASTED: [(&str, &str); 12] = [
     (
         "| Client | Op | Start | End |\n|---|:-:|--|--|\n| 1 | `write(7)` | 1 ms | 9 ms |\n| 2 | read() returns 7 | 3 ms | 5 ms |",

@@ -1,17 +1,17 @@
-//! Reads the sentences of a refutation as claims about time, and compares them with the typed times.
+//! Checks that the order of operations in an explanation of non-linearizability agrees with the typed times.
 
 use raft_sim::solve::clients::solve_history;
 
 use super::dice;
 
-/// Its client is `C` and its position.
+/// An operation of a test history. Each has its own client, named `C` plus the operation's index.
 struct Operation {
     call: String,
     from: usize,
     to: usize,
 }
 
-/// One long operation over several short ones.
+/// A random history in which one long operation overlaps several short ones.
 fn draw(seed: u64) -> Vec<Operation> {
     let mut roll = dice(seed);
     let (change, results) = [("put", ["0", "0", "1", "2"]), ("append", ["0", "12", "10", "120"])][roll(2)];

@@ -33,7 +33,7 @@ fn words_that_differ_only_in_case_get_both_readings() {
         assert_readings(text, &[(&[CaseIgnored], true), (&[CaseMatters], false)]);
     }
     assert_readings("put(X,1) 0..1; get(x)=_ 2..3", &[(&[CaseIgnored], false), (&[CaseMatters], true)]);
-    // One key cannot have two initial values.
+    // Ignoring case is not offered here, because it would give one key two initial values.
     assert_readings("start x=1 X=2\nget(x)=1 0..1", &[(&[CaseMatters], true)]);
 }
 
@@ -73,7 +73,7 @@ fn words_that_are_quoted_or_were_stored_are_literal() {
         ("put(x,undefined) 0..1; get(x)=undefined 2..3", Some(true)),
         ("start x=-1\nget(x)=-1 0..1", Some(true)),
         ("append(x,n) 0..1; append(x,a) 2..3; get(x)=na 4..5", Some(true)),
-        // No reading may turn lost columns into times.
+        // No interpretation is offered, because it would turn the shifted columns into times.
         ("|-WX1-|\n|-Rx1-|", None),
     ] {
         assert_eq!(verdict(text), expected, "{text}");
