@@ -80,7 +80,7 @@ pub(crate) fn open(tag: &Tag) -> Figure {
 }
 
 /// Applies the reader's actions to a figure. Returns the figure, and the index of the run that it shows.
-fn operated(written: &Written, actions: &str) -> (Figure, usize) {
+fn after_actions(written: &Written, actions: &str) -> (Figure, usize) {
     let actions = actions.split(", ").map(|action| action.split_once(' ').unwrap_or((action, "")));
     let mut tag = tag_of(written);
     for (word, value) in actions.clone() {
@@ -194,7 +194,7 @@ fn every_claim_holds_on_its_figure() {
     for (file, written) in figures_of_all_essays() {
         for (actions, facts) in &written.claims {
             for actions in with_each_seed(actions) {
-                let (figure, run) = operated(&written, &actions);
+                let (figure, run) = after_actions(&written, &actions);
                 let picture = &figure.moment().pictures[run];
                 for (name, claimed) in facts.split("; ").map(|fact| fact.split_once(" = ").unwrap()) {
                     let found = observed(&figure, picture, name);

@@ -134,13 +134,13 @@ fn state_of(rule: usize, runs: &[Rules]) -> Option<State> {
 }
 
 /// Lower-cases a text and removes its spaces, because Chinese has spaces only beside digits and Latin letters.
-fn squeezed(text: &str) -> String {
+fn without_spaces(text: &str) -> String {
     text.to_lowercase().split_whitespace().collect()
 }
 
 /// Removes a phrase from a text without spaces, and returns whether it was there.
 fn take(text: &mut String, phrase: &str) -> bool {
-    let phrase = squeezed(phrase);
+    let phrase = without_spaces(phrase);
     let is_there = text.contains(&phrase);
     *text = text.replace(&phrase, "|");
     is_there
@@ -155,7 +155,7 @@ impl Language {
         // Try higher numbers first, because "rule 22" contains "rule 2".
         subjects
             .extend((1..=RULE_COUNT).rev().map(|rule| (self.numbered.replace('_', &rule.to_string()), rule..=rule)));
-        subjects.retain(|(subject, _)| text.contains(&squeezed(subject)));
+        subjects.retain(|(subject, _)| text.contains(&without_spaces(subject)));
 
         let mut claims = BTreeSet::new();
         for (subject, rules) in subjects {
@@ -171,10 +171,10 @@ impl Language {
     fn faults(&self, written: &Written, rules_before: usize) -> Vec<String> {
         let figure = open(&tag_of(written));
         let runs: Vec<Rules> = (0..2).filter_map(|run| figure.scenario(run)).map(|run| rules_off(&run)).collect();
-        let mut words = squeezed(&written.words);
+        let mut words = without_spaces(&written.words);
         let mut claims = self.take_claims(&mut words, rules_before);
         // Ignore claims of a switch in nearby paragraphs, where "with Pre-Vote" need not be about the figure.
-        let nearby = self.take_claims(&mut squeezed(&written.neighbours.join("|")), rules_before);
+        let nearby = self.take_claims(&mut without_spaces(&written.neighbours.join("|")), rules_before);
         claims.extend(nearby.into_iter().filter(|&(_, state)| state != State::Switched));
 
         let mut faults = Vec::new();
@@ -206,7 +206,7 @@ impl Language {
 }
 
 #[test]
-fn captions_say_truly_which_rules_are_on() {
+fn captions_state_correctly_which_rules_are_on() {
     let mut faults = Vec::new();
     for language in [ENGLISH, CHINESE] {
         let mut in_earlier_essays = 0;

@@ -23,7 +23,7 @@ fn lengths(picture: &Picture) -> Vec<usize> {
 }
 
 #[test]
-fn each_command_does_what_its_word_says() {
+fn each_command_gives_the_expected_leaders_and_logs() {
     for (script, expected_leaders, expected_lengths) in [
         ("v1; elect S2; write x=1", vec![2], [1, 1, 1]),
         ("elect S1; crash S3; write x=1", vec![1], [1, 1, 0]),
@@ -85,7 +85,7 @@ fn quorum_sizes_survive_a_restart_and_give_no_scenario() {
 }
 
 #[test]
-fn timers_run_only_for_a_wait_of_its_own() {
+fn timers_run_only_if_wait_is_a_separate_step() {
     assert_eq!(leaders(&played("elect S1; crash S1, wait 2000")), [0; 0]);
     assert_eq!(leaders(&played("elect S1; crash S1; wait 2000")).len(), 1);
 }
@@ -191,14 +191,14 @@ fn inputs_change_the_run_until_it_restarts() {
 }
 
 #[test]
-fn typed_logs_stay_as_typed_until_a_script_goes_on() {
+fn typed_logs_are_unchanged_without_a_script() {
     let logs = ("logs", "1 1 3 leader term 3 / 1 2 / -");
     assert_eq!(lengths(&at_its_end(&[logs]).moment().pictures[0]), [3, 2, 0]);
     assert_eq!(lengths(&at_its_end(&[logs, ("do", "heartbeat")]).moment().pictures[0]), [3, 3, 3]);
 }
 
 #[test]
-fn the_arrows_of_a_repair_name_the_entry_that_they_ask_for() {
+fn the_arrows_of_a_repair_show_the_previous_index_and_term() {
     let tag = [("logs", "1 1 3 leader term 3 / 1 2 2 / 1 1 3"), ("view", "sequence"), ("do", "heartbeat")];
     let picture = at_its_end(&tag).moment().pictures.remove(0);
     let repair = picture.arrows.iter().filter(|arrow| arrow.repairs);
@@ -207,7 +207,7 @@ fn the_arrows_of_a_repair_name_the_entry_that_they_ask_for() {
 }
 
 #[test]
-fn a_still_shows_logs_before_their_repair_unless_the_figure_never_does() {
+fn a_still_picture_shows_unrepaired_logs_only_with_a_slider() {
     let telling = |controls| {
         let tag = [("logs", "1 1 leader term 1 / 1 / -"), ("do", "heartbeat"), ("controls", controls)];
         let mut figure = Figure::new(&Tag::new(&tag)).unwrap();

@@ -30,7 +30,7 @@ pub(crate) fn mistake_of(text: &str) -> Option<(u32, Expected)> {
 }
 
 #[test]
-fn a_block_is_a_tag() {
+fn a_block_parses_to_the_equivalent_tag() {
     let expected = Tag::new(&[
         ("names", "A, Node 2, 丙"),
         ("logs", "A: 1 1\nNode 2: 1\n丙: -"),
@@ -45,7 +45,7 @@ fn a_block_is_a_tag() {
 }
 
 #[test]
-fn the_way_a_file_is_saved_changes_nothing() {
+fn line_endings_and_a_byte_order_mark_do_not_change_a_block() {
     for ending in ["\r\n", "\r", " \n\t", "\u{a0}\n\u{a0}"] {
         assert_eq!(
             Block::parse(&format!("\u{feff}{}", BLOCK.replace('\n', ending))),
@@ -97,7 +97,7 @@ fn an_indented_step_ends_a_caption_or_logs() {
 }
 
 #[test]
-fn a_block_has_a_limit() {
+fn a_block_over_the_size_limit_is_rejected() {
     assert_eq!(mistake_of(&"#".repeat(BLOCK_BYTES_MAX)), None);
     assert_eq!(mistake_of(&"#".repeat(BLOCK_BYTES_MAX + 1)), Some((1, Expected::FewerBytes)));
 }

@@ -230,7 +230,7 @@ fn only_the_leader_that_commits_a_write_answers_it() {
 }
 
 #[test]
-fn a_mark_holds_during_its_step_and_changes_no_run() {
+fn a_mark_is_shown_during_its_step_and_does_not_change_the_run() {
     let (plain, marked) =
         ("view: logs|elect S1; start|write x=1|write x=2", "view: logs|elect S1; start|write x=1|mark 1: …|write x=2");
     let with_mark = figure(marked).unwrap();
@@ -244,7 +244,7 @@ fn a_mark_holds_during_its_step_and_changes_no_run() {
 }
 
 #[test]
-fn the_still_of_a_slider_has_its_steps() {
+fn a_figure_with_a_step_slider_has_its_steps_as_panels() {
     let panels = |text: &str| figure(&format!("controls: steps|{text}")).unwrap().outline().panels.clone();
     assert_eq!(panels("view: logs|elect S1; crash S3; start|write x=1|write y=2|restart S3"), [1, 2, 3]);
     assert_eq!(panels("view: sequence|elect S1|write x=1"), [0; 0]);
@@ -264,7 +264,7 @@ fn of_more_than_twelve_steps_those_with_words_or_new_entries_are_panels() {
 }
 
 #[test]
-fn match_shows_only_itself_unless_next_index_is_set() {
+fn match_shows_only_the_match_index_unless_next_index_is_set() {
     let progress = |attribute: &str| -> Vec<_> {
         let servers = end(&format!("logs: 1 1 leader term 1 / 1 match 1 / 1|mark 3: next|{attribute}")).servers;
         servers[1..].iter().map(|one| [one.next_index, one.match_index].map(|index| Some(index?.0))).collect()
@@ -275,7 +275,7 @@ fn match_shows_only_itself_unless_next_index_is_set() {
 }
 
 #[test]
-fn a_name_that_reads_as_a_reply_is_checked() {
+fn a_step_name_that_implies_a_reply_is_checked() {
     let named = |after: u32, name: &str| {
         let text = format!("logs: 1 3 leader term 3 / 1 2 / ?|S1 <-> S2 append after {after}: {name}");
         figure(&text).err().map(|(_, mistake)| mistake.expected)

@@ -150,12 +150,12 @@ impl Arrow {
     }
 
     pub(super) fn shown(&self, hides_terms: bool) -> Self {
-        let is_told = |&why: &Objection| match self.kind {
+        let is_shown = |&why: &Objection| match self.kind {
             ArrowKind::Refusal => !(hides_terms && why == Objection::Term),
             kind => kind == ArrowKind::AskVote && why == Objection::Leader,
         };
         let term = if hides_terms { Term(1) } else { self.term };
-        Self { term, objection: self.objection.filter(is_told), ..self.clone() }
+        Self { term, objection: self.objection.filter(is_shown), ..self.clone() }
     }
 
     pub(super) fn ends_us(&self) -> Time {

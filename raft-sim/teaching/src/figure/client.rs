@@ -134,11 +134,10 @@ impl Client {
 
 /// Ends an answer's arrow now. Two simultaneous answers share one arrow, which ends when the first arrives.
 fn answer_arrives(now: Time, server: ServerId, arrows: &mut Arrows) {
-    let is_on_its_way = |arrow: &Arrow| {
+    let is_in_flight = |arrow: &Arrow| {
         arrow.has_session && (arrow.kind, arrow.from) == (ArrowKind::Answer, server) && arrow.arrives_us >= now
     };
-    if let Some(arrow) =
-        arrows.list.iter_mut().filter(|arrow| is_on_its_way(arrow)).min_by_key(|arrow| arrow.arrives_us)
+    if let Some(arrow) = arrows.list.iter_mut().filter(|arrow| is_in_flight(arrow)).min_by_key(|arrow| arrow.arrives_us)
     {
         arrow.arrives_us = now;
     }

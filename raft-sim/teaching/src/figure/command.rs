@@ -86,7 +86,7 @@ pub(super) enum Command {
 
 impl Command {
     /// Replaces the word `leader` in the command with the given server. Returns `None` if it is needed and missing.
-    pub(super) fn led_by(&self, leader: Option<ServerId>) -> Option<Self> {
+    pub(super) fn resolve_leader(&self, leader: Option<ServerId>) -> Option<Self> {
         let resolve = |server: &mut ServerId| {
             *server = if *server == LEADER { leader? } else { *server };
             Some(())

@@ -59,7 +59,7 @@ impl Mark {
     }
 
     /// Shows the mark from `us` until the next named step. An unnamed step was only added to show a violation's harm.
-    fn hold_from(&mut self, us: u64, steps: &[Step]) {
+    fn show_from(&mut self, us: u64, steps: &[Step]) {
         let next = steps.iter().find(|step| step.at_us > us && !step.name.is_empty());
         (self.from_us, self.until_us) = (us, next.map(|step| step.at_us));
     }
@@ -100,7 +100,7 @@ pub(super) fn place_marks(script: &Script, ends_us: &[u64], outline: &mut Outlin
         if !ends_us.is_empty() {
             let end_us = ends_us.iter().rev().nth(script.steps.len() - mark.after_steps);
             let end_us = end_us.ok_or_else(|| mark.mistake("mark", Expected::Like, "start; mark …"))?;
-            mark.hold_from(*end_us, &outline.steps);
+            mark.show_from(*end_us, &outline.steps);
         }
         outline.marks.push(mark);
     }
@@ -112,7 +112,7 @@ pub(super) fn place_marks(script: &Script, ends_us: &[u64], outline: &mut Outlin
 pub(super) fn pin_marks(outline: &mut Outline) {
     let us = outline.steps.get(outline.telling_step).map_or(outline.first_us, |step| step.at_us);
     for mark in &mut outline.marks {
-        mark.hold_from(us, &outline.steps);
+        mark.show_from(us, &outline.steps);
     }
     if outline.view == View::Logs && outline.panels.is_empty() && !outline.is_live {
         outline.moves = false;

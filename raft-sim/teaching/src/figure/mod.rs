@@ -237,7 +237,7 @@ impl Figure {
 
     /// Skips ahead until a leader is connected to a quorum and the cluster is quiet. Used when animation is off.
     pub fn settle(&mut self) {
-        self.go_on_until(&is_settled, 0);
+        self.advance_until(&is_settled, 0);
     }
 
     /// Performs the action that the controls offer, for a picture or animation that has no reader to press a button.
@@ -274,14 +274,14 @@ impl Figure {
             let is_candidate = |server: &Server| matches!(server.role(), Role::Candidate { .. });
             let has_candidate =
                 |world: &World| world.servers().iter().filter_map(|node| node.server()).any(is_candidate);
-            self.go_on_until(&has_candidate, self.runs[0].world.options().delay_us_min * 2 / 3);
+            self.advance_until(&has_candidate, self.runs[0].world.options().delay_us_min * 2 / 3);
         } else {
             self.settle();
         }
         None
     }
 
-    fn go_on_until(&mut self, holds: &dyn Fn(&World) -> bool, further_us: u64) {
+    fn advance_until(&mut self, holds: &dyn Fn(&World) -> bool, further_us: u64) {
         let reached_us = self.runs.iter().map(|run| run.time_when(SETTLE_WITHIN_US, holds)).max();
         self.go_to(reached_us.unwrap_or(0).max(self.place.0) + further_us);
     }

@@ -123,9 +123,10 @@ impl Names {
 
     /// Replaces `S1`, `S2` and so on with the servers' names in a mistake's example or reason.
     pub(super) fn reword(&self, mut mistake: Mistake) -> Mistake {
-        mistake.names = (1..=self.list.len() as u32).map(|id| self.put_in(&ServerId(id).to_string())).collect();
+        mistake.names =
+            (1..=self.list.len() as u32).map(|id| self.substitute_names(&ServerId(id).to_string())).collect();
         match mistake.expected {
-            Expected::Leader => mistake.detail = self.put_in("S1"),
+            Expected::Leader => mistake.detail = self.substitute_names("S1"),
             Expected::Like
             | Expected::Arrow
             | Expected::Valid
@@ -136,13 +137,13 @@ impl Names {
             | Expected::LeaderByHand
             | Expected::Candidate
             | Expected::TrueReply
-            | Expected::WaitingReply => mistake.detail = self.put_in(&mistake.detail),
+            | Expected::WaitingReply => mistake.detail = self.substitute_names(&mistake.detail),
             _ => {}
         }
         mistake
     }
 
-    fn put_in(&self, text: &str) -> String {
+    fn substitute_names(&self, text: &str) -> String {
         let mut parts = text.split('S');
         let mut result = parts.next().unwrap_or_default().to_owned();
         for part in parts {

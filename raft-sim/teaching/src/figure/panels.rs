@@ -51,9 +51,9 @@ pub(super) fn choose_steps(tag: &Tag, outline: &mut Outline, starts_blank: bool)
 /// `logs` and `cluster` need panels, because the other views draw history.
 fn default_panels(outline: &Outline, starts_blank: bool) -> Vec<usize> {
     let has_earlier_marks = !outline.moves && outline.marks.iter().any(|mark| mark.until_us.is_some());
-    let has_story = outline.controls.steps || outline.is_by_hand || has_earlier_marks;
+    let needs_panels = outline.controls.steps || outline.is_by_hand || has_earlier_marks;
     let (first, end) = (usize::from(starts_blank), outline.steps.len());
-    if !has_story || end < first + 2 || !matches!(outline.view, View::Logs | View::Cluster) {
+    if !needs_panels || end < first + 2 || !matches!(outline.view, View::Logs | View::Cluster) {
         return Vec::new();
     }
     let interest_of = |step: &Step| {

@@ -158,7 +158,7 @@ pub(super) struct Past {
     records_seen: u64,
 }
 
-fn push_kept<T>(list: &mut Vec<T>, item: T) {
+fn push_bounded<T>(list: &mut Vec<T>, item: T) {
     if list.len() == KEPT_MAX {
         list.remove(0);
     }
@@ -235,7 +235,7 @@ impl Past {
         for before in &self.before {
             self.phases.push(Phase { at_us: start, ..before.phase });
             if before.lease_end.is_some() {
-                push_kept(&mut self.marks, (start, before.phase.server, LaneMark::Lease));
+                push_bounded(&mut self.marks, (start, before.phase.server, LaneMark::Lease));
             }
         }
         self.commits.hide_undone_removals();
@@ -252,12 +252,12 @@ impl Past {
         present.ran_out = before.ran_out.filter(|_| phase.role == Some(RoleName::PreCandidate));
         present.is_erased = before.is_erased && log_of(node).last_index() == Index::ZERO;
         // No event reports that a lease has expired. It may have expired just before the reply that renews it.
-        let lease_goes_on = before.lease_end > Some(now) && present.lease_end.is_some();
-        if let Some(end) = before.lease_end.filter(|_| !lease_goes_on) {
-            push_kept(&mut self.marks, (end.min(now), node.id(), LaneMark::LeaseEnded));
+        let lease_continues = before.lease_end > Some(now) && present.lease_end.is_some();
+        if let Some(end) = before.lease_end.filter(|_| !lease_continues) {
+            push_bounded(&mut self.marks, (end.min(now), node.id(), LaneMark::LeaseEnded));
         }
-        if present.lease_end.is_some() && !lease_goes_on {
-            push_kept(&mut self.marks, (now, node.id(), LaneMark::Lease));
+        if present.lease_end.is_some() && !lease_continues {
+            push_bounded(&mut self.marks, (now, node.id(), LaneMark::Lease));
         }
         if (phase.term, phase.role) != (before.phase.term, before.phase.role) {
             self.begin_phase(phase);
@@ -297,7 +297,7 @@ impl Past {
                 Input::Propose { server: Some(server), .. } => (NoteKind::Write, server),
                 Input::EditDisk { server, keep: Some(0), ref log, .. } if log.is_empty() => {
                     self.before[index_of(server)].is_erased = true;
-                    return push_kept(&mut self.marks, (world.now(), server, LaneMark::Erased));
+                    return push_bounded(&mut self.marks, (world.now(), server, LaneMark::Erased));
                 }
                 _ => return,
             },
@@ -305,16 +305,16 @@ impl Past {
         };
         if kind == NoteKind::Cut {
             self.splits.pop_if(|split| split.at_us == world.now());
-            push_kept(&mut self.splits, Split::of(world));
+            push_bounded(&mut self.splits, Split::of(world));
         }
-        push_kept(&mut self.notes, note(world, kind, server, 0));
+        push_bounded(&mut self.notes, note(world, kind, server, 0));
     }
 
     fn observe_decision(&mut self, world: &World, server: ServerId, event: &Event) {
         let before = &mut self.before[index_of(server)];
         match *event {
             Event::ElectionTimedOut { .. } => {
-                push_kept(&mut self.marks, (world.now(), server, LaneMark::Timeout));
+                push_bounded(&mut self.marks, (world.now(), server, LaneMark::Timeout));
                 before.ran_out = before.timer.map(|timer| Timer::new(server, timer, world.now(), true));
             }
             Event::ElectionNotStarted { .. } => {
@@ -322,20 +322,20 @@ impl Past {
             }
             Event::BecameFollower { from: RoleName::Leader, reason, .. } => {
                 let mark = if let StepDown::NoQuorum { .. } = reason { LaneMark::NoQuorum } else { LaneMark::Deposed };
-                push_kept(&mut self.marks, (world.now(), server, mark));
+                push_bounded(&mut self.marks, (world.now(), server, mark));
             }
-            Event::ReadByLease { .. } => push_kept(&mut self.marks, (world.now(), server, LaneMark::LeaseRead)),
+            Event::ReadByLease { .. } => push_bounded(&mut self.marks, (world.now(), server, LaneMark::LeaseRead)),
             Event::ToldToTimeOut { .. } => before.ran_out = None,
             Event::ConfigurationInForce { .. } => before.voters = voters_of(&world.servers()[index_of(server)]),
             Event::BecameCandidate { term, .. } => {
-                push_kept(&mut self.notes, note(world, NoteKind::Candidate, server, term.0));
+                push_bounded(&mut self.notes, note(world, NoteKind::Candidate, server, term.0));
                 if self.elections.last().is_none_or(|latest| latest.term < term) {
                     let mut down = Vec::new();
                     for node in world.servers().iter().filter(|node| !node.is_up()) {
                         down.push(node.id());
                     }
                     let election = Election { term, timers: Vec::new(), winner: None, contenders: 0, down };
-                    push_kept(&mut self.elections, election);
+                    push_bounded(&mut self.elections, election);
                 }
                 if let Some(election) = self.election(term)
                     && let Some(candidate) = world.servers()[index_of(server)].server()
@@ -345,7 +345,7 @@ impl Past {
                 }
             }
             Event::BecameLeader { term, .. } => {
-                push_kept(&mut self.notes, note(world, NoteKind::Elected, server, term.0));
+                push_bounded(&mut self.notes, note(world, NoteKind::Elected, server, term.0));
                 if let Some(election) = self.election(term) {
                     election.winner.get_or_insert(server);
                 }
@@ -354,7 +354,7 @@ impl Past {
                 let (voters, old_voters) = before.voters;
                 let (copies, old) = (holders.voters.have, holders.old.map(|old| (old.have, old_voters)));
                 let committed = note(world, NoteKind::Committed, server, to.0);
-                push_kept(&mut self.notes, Note { copies, voters, old, ..committed });
+                push_bounded(&mut self.notes, Note { copies, voters, old, ..committed });
             }
             _ => {}
         }

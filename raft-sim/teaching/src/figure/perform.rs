@@ -80,7 +80,7 @@ fn run_until(world: &mut World, is_reached: &dyn Fn(&World) -> bool) {
 
 fn act(world: &mut World, command: &Command) -> Result<(), InputError> {
     let leader = world.leader().map(Server::id).ok_or(InputError::NobodyLeads);
-    let command = &command.led_by(world.leader().map(Server::id)).ok_or(InputError::NobodyLeads)?;
+    let command = &command.resolve_leader(world.leader().map(Server::id)).ok_or(InputError::NobodyLeads)?;
     let all: Vec<ServerId> = world.servers().iter().map(|node| node.id()).collect();
     let mut each = |servers: &[ServerId], input: fn(ServerId) -> Input| {
         servers.iter().try_for_each(|&server| world.apply(input(server)))

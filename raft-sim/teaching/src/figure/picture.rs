@@ -297,13 +297,13 @@ impl Picture {
 
     fn add_lanes(&mut self, past: &Past, Outline { hidden, controls, .. }: &Outline) {
         (self.is_cropped, self.notes, self.splits) = (past.arrows.is_cropped, past.notes.clone(), past.splits.clone());
-        let is_told = |mark| match mark {
+        let is_shown = |mark| match mark {
             LaneMark::Timeout => !hidden.timers,
             LaneMark::Deposed | LaneMark::NoQuorum => !hidden.leader,
             LaneMark::Erased => !controls.destroy,
             _ => true,
         };
-        for &mark in past.marks.iter().filter(|mark| is_told(mark.2)) {
+        for &mark in past.marks.iter().filter(|mark| is_shown(mark.2)) {
             self.marks.push(mark);
         }
         for &(server, at) in &past.commits.removals {

@@ -92,7 +92,7 @@ pub(super) fn plan(
         !outline.keeps_values && scenarios[0].initial.is_some() && runs[0].world.servers().iter().any(has_no_op);
     outline.moves |= is_film && !controls.steps && first_us < last_us;
     (outline.first_us, outline.last_us, outline.steps) = (first_us, last_us, steps);
-    survey(tag, &mut outline, runs, until.is_none())?;
+    complete_outline(tag, &mut outline, runs, until.is_none())?;
     if is_live && until.is_none() {
         outline.last_us = DURATION_US_MAX.max(first_us);
     }
@@ -221,7 +221,7 @@ fn too_long_a_run(tag: &Tag) -> Mistake {
 
 /// Runs to the end, and fills in the outline's columns, notes, harm and most informative step. With `may_extend`, a run
 /// continues after a violation until the harm appears.
-fn survey(tag: &Tag, outline: &mut Outline, mut runs: Vec<Run>, may_extend: bool) -> Result<(), Mistake> {
+fn complete_outline(tag: &Tag, outline: &mut Outline, mut runs: Vec<Run>, may_extend: bool) -> Result<(), Mistake> {
     let (mut previous_us, mut danger) = (None, None);
     let differed_at_first = logs_differ(&runs[0].world);
     for (at, step) in outline.steps.iter_mut().enumerate() {

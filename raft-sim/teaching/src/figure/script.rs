@@ -197,9 +197,9 @@ fn split_step(line: &str) -> (&str, &str, &str) {
 fn is_within_value(before: &str, sign: char, after: &str) -> bool {
     let mut words = before.rsplit(' ');
     let (value, command) = (words.next().unwrap_or_default(), words.next().unwrap_or_default());
-    let goes_on = after.starts_with(|next: char| !next.is_whitespace() && next != '=') && !starts_with_command(after);
+    let continues = after.starts_with(|next: char| !next.is_whitespace() && next != '=') && !starts_with_command(after);
     let starts_name = sign == '：' && (value.contains(any_of("=←<")) || keyword(command) == "read");
-    takes_value(command) && goes_on && !starts_name
+    takes_value(command) && continues && !starts_name
 }
 
 /// Whether a `#` after this text starts a comment. In `write #1` and `write x=#1`, it belongs to the value.
@@ -238,7 +238,7 @@ fn split_commands(parser: Parser<'_>) -> Vec<&str> {
         let next = slice(text, end..).trim_start();
         let item = after_prefix(next, "and ").unwrap_or(next);
         let is_in_brackets = next.chars().take(VALUE_CHARS_MAX).find(|sign| has_sign("()", *sign)) == Some(')');
-        let goes_on =
+        let continues =
             sign != ',' || is_in_brackets || next.starts_with(any_of("{[(")) || parser.server_at_start(item).is_some();
         // In `S2, S3 -> S1`, the comma separates senders and not commands.
         let so_far = slice(text, start..at).trim();
@@ -246,7 +246,7 @@ fn split_commands(parser: Parser<'_>) -> Vec<&str> {
             .server_at_start(next.split(any_of(COMMAS)).next().unwrap_or(next))
             .is_some_and(|(_, rest)| has_arrow(rest))
             && (starts_with_command(so_far) || is_exchange(so_far));
-        if next.is_empty() || starts_with_command(next) || starts_arrow || !goes_on {
+        if next.is_empty() || starts_with_command(next) || starts_arrow || !continues {
             commands.push(slice(text, start..at).trim());
             start = end;
         }

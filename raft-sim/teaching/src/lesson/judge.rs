@@ -7,7 +7,7 @@ use serde::Serialize;
 
 use super::definition::{Judged, Step};
 use super::laboratory::TimeoutRange;
-use super::likeness::{fits_sentences, is_alike};
+use super::likeness::{fits_step_text, is_alike};
 use super::point::Point;
 use super::run::{self, moment_of, with_inputs};
 use super::scene::INPUTS_MAX;
@@ -235,7 +235,7 @@ impl Script {
         let shows_answer = step.judged != Judged::End
             || claims.all(|(answer, (_, claim))| claim.holds(&run) == (self.plan.answer == Some(answer)));
         let is_true = shows_answer && world.is_stopped() == scripted.is_stopped();
-        (is_true && fits_sentences(step, world, scripted)).then(|| Ending {
+        (is_true && fits_step_text(step, world, scripted)).then(|| Ending {
             clip: Clip { scenario, from, to: world.moment() },
             source: if self.remaining.is_empty() { EndingSource::Same } else { EndingSource::Extended },
             marks: marks(step, world),

@@ -22,13 +22,13 @@ pub(super) fn is_alike(own: &World, scene: &World) -> bool {
 /// Whether the two runs agree on everything that the text after the step's goal can refer to.
 ///
 /// This covers the servers and commands that the text names, and the overall outcome. The rest may differ.
-pub(super) fn fits_sentences(step: &Step, own: &World, scene: &World) -> bool {
-    let text = later_sentences(step);
+pub(super) fn fits_step_text(step: &Step, own: &World, scene: &World) -> bool {
+    let text = outcome_text(step);
     text.is_empty() || Outcome::of(own, &text) == Outcome::of(scene, &text)
 }
 
 /// The text about the step's outcome: `then`, plus the question and answers unless they are judged at the start.
-fn later_sentences(step: &Step) -> String {
+fn outcome_text(step: &Step) -> String {
     let section = &step.section;
     let mut fields: Vec<_> = section.get("then").into_iter().collect();
     if step.judged != Judged::Start {

@@ -74,8 +74,8 @@ impl StepPicture {
         let names_values = reads || clues.names(VALUE_NAMES) || clues.says("lastApplied");
         let replaced = run.removes_entries();
         let names_entry = run.commands().iter().any(|command| clues.says(command));
-        let logs = needs_table || names_entry || clues.is_about_logs() || run.has_telling_logs(clues.is_silent());
-        let may_mean_ring = clues.is_silent() && !run.logs_differ();
+        let logs = needs_table || names_entry || clues.is_about_logs() || run.has_relevant_logs(clues.lacks_hints());
+        let may_mean_ring = clues.lacks_hints() && !run.logs_differ();
         Self {
             ring: !logs || may_mean_ring || clues.is_about_ring() || run.needs_ring(clues.view),
             logs,
@@ -123,7 +123,7 @@ impl<'a> Clues<'a> {
     }
 
     /// Whether the step has no view, expression or specific highlight, so that only its prose reveals its subject.
-    fn is_silent(&self) -> bool {
+    fn lacks_hints(&self) -> bool {
         self.view.is_none() && self.words.is_empty() && !self.points(|point| !matches!(point, Point::Server { .. }))
     }
 
@@ -207,8 +207,9 @@ impl StepRun<'_> {
 
     fn times_out_by_itself(&self) -> bool {
         let highest = |world: &World| world.servers().iter().map(term_of).max();
-        let asks_first = |node: &Node| node.server().is_some_and(|server| matches!(server.role(), Role::PreCandidate));
-        let elects = highest(self.start) < highest(self.end) || self.end.servers().iter().any(asks_first);
+        let is_pre_candidate =
+            |node: &Node| node.server().is_some_and(|server| matches!(server.role(), Role::PreCandidate));
+        let elects = highest(self.start) < highest(self.end) || self.end.servers().iter().any(is_pre_candidate);
         elects && !self.has_input("time_out") && !self.has_input("transfer")
     }
 
@@ -220,16 +221,16 @@ impl StepRun<'_> {
         self.start.servers().windows(2).any(|pair| log_of(&pair[0]).last() != log_of(&pair[1]).last())
     }
 
-    /// Whether the logs are worth showing: they differ or gain commands. With `is_silent`, meaning that the lesson
+    /// Whether the logs are worth showing: they differ or gain commands. With `lacks_hints`, meaning that the lesson
     /// gives no hint about the subject, any entry from the author is enough.
-    fn has_telling_logs(&self, is_silent: bool) -> bool {
+    fn has_relevant_logs(&self, lacks_hints: bool) -> bool {
         if self.changes().any(|(before, after)| count_writes(before) != count_writes(after)) {
             return true;
         }
         // Ignore logs that hold only the no-ops of elections, because the author did not put those there.
         let has_own_entries = self.initial_servers().any(|server| !server.log.is_empty())
             || self.start.servers().iter().any(|node| count_writes(node) > 0);
-        has_own_entries && (is_silent || self.logs_differ())
+        has_own_entries && (lacks_hints || self.logs_differ())
     }
 
     /// Whether the ring of servers is needed. The learner makes all inputs on it, except writes. Unless the view is

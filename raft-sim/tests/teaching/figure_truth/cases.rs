@@ -19,14 +19,14 @@ fn count(picture: &Picture, kind: ArrowKind) -> usize {
 }
 
 #[test]
-fn a_repeat_that_a_session_skips_is_answered() {
+fn a_duplicate_request_that_a_session_skips_is_answered() {
     let picture = played("elect S1; start; send x+=a, wait 45, crash S1; elect S2, wait 3000", &[]);
     assert_eq!((picture.servers[1].log.len(), count(&picture, ArrowKind::Answer)), (2, 1));
     assert_eq!(picture.request.unwrap().answer.as_deref(), Some("OK"));
 }
 
 #[test]
-fn a_write_whose_repeat_was_answered_can_be_lost() {
+fn a_write_whose_retry_was_answered_can_be_reported_lost() {
     let script = "elect S1; crash S5; send x+=a, wait 45, crash S1; elect S2, wait 1000; \
                   crash S2; restart S5; crash S3 S4; restart S3 S4; elect S5; write y=1";
     let harm = played(script, &[("servers", "5"), ("without", "vote_only_for_up_to_date_log")]).harm.unwrap();
@@ -126,7 +126,7 @@ fn only_a_timer_that_ran_out_is_marked() {
 }
 
 #[test]
-fn a_scene_names_its_disabled_rule_unless_a_switch_does() {
+fn a_disabled_rule_is_listed_unless_a_control_switches_it() {
     let without = |controls| {
         let mut tag = Tag::new(&[("scenario", "figure-10"), ("controls", controls)]);
         tag.scenario = Some(serde_json::from_str(scenes::json("figure-10").unwrap()).unwrap());

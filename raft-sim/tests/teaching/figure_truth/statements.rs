@@ -139,8 +139,8 @@ fn writes(picture: &Picture, facts: &Facts, _: Time) -> Verdict {
         (&None::<raft_sim::Harm>, &None::<String>, None::<raft_sim::Property>)
     );
     let answered = facts.requests.iter().filter(|request| request.answer.as_deref() == Some("OK"));
-    let on_their_way = facts.acknowledged.iter().map(|&(_, entry)| text(facts.log(entry).last().unwrap().1));
-    let told: BTreeSet<_> = answered.map(|request| request.text.clone()).chain(on_their_way).collect();
+    let in_flight = facts.acknowledged.iter().map(|&(_, entry)| text(facts.log(entry).last().unwrap().1));
+    let told: BTreeSet<_> = answered.map(|request| request.text.clone()).chain(in_flight).collect();
     agree!("acknowledged", picture.acknowledged.iter().cloned().collect::<BTreeSet<_>>(), told);
     Ok(())
 }

@@ -92,7 +92,7 @@ fn a_file_without_views_gets_its_pictures_from_its_run() {
 }
 
 #[test]
-fn the_no_op_of_an_election_does_not_bring_in_the_logs() {
+fn the_no_op_of_an_election_does_not_show_the_logs() {
     let mut scene = scene(&[on(100, "crash", 1), on(200, "time_out", 2), on(600, "restart", 1)]);
     scene["options"]["noop_on_election"] = true.into();
     scene["initial"]["servers"][0]["term"] = 2.into();

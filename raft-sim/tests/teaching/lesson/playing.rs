@@ -26,7 +26,7 @@ fn ms(moment: Option<Moment>) -> Option<u64> {
 }
 
 #[test]
-fn a_later_learner_with_another_server_reaches_a_brief_goal() {
+fn a_transient_goal_is_reached_later_and_with_another_server() {
     let lesson =
         lesson("at: 100 ms\ndo: .\nuntil: leaders = 0 and count(S: S.term = 2) = 3", &[on(100, "time_out", 2)]);
     assert_eq!(play(&lesson, &[]).goal, None);
@@ -36,7 +36,7 @@ fn a_later_learner_with_another_server_reaches_a_brief_goal() {
 }
 
 #[test]
-fn another_seed_or_history_leaves_the_step_but_undo_does_not() {
+fn another_seed_or_history_is_outside_the_step_but_undo_is_not() {
     let lesson = lesson("at: 100 ms\ndo: .\nuntil: did('crash') = 1", &[on(50, "crash", 3), on(100, "crash", 2)]);
     let run = &lesson.plan(0).unwrap().script.scenario;
     for other in [Scenario { seed: 9, ..run.clone() }, Scenario { inputs: run.inputs[1..].to_vec(), ..run.clone() }] {
@@ -47,7 +47,7 @@ fn another_seed_or_history_leaves_the_step_but_undo_does_not() {
 }
 
 #[test]
-fn time_waits_between_actions_as_the_scene_does() {
+fn the_pause_after_an_action_follows_the_scenes_timing() {
     let script = [on(100, "crash", 3), write(100), on(105, "pause", 2)];
     let lesson = lesson("at: 100 ms\ndo: .\nuntil: S2.paused", &script);
     assert_eq!(ms(play(&lesson, &[write(700)]).pause), Some(700));
@@ -55,7 +55,7 @@ fn time_waits_between_actions_as_the_scene_does() {
 }
 
 #[test]
-fn the_scenes_remaining_inputs_follow_the_learner() {
+fn the_scenes_remaining_inputs_extend_the_learners_run() {
     let steps =
         "at: 100 ms\nto: 400 ms\ndo: .\nuntil: not S1.up\n? Who?\n- a : S2.leads\n- b : leaders = 0\njudge: end";
     let lesson = lesson(steps, &[on(100, "crash", 1), on(200, "time_out", 2)]);
@@ -107,7 +107,7 @@ fn picks_need_all_solutions_or_any_one_and_nothing_else() {
 }
 
 #[test]
-fn a_code_survives_rewording_but_no_damage_or_forgery() {
+fn a_code_survives_rewording_and_rejects_damage_or_forgery() {
     let lesson = load(&example()).unwrap();
     let code = |list| lesson.code(&work(list)).unwrap();
     let grade = |text: &str, code: &str| load(text)?.grade(&Code::parse(code)?, &[0, 1]);

@@ -65,7 +65,7 @@ fn too_many_terms_are_undecided() {
 }
 
 #[test]
-fn an_initial_state_that_opens_can_be_impossible() {
+fn a_valid_initial_state_can_be_unreachable() {
     let with_commit = |commit_index: u32| {
         let servers = json!([
             {"server": 1, "log": [1, 1, 3], "commit_index": commit_index},

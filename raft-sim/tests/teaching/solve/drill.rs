@@ -213,7 +213,7 @@ fn the_number_of_a_round_does_not_give_its_reply_away() {
 
 #[test]
 #[ignore = "slow"]
-fn a_seed_keeps_its_game() {
+fn the_game_of_a_seed_is_stable() {
     let last = &GAMES[2].rounds[9].played;
     assert_eq!(last.before.to_string(), "1 1 3 4 term 7 voted S3 commit 2");
     assert_eq!(last.text, "S1 gets RequestVote from S3: term 6, lastLogIndex 4, lastLogTerm 4");

@@ -98,7 +98,7 @@ fn names_are_kept() {
 }
 
 #[test]
-fn a_doubt_gets_its_readings() {
+fn ambiguous_text_gets_each_interpretation() {
     check([
         ("[{1 101} {1 102}]\n[{1 101}]", "either 1 1 / 1 or 101 102 / 101"),
         ("S1: 1.1 2.1\nS2: 1.1", "either 1 2 / 1 or 1 1 / 1"),
@@ -164,7 +164,7 @@ fn separated(text: &str) -> (Vec<u32>, String) {
 }
 
 #[test]
-fn prose_is_named_around_each_kind() {
+fn prose_around_each_kind_of_question_is_reported() {
     for notation in [
         "S1: 1 1 2\nS2: 1 1",
         "1 1 2\n1 1",
@@ -190,7 +190,7 @@ fn prose_is_named_around_each_kind() {
 }
 
 #[test]
-fn prose_is_named_within_a_line() {
+fn prose_within_a_line_is_reported() {
     assert_eq!(separated("Given S1: 1 1, S2: 1. Who wins?"), (vec![1, 1], "S1: 1 1, S2: 1".into()));
     assert_eq!(separated("S1: 1 1\nS2: 1 <- partitioned"), (vec![2], "S1: 1 1\nS2: 1".into()));
     assert_eq!(separated("1 term 1\nS1 restarts. What is lost?"), (vec![2], "1 term 1\nS1 restarts.".into()));
@@ -211,7 +211,7 @@ fn rows_before_steps_keep_their_indexes_and_votes() {
 }
 
 #[test]
-fn a_request_in_other_words_is_told_what_it_lacks() {
+fn a_request_in_prose_gets_an_error_with_its_missing_fields() {
     for (text, start) in [
         (
             "a: 1 2\nb: 1\nNow comes prevLogIndex=1, prevLogTerm=1, entries=[2]",

@@ -42,7 +42,7 @@ fn every_notation_gives_the_same_rows() {
 }
 
 #[test]
-fn notes_stand_before_or_after_the_entries() {
+fn annotations_may_precede_or_follow_the_entries() {
     let expected = "1 2 leader term 3 commit 1 / ? term 2 down";
     for text in [
         expected,
@@ -56,18 +56,18 @@ fn notes_stand_before_or_after_the_entries() {
 }
 
 #[test]
-fn an_empty_log_before_a_name_is_no_list_mark() {
+fn an_empty_log_before_a_name_is_not_a_bullet() {
     assert_eq!(read("- / S2: 1"), "- / 1");
 }
 
 #[test]
-fn a_bare_header_that_starts_late_is_named() {
+fn a_bare_header_that_starts_above_one_is_an_error() {
     assert!(read("10 11 12\nS1: 3\nS2: 3 3 4").starts_with("line 1: found index 10 in the header"));
     assert_eq!(read("2 3 4\n2\n2"), "2 3 4 / 2 / 2");
 }
 
 #[test]
-fn a_log_that_counts_up_is_no_header() {
+fn a_log_that_counts_up_is_not_a_header() {
     assert_eq!(read("1 2 3 4 / 1 1 / 1"), "1 2 3 4 / 1 1 / 1");
     assert_eq!(read("1 2 3 4\n1 2\n1"), "1 2 3 4 / 1 2 / 1");
     assert_eq!(read("S1: 1 2 3 4\n1 1\n1"), "1 2 3 4 / 1 1 / 1");

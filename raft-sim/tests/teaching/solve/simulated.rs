@@ -11,7 +11,7 @@ use super::random::terms_of;
 
 const RUN_US: u64 = 1_200_000;
 
-fn stormy(seed: u64) -> World {
+fn world_with_faults(seed: u64) -> World {
     let servers = [3, 5, 3, 5, 4, 7][seed as usize % 6];
     let faults = Intensities {
         partition_every_us: 250_000,
@@ -57,7 +57,7 @@ struct Counts {
 fn check(seeds: Range<u64>) -> Counts {
     let mut counts = Counts::default();
     for seed in seeds {
-        let mut world = stormy(seed);
+        let mut world = world_with_faults(seed);
         let (mut memory_before, mut disks_before) = (Vec::new(), Vec::new());
         let mut certain: BTreeSet<Vec<u32>> = BTreeSet::new();
         while world.now().0 < RUN_US && world.step_event() {

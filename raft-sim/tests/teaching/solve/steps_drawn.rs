@@ -66,7 +66,7 @@ impl Model {
         reply
     }
 
-    /// Performs a random action. Returns its script line, and its message in the format of `said`.
+    /// Performs a random action. Returns its script line, and its message in the format of `message_text`.
     fn act(&mut self, may_write: bool) -> (String, String) {
         loop {
             let size = self.servers.len();
@@ -98,7 +98,7 @@ impl Model {
     fn request(&mut self, at: usize, to: usize) -> (String, String) {
         let sender = &self.servers[at];
         let (from, term, last) = (sender.id, sender.state.term, sender.last());
-        let (kind, said, action) = if sender.state.role == Candidate {
+        let (kind, message_text, action) = if sender.state.role == Candidate {
             let last_log_term = sender.term_at(last).unwrap();
             (
                 "vote".to_owned(),
@@ -115,19 +115,19 @@ impl Model {
             self.next_index[at][to] = prev.max(sender.state.match_index[to]) + 1;
             let (prev_log_term, leader_commit) = (sender.term_at(prev).unwrap(), sender.state.commit);
             let entries = sender.state.log[prev as usize..end as usize].to_vec();
-            let said = format!("{term} {prev} {prev_log_term} {} {leader_commit}", entries.len());
+            let message_text = format!("{term} {prev} {prev_log_term} {} {leader_commit}", entries.len());
             (
                 kind,
-                said,
+                message_text,
                 Action::AppendEntries { from, term, prev_log_index: prev, prev_log_term, entries, leader_commit },
             )
         };
         if self.dice.roll(0, 7) == 0 {
-            return (format!("S{from} -x S{} {kind}", to + 1), said);
+            return (format!("S{from} -x S{} {kind}", to + 1), message_text);
         }
         let reply = self.apply(to, action.clone()).unwrap();
         self.waiting.push((to, at, reply, action));
-        (format!("S{from} -> S{} {kind} {}", to + 1, reply.ok), said)
+        (format!("S{from} -> S{} {kind} {}", to + 1, reply.ok), message_text)
     }
 
     fn reply(&mut self) -> (String, String) {
@@ -159,7 +159,7 @@ impl Model {
     }
 }
 
-fn said(picture: &Picture) -> String {
+fn message_text(picture: &Picture) -> String {
     match picture.turns[0].content.clone() {
         None | Some(Content::Write { .. }) => String::new(),
         Some(Content::RequestVote { term, last_index, last_term }) => {
@@ -203,7 +203,7 @@ fn compare(seeds: u64, may_write: bool) {
         let all = pictures(&text);
         assert_eq!(all.len(), expected.len() + 1);
         for (step, (picture, expected)) in all[1..].iter().zip(&expected).enumerate() {
-            assert_eq!(&(said(picture), drawn(picture)), expected, "seed {seed}, step {step}:\n{text}");
+            assert_eq!(&(message_text(picture), drawn(picture)), expected, "seed {seed}, step {step}:\n{text}");
             kinds.extend(picture.turns[0].consequences.iter().map(|one| format!("{:?}", one.kind)));
         }
         if !may_write {
@@ -236,7 +236,7 @@ fn manual_many_figures_by_hand_agree_with_the_solver_and_figure_2() {
 }
 
 #[test]
-fn a_drawn_repair_has_the_tries_of_the_solver() {
+fn a_drawn_repair_makes_the_same_attempts_as_the_solver() {
     for seed in 0..300 {
         let mut dice = Dice { seed, throws: 0 };
         let shared = dice.log(4, &[1, 2]);
@@ -245,8 +245,10 @@ fn a_drawn_repair_has_the_tries_of_the_solver() {
         let repair = solve_steps(&text).unwrap().repair.unwrap();
         for (way, expected) in [("", repair.one_by_one), (" by term", repair.by_term)] {
             let all = pictures(&format!("logs: {text}{way}"));
-            let tries: Vec<u32> =
-                all[1..].iter().map(|picture| said(picture).split(' ').nth(1).unwrap().parse().unwrap()).collect();
+            let tries: Vec<u32> = all[1..]
+                .iter()
+                .map(|picture| message_text(picture).split(' ').nth(1).unwrap().parse().unwrap())
+                .collect();
             let log: Vec<u32> = all[tries.len()].servers[1].log.iter().map(|cell| cell.term.0 as u32).collect();
             assert_eq!((tries, &log), (expected, &repair.log), "{text}{way}");
         }

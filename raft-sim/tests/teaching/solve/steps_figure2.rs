@@ -218,7 +218,7 @@ fn a_repair_ends_with_the_log_of_figure_2() {
 }
 
 #[test]
-fn a_printed_case_reads_back() {
+fn a_printed_case_parses_to_the_same_steps() {
     for case in (0..200).map(random_case) {
         assert_eq!(solve_steps(&case.to_string()).map(|answer| answer.steps), case.play(RuleSet::default()), "{case}");
     }

@@ -73,7 +73,7 @@ impl Cluster {
 
     /// Initializes each follower's nextIndex from the leader's first append to it, such as `append after 3`. Sending
     /// that append sets the same value, so this affects only the pictures before it.
-    pub(super) fn anticipate_appends(&mut self, script: &Script) {
+    pub(super) fn preset_next_indexes(&mut self, script: &Script) {
         let Some(leader) = self.leader().and_then(|id| self.member(id).ok()) else { return };
         let mut addressed = Vec::new();
         for (_, command) in script.steps.iter().flat_map(|step| &step.commands) {
@@ -110,7 +110,7 @@ impl Cluster {
         Ok(self.member(id)?.machine.as_mut().ok_or(Expected::OnlyMarks)?)
     }
 
-    pub(super) fn obey(&mut self, command: &Command) -> Result<(), Refusal> {
+    pub(super) fn execute(&mut self, command: &Command) -> Result<(), Refusal> {
         let (servers, kind) = match command {
             Command::Exchange(exchange) => return self.exchange(exchange),
             Command::Write(value, at) => return self.write(value, at.or(self.leader()).ok_or(Expected::LeaderByHand)?),
@@ -147,7 +147,7 @@ impl Cluster {
         let unreadable = |_| Refusal::Because(Expected::Valid, Reason::CannotStart { server });
         self.machine(server)?.restart().map_err(unreadable)?;
         let member = self.member(server)?;
-        member.catch_up();
+        member.sync_state();
         member.is_down = false;
         Ok(())
     }
@@ -197,7 +197,7 @@ impl Cluster {
     /// writes that the server has committed.
     pub(super) fn observe(&mut self, server: ServerId, cause: Option<ConsequenceKind>) -> Result<(), Refusal> {
         let member = self.member(server)?;
-        let changes = member.catch_up();
+        let changes = member.sync_state();
         let mut answers = Vec::new();
         while member.unanswered.first().is_some_and(|&index| index <= member.state.commit) {
             answers.extend(member.payloads.get(member.unanswered.remove(0) as usize - 1).map(text_of));

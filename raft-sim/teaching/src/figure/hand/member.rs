@@ -22,7 +22,7 @@ pub(super) struct Member {
     pub(super) next_index: Vec<u32>,
     /// Each server's matchIndex from `logs`. raft-core gets these only with the first successful reply, because it
     /// might otherwise commit before the script sends anything.
-    pub(super) untold_matches: Vec<u32>,
+    pub(super) deferred_matches: Vec<u32>,
     /// The log indexes of the client writes that this server has not answered yet.
     pub(super) unanswered: Vec<u32>,
     /// The term in which this server's vote is only a guess, and so is not drawn.
@@ -61,11 +61,11 @@ impl Member {
         let voted = known_vote.unwrap_or_else(|| likely_winner(logs, term));
         let payload = |index| Payload::Command(logs.value(at, index).unwrap_or_default().into());
         let payloads: Vec<Payload> = (1..log.len() + 1).map(payload).collect();
-        let (mut next_index, mut untold_matches) = (Vec::new(), Vec::new());
+        let (mut next_index, mut deferred_matches) = (Vec::new(), Vec::new());
         for other in 0..servers {
             let is_known = logs.leader() == Some(at) && other != at;
             let matched = if is_known { logs.match_index(other).min(log.len() as u32) } else { 0 };
-            untold_matches.push(matched);
+            deferred_matches.push(matched);
             next_index.push(if matched > 0 { matched } else { log.len() as u32 } + 1);
         }
         let state = ServerState { role, term, voted, log, commit: row.commit, ..ServerState::default() };
@@ -77,7 +77,7 @@ impl Member {
             payloads,
             is_down: row.down,
             next_index,
-            untold_matches,
+            deferred_matches,
             unanswered: Vec::new(),
             assumed_vote: known_vote.is_none().then_some(term),
             typed_leader: logs.leader().filter(|&leader| logs.term(leader) == term).map(solve::id),
@@ -104,7 +104,7 @@ impl Member {
 
     pub(super) fn match_index(&self, follower: ServerId) -> u32 {
         let at = index_of(follower);
-        self.state.match_index.get(at).max(self.untold_matches.get(at)).copied().unwrap_or(0)
+        self.state.match_index.get(at).max(self.deferred_matches.get(at)).copied().unwrap_or(0)
     }
 
     /// Sets nextIndex, clamped so that a late reply or a repeated request cannot lower it to matchIndex or below.
@@ -124,7 +124,7 @@ impl Member {
     }
 
     /// Reads raft-core's state after an input, and returns what has changed.
-    pub(super) fn catch_up(&mut self) -> Vec<Consequence> {
+    pub(super) fn sync_state(&mut self) -> Vec<Consequence> {
         let Some(machine) = &mut self.machine else { return Vec::new() };
         let events = std::mem::take(&mut machine.events);
         let before = std::mem::replace(&mut self.state, machine.state());
@@ -132,7 +132,7 @@ impl Member {
         self.age += 1;
         if before.role != self.state.role {
             self.next_index.fill(before.log.len() as u32 + 1);
-            self.untold_matches.clear();
+            self.deferred_matches.clear();
             self.unanswered.clear();
         }
         self.changes_since(&before, &events)

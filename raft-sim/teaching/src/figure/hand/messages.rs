@@ -204,7 +204,7 @@ impl Cluster {
             return Ok(());
         }
         if content == Content::Accepted {
-            self.tell_typed_matches(to)?;
+            self.apply_deferred_matches(to)?;
         }
         let is_dropped = self.machine(to)?.input(Input::Receive(message)).is_err();
         self.observe(to, is_dropped.then_some(ConsequenceKind::Drops))?;
@@ -233,9 +233,9 @@ impl Cluster {
         Ok(())
     }
 
-    fn tell_typed_matches(&mut self, leader: ServerId) -> Result<(), Refusal> {
+    fn apply_deferred_matches(&mut self, leader: ServerId) -> Result<(), Refusal> {
         let member = self.member(leader)?;
-        let (term, matches) = (member.state.term, std::mem::take(&mut member.untold_matches));
+        let (term, matches) = (member.state.term, std::mem::take(&mut member.deferred_matches));
         for (from, match_index) in (1..).zip(matches).filter(|&(_, index)| index > 0) {
             // raft-core cannot reject this, because each index is within the leader's log.
             let _ = self.machine(leader)?.receive(&Action::Success { from, term, match_index }, &[]);

@@ -31,10 +31,9 @@ use cluster::Cluster;
 const STEPS_MAX: usize = 120;
 
 pub(super) fn is_by_hand(tag: &Tag, logs: Option<&TypedLogs>, script: &Script) -> bool {
-    let stands_still = script.is_idle() && tag.get("controls").is_none();
-    let is_drawn_as_typed = |logs: &TypedLogs| {
-        !logs.can_be_simulated() || (stands_still && (logs.has_values() || !script.marks.is_empty()))
-    };
+    let is_static = script.is_idle() && tag.get("controls").is_none();
+    let is_drawn_as_typed =
+        |logs: &TypedLogs| !logs.can_be_simulated() || (is_static && (logs.has_values() || !script.marks.is_empty()));
     script.has_exchanges() || tag.has("impossible") || logs.is_some_and(is_drawn_as_typed)
 }
 
@@ -61,7 +60,7 @@ pub(super) fn plan(
 
     let disabled: RuleSet = outline.without.iter().copied().collect();
     let mut cluster = Cluster::new(logs, disabled, base.options.noop_on_election);
-    cluster.anticipate_appends(script);
+    cluster.preset_next_indexes(script);
     let mut player = Player { cluster, outline, pictures: Vec::new(), ends_us: vec![0] };
     player.end_step("start")?;
     for step in &script.steps {
@@ -129,11 +128,11 @@ impl Player {
         self.cluster.title = short("do", &step.title, WORDS_CHARS_MAX)?;
         for (text, command) in &step.commands {
             let leaderless = || Mistake::new("do", text, Expected::LeaderByHand, "");
-            match command.led_by(self.cluster.leader()).ok_or_else(leaderless)? {
+            match command.resolve_leader(self.cluster.leader()).ok_or_else(leaderless)? {
                 Command::Exchange(repair) if matches!(repair.way, Way::Repair | Way::RepairByTerm) => {
                     self.repair(text, &repair)?;
                 }
-                command => self.cluster.obey(&command).map_err(|refusal| refusal.of(text))?,
+                command => self.cluster.execute(&command).map_err(|refusal| refusal.of(text))?,
             }
             // The check of `logs` misses a few impossible ones. Report those as impossible, not as a violation by Raft.
             if let Some(property) = self.cluster.guarantees.violated.filter(|_| self.outline.without.is_empty()) {
@@ -141,7 +140,7 @@ impl Player {
             }
         }
         if step.commands.iter().any(|(_, command)| *command == Command::Start) {
-            self.hide_the_past();
+            self.discard_earlier_steps();
             self.end_step(if step.title.is_empty() { "start" } else { &step.title })?;
         } else {
             self.end_step(&step.name)?;
@@ -155,19 +154,20 @@ impl Player {
         let mut is_first = true;
         for &leader in &repair.senders {
             for &follower in &repair.receivers {
-                let mut goes_on = true;
-                while goes_on {
+                let mut continues = true;
+                while continues {
                     if !std::mem::take(&mut is_first) {
                         self.end_step(text)?;
                     }
-                    goes_on = self.cluster.try_repair(leader, follower, repair).map_err(|refusal| refusal.of(text))?;
+                    continues =
+                        self.cluster.try_repair(leader, follower, repair).map_err(|refusal| refusal.of(text))?;
                 }
             }
         }
         Ok(())
     }
 
-    fn hide_the_past(&mut self) {
+    fn discard_earlier_steps(&mut self) {
         self.cluster.turns.clear();
         self.outline.steps.clear();
         self.pictures.clear();

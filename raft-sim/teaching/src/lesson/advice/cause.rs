@@ -7,7 +7,7 @@ use raft_sim_world::explore::Unmet;
 use raft_sim_world::{EventKind, Input, Node, Property, TimedInput, World};
 use serde::Serialize;
 
-use super::way_on::{WayOn, is_like, is_same, target_of};
+use super::way_on::{Continuation, is_like, is_same, target_of};
 use crate::lesson::judge::{LINKS, class_of};
 
 /// The likely reason why a goal does not hold.
@@ -64,7 +64,7 @@ pub(super) struct Situation<'a> {
     /// The inputs that the task expects from the learner. `own` has those that the learner made.
     pub(super) asked: &'a [TimedInput],
     pub(super) own: &'a [TimedInput],
-    pub(super) way: &'a WayOn,
+    pub(super) way: &'a Continuation,
 }
 
 impl Situation<'_> {

@@ -13,7 +13,7 @@ const CONTINUATIONS_MAX: usize = 12;
 
 /// The start of a continuation that reaches the goal.
 #[derive(Default)]
-pub(super) struct WayOn {
+pub(super) struct Continuation {
     /// The inputs of the next action. Empty if no continuation reaches the goal.
     pub(super) next: Vec<Input>,
     /// Whether each of the learner's actions can stand in for one of the scene's, even if at another server.
@@ -21,7 +21,7 @@ pub(super) struct WayOn {
 }
 
 impl Script {
-    pub(super) fn way_on(&self, step: &Step, own: &[TimedInput], now: Moment) -> WayOn {
+    pub(super) fn way_on(&self, step: &Step, own: &[TimedInput], now: Moment) -> Continuation {
         let asked = &self.plan.inputs;
         let works = |rest: &[TimedInput]| {
             let Some(first) = rest.first().filter(|_| !moves_a_wall(rest, own)) else { return false };
@@ -37,12 +37,12 @@ impl Script {
         for (tests, keeps_choices) in matchings {
             let (rest, unmatched) = without(asked, own, tests);
             if works(&rest) {
-                return WayOn { next: first_action(&rest), keeps_choices: keeps_choices && unmatched == 0 };
+                return Continuation { next: first_action(&rest), keeps_choices: keeps_choices && unmatched == 0 };
             }
         }
         let starts = (0..asked.len()).rev().filter(|&at| at == 0 || !is_one_action(&asked[at - 1], &asked[at]));
         let rest = starts.take(CONTINUATIONS_MAX).map(|at| &asked[at..]).find(|rest| works(rest));
-        WayOn { next: rest.map(first_action).unwrap_or_default(), keeps_choices: false }
+        Continuation { next: rest.map(first_action).unwrap_or_default(), keeps_choices: false }
     }
 }
 

@@ -25,7 +25,9 @@ impl Attempt<'_> {
             if !self.keep_branches(state) {
                 return false;
             }
-            let Some(wanted) = self.wanted(state, &offered).filter(|&wanted| self.can_spread(state, wanted)) else {
+            let Some(wanted) =
+                self.wanted(state, &offered).filter(|&wanted| self.has_enough_spare_leaders(state, wanted))
+            else {
                 return false;
             };
             // If a server can have its final log now, and no later leader could deliver it, the server must keep it.
@@ -35,7 +37,8 @@ impl Attempt<'_> {
                 if offered[server] & goal == 0
                     && set & goal != 0
                     && set & !goal != 0
-                    && !(self.free_terms(state, problem.limits[server]) > 0 && self.can_spread(state, wanted | goal))
+                    && !(self.free_terms(state, problem.limits[server]) > 0
+                        && self.has_enough_spare_leaders(state, wanted | goal))
                 {
                     state.sets[server] = goal;
                     has_changed = true;
@@ -93,7 +96,7 @@ impl Attempt<'_> {
     }
 
     /// Whether enough spare leaders and terms are left to deliver the wanted logs. Each branch needs its own leader.
-    fn can_spread(&mut self, state: &State, wanted: Set) -> bool {
+    fn has_enough_spare_leaders(&mut self, state: &State, wanted: Set) -> bool {
         let leaders = self.problem.tree.tips(wanted).count_ones();
         let has_terms = leaders == 0 || leaders <= self.free_terms(state, self.problem.last_term);
         self.needs_more_spares |= has_terms && leaders > state.spare;

@@ -44,7 +44,7 @@ fn overlapping(verb: &str, count: usize) -> String {
 }
 
 #[test]
-fn a_list_is_complete_or_marked() {
+fn a_list_of_outcomes_is_complete_or_marked_as_cut_off() {
     let writes = solve_history(&(overlapping("put", 12) + &"get(x)=? 0..9\n".repeat(4))).unwrap();
     assert_eq!((writes.outcomes.len(), writes.more_outcomes), (OUTCOMES_MAX, true));
     assert!(writes.values.iter().all(|values| values.as_ref().unwrap().len() == 13));

@@ -106,7 +106,7 @@ fn other_texts_about_operations_get_the_error_of_a_history() {
 }
 
 #[test]
-fn saved_variants_give_the_same_answer() {
+fn line_endings_and_spaces_do_not_change_the_answer() {
     for case in cases() {
         let text = case["text"].as_str().unwrap();
         let ends = ["\r\n", "\r", "\u{2028}", " \t\n\n"].map(|end| text.replace('\n', end));
@@ -117,7 +117,7 @@ fn saved_variants_give_the_same_answer() {
 }
 
 #[test]
-fn doubtful_parts_are_named() {
+fn errors_name_the_invalid_or_ambiguous_part() {
     use HistoryProblem::*;
     for (text, problem, found) in [
         ("start x=1", NoOperations, ""),
@@ -158,7 +158,7 @@ fn doubtful_parts_are_named() {
 }
 
 #[test]
-fn a_foreign_sign_is_never_skipped() {
+fn an_unknown_character_is_never_skipped() {
     for case in cases() {
         let text = case["text"].as_str().unwrap();
         for at in 0..=text.len() {
@@ -169,7 +169,7 @@ fn a_foreign_sign_is_never_skipped() {
 }
 
 #[test]
-fn logs_are_no_history() {
+fn logs_are_not_taken_for_a_history() {
     for text in ["R1 1 1", "rf0 1 1", "A(leader) 1 2", "| A | 1 |\n|---|---|", "A: 1(x=1)", "a 1 2", "[-]", "A - / B 1"]
     {
         assert!(!is_history(text), "{text}");

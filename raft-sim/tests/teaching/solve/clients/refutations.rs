@@ -54,7 +54,7 @@ fn check(reason: &str, operations: &[Operation]) {
 
 #[test]
 #[ignore = "slow"]
-fn a_refutation_tells_the_operations_in_their_true_order() {
+fn a_refutation_lists_the_operations_in_their_true_order() {
     let mut ordered_by_a_read = 0;
     for seed in 0..1500 {
         let operations = draw(seed);

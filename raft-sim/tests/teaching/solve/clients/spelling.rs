@@ -47,7 +47,7 @@ fn a_read_of_a_word_like_undefined_gets_both_readings() {
 }
 
 #[test]
-fn doubts_combine() {
+fn two_ambiguities_give_all_combined_readings() {
     assert_readings(
         "get(x)=undefined 0..1; put(X,1) 2..3; get(x)=1 4..5",
         &[

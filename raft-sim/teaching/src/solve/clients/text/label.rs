@@ -138,7 +138,7 @@ impl<'a> Label<'a> {
     fn of_atoms(kind: OperationKind, arguments: &[&'a str], result: Option<&'a str>) -> Option<Self> {
         match *arguments {
             [] => Some(Self::new(kind, None, result)),
-            [value] if result.is_none() && (kind != Read || is_no_key(value)) => {
+            [value] if result.is_none() && (kind != Read || cannot_be_key(value)) => {
                 Some(Self::new(kind, None, Some(value)))
             }
             [key] => Some(Self::new(kind, Some(key), result)),
@@ -165,13 +165,13 @@ impl<'a> Label<'a> {
 
     /// Interprets the first letter of a compact label's value as its key.
     pub(super) fn with_key(self) -> Self {
-        let parts = self.value.filter(|value| self.is_compact && !is_no_key(value));
+        let parts = self.value.filter(|value| self.is_compact && !cannot_be_key(value));
         let Some((key, value)) = parts.and_then(|parts| parts.split_at_checked(1)) else { return self };
         Self { key: Some(key), value: Some(value).filter(|value| !value.is_empty()), ..self }
     }
 }
 
-pub(super) fn is_no_key(atom: &str) -> bool {
+pub(super) fn cannot_be_key(atom: &str) -> bool {
     atom.starts_with(|sign: char| sign.is_ascii_digit() || "-_?？⊥∅".contains(sign))
 }
 

@@ -1,7 +1,7 @@
 //! Reads the lines of a history: titles, initial values, and the operations of clients.
 
 use super::cursor::{Cursor, is_among, is_space, lines};
-use super::placed::{ARROW_HEADS, Placed, Shape, end_of_line, is_evident, is_stroke, line_before_bar};
+use super::placed::{ARROW_HEADS, Placed, Shape, end_of_line, is_clearly_operation, is_stroke, line_before_bar};
 use super::table::{Table, is_rule};
 use crate::solve::clients::error::{HistoryError, HistoryProblem};
 
@@ -39,7 +39,7 @@ pub(super) fn is_of_history(mut cursor: Cursor<'_>) -> bool {
     }
     let is_header = Table::of_header(cursor).is_some();
     cursor.attempt(name);
-    is_header || is_evident(cursor)
+    is_header || is_clearly_operation(cursor)
 }
 
 impl<'a> Lines<'a> {

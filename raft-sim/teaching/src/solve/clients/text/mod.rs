@@ -15,7 +15,7 @@ use raft_sim_world::OperationKind::{Append, Read};
 use super::error::{HistoryError, HistoryProblem as Problem};
 use super::history::{HistoryNotation, OPERATIONS_MAX, TypedHistory, TypedOperation, UNKNOWN_READS_MAX};
 pub use edit::move_operation;
-use label::{Label, is_no_key};
+use label::{Label, cannot_be_key};
 use lines::{Lane, Lines};
 use placed::{LONG_DASHES, Placed};
 pub(in crate::solve) use spelling::readings;
@@ -151,7 +151,7 @@ fn labels_with_keys<'a>(placed: &[&Placed<'a>]) -> Result<Vec<Label<'a>>, Histor
     let mut labels: Vec<_> = placed.iter().map(|placed| placed.label.with_key()).collect();
     if let Some(append) = placed.iter().find(|placed| placed.label.is_compact && placed.label.kind == Append) {
         // Reject `Ap Wx1` and `Axa Rxa` as ambiguous, because their labels may be meant to include keys.
-        let has_number = |label: &Label<'_>| label.has_usual_key() && label.value.is_some_and(is_no_key);
+        let has_number = |label: &Label<'_>| label.has_usual_key() && label.value.is_some_and(cannot_be_key);
         if labels.iter().any(has_number) || labels.iter().all(Label::has_usual_key) {
             return Err(append.error(Problem::UnclearKey));
         }

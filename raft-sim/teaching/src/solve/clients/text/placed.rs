@@ -76,7 +76,7 @@ pub(super) fn end_of_line(cursor: &mut Cursor<'_>) -> Option<()> {
 }
 
 /// Whether the text ahead is clearly a client operation. `R1`, `| A |` and `A(leader)` are not: they could be logs.
-pub(super) fn is_evident(mut cursor: Cursor<'_>) -> bool {
+pub(super) fn is_clearly_operation(mut cursor: Cursor<'_>) -> bool {
     cursor.attempt(line_before_bar);
     let has_stroke = cursor.sign(OPENERS) && cursor.take_while(is_fill).contains(is_stroke);
     let Some(label) = Label::read(cursor.skip_spaces()) else {

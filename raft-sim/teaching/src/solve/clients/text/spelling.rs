@@ -36,12 +36,12 @@ fn other_case(parsed: &Parsed<'_>) -> Option<HistoryError> {
 
 fn unset_word(parsed: &Parsed<'_>) -> Option<HistoryError> {
     parsed.placed().zip(&parsed.history.operations).find_map(|(placed, operation)| {
-        let word = seeming_unset(parsed, operation, placed.label.value)?;
+        let word = unset_like_value(parsed, operation, placed.label.value)?;
         Some(HistoryProblem::UnsetWord.at(placed.start.line, word))
     })
 }
 
-fn seeming_unset<'a>(parsed: &Parsed<'_>, operation: &'a TypedOperation, atom: Option<&str>) -> Option<&'a str> {
+fn unset_like_value<'a>(parsed: &Parsed<'_>, operation: &'a TypedOperation, atom: Option<&str>) -> Option<&'a str> {
     unexplained(parsed, operation, atom).filter(|value| is_among(value, LIKE_UNSET))
 }
 
@@ -97,8 +97,8 @@ fn write(parsed: &Parsed<'_>, meanings: &[Meaning], quote: &str) -> String {
         lines.push(format!("start {}={}", spell(key), value.as_deref().map_or_else(|| "_".into(), spell)));
     }
     for (placed, operation) in parsed.placed().zip(&parsed.history.operations) {
-        let is_unset =
-            meanings.contains(&Meaning::WordIsUnset) && seeming_unset(parsed, operation, placed.label.value).is_some();
+        let is_unset = meanings.contains(&Meaning::WordIsUnset)
+            && unset_like_value(parsed, operation, placed.label.value).is_some();
         let value = operation.value.as_deref().filter(|_| !is_unset).map(spell);
         let spelled = TypedOperation { key: spell(&operation.key), value, ..operation.clone() };
         lines.push(format!("{}: {spelled}", parsed.history.clients[operation.client]));

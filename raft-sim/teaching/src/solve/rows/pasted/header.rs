@@ -32,7 +32,7 @@ pub(super) struct Header {
 }
 
 /// The first number that is not its predecessor plus one.
-fn out_of_step(numbers: &[u32]) -> Option<u32> {
+fn first_non_consecutive(numbers: &[u32]) -> Option<u32> {
     numbers.windows(2).find(|two| two[0].checked_add(1) != Some(two[1])).map(|two| two[1])
 }
 
@@ -70,7 +70,7 @@ pub(super) fn take_titled(drafts: &mut Vec<Draft>) -> Result<Option<Header>, Row
     if !has_title || !first.tokens.iter().all(fits) {
         return Ok(None);
     }
-    match out_of_step(&first.terms()) {
+    match first_non_consecutive(&first.terms()) {
         Some(index) => Err(RowsProblem::HeaderStart.at(first.line, index)),
         None => Ok(Some(take(drafts))),
     }
@@ -86,7 +86,7 @@ pub(super) fn take_bare(
     let indexes = first.terms();
     let (Some(&start), Some(second)) = (indexes.first(), rest.first()) else { return Ok(None) };
     let has_words = first.is_named() || first.tokens.iter().any(|token| matches!(token, Token::Word(..)));
-    if has_words || out_of_step(&indexes).is_some() || second.line == first.line {
+    if has_words || first_non_consecutive(&indexes).is_some() || second.line == first.line {
         return Ok(None);
     }
     let margin = |draft: &Draft| draft.tokens.iter().take_while(|token| token.is(CELL_SEPARATORS)).count();
@@ -121,7 +121,8 @@ fn first_column(drafts: &[Draft]) -> Option<Vec<u32>> {
 }
 
 fn are_numbered(drafts: &[Draft]) -> bool {
-    first_column(drafts).is_some_and(|numbers| matches!(numbers[..], [0 | 1, ..]) && out_of_step(&numbers).is_none())
+    first_column(drafts)
+        .is_some_and(|numbers| matches!(numbers[..], [0 | 1, ..]) && first_non_consecutive(&numbers).is_none())
 }
 
 /// Turns the first number of each row into the row's name, if those numbers are server numbers.

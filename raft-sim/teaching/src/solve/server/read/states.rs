@@ -49,9 +49,9 @@ pub(super) fn case(mut rows: Vec<(Row, Vote)>, steps: Vec<Step>) -> Result<Typed
 
 /// The number of servers. This is the number of rows, but senders may add to it if no step counts a majority.
 fn cluster_size(rows: &[(Row, Vote)], steps: &[Step]) -> Result<usize, StepsError> {
-    let is_size_free =
+    let needs_no_majority =
         |step: &Step| step.action.is_request() || matches!(step.action, Action::Restarts | Action::Failure { .. });
-    let at_most = if steps.iter().all(is_size_free) { SERVERS_MAX } else { rows.len() };
+    let at_most = if steps.iter().all(needs_no_majority) { SERVERS_MAX } else { rows.len() };
     let in_steps = steps.iter().flat_map(|step| [Some(step.server), step.action.peer()]);
     let mut size = rows.len();
     for server in in_steps.chain(rows.iter().map(|(_, vote)| vote.voted.flatten())).flatten() {

@@ -19,7 +19,7 @@ pub(super) fn keep_terms(
     choices: &mut Choices,
 ) -> Result<Option<Start>, RowsError> {
     let runs: Vec<Run> = lines.iter().enumerate().flat_map(|(at, line)| scan::runs(at, line)).collect();
-    let Some(example) = runs.iter().find(|run| is_no_plain_log(run, lines)) else { return Ok(None) };
+    let Some(example) = runs.iter().find(|run| must_be_pairs(run, lines)) else { return Ok(None) };
     let Some(around) = rows_around(&runs, lines, tokens) else { return Ok(None) };
     let (line, form) = (example.line as u32 + 1, example.pairs[0].form);
     let doubt = RowsProblem::Ambiguous.at(line, &lines[example.line][example.bytes.clone()]);
@@ -80,7 +80,7 @@ fn is_in_list(run: &Run, lines: &[String]) -> bool {
 }
 
 /// Whether a run must be pairs. A single `(1,2)` may be a log of two entries, and `1:2` a name and an entry.
-fn is_no_plain_log(run: &Run, lines: &[String]) -> bool {
+fn must_be_pairs(run: &Run, lines: &[String]) -> bool {
     let first = &run.pairs[0];
     run.pairs.len() > 1
         || is_in_list(run, lines)
