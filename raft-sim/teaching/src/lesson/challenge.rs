@@ -23,8 +23,8 @@ pub(super) fn parse(head: &Section, scene: Option<&Scenario>) -> Result<Vec<Expr
 impl Lesson {
     /// Whether goal number `part` of the challenge has held at some time in `run`, up to `now_us`.
     ///
-    /// `before` is the run with which the lesson ended. Only the time after the learner's first change to it counts. A run
-    /// that is too long to replay does not meet the challenge.
+    /// `before` is the run with which the lesson ended. Only the time after the learner's first change to it counts.
+    /// A run that is too long to replay does not meet the challenge.
     #[must_use]
     pub fn meets_challenge(&self, part: usize, before: &Scenario, run: &Scenario, now_us: u64) -> bool {
         let goal = self.definition.challenge.get(part);

@@ -16,7 +16,7 @@ const LATE_US: u64 = 333_000;
 /// The number of entries per log in a description.
 const ENTRIES_SHOWN: u64 = 12;
 
-/// Runs all steps with `seed_offset` added to the scenes' seeds. `first` holds the scripts of offset 0, if they are known.
+/// Runs all steps with `seed_offset` added to the scenes' seeds. `first` holds the scripts of offset 0, if known.
 pub(super) fn checked_scripts(definition: &Definition, seed_offset: u64, first: &[Script]) -> Result<Vec<Script>> {
     let mut scripts: Vec<Script> = Vec::new();
     for (number, step) in definition.steps.iter().enumerate() {

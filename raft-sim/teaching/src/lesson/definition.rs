@@ -59,7 +59,7 @@ pub(super) struct Step {
 }
 
 impl Definition {
-    /// Parses a lesson. `read` returns the text of one of its [`scene_files`](super::scene_files), or why it is missing.
+    /// Parses a lesson. `read` returns the text of one of its [`scene_files`](super::scene_files), or an error.
     ///
     /// # Errors
     /// Names the first invalid line.
