@@ -41,7 +41,7 @@ pub struct Answer {
 pub struct Ballot {
     /// The candidate.
     pub server: ServerId,
-    /// The servers that vote for it, including itself.
+    /// The servers that vote for the candidate, including the candidate itself.
     pub granted: Vec<ServerId>,
     /// The servers whose last entry has a higher term.
     pub later_term: Vec<ServerId>,

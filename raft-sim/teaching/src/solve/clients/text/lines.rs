@@ -15,7 +15,7 @@ const TITLE_WORDS: &str = "is this the following it history execution example qu
 /// The operations after one client name, or on a line without a name.
 pub(super) struct Lane<'a> {
     pub(super) name: Option<&'a str>,
-    /// The position after the name.
+    /// The position in the line after the client's name.
     pub(super) start: Cursor<'a>,
     pub(super) operations: Vec<Placed<'a>>,
     /// Whether the operations form a list, separated by `;` for example, so that their columns do not give times.
