@@ -219,7 +219,7 @@ fn the_log_ends_without_a_leader_only_if_a_line_shows_it() {
 }
 
 #[test]
-fn a_shutdown_of_all_members_is_told_from_a_failure() {
+fn a_shutdown_of_all_members_is_distinguished_from_a_failure() {
     let all = led_by_a1("50 c3 stops; 51 b2 stops; 51.5 a1 stops").leaderships();
     assert_eq!((all.ends_without_leader.unwrap().cause, all.ends_with_shutdown), (ChangeCause::Restart, true));
     let only_the_leader = led_by_a1("51.5 a1 stops").leaderships();
@@ -270,7 +270,7 @@ fn a_quiet_follower_has_a_leader_that_no_line_names() {
 }
 
 #[test]
-fn reasons_reach_a_slow_disk_that_is_logged_after_the_election() {
+fn reasons_include_a_slow_disk_that_is_logged_after_the_election() {
     let late = "a1 leader failed to send out heartbeat on time";
     let trace = led_by_a1(&format!("20 b2 slow fdatasync; 95 {late}; 96 {late}; {B2_WINS}; 101 a1 slow fdatasync"));
     let expected = [(2, ReasonKind::Timeout, 1), (1, ReasonKind::LateHeartbeat, 2), (1, ReasonKind::SlowDisk, 1)];
@@ -307,7 +307,7 @@ fn a_crash_in_a_trace_is_exact() {
 }
 
 #[test]
-fn a_leaders_own_log_from_mid_life_shows_the_higher_term() {
+fn an_excerpt_of_a_leaders_log_shows_the_higher_term() {
     let trace = etcd("7 a1 higher c3; 7 a1 follower 57; 7.001 a1 lost a1 57");
     assert_eq!(table(&trace), ["a1 ? -", "none HigherTerm 1"]);
 }
@@ -364,7 +364,7 @@ fn the_totals_leave_out_the_start_and_an_outage_at_the_end() {
 }
 
 #[test]
-fn an_outage_before_an_unnamed_leader_has_only_a_lower_bound_and_so_have_the_totals() {
+fn an_unnamed_leader_leaves_the_outage_and_the_totals_without_an_upper_bound() {
     let trace = hashicorp(
         "1 a timeout; 1 a candidate 5; 1.01 a leader; 50 a alone; 50 a follower
         52 a timeout; 52 a candidate 6; 54.25 a candidate 7; 54.3 a follower
@@ -420,13 +420,13 @@ fn a_followers_line_may_be_a_restart_where_starts_have_no_line() {
 }
 
 #[test]
-fn a_leader_that_steps_down_has_none_until_it_names_one() {
+fn an_outage_lasts_from_a_step_down_until_a_new_leader_is_named() {
     let trace = etcd("1 a1 alone; 1 a1 follower 7; 6 a1 votes b2 9; 7 a1 follows b2 9");
     assert_eq!(table(&trace), ["a1 7 -", "b2* 9 LostQuorum 6000"]);
 }
 
 #[test]
-fn a_win_after_that_of_a_later_term_stands_before_it() {
+fn a_late_win_is_listed_before_the_leader_of_a_higher_term() {
     let script =
         "9 a1 alone; 10 b2 candidate 3; 12 c3 candidate 4; 12.01 c3 leader 4; 50 b2 leader 3; 50 b2 follower 4";
     let terms: Vec<_> = led_by_a1(script).leaderships().rows.iter().map(|row| row.term.unwrap().0).collect();
@@ -434,7 +434,7 @@ fn a_win_after_that_of_a_later_term_stands_before_it() {
 }
 
 #[test]
-fn the_start_of_an_only_voter_is_that_of_its_cluster() {
+fn the_start_of_a_single_voter_counts_as_the_clusters_start() {
     let start = "0 a initial configuration: index=1 servers=[]; 0 a follower";
     let wins = |tally| hashicorp(&format!("{start}; 8 a timeout; 8 a candidate 9; 8.01 a election won: tally={tally}"));
     assert_eq!([table(&wins(1)), table(&wins(2))], [["a:1 9 Start 8010"], ["a:1 9 Timeout 10"]]);

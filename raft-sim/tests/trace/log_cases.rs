@@ -99,7 +99,7 @@ fn a_killed_leader_is_unknown_from_its_last_line_and_never_steps_down() {
 }
 
 #[test]
-fn the_lines_of_a_new_process_before_its_raft_starts_are_no_sign_of_life_of_the_old_one() {
+fn startup_lines_belong_to_the_new_process() {
     let trace = load(&[etcd(
         "01.000 a1 became leader at term 2
          02.000 serving
@@ -153,7 +153,7 @@ fn one_members_log_shows_the_leaders_that_it_names() {
 }
 
 #[test]
-fn roles_without_terms_are_shown_and_accuse_nobody() {
+fn roles_without_terms_are_shown_and_cause_no_violation() {
     let (name, text) = case("no-terms.log");
     let later = text.replace("192.0.2.7", "192.0.2.8").replace("08:00:0", "08:01:0");
     let trace = load(&[(name, text), written("other.log", &later)]);
@@ -176,7 +176,7 @@ fn lines_before_the_first_change_of_role_belong_to_the_files_server() {
 }
 
 #[test]
-fn lines_that_name_no_server_are_told_apart_by_prefix_or_file() {
+fn lines_that_name_no_server_are_assigned_by_prefix_or_file() {
     let (_, merged) = case("identity.log");
     let of = |server: &'static str| merged.lines().filter_map(move |line| line.strip_prefix(server)?.split_once("| "));
     let text_of = |server| of(server).map(|(_, line)| format!("{line}\n")).collect::<String>();

@@ -173,7 +173,7 @@ fn only_voters_of_kraft_are_clusters_of_their_own() {
 }
 
 #[test]
-fn a_server_that_remembers_its_leadership_does_not_lead() {
+fn a_restarted_server_that_logs_its_old_leadership_does_not_lead() {
     let trace = excerpt(&[
         "@00:01.100Z INFO [RaftManager id=1] Completed transition to ResignedState(epoch=2) from null",
         "@00:01.110Z INFO [RaftManager id=1] Completed transition to CandidateState(epoch=3) from ProspectiveState(epoch=2, leaderId=OptionalInt[1])",

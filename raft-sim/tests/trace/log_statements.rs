@@ -90,7 +90,7 @@ fn a_servers_outage_counts_from_its_first_error_about_the_leader() {
 }
 
 #[test]
-fn a_table_says_when_it_joins_errors_between_which_a_restart_would_not_show() {
+fn joins_errors_is_set_only_if_a_restart_between_the_errors_would_be_hidden() {
     let joins = |seconds, others| after_errors(OWN_ERROR, seconds, others).leadership_table().joins_errors;
     assert_eq!([joins(&[10, 45], &[]), joins(&[10], &[]), joins(&[10, 45], &ELECTION)], [true, false, false]);
 }

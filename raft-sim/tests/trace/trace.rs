@@ -8,7 +8,7 @@ use raft_sim::trace::{Limits, OnError, TraceReport, read};
 use raft_sim::{Input, Property, Scenario, World};
 
 /// Runs a scenario until `until_us` or a violation, and returns the world and its trace.
-pub(crate) fn lived(scenario: Scenario, until_us: u64) -> (World, String) {
+pub(crate) fn traced_run(scenario: Scenario, until_us: u64) -> (World, String) {
     let (mut world, header) = World::traced(scenario).unwrap();
     world.observe(false);
     let mut text = header.to_json() + "\n";
@@ -33,10 +33,10 @@ fn seeds(default: u64) -> u64 {
 
 #[test]
 #[ignore = "slow"]
-fn the_trace_of_any_run_holds_as_the_run_does_and_shows_what_each_server_was() {
+fn the_trace_of_a_correct_run_holds_and_ends_in_the_same_server_states() {
     for seed in 0..seeds(20) {
         let planned = Plan::Swarm.run(seed, 20_000_000, &[]);
-        let (world, text) = lived(planned.scenario, planned.until_us);
+        let (world, text) = traced_run(planned.scenario, planned.until_us);
         assert_eq!(world.violation(), None, "seed {seed}");
         let checked = checked(&text);
         assert_eq!(checked.evidence, None, "seed {seed}");
@@ -57,7 +57,7 @@ fn the_trace_of_any_run_holds_as_the_run_does_and_shows_what_each_server_was() {
 }
 
 #[test]
-fn a_run_in_which_a_disk_is_written_by_hand_has_no_trace_and_says_so() {
+fn a_traced_run_refuses_edit_disk() {
     let edit = r#"{"kind": "edit_disk", "server": 2, "keep": 0}"#;
     let text = format!(r#"{{"servers": 3, "inputs": [{{"at_us": 2000000, "input": {edit}}}]}}"#);
     let error = World::traced(serde_json::from_str(&text).unwrap()).map(drop).unwrap_err().to_string();
@@ -74,7 +74,7 @@ fn a_scene_with_an_initial_state_has_the_same_verdict_as_its_trace() {
     for file in std::fs::read_dir("../scenarios").unwrap() {
         let path = file.unwrap().path();
         let scenario: Scenario = serde_json::from_str(&std::fs::read_to_string(&path).unwrap()).unwrap();
-        let (world, text) = lived(scenario, 10_000_000);
+        let (world, text) = traced_run(scenario, 10_000_000);
         let checked = checked(&text);
         assert_eq!(
             checked.evidence.map(|evidence| evidence.violation).as_ref(),
@@ -88,9 +88,9 @@ fn a_scene_with_an_initial_state_has_the_same_verdict_as_its_trace() {
 }
 
 #[test]
-fn the_same_scenario_gives_the_same_trace_observed_or_not_and_a_trace_changes_nothing() {
+fn observing_does_not_change_a_trace_and_tracing_does_not_change_a_run() {
     let scenario = || Plan::Storm.run(3, 20_000_000, &[]).scenario;
-    let (world, text) = lived(scenario(), 5_000_000);
+    let (world, text) = traced_run(scenario(), 5_000_000);
     let (mut observed, header) = World::traced(scenario()).unwrap();
     let mut again = header.to_json() + "\n";
     while observed.next_event_at().is_some_and(|next| next.0 <= 5_000_000) {
@@ -111,7 +111,7 @@ fn the_same_scenario_gives_the_same_trace_observed_or_not_and_a_trace_changes_no
 
 #[test]
 fn a_trace_with_lost_lines_keeps_the_rest_and_reports_the_gap() {
-    let (_, text) = lived(Plan::Swarm.run(5, 20_000_000, &[]).scenario, 2_000_000);
+    let (_, text) = traced_run(Plan::Swarm.run(5, 20_000_000, &[]).scenario, 2_000_000);
     let damaged: String = text
         .lines()
         .enumerate()
@@ -127,12 +127,12 @@ fn a_trace_with_lost_lines_keeps_the_rest_and_reports_the_gap() {
 
 #[test]
 #[ignore = "slow"]
-fn what_is_found_in_a_run_with_a_rule_switched_off_is_found_in_its_trace() {
+fn a_run_with_a_disabled_rule_and_its_trace_have_the_same_violation() {
     let mut found = Vec::new();
     for &rule in Rule::ALL {
         for seed in 0..seeds(3) {
             let planned = Plan::Swarm.run(seed, 20_000_000, &[rule]);
-            let (world, text) = lived(planned.scenario, planned.until_us);
+            let (world, text) = traced_run(planned.scenario, planned.until_us);
             let Some(violation) = world.violation() else { continue };
             let evidence = checked(&text).evidence;
             let Some(evidence) = evidence else { panic!("{rule} seed {seed}: {violation}") };

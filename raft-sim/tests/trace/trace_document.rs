@@ -17,7 +17,7 @@ fn verdict(lines: &[&str], property: Property) -> Verdict {
 }
 
 #[test]
-fn the_example_holds_and_shows_what_the_document_says_of_it() {
+fn the_example_holds_and_a_late_save_violates_it() {
     let example = example();
     assert!(example.len() > 30);
     let text = example.join("\n");
@@ -36,7 +36,7 @@ fn the_example_holds_and_shows_what_the_document_says_of_it() {
 }
 
 #[test]
-fn every_fact_of_the_example_counts_for_something() {
+fn removing_events_from_the_example_causes_a_violation() {
     // Removing the appends, elections, saves or applies from the example must each cause a violation.
     let example = example();
     for (event, property) in [

@@ -7,7 +7,7 @@ use raft_sim::soak::profiles::Plan;
 use raft_sim::trace::{Gap, LoadOptions, OnError, Outcome, Trace};
 use raft_sim::{Conclusion, Need, Property, Scenario, ScenarioFile, World, scenes};
 
-use crate::trace::lived;
+use crate::trace::traced_run;
 use crate::trace_formats::{load, load_with, verdict};
 
 /// The events that a property needs in order to hold: one from each inner list. docs/checks.md defines them.
@@ -44,10 +44,10 @@ fn random_run(seed: u64) -> (World, String) {
     // Short runs of the swarm rarely change their members.
     if seed.is_multiple_of(10) {
         let scene = serde_json::from_str::<ScenarioFile>(scenes::json("single-server-change").unwrap()).unwrap();
-        return lived(scene.scenario, 5_000_000);
+        return traced_run(scene.scenario, 5_000_000);
     }
     let planned = Plan::Swarm.run(seed, 3_000_000, &[]);
-    lived(planned.scenario, planned.until_us)
+    traced_run(planned.scenario, planned.until_us)
 }
 
 #[test]

@@ -23,9 +23,9 @@ fn starts() -> Vec<Vec<String>> {
         while lines.len() < LINES && world.step_event() {
             // Keep only a seventh of the message events, which are numerous and exercise few checks.
             let taken = world.take_trace();
-            let told =
+            let kept =
                 taken.iter().filter(|line| !matches!(line.fact.name(), "receive" | "send") || line.at.0 % 7 == 0);
-            lines.extend(told.map(|line| line.to_json()));
+            lines.extend(kept.map(|line| line.to_json()));
         }
         lines.truncate(LINES);
         all.push(lines);
@@ -127,7 +127,7 @@ fn mutated(lines: &[String], number: u64) -> Vec<u8> {
 /// Returns the numbers of mutants that have an invalid line, that hold, and that violate a property.
 fn try_all(count: u64, from: u64) -> [u64; 3] {
     let starts = starts();
-    let mut came_to = [0; 3];
+    let mut counts = [0; 3];
     let small = Limits { line_bytes: 5_000, bytes: 60_000, lines: 100, entries: 1_000 };
     for number in from..from + count {
         let start = &starts[draw(&[number, 0]) as usize % starts.len()];
@@ -135,16 +135,16 @@ fn try_all(count: u64, from: u64) -> [u64; 3] {
         let moments = number % 4 == 0;
         let kept = read(text.as_slice(), small, OnError::LeaveOut, moments);
         match &kept {
-            Ok(kept) if kept.left_out_count == 0 => came_to[if kept.holds() { 1 } else { 2 }] += 1,
-            _ => came_to[0] += 1,
+            Ok(kept) if kept.left_out_count == 0 => counts[if kept.holds() { 1 } else { 2 }] += 1,
+            _ => counts[0] += 1,
         }
         if number % 8 == 0 {
             // Both modes agree unless an invalid line comes before the verdict. Then only an earlier violation is reported.
             let whole = read(text.as_slice(), small, OnError::Refuse, false).ok();
             let is_cut_off = |kept: &TraceReport| kept.left_out[0].why.starts_with("the last line is cut off");
-            let came_to = |checked: &TraceReport| (checked.facts, checked.evidence.clone());
+            let outcome = |checked: &TraceReport| (checked.facts, checked.evidence.clone());
             match kept.as_ref().ok().filter(|kept| !kept.has_gaps() || is_cut_off(kept)) {
-                Some(kept) => assert_eq!(whole.as_ref().map(came_to), Some(came_to(kept)), "mutant {number}"),
+                Some(kept) => assert_eq!(whole.as_ref().map(outcome), Some(outcome(kept)), "mutant {number}"),
                 None => assert!(whole.is_none_or(|whole| !whole.holds() && !whole.has_gaps()), "mutant {number}"),
             }
         }
@@ -155,7 +155,7 @@ fn try_all(count: u64, from: u64) -> [u64; 3] {
             }
         }
     }
-    came_to
+    counts
 }
 
 #[test]

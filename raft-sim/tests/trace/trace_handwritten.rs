@@ -80,7 +80,7 @@ fn breaks(property: Property, observed: &str, before: &[&str], notes: &[&str], t
 }
 
 #[test]
-fn a_trace_of_another_raft_with_the_fewest_facts_is_accepted_and_one_word_of_it_changed_is_not() {
+fn a_minimal_trace_holds_and_small_changes_violate_it() {
     let story = &[
         TWO_COMMITTED,
         &[
@@ -134,7 +134,7 @@ fn a_trace_of_another_raft_with_the_fewest_facts_is_accepted_and_one_word_of_it_
 }
 
 #[test]
-fn each_moment_can_be_looked_at() {
+fn server_states_are_available_at_each_line() {
     let moments =
         checked(MINIMAL, &[TWO_COMMITTED, &["1 crash", "3 append from=1 entries=[]"]].concat()).moments.unwrap();
     let at = |server: u32, line| moments.server(raft_core::ServerId(server), line).unwrap();
@@ -276,7 +276,7 @@ fn one_author_per_term() {
 }
 
 #[test]
-fn own_term_commit_unless_the_trace_says_that_the_rule_is_not_followed() {
+fn own_term_commit_is_checked_unless_the_header_disables_it() {
     let text = "S2 leads term 2 and finds index 3 committed, an entry of term 1.";
     let notes = [
         "1 append from=3 entries=[[1]]",

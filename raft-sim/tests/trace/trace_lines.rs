@@ -16,7 +16,7 @@ fn refused(lines: &[&str]) -> String {
 }
 
 #[test]
-fn a_line_that_cannot_be_read_is_named_with_its_number_and_its_field() {
+fn a_malformed_line_is_reported_with_its_number_and_field() {
     let first = r#"{"time_us":1,"server":1,"event":"term","term":1}"#;
     for (line, why) in [
         ("{x", "expected an object in JSON, found invalid JSON at column 2 (key must be a string)"),
@@ -69,7 +69,7 @@ fn a_line_that_cannot_be_read_is_named_with_its_number_and_its_field() {
 }
 
 #[test]
-fn a_line_that_cannot_be_true_is_named_with_its_number_and_its_field() {
+fn an_inconsistent_line_is_reported_with_its_number_and_field() {
     let term = r#"{"time_us":5,"server":1,"event":"term","term":1}"#;
     let crash = r#"{"time_us":5,"server":1,"event":"crash"}"#;
     let asks = r#"{"time_us":5,"event":"ask","client":2,"sequence":4,"kind":"read","key":"x"}"#;
@@ -157,7 +157,7 @@ fn a_line_that_cannot_be_true_is_named_with_its_number_and_its_field() {
 }
 
 #[test]
-fn nothing_is_read_behind_a_header_that_is_wrong() {
+fn an_invalid_header_refuses_the_trace() {
     for (header, why) in [
         ("", "expected a trace, found no line"),
         ("{\"servers\":3}", "line 1: field `raft_trace`: expected a value, found missing"),
@@ -185,7 +185,7 @@ fn nothing_is_read_behind_a_header_that_is_wrong() {
 }
 
 #[test]
-fn every_limit_is_named() {
+fn an_exceeded_limit_is_named_in_the_error() {
     let term = r#"{"time_us":5,"server":1,"event":"term","term":1}"#;
     let append = r#"{"time_us":5,"server":1,"event":"append","from":1,"entries":[[1],[1],[1]]}"#;
     let begin = r#"{"time_us":5,"server":1,"event":"begin","term":1,"entries":[[1],[1],[1]]}"#;
@@ -220,14 +220,14 @@ fn a_line_holds_as_many_entries_as_its_length_allows() {
 }
 
 #[test]
-fn lines_may_end_as_on_other_systems_and_the_last_need_not_end() {
+fn crlf_and_a_missing_final_line_ending_are_accepted() {
     let text = format!("{HEADER}\r\n\r\n{{\"time_us\":5,\"server\":1,\"event\":\"candidate\"}}");
     let kept = read(text.as_bytes(), Limits::default(), OnError::Refuse, false).unwrap();
     assert_eq!((kept.facts, kept.lines), (1, 3));
 }
 
 #[test]
-fn reading_and_writing_changes_nothing() {
+fn lines_round_trip_through_json() {
     for line in [
         r#"{"time_us":1,"server":1,"event":"begin","term":3,"vote":2,"snapshot":[4,2],"entries":[[2],[3,"a\"b"]],"commit":4,"leads":true}"#,
         r#"{"time_us":1,"server":4,"event":"join"}"#,

@@ -204,7 +204,7 @@ fn a_second_vote_is_explained_by_the_vote_that_was_cleared_in_its_term() {
 }
 
 #[test]
-fn a_leader_without_a_majority_is_not_said_to_have_counted_an_old_vote() {
+fn the_cause_does_not_claim_that_an_old_vote_was_counted() {
     // S1 discards the old vote, and wins later because it takes its own vote for a majority.
     let events = r#"2 term "term":1
         2 send "to":1,"term":1,"vote":1,"message":1
@@ -308,7 +308,7 @@ fn a_term_that_is_lost_before_an_immediate_election_is_explained_by_that_restart
 }
 
 #[test]
-fn an_election_in_the_step_of_a_restart_is_no_wrongly_restored_term() {
+fn an_election_during_a_restart_is_not_reported_as_a_wrongly_restored_term() {
     let cause = |restored: &str| {
         let events = format!("1 term \"term\":1\n1 save \"term\":1\n1 crash \"term\":1\n1 restart {restored}");
         let trace = load(&[handwritten("\"save\"", &events)]);
@@ -365,7 +365,7 @@ fn a_commit_before_its_saves_is_a_violation_only_if_clock_skew_cannot_explain_it
 }
 
 #[test]
-fn of_several_runs_in_a_file_the_first_violating_one_is_the_result() {
+fn the_first_run_with_a_violation_is_chosen_from_a_file() {
     let (good, bad) = (fixture("passes-with-save.jsonl"), fixture("vote-not-saved.jsonl"));
     let trace = load(&[format!("{good}{bad}{good}")]);
     assert_eq!((trace.run, trace.runs, trace.findings[0].source.line), (2, 3, good.lines().count() as u32 + 3));

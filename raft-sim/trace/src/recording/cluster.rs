@@ -267,7 +267,7 @@ impl Cluster {
             }
             _ => {}
         }
-        self.see(number, event);
+        self.update_sight(number, event);
         let server = &self.servers[index_of(id)];
         self.leader_changes += u64::from(led != server.leads());
         let reports_commit = matches!(event.kind, Kind::Begin(_) | Kind::Restart(_) | Kind::Commit { .. });

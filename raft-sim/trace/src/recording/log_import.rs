@@ -25,7 +25,7 @@ pub(super) fn is_log(trace: &Trace) -> bool {
 }
 
 /// Whether a note with this statement can change how a server is shown.
-pub(super) const fn changes_picture(statement: Statement) -> bool {
+pub(super) const fn changes_display(statement: Statement) -> bool {
     matches!(statement, Statement::Became(..) | Statement::LeaderIs(..) | Statement::VoteFrom(..))
 }
 

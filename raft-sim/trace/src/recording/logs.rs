@@ -31,7 +31,9 @@ impl Logs {
 
     /// The last entry of a snapshot. It is added if no log has contained it.
     pub(super) fn snapshot_end(&mut self, id: EntryId, number: Number) -> Place {
-        self.tree.find(id).unwrap_or_else(|| self.tree.behind(START, id.index, Entry::noop(id.term), number.into()))
+        self.tree
+            .find(id)
+            .unwrap_or_else(|| self.tree.find_or_add(START, id.index, Entry::noop(id.term), number.into()))
     }
 
     pub(super) fn append(&mut self, mut last: Place, entries: &[Entry], number: Number) -> Place {
@@ -40,7 +42,7 @@ impl Logs {
                 Payload::Configuration(configuration) => Some(configuration.clone()),
                 _ => self.configuration(last).cloned(),
             };
-            last = self.tree.behind(last, self.index(last).next(), entry.clone(), number.into());
+            last = self.tree.find_or_add(last, self.index(last).next(), entry.clone(), number.into());
             if let Some(configuration) = configuration {
                 self.set_configuration(last, configuration);
             }

@@ -76,7 +76,7 @@ impl Event {
 
 impl Cluster {
     /// Updates the knowledge about a server from a log event. Call it after the event is applied to the server.
-    pub(super) fn see(&mut self, number: Number, event: &Event) {
+    pub(super) fn update_sight(&mut self, number: Number, event: &Event) {
         let id = event.server;
         let Some(logged) = event.logged.as_ref().filter(|_| self.get(id).is_some()) else { return };
         let (server, sight) = (&mut self.servers[index_of(id)], &mut self.sights[index_of(id)]);

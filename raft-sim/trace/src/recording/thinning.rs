@@ -67,7 +67,7 @@ fn ranks(trace: &Trace, table: &mut LeadershipTable, last_lines: &[Option<usize>
             Some(_) => Rank::Needed,
         })
         .collect();
-    let roles = trace.statements.iter().filter(|stated| super::log_import::changes_picture(stated.statement));
+    let roles = trace.statements.iter().filter(|stated| super::log_import::changes_display(stated.statement));
     let places = places.into_iter().chain(roles.map(|stated| stated.position));
     for position in places.chain(last_lines.iter().flatten().copied()) {
         if let Some(rank) = ranks.get_mut(position) {

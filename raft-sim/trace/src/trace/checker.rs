@@ -16,7 +16,7 @@ use raft_sim_world::internal::{
 use raft_sim_world::trace_format::{Begin, Header, Line, Observed, OnDisk, TraceEvent};
 use raft_sim_world::{ClientOperation, Examined, Fingerprint, Linearizability, SortedMap};
 
-use disks::{Committed, Known};
+use disks::{Committed, KnownDisks};
 use initial::{beginning, covered_by_snapshots};
 use recovery::Recovery;
 
@@ -25,7 +25,7 @@ use super::report::Evidence;
 use super::server_states::{ServerRole, ServerState, ServerStates};
 
 /// The result of applying a line. The error names the field that is invalid or contradicts earlier lines.
-pub(super) type Taken = Result<(), Box<FieldError>>;
+pub(super) type LineResult = Result<(), Box<FieldError>>;
 
 /// The Pre-Vote messages of etcd/raft and raft-rs. They carry the proposed term instead of the sender's, and promise nothing.
 const PRE_VOTES: [&str; 4] = ["MsgPreVote", "MsgPreVoteResp", "MsgRequestPreVote", "MsgRequestPreVoteResponse"];
@@ -48,19 +48,19 @@ pub(super) struct TraceChecker {
     /// Each client's latest sequence number. `asked` has the line number of each request.
     clients: SortedMap<u32, u64>,
     asked: BTreeMap<Which, u64>,
-    pub(super) moments: ServerStates,
-    keeps: bool,
+    pub(super) timeline: ServerStates,
+    keeps_states: bool,
     pub(super) evidence: Option<Evidence>,
     pub(super) recovery: Recovery,
 }
 
 impl TraceChecker {
-    /// Creates a checker from the header and the `begin` lines. With `keeps`, it records the states at every line.
+    /// Creates a checker from the header and the `begin` lines. With `keeps_states`, it records the states at every line.
     pub(super) fn new(
         header: &Header,
         configuration_from: ConfigurationFrom,
         begins: Vec<(u64, Time, ServerId, Begin)>,
-        keeps: bool,
+        keeps_states: bool,
     ) -> Result<Self, Box<FieldError>> {
         let all = || (1..=header.servers).map(ServerId);
         let first = match &header.configuration {
@@ -82,7 +82,7 @@ impl TraceChecker {
             Err(violation) => (Checkers::new(&first), Err(violation)),
         };
         let limits = Limits::of_trace(if header.is_simulated() { Appends::Wrap } else { Appends::Grow });
-        let mut judge = Self {
+        let mut checker = Self {
             observed: header.observed.clone(),
             configuration_from,
             states: vec![ServerState::NEW; header.servers as usize],
@@ -94,22 +94,22 @@ impl TraceChecker {
             heard_commit: SortedMap::default(),
             clients: SortedMap::default(),
             asked: BTreeMap::new(),
-            moments: ServerStates::default(),
-            keeps,
+            timeline: ServerStates::default(),
+            keeps_states,
             evidence: None,
             recovery: Recovery::default(),
         };
         if !header.own_term_commit {
-            judge.checkers.without_own_term_commit();
+            checker.checkers.without_own_term_commit();
         }
         if !given.is_empty() {
             // Only the simulator's own traces are known to have complete logs that hold key-value store commands.
             let mut history = None;
             if header.is_simulated() {
-                judge.checkers.initial_state_is_complete(&beginnings);
+                checker.checkers.initial_state_is_complete(&beginnings);
                 history = ClientHistory::with_initial_state(&beginnings, limits);
             }
-            judge.history = history.unwrap_or_else(|| ClientHistory::with_unknown_values(&beginnings, limits));
+            checker.history = history.unwrap_or_else(|| ClientHistory::with_unknown_values(&beginnings, limits));
         }
         // Add the shortest snapshots first. The last entry of a longer snapshot may be in another server's log, and
         // both must become the same node of the log tree.
@@ -117,35 +117,35 @@ impl TraceChecker {
         by_base.sort_unstable();
         for (_, id, line) in by_base {
             if let Some((_, begin)) = given.get(&id) {
-                judge.begin(id, begin, line);
+                checker.begin(id, begin, line);
             }
         }
-        for server in 0..judge.states.len() {
-            judge.note(1, Time::ZERO.max(now), server);
+        for server in 0..checker.states.len() {
+            checker.record_state(1, Time::ZERO.max(now), server);
         }
-        judge.look(line, check);
-        Ok(judge)
+        checker.report(line, check);
+        Ok(checker)
     }
 
     /// Finds a snapshot's last entry in the log tree, or adds a placeholder for it.
     fn base(&mut self, id: EntryId, line: u64) -> Place {
-        let known = self.moments.forest.find(id);
-        known.unwrap_or_else(|| self.moments.forest.behind(START, id.index, Entry::noop(id.term), line))
+        let known = self.timeline.tree.find(id);
+        known.unwrap_or_else(|| self.timeline.tree.find_or_add(START, id.index, Entry::noop(id.term), line))
     }
 
     /// Adds `entries` to the log tree after the node `behind`, and returns the last node.
-    fn grow(&mut self, behind: Place, from: Index, entries: Vec<Entry>, line: u64) -> Place {
+    fn add_entries(&mut self, behind: Place, from: Index, entries: Vec<Entry>, line: u64) -> Place {
         let numbered = (from.0..).map(Index).zip(entries);
-        numbered.fold(behind, |last, (index, entry)| self.moments.forest.behind(last, index, entry, line))
+        numbered.fold(behind, |last, (index, entry)| self.timeline.tree.find_or_add(last, index, entry, line))
     }
 
-    fn note(&mut self, line: u64, now: Time, server: usize) {
-        if self.keeps {
-            self.moments.note(line, now, server, self.states[server]);
+    fn record_state(&mut self, line: u64, now: Time, server: usize) {
+        if self.keeps_states {
+            self.timeline.note(line, now, server, self.states[server]);
         }
     }
 
-    const fn judges(&self) -> bool {
+    const fn is_checking(&self) -> bool {
         self.evidence.is_none()
     }
 
@@ -184,17 +184,17 @@ impl TraceChecker {
     }
 
     /// Runs a check with a view of the disks, unless a violation has ended all checks.
-    fn ask(&mut self, what: impl FnOnce(&mut Checkers, &Known<'_>) -> Check) -> Check {
+    fn run_check(&mut self, what: impl FnOnce(&mut Checkers, &KnownDisks<'_>) -> Check) -> Check {
         if self.evidence.is_some() {
             return Ok(());
         }
         let saves = self.observed.contains(&Observed::Save);
-        let Self { checkers, states, committed, moments, .. } = self;
-        what(checkers, &Known { saves, forest: &moments.forest, states, committed })
+        let Self { checkers, states, committed, timeline, .. } = self;
+        what(checkers, &KnownDisks { saves, tree: &timeline.tree, states, committed })
     }
 
     /// If `check` is the first violation of its property, records it with the numbers of the related lines.
-    fn look(&mut self, line: u64, check: Check) {
+    fn report(&mut self, line: u64, check: Check) {
         let Err(violation) = check else { return };
         if !self.recovery.is_new(violation.property) {
             return;
@@ -203,8 +203,8 @@ impl TraceChecker {
         lines.extend(violation.indexes.iter().filter_map(|&index| self.committed.line(index)));
         for &server in &violation.servers {
             let Some(state) = self.states.get(index_of(server)) else { continue };
-            let places = violation.indexes.iter().filter_map(|&index| self.moments.forest.at(state.last, index));
-            lines.extend(places.map(|place| self.moments.forest.line(place)).filter(|&line| line > 0));
+            let places = violation.indexes.iter().filter_map(|&index| self.timeline.tree.at(state.last, index));
+            lines.extend(places.map(|place| self.timeline.tree.line(place)).filter(|&line| line > 0));
         }
         let asked = |operation: &ClientOperation| self.asked.get(&(operation.client, operation.sequence));
         lines.extend(violation.operations.iter().filter_map(asked));
@@ -214,28 +214,28 @@ impl TraceChecker {
         self.keep(Evidence { line, violation: *violation, lines });
     }
 
-    fn known(&self, field: &str, server: ServerId) -> Taken {
+    fn require_server(&self, field: &str, server: ServerId) -> LineResult {
         if (1..=self.states.len() as u32).contains(&server.0) {
             return Ok(());
         }
         Err(invalid_field(field, server, &format!("a server from S1 to S{}, or a `join` first", self.states.len())))
     }
 
-    fn know_all(&self, field: &str, configuration: &Configuration) -> Taken {
-        configuration.members().into_iter().try_for_each(|server| self.known(field, server))
+    fn require_members(&self, field: &str, configuration: &Configuration) -> LineResult {
+        configuration.members().into_iter().try_for_each(|server| self.require_server(field, server))
     }
 
     /// Finds the entry that a line's `field` names as the end of a log. Fails if it was never appended.
     fn place(&self, field: &str, id: EntryId) -> Result<Place, Box<FieldError>> {
         let expected = "a previously appended entry, as [index, term]";
-        self.moments
-            .forest
+        self.timeline
+            .tree
             .find(id)
             .ok_or_else(|| invalid_field(field, format!("[{}, {}]", id.index, id.term), expected))
     }
 
     /// Applies a line. An invalid line returns an error and changes nothing.
-    pub(super) fn take(&mut self, line: u64, Line { at: now, fact }: Line) -> Taken {
+    pub(super) fn take(&mut self, line: u64, Line { at: now, fact }: Line) -> LineResult {
         if let Some(missing) = fact.observed().filter(|&observed| !self.observes(observed)) {
             let expected = format!("\"{}\" in the header's `observed`", missing.name());
             return Err(invalid_field("event", format!("\"{}\"", fact.name()), &expected));
@@ -244,7 +244,7 @@ impl TraceChecker {
         if let TraceEvent::Join(_) = fact {
             return self.join(line, now, server);
         }
-        self.known("server", server)?;
+        self.require_server("server", server)?;
         let is_down = self.states[index_of(server)].role == ServerRole::Down;
         if is_down != matches!(fact, TraceEvent::Restart(..)) {
             let (found, expected) = if is_down {
@@ -255,30 +255,30 @@ impl TraceChecker {
             return Err(invalid_field("server", format!("{server}, {found}"), expected));
         }
         let before = self.states[index_of(server)];
-        let check = self.of_server(line, now, server, fact)?;
+        let check = self.apply_event(line, now, server, fact)?;
         if self.states[index_of(server)] != before {
-            self.note(line, now, index_of(server));
+            self.record_state(line, now, index_of(server));
         }
-        self.look(line, check);
+        self.report(line, check);
         Ok(())
     }
 
-    fn join(&mut self, line: u64, now: Time, server: ServerId) -> Taken {
+    fn join(&mut self, line: u64, now: Time, server: ServerId) -> LineResult {
         let next = ServerId(self.states.len() as u32 + 1);
         if server != next {
             return Err(invalid_field("server", server, &format!("{next}, the next one")));
         }
         self.states.push(ServerState::NEW);
         self.checkers.add_server();
-        self.note(line, now, index_of(server));
+        self.record_state(line, now, index_of(server));
         Ok(())
     }
 
-    fn of_server(&mut self, line: u64, now: Time, id: ServerId, fact: TraceEvent) -> Result<Check, Box<FieldError>> {
+    fn apply_event(&mut self, line: u64, now: Time, id: ServerId, fact: TraceEvent) -> Result<Check, Box<FieldError>> {
         let (state, configuration_from) = (self.states[index_of(id)], self.configuration_from);
         Ok(match fact {
             TraceEvent::Term(_, term) => {
-                let check = self.ask(|checkers, _| checkers.traced_term(now, id, term));
+                let check = self.run_check(|checkers, _| checkers.traced_term(now, id, term));
                 if term != state.term {
                     let this = &mut self.states[index_of(id)];
                     (this.term, this.role) = (term, ServerRole::Follower);
@@ -290,10 +290,10 @@ impl TraceChecker {
                 Ok(())
             }
             TraceEvent::Vote(_, term, candidate) => {
-                self.known("for", candidate)?;
+                self.require_server("for", candidate)?;
                 let held = self.held(&state);
-                self.votes(id, term, candidate);
-                self.ask(|checkers, _| checkers.traced_vote(now, id, (term, candidate), held))
+                self.record_vote(id, term, candidate);
+                self.run_check(|checkers, _| checkers.traced_vote(now, id, (term, candidate), held))
             }
             TraceEvent::Leader(_, term) => {
                 if term != state.term {
@@ -301,12 +301,12 @@ impl TraceChecker {
                 }
                 self.states[index_of(id)].role = ServerRole::Leader;
                 self.progress.retain(|(leader, _), _| *leader != id);
-                let check = self.ask(|checkers, _| checkers.traced_leader(now, id, term));
+                let check = self.run_check(|checkers, _| checkers.traced_leader(now, id, term));
                 self.won.get_or_insert(term, line);
                 check
             }
             TraceEvent::StepDown(_) => {
-                if self.judges() {
+                if self.is_checking() {
                     self.checkers.traced_step_down(id);
                 }
                 self.states[index_of(id)].role = ServerRole::Follower;
@@ -315,8 +315,8 @@ impl TraceChecker {
             TraceEvent::Append(_, from, entries) => self.append(line, now, id, from, entries)?,
             TraceEvent::Snapshot(_, last) => self.snapshot(line, now, id, last)?,
             TraceEvent::Configuration(_, members) => {
-                self.know_all("voters", &members)?;
-                self.ask(|checkers, _| checkers.traced_configuration(now, id, &members, configuration_from))
+                self.require_members("voters", &members)?;
+                self.run_check(|checkers, _| checkers.traced_configuration(now, id, &members, configuration_from))
             }
             TraceEvent::Commit(_, index) if index == state.commit => Ok(()),
             TraceEvent::Commit(_, index) => {
@@ -326,20 +326,20 @@ impl TraceChecker {
             TraceEvent::Apply { index, term, state: digest, .. } => {
                 let digest = self.digest(digest)?;
                 self.states[index_of(id)].applied = index;
-                let check = self.ask_logs(|checkers, _| {
+                let check = self.run_log_check(|checkers, _| {
                     checkers.traced_apply(now, id, index, term)?;
                     digest.map_or(Ok(()), |digest| checkers.traced_state(now, id, index, digest))
                 });
                 if let Some(place) = self.committed.place(index) {
-                    let forest = &self.moments.forest;
-                    self.history.applied(now, index, forest.id(place).term, forest.payload(place));
+                    let tree = &self.timeline.tree;
+                    self.history.applied(now, index, tree.id(place).term, tree.payload(place));
                 }
                 check
             }
             TraceEvent::Restore(_, index, digest) => {
                 let digest = self.digest(digest)?;
                 self.states[index_of(id)].applied = index;
-                self.ask(|checkers, _| {
+                self.run_check(|checkers, _| {
                     checkers.traced_restore(now, id, index)?;
                     digest.map_or(Ok(()), |digest| checkers.traced_state(now, id, index, digest))
                 })
@@ -347,32 +347,32 @@ impl TraceChecker {
             TraceEvent::Save(_, disk) => {
                 self.write(id, disk)?;
                 match disk.last {
-                    Some(last) => self.ask_logs(|checkers, disks| checkers.saved(now, id, last, disks)),
+                    Some(last) => self.run_log_check(|checkers, disks| checkers.saved(now, id, last, disks)),
                     None => Ok(()),
                 }
             }
             TraceEvent::Send { to, vote: None, matched: None, kind: Some(kind), .. } if PRE_VOTES.contains(&&*kind) => {
-                self.known("to", to)?;
+                self.require_server("to", to)?;
                 Ok(())
             }
             TraceEvent::Send { to, term, vote, matched, .. } => {
-                self.known("to", to)?;
-                vote.map_or(Ok(()), |candidate| self.known("vote", candidate))?;
+                self.require_server("to", to)?;
+                vote.map_or(Ok(()), |candidate| self.require_server("vote", candidate))?;
                 let heard = self.heard_commit.get(&to).copied().unwrap_or_default();
                 self.heard_commit.insert(to, heard.max(state.commit));
                 let held = self.held(&state);
                 if let Some(candidate) = vote {
-                    self.votes(id, term, candidate);
+                    self.record_vote(id, term, candidate);
                 }
-                self.ask(|checkers, _| checkers.traced_sent(now, id, term, (vote, matched), held))
+                self.run_check(|checkers, _| checkers.traced_sent(now, id, term, (vote, matched), held))
             }
             TraceEvent::Progress { follower, matched, next, .. } => {
-                self.known("follower", follower)?;
+                self.require_server("follower", follower)?;
                 if state.role != ServerRole::Leader {
                     return Err(invalid_field("server", format!("{id}, which does not lead"), "a leader"));
                 }
                 let before = self.progress.insert((id, follower), matched).unwrap_or_default();
-                self.ask(|checkers, _| checkers.traced_progress(now, id, follower, before, (matched, next)))
+                self.run_check(|checkers, _| checkers.traced_progress(now, id, follower, before, (matched, next)))
             }
             TraceEvent::Crash(_, disk) => {
                 self.write(id, disk)?;
@@ -382,11 +382,13 @@ impl TraceChecker {
                 }
                 self.states[index_of(id)].role = ServerRole::Down;
                 self.progress.retain(|(leader, _), _| *leader != id);
-                self.ask(|checkers, disks| checkers.stopped(now, id, disks))
+                self.run_check(|checkers, disks| checkers.stopped(now, id, disks))
             }
             TraceEvent::Restart(_, snapshot, disk) => self.restart(line, now, id, snapshot, disk)?,
-            TraceEvent::Acknowledge(_, entry) => self.ask(|checkers, _| checkers.acknowledged(now, id, entry)),
-            TraceEvent::Read(_, index, answered) => self.ask(|checkers, _| checkers.read(now, id, index, answered)),
+            TraceEvent::Acknowledge(_, entry) => self.run_check(|checkers, _| checkers.acknowledged(now, id, entry)),
+            TraceEvent::Read(_, index, answered) => {
+                self.run_check(|checkers, _| checkers.read(now, id, index, answered))
+            }
             TraceEvent::Begin(..) => return Err(invalid_field("event", "\"begin\"", "no `begin` after other events")),
             _ => Ok(()),
         })
@@ -394,11 +396,11 @@ impl TraceChecker {
 
     /// The term, vote and last index on a server's disk; `None` if the trace has no `save` events.
     fn held(&self, state: &ServerState) -> Option<Held> {
-        let last = self.moments.forest.id(state.disk_last).index;
+        let last = self.timeline.tree.id(state.disk_last).index;
         self.observes(Observed::Save).then_some(Held { term: state.disk_term, vote: state.disk_vote, last })
     }
 
-    fn votes(&mut self, id: ServerId, term: Term, candidate: ServerId) {
+    fn record_vote(&mut self, id: ServerId, term: Term, candidate: ServerId) {
         let vote = &mut self.states[index_of(id)].vote;
         if vote.is_none_or(|(before, _)| before <= term) {
             *vote = Some((term, candidate));
@@ -441,7 +443,7 @@ impl TraceChecker {
         let mut members = None;
         for (place, entry) in entries.iter().enumerate() {
             if let Payload::Configuration(configuration) = &entry.payload {
-                self.know_all(&format!("entries[{place}][1]"), configuration)?;
+                self.require_members(&format!("entries[{place}][1]"), configuration)?;
                 members = Some(configuration.clone());
             }
         }
@@ -457,11 +459,11 @@ impl TraceChecker {
             }
             Ok(())
         };
-        let check = self.ask_logs(|checkers, _| write(checkers));
+        let check = self.run_log_check(|checkers, _| write(checkers));
         let check = self.recover_log(line, id, check, &write);
         // An append that would leave a hole in the log is not stored. The check above has already rejected it.
-        if let Some(before) = self.moments.forest.at(state.last, from.previous()) {
-            self.states[index_of(id)].last = self.grow(before, from, entries, line);
+        if let Some(before) = self.timeline.tree.at(state.last, from.previous()) {
+            self.states[index_of(id)].last = self.add_entries(before, from, entries, line);
         }
         // Discard the progress of removed servers, because a leader starts afresh with a server that is added again.
         if let (Some(members), ServerRole::Leader) = (members, state.role) {
@@ -475,11 +477,11 @@ impl TraceChecker {
             return Err(invalid_field("last", "[0, 0]", "an entry, as [index, term]"));
         }
         let write = |checkers: &mut Checkers| checkers.traced_snapshot(now, id, last);
-        let check = self.ask_logs(|checkers, _| write(checkers));
+        let check = self.run_log_check(|checkers, _| write(checkers));
         let check = self.recover_log(line, id, check, &write);
         let state = self.states[index_of(id)];
         let place = self.base(last, line);
-        let stays = self.moments.forest.at(state.last, last.index).is_some_and(|at| self.moments.forest.id(at) == last);
+        let stays = self.timeline.tree.at(state.last, last.index).is_some_and(|at| self.timeline.tree.id(at) == last);
         let this = &mut self.states[index_of(id)];
         this.base = last.index;
         if !stays {
@@ -491,18 +493,18 @@ impl TraceChecker {
     /// Records that `line` commits the entries up to `index` of the log that ends at `last`.
     fn commit(&mut self, line: u64, last: Place, index: Index) {
         let known = self.committed.last();
-        let Some(mut place) = self.moments.forest.at(last, index) else { return };
+        let Some(mut place) = self.timeline.tree.at(last, index) else { return };
         let mut new = Vec::new();
-        while self.moments.forest.id(place).index > known {
+        while self.timeline.tree.id(place).index > known {
             new.push(place);
-            place = self.moments.forest.parent(place);
+            place = self.timeline.tree.parent(place);
         }
         self.committed.lines.resize(self.committed.lines.len() + new.len(), line);
         self.committed.places.extend(new.into_iter().rev());
     }
 
     /// Updates a server's disk with the fields that `disk` has.
-    fn write(&mut self, id: ServerId, disk: OnDisk) -> Taken {
+    fn write(&mut self, id: ServerId, disk: OnDisk) -> LineResult {
         let last = disk.last.map(|last| self.place("last", last)).transpose()?;
         let this = &mut self.states[index_of(id)];
         if let Some(last) = last {
@@ -531,13 +533,13 @@ impl TraceChecker {
             Some(last) => self.place("last", last)?,
             None => as_before,
         };
-        let forest = &self.moments.forest;
-        if forest.at(last, base.index).is_none_or(|place| forest.id(place) != base) {
+        let tree = &self.timeline.tree;
+        if tree.at(last, base.index).is_none_or(|place| tree.id(place) != base) {
             let found = format!("[{}, {}]", base.index, base.term);
             return Err(invalid_field("snapshot", found, "an entry of the log that the server starts with"));
         }
         let (term, vote) = disk.term.unwrap_or((state.disk_term, state.disk_vote));
-        let log = if self.recovery.logs_lost { Log::after(EntryId::START) } else { forest.log(base, last) };
+        let log = if self.recovery.logs_lost { Log::after(EntryId::START) } else { tree.log(base, last) };
         let is_other = last != state.disk_last;
         self.states[index_of(id)] = ServerState {
             role: ServerRole::Follower,
@@ -551,9 +553,9 @@ impl TraceChecker {
             disk_term: term,
             disk_vote: vote,
         };
-        let check = self.ask(|checkers, _| checkers.started(now, id, term, &log));
+        let check = self.run_check(|checkers, _| checkers.started(now, id, term, &log));
         let check = self.recover_log(line, id, check, &|checkers| checkers.traced_log(now, id, &log));
-        self.look(line, check);
-        Ok(if is_other { self.ask_logs(|checkers, disks| checkers.disk_changed(now, id, disks)) } else { Ok(()) })
+        self.report(line, check);
+        Ok(if is_other { self.run_log_check(|checkers, disks| checkers.disk_changed(now, id, disks)) } else { Ok(()) })
     }
 }

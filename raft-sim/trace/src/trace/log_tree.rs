@@ -15,7 +15,7 @@ pub(crate) const START: Place = 0;
 struct Node {
     parent: Place,
     /// A jump pointer to an ancestor, so that a search along a log takes logarithmic time.
-    leap: Place,
+    jump: Place,
     id: EntryId,
     payload: Payload,
     /// The number of the trace line that added the entry.
@@ -32,7 +32,7 @@ pub(crate) struct LogTree {
 
 impl Default for LogTree {
     fn default() -> Self {
-        let start = Node { parent: START, leap: START, id: EntryId::START, payload: Payload::Noop, line: 0 };
+        let start = Node { parent: START, jump: START, id: EntryId::START, payload: Payload::Noop, line: 0 };
         Self { nodes: vec![start], by_id: BTreeMap::from([((Index::ZERO, Term::ZERO), START)]) }
     }
 }
@@ -69,7 +69,7 @@ impl LogTree {
 
     /// Finds or adds `entry` as a child of `parent`. For the last entry of a snapshot whose earlier entries are
     /// unknown, `parent` is `START`, and `index` can have any value.
-    pub(crate) fn behind(&mut self, parent: Place, index: Index, entry: Entry, line: u64) -> Place {
+    pub(crate) fn find_or_add(&mut self, parent: Place, index: Index, entry: Entry, line: u64) -> Place {
         let id = EntryId { index, term: entry.term };
         if let Some(known) = self.find(id)
             && self.node(known).parent == parent
@@ -77,11 +77,11 @@ impl LogTree {
         {
             return known;
         }
-        let (one, two) = (self.node(parent).leap, self.node(self.node(parent).leap).leap);
+        let (one, two) = (self.node(parent).jump, self.node(self.node(parent).jump).jump);
         let length = |from: Place, to: Place| self.id(from).index.since(self.id(to).index);
-        let leap = if length(parent, one) == length(one, two) { two } else { parent };
+        let jump = if length(parent, one) == length(one, two) { two } else { parent };
         let place = self.nodes.len() as Place;
-        self.nodes.push(Node { parent, leap, id, payload: entry.payload, line });
+        self.nodes.push(Node { parent, jump, id, payload: entry.payload, line });
         self.by_id.entry((index, entry.term)).or_insert(place);
         place
     }
@@ -91,8 +91,8 @@ impl LogTree {
     pub(crate) fn descend(&self, last: Place, is: impl Fn(Place) -> bool) -> Place {
         let mut place = last;
         while place != START && !is(place) {
-            let Node { parent, leap, .. } = *self.node(place);
-            place = if is(leap) { parent } else { leap };
+            let Node { parent, jump, .. } = *self.node(place);
+            place = if is(jump) { parent } else { jump };
         }
         place
     }
@@ -127,8 +127,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn any_entry_of_any_log_is_found_as_by_going_up_one_by_one() {
-        let mut forest = LogTree::default();
+    fn jump_pointers_find_the_same_entries_as_a_linear_search() {
+        let mut tree = LogTree::default();
         let mut logs: Vec<Vec<Place>> = vec![Vec::new()];
         for step in 0..2_000 {
             let newest = logs.len() as u64 - 1;
@@ -137,19 +137,19 @@ mod tests {
             log.truncate(log.len().saturating_sub(draw_between(0, 3, &[2, step]) as usize));
             for _ in 0..draw_between(1, 4, &[3, step]) {
                 let last = log.last().copied().unwrap_or(START);
-                let term = forest.id(last).term.0.max(draw_between(1, 1 + step / 100, &[4, step]));
-                log.push(forest.behind(last, Index(log.len() as u64 + 1), Entry::noop(Term(term)), step));
+                let term = tree.id(last).term.0.max(draw_between(1, 1 + step / 100, &[4, step]));
+                log.push(tree.find_or_add(last, Index(log.len() as u64 + 1), Entry::noop(Term(term)), step));
             }
             logs.push(log);
         }
         for log in &logs {
             let last = log.last().copied().unwrap_or(START);
             for (at, &place) in log.iter().enumerate() {
-                assert_eq!(forest.at(last, Index(at as u64 + 1)), Some(place));
+                assert_eq!(tree.at(last, Index(at as u64 + 1)), Some(place));
             }
-            assert_eq!(forest.at(last, Index(log.len() as u64 + 1)), None);
-            assert_eq!(forest.log(EntryId::START, last).len(), log.len());
+            assert_eq!(tree.at(last, Index(log.len() as u64 + 1)), None);
+            assert_eq!(tree.log(EntryId::START, last).len(), log.len());
         }
-        assert!(logs.iter().map(Vec::len).max().unwrap() > 30 && forest.len() < logs.iter().map(Vec::len).sum());
+        assert!(logs.iter().map(Vec::len).max().unwrap() > 30 && tree.len() < logs.iter().map(Vec::len).sum());
     }
 }

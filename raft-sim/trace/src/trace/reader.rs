@@ -128,7 +128,7 @@ enum Stage {
     Empty,
     /// The header and the servers' initial states so far.
     Begins(Header, Vec<(u64, Time, ServerId, Begin)>),
-    Judges(Header, Box<TraceChecker>),
+    Checking(Header, Box<TraceChecker>),
 }
 
 /// Checks a trace of version 1 in its written order, up to the first violation, without keeping its events.
@@ -137,7 +137,7 @@ enum Stage {
 pub struct Reader {
     limits: Limits,
     on_error: OnError,
-    keeps: bool,
+    keeps_states: bool,
     stage: Stage,
     configuration_from: ConfigurationFrom,
     /// The first line that was skipped before the header: the error to report if no header follows.
@@ -160,7 +160,7 @@ impl Reader {
         Self {
             limits,
             on_error,
-            keeps: moments,
+            keeps_states: moments,
             stage: Stage::Empty,
             configuration_from: ConfigurationFrom::Append,
             before_header: None,
@@ -191,7 +191,7 @@ impl Reader {
         self.line += 1;
         self.count(text.len() + 1)?;
         if text.len() > self.limits.line_bytes {
-            return self.wrong(Why::TooLong(self.limits.line_bytes));
+            return self.reject_line(Why::TooLong(self.limits.line_bytes));
         }
         // Merged files can have a byte-order mark on any line.
         let text = text.strip_prefix("\u{feff}".as_bytes()).unwrap_or(text);
@@ -203,17 +203,17 @@ impl Reader {
         if matches!(self.stage, Stage::Empty) {
             return self.header(text, tree.map_err(no_json));
         }
-        match tree.map(|tree| Line::from_tree(tree).and_then(|line| self.in_time(line))) {
+        match tree.map(|tree| Line::from_tree(tree).and_then(|line| self.check_time(line))) {
             Ok(Ok(line)) => self.fact(line),
             Ok(Err(_)) if syntax::resembles_header(text) => {
-                self.wrong(invalid_field("", "a second header", "one trace per file").into())
+                self.reject_line(invalid_field("", "a second header", "one trace per file").into())
             }
-            Ok(Err(wrong)) => self.wrong(wrong.into()),
+            Ok(Err(wrong)) => self.reject_line(wrong.into()),
             Err(error) if !terminated && syntax::is_cut_off(text, &error) => {
                 self.skip(self.line, &syntax::CUT_OFF);
                 Ok(())
             }
-            Err(error) => self.wrong(no_json(error)),
+            Err(error) => self.reject_line(no_json(error)),
         }
     }
 
@@ -236,7 +236,7 @@ impl Reader {
                 Ok(())
             }
             Err(why) if syntax::resembles_header(text) => Err(TraceError::Line { line, why }),
-            Err(why) => self.wrong(why),
+            Err(why) => self.reject_line(why),
         }
     }
 
@@ -274,7 +274,7 @@ impl Reader {
         Ok(())
     }
 
-    fn wrong(&mut self, why: Why) -> Result<(), TraceError> {
+    fn reject_line(&mut self, why: Why) -> Result<(), TraceError> {
         let line = self.line;
         if self.on_error == OnError::Refuse && !self.find_violation() {
             return Err(TraceError::Line { line, why });
@@ -311,15 +311,15 @@ impl Reader {
     /// Whether the lines so far show a violation. `begin` lines that are not checked yet are checked now.
     fn find_violation(&mut self) -> bool {
         if let Stage::Begins(header, begins) = &self.stage
-            && let Ok(judge) = TraceChecker::new(header, self.configuration_from, begins.clone(), self.keeps)
-            && judge.evidence.is_some()
+            && let Ok(checker) = TraceChecker::new(header, self.configuration_from, begins.clone(), self.keeps_states)
+            && checker.evidence.is_some()
         {
-            self.stage = Stage::Judges(header.clone(), Box::new(judge));
+            self.stage = Stage::Checking(header.clone(), Box::new(checker));
         }
-        matches!(&self.stage, Stage::Judges(_, judge) if judge.evidence.is_some())
+        matches!(&self.stage, Stage::Checking(_, checker) if checker.evidence.is_some())
     }
 
-    fn in_time(&self, line: Line) -> Result<Line, Box<FieldError>> {
+    fn check_time(&self, line: Line) -> Result<Line, Box<FieldError>> {
         if line.at < self.now {
             return Err(invalid_field("time_us", line.at, &format!("at least {}: times never decrease", self.now)));
         }
@@ -344,7 +344,7 @@ impl Reader {
                 self.facts += 1;
                 Ok(())
             }
-            Err(wrong) => self.wrong(wrong.into()),
+            Err(wrong) => self.reject_line(wrong.into()),
         }
     }
 
@@ -355,14 +355,15 @@ impl Reader {
                 begins.push((self.line, line.at, server, *begin));
                 return Ok(());
             }
-            let judge = TraceChecker::new(header, self.configuration_from, std::mem::take(begins), self.keeps)?;
-            self.stage = Stage::Judges(header.clone(), Box::new(judge));
+            let checker =
+                TraceChecker::new(header, self.configuration_from, std::mem::take(begins), self.keeps_states)?;
+            self.stage = Stage::Checking(header.clone(), Box::new(checker));
         }
-        let Stage::Judges(_, judge) = &mut self.stage else { return Ok(()) };
-        if matches!(line.fact, TraceEvent::Join(_)) && judge.servers() >= Scenario::SERVERS_MAX as usize {
+        let Stage::Checking(_, checker) = &mut self.stage else { return Ok(()) };
+        if matches!(line.fact, TraceEvent::Join(_)) && checker.servers() >= Scenario::SERVERS_MAX as usize {
             return Err(invalid_field("server", "one more", &format!("at most {} servers", Scenario::SERVERS_MAX)));
         }
-        judge.take(self.line, line)
+        checker.take(self.line, line)
     }
 
     /// Ends the reading and returns the report.
@@ -371,15 +372,16 @@ impl Reader {
     /// When there was no header.
     pub fn end(self) -> Result<TraceReport, TraceError> {
         let wrong = |why: Box<FieldError>| TraceError::Line { line: 1, why: why.into() };
-        let (header, judge) = match self.stage {
+        let (header, checker) = match self.stage {
             Stage::Empty => return Err(self.before_header.unwrap_or(TraceError::Empty)),
             Stage::Begins(header, begins) => {
-                let judge = TraceChecker::new(&header, self.configuration_from, begins, self.keeps).map_err(wrong)?;
-                (header, Box::new(judge))
+                let checker =
+                    TraceChecker::new(&header, self.configuration_from, begins, self.keeps_states).map_err(wrong)?;
+                (header, Box::new(checker))
             }
-            Stage::Judges(header, judge) => (header, judge),
+            Stage::Checking(header, checker) => (header, checker),
         };
-        let linearizability = judge.linearizability();
+        let linearizability = checker.linearizability();
         Ok(TraceReport {
             header,
             lines: self.line,
@@ -387,8 +389,8 @@ impl Reader {
             left_out: self.left_out,
             left_out_count: self.left_out_count,
             linearizability,
-            evidence: judge.evidence,
-            moments: self.keeps.then_some(judge.moments),
+            evidence: checker.evidence,
+            moments: self.keeps_states.then_some(checker.timeline),
         })
     }
 }

@@ -73,7 +73,7 @@ pub struct LogEntry {
 /// The servers' states at all lines of a trace. A lookup takes one binary search per server.
 #[derive(Debug, Default)]
 pub struct ServerStates {
-    pub(super) forest: LogTree,
+    pub(super) tree: LogTree,
     /// For each server, its states, each with the line from which it applies.
     states: Vec<Vec<(u64, ServerState)>>,
     /// Each distinct time, with its first line.
@@ -115,23 +115,23 @@ impl ServerStates {
     /// The last entry of a server's log.
     #[must_use]
     pub fn last(&self, state: &ServerState) -> EntryId {
-        self.forest.id(state.last)
+        self.tree.id(state.last)
     }
 
     /// The last entry of the log on its disk.
     #[must_use]
     pub fn last_on_disk(&self, state: &ServerState) -> EntryId {
-        self.forest.id(state.disk_last)
+        self.tree.id(state.disk_last)
     }
 
     /// A server's log entries, from the last one back to the first one after its snapshot.
     pub fn log<'a>(&'a self, state: &'a ServerState) -> impl Iterator<Item = LogEntry> + 'a {
-        let up = |&place: &Place| Some(self.forest.parent(place));
-        std::iter::successors(Some(state.last), up).take_while(|&place| self.forest.id(place).index > state.base).map(
+        let up = |&place: &Place| Some(self.tree.parent(place));
+        std::iter::successors(Some(state.last), up).take_while(|&place| self.tree.id(place).index > state.base).map(
             |place| LogEntry {
-                id: self.forest.id(place),
-                line: self.forest.line(place),
-                value: shown(self.forest.payload(place)),
+                id: self.tree.id(place),
+                line: self.tree.line(place),
+                value: shown(self.tree.payload(place)),
             },
         )
     }

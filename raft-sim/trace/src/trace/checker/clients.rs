@@ -7,10 +7,10 @@ use raft_sim_world::internal::invalid_field;
 use raft_sim_world::trace_format::TraceEvent;
 use raft_sim_world::{OperationKind, Wanted};
 
-use super::{Taken, TraceChecker};
+use super::{LineResult, TraceChecker};
 
 impl TraceChecker {
-    pub(super) fn client(&mut self, line: u64, now: Time, fact: TraceEvent) -> Taken {
+    pub(super) fn client(&mut self, line: u64, now: Time, fact: TraceEvent) -> LineResult {
         let (TraceEvent::Ask { which, .. } | TraceEvent::Answer(which, _) | TraceEvent::GiveUp(which)) = fact else {
             return Ok(());
         };
@@ -28,7 +28,7 @@ impl TraceChecker {
         if asks {
             self.clients.insert(client, sequence);
         }
-        if !self.judges() {
+        if !self.is_checking() {
             return Ok(());
         }
         let check = match &fact {
@@ -49,7 +49,7 @@ impl TraceChecker {
                 Ok(())
             }
         };
-        self.look(line, check);
+        self.report(line, check);
         Ok(())
     }
 }

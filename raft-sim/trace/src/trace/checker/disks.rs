@@ -35,39 +35,37 @@ impl Committed {
 }
 
 /// The disks as the trace records them. Without `save` events, every disk is assumed to hold every entry.
-pub(super) struct Known<'a> {
+pub(super) struct KnownDisks<'a> {
     pub(super) saves: bool,
-    pub(super) forest: &'a LogTree,
+    pub(super) tree: &'a LogTree,
     pub(super) states: &'a [ServerState],
     pub(super) committed: &'a Committed,
 }
 
-impl Disks for Known<'_> {
+impl Disks for KnownDisks<'_> {
     fn hold(&self, server: ServerId, entry: EntryId) -> bool {
         let Some(state) = self.states.get(index_of(server)) else { return false };
         let is_committed = |place| {
-            let index = self.forest.id(place).index;
+            let index = self.tree.id(place).index;
             index <= self.committed.begun || self.committed.place(index) == Some(place)
         };
-        !self.saves || self.forest.id(self.forest.descend(state.disk_last, is_committed)).index >= entry.index
+        !self.saves || self.tree.id(self.tree.descend(state.disk_last, is_committed)).index >= entry.index
     }
 }
 
 /// The disks during the check of a commit. The new entries are not in `Committed` yet, so they are looked up in the
 /// committing server's log, which ends at `last`.
 pub(super) struct Committing<'a> {
-    pub(super) disks: &'a Known<'a>,
+    pub(super) disks: &'a KnownDisks<'a>,
     pub(super) last: Place,
     pub(super) index: Index,
 }
 
 impl Disks for Committing<'_> {
     fn hold(&self, server: ServerId, entry: EntryId) -> bool {
-        let Known { saves, forest, states, .. } = *self.disks;
+        let KnownDisks { saves, tree, states, .. } = *self.disks;
         let Some(state) = states.get(index_of(server)) else { return false };
         !saves
-            || forest
-                .at(self.last, self.index)
-                .is_some_and(|place| forest.at(state.disk_last, entry.index) == Some(place))
+            || tree.at(self.last, self.index).is_some_and(|place| tree.at(state.disk_last, entry.index) == Some(place))
     }
 }

@@ -7,7 +7,7 @@ use raft_core::{Index, ServerId, Time};
 use raft_sim_world::internal::{Check, Checkers, index_of};
 use raft_sim_world::{Property, Violation, ViolationKind};
 
-use super::disks::{Committing, Known};
+use super::disks::{Committing, KnownDisks};
 use super::{Evidence, TraceChecker};
 
 /// The checks that assume a single committed log.
@@ -73,8 +73,8 @@ impl TraceChecker {
     }
 
     /// Runs a check that reads the checkers' copies of the logs.
-    pub(super) fn ask_logs(&mut self, check: impl FnOnce(&mut Checkers, &Known<'_>) -> Check) -> Check {
-        if self.recovery.logs_lost { Ok(()) } else { self.ask(check) }
+    pub(super) fn run_log_check(&mut self, check: impl FnOnce(&mut Checkers, &KnownDisks<'_>) -> Check) -> Check {
+        if self.recovery.logs_lost { Ok(()) } else { self.run_check(check) }
     }
 
     /// Forces through a log `change` that failed `check`, so that checking can continue. If the checker stops at the
@@ -89,10 +89,10 @@ impl TraceChecker {
         if check.is_ok() || !self.recovery.enabled {
             return check;
         }
-        self.look(line, check);
-        let forced = self.ask_logs(|checkers, _| checkers.forced(server, change));
+        self.report(line, check);
+        let forced = self.run_log_check(|checkers, _| checkers.forced(server, change));
         if let Some(cause) = violated(&forced) {
-            self.look(line, forced);
+            self.report(line, forced);
             self.recovery.logs_lost = true;
             self.recovery.end(NEED_ONE_COMMITTED_LOG, cause);
             self.recovery.end(NEED_MATCHING_LOGS, cause);
@@ -111,7 +111,7 @@ impl TraceChecker {
             self.compare_commit(now, server, index)
         } else {
             // The newly committed entries are not in `self.committed` yet, so look them up in the server's log.
-            self.ask(|checkers, disks| {
+            self.run_check(|checkers, disks| {
                 checkers.traced_commit(now, server, index, from, &Committing { disks, last, index })
             })
         };
@@ -121,22 +121,22 @@ impl TraceChecker {
             Some(Property::OwnTermCommit) if self.heard_commit.get(&server) >= Some(&index) => check = Ok(()),
             Some(_) if !self.recovery.enabled => return check,
             Some(Property::OwnTermCommit) => {
-                self.look(line, check);
+                self.report(line, check);
                 self.checkers.without_own_term_commit();
                 return self.check_commit(line, now, server, index);
             }
             Some(Property::CommittedIsDurable) => {
-                self.look(line, check);
+                self.report(line, check);
                 check = self.checkers.traced_commit_without_quorum(now, server, index);
             }
             Some(Property::LeaderCompleteness) => {}
-            Some(cause @ Property::StateMachineSafety) if index <= self.moments.forest.id(last).index => {
+            Some(cause @ Property::StateMachineSafety) if index <= self.timeline.tree.id(last).index => {
                 self.recovery.end(NEED_ONE_COMMITTED_LOG, cause);
                 return check;
             }
             Some(_) => return check,
         }
-        if self.judges() {
+        if self.is_checking() {
             self.commit(line, last, index);
         }
         check
@@ -145,7 +145,7 @@ impl TraceChecker {
     /// Compares the server's entry at `index`, or at the highest committed index if that is lower, with the committed
     /// entry. It compares values too, so it does not rely on Log Matching.
     fn compare_commit(&self, now: Time, server: ServerId, index: Index) -> Check {
-        let (tree, state) = (&self.moments.forest, &self.states[index_of(server)]);
+        let (tree, state) = (&self.timeline.tree, &self.states[index_of(server)]);
         let index = index.min(self.committed.last());
         let entry = |place| (tree.id(place), tree.payload(place));
         match (tree.at(state.last, index), self.committed.place(index)) {

@@ -253,7 +253,7 @@ impl Builder {
     }
 
     /// Makes a server's votes and messages so far final, so that a later restart cannot retract them.
-    pub(super) fn forget_sent(&mut self, server: ServerId) {
+    pub(super) fn finalize_sent(&mut self, server: ServerId) {
         self.servers[index_of(server)].sent.clear();
     }
 

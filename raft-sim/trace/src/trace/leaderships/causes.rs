@@ -36,7 +36,7 @@ impl Gap<'_> {
         }
         let election = if is_won { self.won_election(first) } else { self.first_election(first, last, seen_by) };
         let election = election.filter(|cause| cause.kind != ChangeCause::Unknown && !self.may_be_resignation());
-        let Some(own) = self.own_words(election).filter(|_| ends_office) else { return election };
+        let Some(own) = self.logged_cause(election).filter(|_| ends_office) else { return election };
         let is_effect = |election: &Cause| match (election.kind, own.kind) {
             (_, ChangeCause::Transfer | ChangeCause::Removed) => false,
             (ChangeCause::Transfer, _) => self.hides_no_leader() || own.kind == ChangeCause::Unknown,
@@ -45,20 +45,20 @@ impl Gap<'_> {
         election.filter(is_effect).or(Some(own)).filter(|cause| cause.kind != ChangeCause::Unknown)
     }
 
-    fn own_words(&self, election: Option<Cause>) -> Option<Cause> {
+    fn logged_cause(&self, election: Option<Cause>) -> Option<Cause> {
         let office = self.office()?;
         let is_in_time = |&(_, line): &(ChangeCause, Place)| line.at_us <= self.to.at_us;
         // A transfer succeeded if the leader then stepped down. In a trace, only the sender records it.
         let has_yielded = matches!(office.end, Some((ChangeCause::HigherTerm | ChangeCause::Unknown, _)));
         let is_refuted =
-            self.facts.habits.format == Format::EtcdLog && election.is_some_and(|it| it.kind == ChangeCause::Timeout);
+            self.facts.logging.format == Format::EtcdLog && election.is_some_and(|it| it.kind == ChangeCause::Timeout);
         let offer = office.offer.filter(|_| has_yielded && !is_refuted).map(|(line, _)| (ChangeCause::Transfer, line));
         [offer, self.resignation(), office.notice, office.end].into_iter().flatten().find(is_in_time).map(stated)
     }
 
     /// Detects a KRaft transfer: a leader that shuts down resigns, names its successors, and waits for their election.
     fn resignation(&self) -> Option<(ChangeCause, Place)> {
-        let office = self.office().filter(|it| self.facts.habits.format == Format::Kraft && it.notice.is_some())?;
+        let office = self.office().filter(|it| self.facts.logging.format == Format::Kraft && it.notice.is_some())?;
         let (kind, line) = office.end?;
         let has_waited = self.facts.times.are_in_order(self.to, office.exit?) && self.hides_no_leader();
         (kind == ChangeCause::Unknown && has_waited && self.new?.line.leader != self.old?.line.leader)
@@ -70,7 +70,7 @@ impl Gap<'_> {
     fn may_be_resignation(&self) -> bool {
         let has_stayed =
             self.office().is_some_and(|office| office.end.is_none_or(|(kind, _)| kind != ChangeCause::Unknown));
-        self.facts.habits.format == Format::Kraft && !(has_stayed && self.hides_no_leader())
+        self.facts.logging.format == Format::Kraft && !(has_stayed && self.hides_no_leader())
     }
 
     /// The cause of the first election that a server other than the old leader starts after losing its leader.
@@ -84,10 +84,10 @@ impl Gap<'_> {
 
     /// Infers a timeout for NATS. Its leaders log a step-down in a transfer, so a leader that restarts without one
     /// crashed.
-    fn silent_death(&self) -> Option<Cause> {
+    fn unlogged_crash(&self) -> Option<Cause> {
         let office = self.office()?;
         let has_died = office.end?.0 == ChangeCause::Restart && office.proofs.len() == 1 && !office.has_stepped_down;
-        (self.facts.habits.format == Format::Nats
+        (self.facts.logging.format == Format::Nats
             && has_died
             && self.new?.office?.predecessor? == self.old?.line.leader)
             .then_some(Cause { kind: ChangeCause::Timeout, line: self.to, is_stated: false })
@@ -96,7 +96,7 @@ impl Gap<'_> {
     fn won_election(&self, first: Place) -> Option<Cause> {
         let winner = self.new?.line.leader;
         let history = &self.facts.servers[&winner];
-        let Some(round) = history.rounds_in(self.from, self.to).last() else { return self.silent_death() };
+        let Some(round) = history.rounds_in(self.from, self.to).last() else { return self.unlogged_crash() };
         if round.cause.kind == ChangeCause::Transfer || (round.cause.kind == ChangeCause::Unknown && !round.is_repeat) {
             return Some(round.cause);
         }

@@ -6,7 +6,7 @@ use raft_core::ServerId;
 
 use super::Place;
 use super::bounds::Times;
-use super::history::{History, Line, Spell};
+use super::history::{History, LeaderlessPeriod, Line};
 use super::members::Majorities;
 use super::reasons::Hints;
 use super::signs;
@@ -14,7 +14,7 @@ use crate::trace::{Clue, Content, Format, Stated, Statement, Trace};
 
 /// The kinds of events that the system logs. A missing line proves something only for these kinds.
 #[expect(clippy::struct_excessive_bools, reason = "the habits are independent")]
-pub(super) struct Habits {
+pub(super) struct Logging {
     pub(super) format: Format,
     /// Whether the input is an ordinary log, in which servers or crashes can be missing. A trace is complete.
     pub(super) is_log: bool,
@@ -31,7 +31,7 @@ pub(super) struct Habits {
     pub(super) error_us: u64,
 }
 
-impl Habits {
+impl Logging {
     fn of(trace: &Trace) -> Self {
         let format = trace.format;
         let is_timeout = |stated: &Stated| matches!(stated.statement, Statement::Clue(Clue::Timeout, _));
@@ -60,7 +60,7 @@ impl Habits {
 
 pub(super) struct Facts<'a> {
     pub(super) trace: &'a Trace,
-    pub(super) habits: Habits,
+    pub(super) logging: Logging,
     pub(super) times: Times<'a>,
     pub(super) majorities: Majorities,
     pub(super) hints: Hints,
@@ -69,14 +69,14 @@ pub(super) struct Facts<'a> {
 
 impl<'a> Facts<'a> {
     pub(super) fn of(trace: &'a Trace, left_out: &[ServerId]) -> Self {
-        let habits = Habits::of(trace);
+        let logging = Logging::of(trace);
         let (mut servers, mut hints) = (BTreeMap::<ServerId, History>::new(), Hints::default());
         signs::for_each(trace, left_out, |place, writer, sign| {
-            servers.entry(writer).or_default().take(Line { place, writer, habits: &habits }, sign);
+            servers.entry(writer).or_default().take(Line { place, writer, logging: &logging }, sign);
             hints.take(place, writer, sign);
         });
-        let majorities = Majorities::of(trace, habits.is_log);
-        Self { trace, habits, times: Times::new(trace), majorities, hints, servers }
+        let majorities = Majorities::of(trace, logging.is_log);
+        Self { trace, logging, times: Times::new(trace), majorities, hints, servers }
     }
 
     fn writers(&self) -> impl Iterator<Item = (&ServerId, &History)> {
@@ -85,14 +85,14 @@ impl<'a> Facts<'a> {
 
     /// The only server that has lines in an ordinary log, if there is exactly one.
     pub(super) fn only_writer(&self) -> Option<ServerId> {
-        self.writers().map(|(&server, _)| server).next().filter(|_| self.habits.is_log && self.writers().count() == 1)
+        self.writers().map(|(&server, _)| server).next().filter(|_| self.logging.is_log && self.writers().count() == 1)
     }
 
     /// Whether a leaderless period rests only on repeated hashicorp/raft errors, from a server that logs no roles.
     pub(super) fn joins_errors(&self) -> bool {
-        let is_joined = |spell: &Spell| spell.complaint.is_some_and(|latest| latest != spell.first);
+        let is_joined = |period: &LeaderlessPeriod| period.last_report.is_some_and(|latest| latest != period.first);
         let mut without_roles = self.servers.values().filter(|history| history.first_role.is_none());
-        self.habits.format == Format::Hashicorp && without_roles.any(|history| history.spells.iter().any(is_joined))
+        self.logging.format == Format::Hashicorp && without_roles.any(|history| history.periods.iter().any(is_joined))
     }
 
     /// Whether every server with lines has begun an orderly shutdown.

@@ -11,7 +11,7 @@ use raft_core::{ServerId, Term};
 use super::Place;
 use super::bounds::{Bound, since_us};
 use super::facts::Facts;
-use super::history::{History, Office, Spell};
+use super::history::{History, LeaderlessPeriod, Office};
 use super::leaders::Leader;
 use super::members::Size;
 use crate::trace::convert::details;
@@ -28,8 +28,8 @@ pub(super) struct Gap<'a> {
 /// A period without a working leader, for the whole cluster or only for the server `seen_by`.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Span {
-    /// The period. Here, `spell.holds` means that it lasts until the end of the log.
-    pub(super) spell: Spell,
+    /// The period. Here, `period.holds` means that it lasts until the end of the log.
+    pub(super) period: LeaderlessPeriod,
     pub(super) seen_by: Option<ServerId>,
 }
 
@@ -43,11 +43,11 @@ pub(super) fn later(one: Place, other: Place) -> Place {
 
 impl Span {
     pub(super) const fn of_cluster(first: Place, last: Place) -> Self {
-        Self { spell: Spell::between(first, last), seen_by: None }
+        Self { period: LeaderlessPeriod::between(first, last), seen_by: None }
     }
 
     pub(super) const fn us(&self) -> u64 {
-        since_us(self.spell.last, self.spell.first)
+        since_us(self.period.last, self.period.first)
     }
 }
 
@@ -80,10 +80,10 @@ impl Gap<'_> {
     /// The first start of a server, if the new leader is the cluster's first.
     pub(super) fn first_start(&self) -> Option<Place> {
         let new = self.new.filter(|_| self.old.is_none())?;
-        let first = Term(details::first_term(self.facts.habits.format).0 + 1);
+        let first = Term(details::first_term(self.facts.logging.format).0 + 1);
         let is_new = |history: &History| history.terms.first().is_some_and(|&(_, term)| term < first);
         let start = |history: &History| history.starts.first().copied().filter(|it| it.position <= self.to.position);
-        let sees_every_win = !self.facts.habits.is_log
+        let sees_every_win = !self.facts.logging.is_log
             || self.is_alone()
             || self.all_servers(|history| is_new(history) && self.facts.covers(history, self.to, self.to));
         let is_first = new.line.term.is_some_and(|term| term <= first) || (sees_every_win && new.win().is_some());
@@ -109,7 +109,7 @@ impl Gap<'_> {
         let until =
             self.win().and_then(|win| self.facts.servers[&self.new?.line.leader].rounds_in(self.from, win).last());
         let covers = |history: &History| self.facts.covers(history, self.from, until.map_or(self.to, |it| it.line));
-        !self.facts.habits.is_log
+        !self.facts.logging.is_log
             || self.terms().is_some_and(|(old, new)| old.0.checked_add(1) == Some(new.0))
             || (self.old.is_some_and(|old| old.win().is_some()) && !self.term_falls() && self.all_servers(covers))
     }
@@ -137,59 +137,61 @@ impl Gap<'_> {
     pub(super) fn views(&self) -> Vec<Span> {
         let mut views = Vec::new();
         for (&server, history) in &self.facts.servers {
-            let is_over =
-                |spell: &Spell| spell.first.position < self.from.position && spell.last.position <= self.from.position;
-            let spells = history.spells[history.spells.partition_point(is_over)..].iter();
-            let spells = spells.take_while(|spell| spell.first.position < self.to.position || self.new.is_none());
+            let is_over = |period: &LeaderlessPeriod| {
+                period.first.position < self.from.position && period.last.position <= self.from.position
+            };
+            let periods = history.periods[history.periods.partition_point(is_over)..].iter();
+            let periods = periods.take_while(|period| period.first.position < self.to.position || self.new.is_none());
             views.extend(
-                spells.filter_map(|&spell| Some(Span { spell: self.cut(history, spell)?, seen_by: Some(server) })),
+                periods.filter_map(|&period| Some(Span { period: self.cut(history, period)?, seen_by: Some(server) })),
             );
         }
         views
     }
 
     /// Clips a server's leaderless period to this gap.
-    fn cut(&self, history: &History, mut spell: Spell) -> Option<Spell> {
+    fn cut(&self, history: &History, mut period: LeaderlessPeriod) -> Option<LeaderlessPeriod> {
         let times = &self.facts.times;
-        let is_last_line = |line: Place| line == spell.last || times.are_equal(line, spell.last);
-        let is_open = (spell.holds && history.first_role.is_some())
+        let is_last_line = |line: Place| line == period.last || times.are_equal(line, period.last);
+        let is_open = (period.holds && history.first_role.is_some())
             || (history.last_line.is_some_and(is_last_line)
-                && (spell.holds || spell.first == spell.last || spell.complaint == Some(spell.last)));
-        spell.holds = is_open && spell.found.is_none() && self.new.is_none();
-        if spell.first.position < self.from.position {
+                && (period.holds || period.first == period.last || period.last_report == Some(period.last)));
+        period.holds = is_open && period.found.is_none() && self.new.is_none();
+        if period.first.position < self.from.position {
             // Servers learn of a new leader late. Keep an earlier period only if a line in this gap continues it.
-            let last_round = history.rounds_in(self.from, spell.last).last().map(|round| round.line);
-            last_round.into_iter().chain(spell.complaint).find(|&line| times.are_in_order(self.from, line))?;
-            (spell.first, spell.lost) = (later(self.from, times.at_or_after(spell.first)?), None);
+            let last_round = history.rounds_in(self.from, period.last).last().map(|round| round.line);
+            last_round.into_iter().chain(period.last_report).find(|&line| times.are_in_order(self.from, line))?;
+            (period.first, period.lost) = (later(self.from, times.at_or_after(period.first)?), None);
         }
-        if spell.last.position > self.to.position {
-            (spell.last, spell.found) = (earlier(self.to, times.at_or_before(spell.last)?), None);
+        if period.last.position > self.to.position {
+            (period.last, period.found) = (earlier(self.to, times.at_or_before(period.last)?), None);
         }
         // Start at the old leader's step-down if no server started an election between that and this period.
         if let Some(end) =
-            self.own_end().filter(|_| spell.lost.is_some() && spell.lost == self.old.map(|it| it.line.leader))
+            self.own_end().filter(|_| period.lost.is_some() && period.lost == self.old.map(|it| it.line.leader))
         {
-            let is_quiet = |other: &History| other.rounds_in(end, spell.first).iter().all(|it| it.line == spell.first);
+            let is_quiet =
+                |other: &History| other.rounds_in(end, period.first).iter().all(|it| it.line == period.first);
             let has_all_logs = self.facts.servers.len() >= (self.facts.trace.header.servers as usize).max(3);
-            if has_all_logs && times.are_in_order(end, spell.first) && self.facts.servers.values().all(is_quiet) {
-                spell.first = end;
+            if has_all_logs && times.are_in_order(end, period.first) && self.facts.servers.values().all(is_quiet) {
+                period.first = end;
             }
         }
-        (spell.first.position <= spell.last.position).then_some(spell)
+        (period.first.position <= period.last.position).then_some(period)
     }
 
     /// The periods in which the cluster cannot have had a working leader, in order.
     pub(super) fn outages(&self, views: &[Span]) -> Vec<Span> {
         let mut spans = self.without_majority(views);
         // In an ordinary log, only the winner's own line gives the exact end of the outage.
-        let has_end = self.win().is_some() || !self.facts.habits.is_log;
+        let has_end = self.win().is_some() || !self.facts.logging.is_log;
         let gone = self.old_leader_gone().filter(|_| has_end && self.hides_no_leader());
         if let Some(mut first) = self.cluster_start().or(gone) {
-            while let Some(span) = spans.pop_if(|span| span.spell.last.position >= first.position) {
-                first = earlier(first, span.spell.first);
+            while let Some(span) = spans.pop_if(|span| span.period.last.position >= first.position) {
+                first = earlier(first, span.period.first);
             }
             let mut span = Span::of_cluster(first, self.to);
-            span.spell.holds = self.new.is_none();
+            span.period.holds = self.new.is_none();
             spans.push(span);
         }
         spans
@@ -199,20 +201,20 @@ impl Gap<'_> {
     fn without_majority(&self, views: &[Span]) -> Vec<Span> {
         let Some(Size { blocking, .. }) = self.size() else { return Vec::new() };
         let mut edges = Vec::new();
-        for Span { spell, .. } in views {
-            if let Some(Bound { from, to, .. }) = self.facts.times.at_least(spell.first, spell.last) {
-                edges.extend([(from, None), (to, Some(spell))]);
+        for Span { period, .. } in views {
+            if let Some(Bound { from, to, .. }) = self.facts.times.at_least(period.first, period.last) {
+                edges.extend([(from, None), (to, Some(period))]);
             }
         }
         edges.sort_by_key(|(line, _)| line.position);
-        let is_open = views.iter().filter(|view| view.spell.holds).count() >= blocking;
+        let is_open = views.iter().filter(|view| view.period.holds).count() >= blocking;
         let (mut spans, mut count, mut first) = (Vec::new(), 0, self.from);
         for (line, ended) in edges {
             match ended {
                 None if count + 1 == blocking => first = line,
-                Some(spell) if count == blocking && since_us(line, first) > self.facts.trace.clock.resolution_us => {
-                    let spell = Spell { first, last: line, holds: is_open && spell.holds, ..*spell };
-                    spans.push(Span { spell, seen_by: None });
+                Some(period) if count == blocking && since_us(line, first) > self.facts.trace.clock.resolution_us => {
+                    let period = LeaderlessPeriod { first, last: line, holds: is_open && period.holds, ..*period };
+                    spans.push(Span { period, seen_by: None });
                 }
                 _ => {}
             }
@@ -222,16 +224,16 @@ impl Gap<'_> {
     }
 
     /// The highest number of elections that one server started in a span, excluding its last, which may have succeeded.
-    pub(super) fn failed_elections(&self, Span { spell, seen_by }: Span) -> u32 {
+    pub(super) fn failed_elections(&self, Span { period, seen_by }: Span) -> u32 {
         let times = &self.facts.times;
         // The start of a cluster's outage is uncertain by the clock's error, so ignore elections that close to it.
         let error_us = if seen_by.is_some() { 0 } else { self.facts.trace.clock.error_us(1) };
         let of_server = |(_, history): (_, &History)| {
-            let rounds = history.rounds_in(spell.first, spell.last).iter();
+            let rounds = history.rounds_in(period.first, period.last).iter();
             let inside = rounds.filter(|round| {
-                times.are_in_order(spell.first, round.line) && since_us(round.line, spell.first) >= error_us
+                times.are_in_order(period.first, round.line) && since_us(round.line, period.first) >= error_us
             });
-            inside.rev().skip(1).filter(|round| times.are_in_order(round.line, spell.last)).count() as u32
+            inside.rev().skip(1).filter(|round| times.are_in_order(round.line, period.last)).count() as u32
         };
         let witnesses = self.facts.servers.iter().filter(|&(&server, _)| seen_by.is_none_or(|it| it == server));
         witnesses.map(of_server).max().unwrap_or(0)
@@ -242,7 +244,7 @@ impl Gap<'_> {
         let times = &self.facts.times;
         if let Some(start) = self.cluster_start() {
             let has_all_starts =
-                !self.facts.habits.is_log || self.all_servers(|it| it.starts.first() == it.first_role.as_ref());
+                !self.facts.logging.is_log || self.all_servers(|it| it.starts.first() == it.first_role.as_ref());
             return times.at_most(start, self.to).filter(|_| has_all_starts && !self.is_alone());
         }
         // A replaced leader keeps its role until it learns of its successor, so use only its lines before the new win.

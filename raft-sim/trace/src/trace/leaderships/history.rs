@@ -7,7 +7,7 @@ mod pauses;
 use raft_core::{ServerId, Term};
 
 use super::causes::Cause;
-use super::facts::Habits;
+use super::facts::Logging;
 use super::signs::{Sign, Step};
 use super::{ChangeCause, Place};
 use crate::trace::{Clue, Format, Proof};
@@ -36,7 +36,7 @@ pub(super) struct Office {
 
 /// A period in which the server has no leader.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Spell {
+pub(super) struct LeaderlessPeriod {
     pub(super) first: Place,
     pub(super) last: Place,
     /// Whether the period is still open, and lasts until the next line about the server's state.
@@ -45,12 +45,12 @@ pub(super) struct Spell {
     pub(super) lost: Option<ServerId>,
     pub(super) found: Option<Mention>,
     /// The latest line in the period that reports having no leader without changing the role.
-    pub(super) complaint: Option<Place>,
+    pub(super) last_report: Option<Place>,
 }
 
-impl Spell {
+impl LeaderlessPeriod {
     pub(super) const fn between(first: Place, last: Place) -> Self {
-        Self { first, last, holds: false, lost: None, found: None, complaint: None }
+        Self { first, last, holds: false, lost: None, found: None, last_report: None }
     }
 }
 
@@ -79,7 +79,7 @@ pub(super) struct Mention {
 #[derive(Default)]
 pub(super) struct History {
     pub(super) offices: Vec<Office>,
-    pub(super) spells: Vec<Spell>,
+    pub(super) periods: Vec<LeaderlessPeriod>,
     pub(super) rounds: Vec<Round>,
     /// The lines in which this server names a leader. Its own leaderships are in `offices`.
     pub(super) mentions: Vec<Mention>,
@@ -108,7 +108,7 @@ pub(super) struct History {
 pub(super) struct Line<'a> {
     pub(super) place: Place,
     pub(super) writer: ServerId,
-    pub(super) habits: &'a Habits,
+    pub(super) logging: &'a Logging,
 }
 
 impl History {
@@ -128,63 +128,63 @@ impl History {
         self.offices.last_mut().filter(|office| office.end.is_none())
     }
 
-    fn spell(&mut self) -> Option<&mut Spell> {
-        self.spells.last_mut().filter(|spell| spell.holds)
+    fn period(&mut self) -> Option<&mut LeaderlessPeriod> {
+        self.periods.last_mut().filter(|period| period.holds)
     }
 
     pub(super) fn take(&mut self, line: Line<'_>, sign: Sign) {
-        let (place, habits) = (line.place, line.habits);
-        let is_hashicorp = habits.format == Format::Hashicorp;
+        let (place, logging) = (line.place, line.logging);
+        let is_hashicorp = logging.format == Format::Hashicorp;
         match sign {
-            Sign::Alive => self.writes(place),
+            Sign::Alive => self.on_line(place),
             Sign::Vanished => self.has_vanished = true,
-            Sign::Started(_) => self.starts(place),
+            Sign::Started(_) => self.on_start(place),
             Sign::Stopping => {
                 self.is_stopping = true;
-                self.loses_track();
-                self.announces(ChangeCause::Restart, place);
+                self.close_period();
+                self.on_notice(ChangeCause::Restart, place);
             }
             // A log does not show the exact exit, and the server may lead until then. Keep its leadership open.
-            Sign::Stopped if habits.is_log => {
+            Sign::Stopped if logging.is_log => {
                 self.has_exited = true;
                 self.offices.last_mut().into_iter().for_each(|it| it.exit = it.exit.or(Some(place)));
             }
             Sign::Proves(Proof::HasSteppedDown, _) if self.is_stopping => {
-                self.steps_down(ChangeCause::Restart, place, true)
+                self.on_step_down(ChangeCause::Restart, place, true)
             }
             Sign::Stopped | Sign::Panicked => {
-                self.steps_down(ChangeCause::Restart, place, !habits.is_log);
-                self.loses_track();
+                self.on_step_down(ChangeCause::Restart, place, !logging.is_log);
+                self.close_period();
             }
-            Sign::Elected { term, may_repeat } => self.wins(place, term, may_repeat),
-            Sign::Follows(term, _) => self.follows(line, term),
-            Sign::Campaigns(step, term) => self.campaigns(line, step, term),
+            Sign::Elected { term, may_repeat } => self.on_win(place, term, may_repeat),
+            Sign::Follows(term, _) => self.on_follower(line, term),
+            Sign::Campaigns(step, term) => self.on_campaign(line, step, term),
             Sign::Names(leader, term) | Sign::Proves(Proof::HasLeader(Some(leader)), term) if leader == line.writer => {
-                self.leads(place, term)
+                self.on_leader_proof(place, term)
             }
-            Sign::Led(leader, term) if leader == line.writer => self.leads(place, Some(term)),
-            Sign::Names(leader, term) => self.names(line, leader, term),
-            Sign::HeardOf(leader, term) => self.mentions(line, leader, term, leader == line.writer),
-            Sign::Led(leader, term) => self.mentions(line, leader, Some(term), true),
-            Sign::Lost(leader, term) => self.loses(line, leader, term),
-            Sign::Clue(Clue::Timeout, leader) => self.times_out(line, leader),
-            Sign::Clue(clue, other) => self.notes(line, clue, other),
-            Sign::Proves(Proof::Leads, term) => self.leads(place, term),
+            Sign::Led(leader, term) if leader == line.writer => self.on_leader_proof(place, Some(term)),
+            Sign::Names(leader, term) => self.on_leader_named(line, leader, term),
+            Sign::HeardOf(leader, term) => self.add_mention(line, leader, term, leader == line.writer),
+            Sign::Led(leader, term) => self.add_mention(line, leader, Some(term), true),
+            Sign::Lost(leader, term) => self.on_leader_lost(line, leader, term),
+            Sign::Clue(Clue::Timeout, leader) => self.on_timeout(line, leader),
+            Sign::Clue(clue, other) => self.on_clue(line, clue, other),
+            Sign::Proves(Proof::Leads, term) => self.on_leader_proof(place, term),
             Sign::Proves(Proof::HadNoLeader, _) => {
                 self.rounds.last_mut().into_iter().for_each(|it| it.is_repeat = true);
-                self.joins_election_to_spell(line);
+                self.join_election_to_period(line);
             }
             // Trust this only for hashicorp/raft. In etcd, a candidate can also refuse votes under a lease.
             Sign::Proves(Proof::HasLeader(leader), _) if is_hashicorp => {
-                self.loses_track();
-                leader.into_iter().for_each(|leader| self.mentions(line, leader, None, false));
+                self.close_period();
+                leader.into_iter().for_each(|leader| self.add_mention(line, leader, None, false));
             }
             Sign::Proves(..) => {}
         }
         if pauses::interrupts(sign) {
             self.interrupted_at = Some(place.position);
         }
-        self.term = self.term.max(sign.own_term(habits.format));
+        self.term = self.term.max(sign.own_term(logging.format));
         if let Some(term) = self.term.filter(|&term| self.terms.last().is_none_or(|&(_, highest)| term > highest)) {
             self.terms.push((place, term));
         }
@@ -198,48 +198,48 @@ impl History {
         }
     }
 
-    fn writes(&mut self, place: Place) {
+    fn on_line(&mut self, place: Place) {
         self.last_line = Some(place);
         if !self.has_vanished {
             self.office().into_iter().for_each(|office| office.last_line = place);
         }
     }
 
-    fn starts(&mut self, place: Place) {
+    fn on_start(&mut self, place: Place) {
         self.office().into_iter().for_each(|office| office.end = Some((ChangeCause::Restart, place)));
-        self.loses_track();
+        self.close_period();
         self.starts.push(place);
         (self.is_stopping, self.has_vanished, self.term) = (false, false, None);
     }
 
     /// Closes the leaderless period at its last line, because the server may have found a leader at any time since.
-    fn loses_track(&mut self) {
-        self.spell().into_iter().for_each(|spell| spell.holds = false);
+    fn close_period(&mut self) {
+        self.period().into_iter().for_each(|period| period.holds = false);
         (self.step, self.asked) = (None, None);
     }
 
     /// Closes the leaderless period at `place`, from which the server may have a leader.
-    fn ends_spell(&mut self, place: Place) {
-        self.spell().into_iter().for_each(|spell| spell.last = place);
-        self.loses_track();
+    fn close_period_at(&mut self, place: Place) {
+        self.period().into_iter().for_each(|period| period.last = place);
+        self.close_period();
     }
 
-    fn has_no_leader(&mut self, place: Place, holds: bool) {
-        match self.spell() {
-            Some(spell) => spell.last = place,
-            None => self.spells.push(Spell { holds, ..Spell::between(place, place) }),
+    fn record_no_leader(&mut self, place: Place, holds: bool) {
+        match self.period() {
+            Some(period) => period.last = place,
+            None => self.periods.push(LeaderlessPeriod { holds, ..LeaderlessPeriod::between(place, place) }),
         }
     }
 
-    fn wins(&mut self, place: Place, term: Option<Term>, may_repeat: bool) {
+    fn on_win(&mut self, place: Place, term: Option<Term>, may_repeat: bool) {
         if may_repeat && matches!(self.latest[0], Some((_, Sign::Elected { may_repeat: false, .. }))) {
             return;
         }
-        self.ends_spell(place);
-        self.takes_office(place, term, true);
+        self.close_period_at(place);
+        self.take_office(place, term, true);
     }
 
-    fn takes_office(&mut self, place: Place, term: Option<Term>, is_won: bool) {
+    fn take_office(&mut self, place: Place, term: Option<Term>, is_won: bool) {
         let (notice, end, has_stepped_down, exit, offer) = Default::default();
         let predecessor = if let Some((_, Sign::Names(leader, _))) = self.latest[0] { Some(leader) } else { None };
         self.offices.push(Office {
@@ -256,7 +256,7 @@ impl History {
         });
     }
 
-    fn leads(&mut self, place: Place, term: Option<Term>) {
+    fn on_leader_proof(&mut self, place: Place, term: Option<Term>) {
         let is_known = |office: &&mut Office| term.is_none() || office.term.is_none() || office.term == term;
         if let Some(office) = self.office().filter(is_known) {
             office.proofs.push(place);
@@ -267,38 +267,39 @@ impl History {
             // KRaft states the term in the line after the step-down.
             office.term = term;
         } else if term.is_none() || term > self.offices.last().and_then(|office| office.term) {
-            self.loses_track();
-            self.takes_office(place, term, false);
+            self.close_period();
+            self.take_office(place, term, false);
             if let (Some((line, Sign::Clue(Clue::Transfer, chosen))), Some(office)) = (self.latest[0], self.office()) {
                 office.offer = (line == place).then_some((line, chosen));
             }
         }
     }
 
-    fn announces(&mut self, cause: ChangeCause, place: Place) {
+    fn on_notice(&mut self, cause: ChangeCause, place: Place) {
         // A transfer or a removal during a shutdown is the more specific cause, so it replaces `Restart`.
-        let says_less = |office: &&mut Office| office.notice.is_none_or(|(known, _)| known == ChangeCause::Restart);
-        if let Some(office) = self.office().filter(says_less) {
+        let is_less_specific =
+            |office: &&mut Office| office.notice.is_none_or(|(known, _)| known == ChangeCause::Restart);
+        if let Some(office) = self.office().filter(is_less_specific) {
             office.proofs.push(place);
             office.notice = office.notice.filter(|&(known, _)| known == cause).or(Some((cause, place)));
         }
     }
 
-    fn steps_down(&mut self, cause: ChangeCause, place: Place, shows_leader: bool) {
+    fn on_step_down(&mut self, cause: ChangeCause, place: Place, shows_leader: bool) {
         if let Some(office) = self.office() {
             office.proofs.extend(shows_leader.then_some(place));
             (office.end, office.has_stepped_down) = (Some((cause, place)), true);
         }
     }
 
-    fn leaves_role(&mut self, line: Line<'_>, term: Option<Term>) {
+    fn leave_role(&mut self, line: Line<'_>, term: Option<Term>) {
         let is_deposed = self.office().is_some_and(|office| office.term.is_some() && term > office.term);
         // If starts are not logged, a restarted process may have written this line, so it does not prove leadership.
         let cause = if is_deposed { ChangeCause::HigherTerm } else { ChangeCause::Unknown };
-        self.steps_down(cause, line.place, line.habits.logs_starts);
+        self.on_step_down(cause, line.place, line.logging.logs_starts);
     }
 
-    fn follows(&mut self, line @ Line { place, habits, .. }: Line<'_>, term: Option<Term>) {
+    fn on_follower(&mut self, line @ Line { place, logging, .. }: Line<'_>, term: Option<Term>) {
         // A leader that loses its quorum keeps its term, so this line reveals the term of that leadership.
         if let Some(office @ Office { end: Some((ChangeCause::LostQuorum, _)), .. }) =
             self.offices.last_mut().filter(|_| self.first_role.is_none())
@@ -306,39 +307,39 @@ impl History {
             office.term = office.term.or(term);
         }
         let has_led = self.office().is_some();
-        self.leaves_role(line, term);
+        self.leave_role(line, term);
         // After a failed Pre-Vote, KRaft returns to its last leader, and does not log whether that leader answers.
-        let returns = habits.format == Format::Kraft && self.step == Some(Step::PreCandidate);
-        if habits.names_leaders && !returns && (has_led || self.spell().is_some()) {
-            self.has_no_leader(place, true);
+        let returns = logging.format == Format::Kraft && self.step == Some(Step::PreCandidate);
+        if logging.names_leaders && !returns && (has_led || self.period().is_some()) {
+            self.record_no_leader(place, true);
             (self.step, self.asked) = (None, None);
         } else {
-            self.ends_spell(place);
+            self.close_period_at(place);
         }
     }
 
-    fn names(&mut self, line: Line<'_>, leader: ServerId, term: Option<Term>) {
+    fn on_leader_named(&mut self, line: Line<'_>, leader: ServerId, term: Option<Term>) {
         if term.is_none() || term >= self.term {
-            self.leaves_role(line, term);
-            self.ends_spell(line.place);
+            self.leave_role(line, term);
+            self.close_period_at(line.place);
         }
-        self.mentions(line, leader, term, false);
+        self.add_mention(line, leader, term, false);
     }
 
-    fn mentions(&mut self, line: Line<'_>, leader: ServerId, term: Option<Term>, is_past: bool) {
+    fn add_mention(&mut self, line: Line<'_>, leader: ServerId, term: Option<Term>, is_past: bool) {
         // The line that names a lost leader can follow the first lines of the election. Use the start of the outage.
-        let place = self.spell().filter(|_| is_past).map_or(line.place, |spell| spell.first);
+        let place = self.period().filter(|_| is_past).map_or(line.place, |period| period.first);
         let mention = Mention { place, witness: line.writer, leader, term, is_past };
         self.mentions.push(mention);
-        if let Some(spell) = self.spells.last_mut().filter(|spell| !is_past && !spell.holds) {
-            spell.found.get_or_insert(mention);
+        if let Some(period) = self.periods.last_mut().filter(|period| !is_past && !period.holds) {
+            period.found.get_or_insert(mention);
         }
     }
 
-    fn loses(&mut self, line: Line<'_>, leader: Option<ServerId>, term: Option<Term>) {
+    fn on_leader_lost(&mut self, line: Line<'_>, leader: Option<ServerId>, term: Option<Term>) {
         let place = line.place;
         // Kafka's controller logs "no leader" from another thread, so the line may arrive after a leader is known.
-        let has_leader = line.habits.format == Format::Kraft
+        let has_leader = line.logging.format == Format::Kraft
             && matches!(self.latest[0], Some((_, Sign::Names(..) | Sign::Elected { .. })));
         if term.is_some() && (term < self.term || (term == self.term && has_leader)) {
             return;
@@ -351,36 +352,36 @@ impl History {
                 [_, Some((end, Sign::Clue(Clue::HigherTerm, _)))] => (ChangeCause::HigherTerm, end),
                 _ => (ChangeCause::Unknown, place),
             };
-            self.leads(end, None);
-            self.steps_down(cause, end, true);
-            self.has_no_leader(end, line.habits.names_leaders);
+            self.on_leader_proof(end, None);
+            self.on_step_down(cause, end, true);
+            self.record_no_leader(end, line.logging.names_leaders);
         }
-        self.leaves_role(line, term);
+        self.leave_role(line, term);
         // A second loss of a leader within one leaderless period means that lines are missing.
-        if leader.is_some() && self.spell().is_some_and(|spell| spell.lost.is_some()) {
-            self.loses_track();
+        if leader.is_some() && self.period().is_some_and(|period| period.lost.is_some()) {
+            self.close_period();
         }
         if leader.is_some() || !self.stays_without_leader(place, term) {
-            self.has_no_leader(place, line.habits.names_leaders);
+            self.record_no_leader(place, line.logging.names_leaders);
         }
-        self.has_lost(line, leader);
+        self.record_lost_leader(line, leader);
     }
 
-    fn has_lost(&mut self, line: Line<'_>, leader: Option<ServerId>) {
-        self.spell().into_iter().for_each(|spell| spell.lost = spell.lost.or(leader));
+    fn record_lost_leader(&mut self, line: Line<'_>, leader: Option<ServerId>) {
+        self.period().into_iter().for_each(|period| period.lost = period.lost.or(leader));
         if let Some(leader) = leader.filter(|&leader| leader != line.writer) {
-            self.mentions(line, leader, None, true);
+            self.add_mention(line, leader, None, true);
         }
     }
 
     /// Handles a heartbeat timeout. Only a follower has one, so any earlier leaderless period has ended.
-    fn times_out(&mut self, line: Line<'_>, leader: Option<ServerId>) {
-        self.loses_track();
-        self.campaigns(line, Step::Timeout, None);
-        self.has_lost(line, leader);
+    fn on_timeout(&mut self, line: Line<'_>, leader: Option<ServerId>) {
+        self.close_period();
+        self.on_campaign(line, Step::Timeout, None);
+        self.record_lost_leader(line, leader);
     }
 
-    fn campaigns(&mut self, line: Line<'_>, step: Step, term: Option<Term>) {
+    fn on_campaign(&mut self, line: Line<'_>, step: Step, term: Option<Term>) {
         let place = line.place;
         // Ignore a candidacy in a term that the server already leads. Lines with equal timestamps can be swapped.
         if step == Step::Candidate && term.is_some() && self.office().is_some_and(|office| office.term == term) {
@@ -388,92 +389,92 @@ impl History {
         }
         // If the server still counts as leader, its step-down line is missing. End the leadership without a new proof.
         self.office().into_iter().for_each(|office| office.end = Some((ChangeCause::Unknown, place)));
-        self.resumes_spell_after_return(line);
+        self.resume_period_after_return(line);
         if self.step.is_none_or(|before| step <= before.max(Step::Campaign)) {
             let round = self.round(line, step);
             self.rounds.push(round);
         }
         if self.asked.zip(term).is_some_and(|(before, term)| term.0.saturating_sub(before.0) > 1) {
-            self.splits_spell();
+            self.split_period();
         }
-        self.has_no_leader(place, true);
+        self.record_no_leader(place, true);
         (self.step, self.asked) = (Some(step), term.or(self.asked));
         let is_pre_vote = step == Step::PreCandidate;
         // A transfer skips the Pre-Vote, so an election with a Pre-Vote began with a timeout.
-        if let Some(round) = self.rounds.last_mut().filter(|_| is_pre_vote && line.habits.logs_requests) {
+        if let Some(round) = self.rounds.last_mut().filter(|_| is_pre_vote && line.logging.logs_requests) {
             round.cause.kind = ChangeCause::Timeout;
         }
-        self.extends_spell_to_step_down(term.map(|term| Term(term.0.saturating_add(is_pre_vote.into()))));
+        self.extend_period_to_step_down(term.map(|term| Term(term.0.saturating_add(is_pre_vote.into()))));
     }
 
     /// Splits the leaderless period before the latest round. The candidate has skipped a term, so lines are missing.
-    fn splits_spell(&mut self) {
-        if let ([.., before, latest], Some(spell)) = (&self.rounds[..], self.spells.last_mut()) {
+    fn split_period(&mut self) {
+        if let ([.., before, latest], Some(period)) = (&self.rounds[..], self.periods.last_mut()) {
             let line = latest.line;
-            (spell.last, spell.holds) = (before.line, false);
-            self.has_no_leader(line, true);
+            (period.last, period.holds) = (before.line, false);
+            self.record_no_leader(line, true);
         }
     }
 
     /// Extends the leaderless period back to the server's step-down if it campaigns for the very next term. It has then
     /// stayed in its own term, which can have no other leader.
-    fn extends_spell_to_step_down(&mut self, asked: Option<Term>) {
+    fn extend_period_to_step_down(&mut self, asked: Option<Term>) {
         let Some(&Office { term: Some(led), end: Some((cause, end)), .. }) = self.offices.last() else { return };
         let has_run = cause != ChangeCause::Restart && self.starts.last().is_none_or(|it| it.position < end.position);
         if has_run
             && asked == Some(Term(led.0.saturating_add(1)))
-            && let Some(spell) = self.spells.pop()
+            && let Some(period) = self.periods.pop()
         {
-            self.spells.truncate(self.spells.partition_point(|earlier| earlier.first.position < end.position));
-            self.spells.push(Spell { first: end, ..spell });
+            self.periods.truncate(self.periods.partition_point(|earlier| earlier.first.position < end.position));
+            self.periods.push(LeaderlessPeriod { first: end, ..period });
         }
     }
 
     /// Creates a round with its trigger, a timeout or a request. Each system logs one of the two just before the round.
-    fn round(&mut self, Line { place, habits, .. }: Line<'_>, step: Step) -> Round {
-        let is_repeat = self.spell().is_some();
+    fn round(&mut self, Line { place, logging, .. }: Line<'_>, step: Step) -> Round {
+        let is_repeat = self.period().is_some();
         let (line, kind, is_stated) = match (step, self.latest[0]) {
             (Step::Timeout, _) => (place, ChangeCause::Timeout, true),
             (_, Some((request, Sign::Clue(Clue::Transfer, _)))) => (request, ChangeCause::Transfer, true),
             _ if self.last_line.is_none() => (place, ChangeCause::Unknown, false),
-            (Step::Candidate, _) if habits.logs_timeouts && !is_repeat => (place, ChangeCause::Transfer, false),
+            (Step::Candidate, _) if logging.logs_timeouts && !is_repeat => (place, ChangeCause::Transfer, false),
             // No request precedes the election. A log filter that kept this line would have kept the request too.
-            _ if is_repeat || (habits.logs_requests && (step == Step::Campaign || !habits.is_log)) => {
+            _ if is_repeat || (logging.logs_requests && (step == Step::Campaign || !logging.is_log)) => {
                 (place, ChangeCause::Timeout, false)
             }
             _ => (place, ChangeCause::Unknown, false),
         };
-        let has_just_started = habits.names_leaders && matches!(self.latest[0], Some((_, Sign::Started(_))));
+        let has_just_started = logging.names_leaders && matches!(self.latest[0], Some((_, Sign::Started(_))));
         Round { line: place, cause: Cause { kind, line, is_stated }, is_repeat: is_repeat || has_just_started }
     }
 
-    fn notes(&mut self, line: Line<'_>, clue: Clue, other: Option<ServerId>) {
-        let (place, is_hashicorp) = (line.place, line.habits.format == Format::Hashicorp);
+    fn on_clue(&mut self, line: Line<'_>, clue: Clue, other: Option<ServerId>) {
+        let (place, is_hashicorp) = (line.place, line.logging.format == Format::Hashicorp);
         // Only a leader writes these lines, but another thread may write them after the step-down.
         let may_be_late = matches!(clue, Clue::Resigns | Clue::LateHeartbeat)
             || (is_hashicorp && matches!(clue, Clue::HigherTerm | Clue::Removed));
         if clue == Clue::LostQuorum || (may_be_late && self.offices.is_empty() && self.first_role.is_none()) {
-            self.leads(place, None);
+            self.on_leader_proof(place, None);
         }
         match clue {
             Clue::LostQuorum => {
-                self.steps_down(ChangeCause::LostQuorum, place, true);
-                self.has_no_leader(place, line.habits.names_leaders);
+                self.on_step_down(ChangeCause::LostQuorum, place, true);
+                self.record_no_leader(place, line.logging.names_leaders);
             }
             Clue::HigherTerm if self.office().is_some() => {
                 let is_other = |&mut (_, chosen): &mut (Place, Option<ServerId>)| other.is_some() && chosen != other;
                 self.office().into_iter().for_each(|office| _ = office.offer.take_if(is_other));
-                self.steps_down(ChangeCause::HigherTerm, place, true);
-                self.has_no_leader(place, line.habits.names_leaders);
+                self.on_step_down(ChangeCause::HigherTerm, place, true);
+                self.record_no_leader(place, line.logging.names_leaders);
             }
             Clue::Transfer => self.office().into_iter().for_each(|office| office.offer = Some((place, other))),
-            Clue::Resigns => self.announces(ChangeCause::Transfer, place),
-            Clue::Removed if other.is_none_or(|it| it == line.writer) => self.announces(ChangeCause::Removed, place),
-            Clue::NoLeader if self.office().is_none() => self.complains(line),
+            Clue::Resigns => self.on_notice(ChangeCause::Transfer, place),
+            Clue::Removed if other.is_none_or(|it| it == line.writer) => self.on_notice(ChangeCause::Removed, place),
+            Clue::NoLeader if self.office().is_none() => self.on_no_leader_report(line),
             // The server follows a leader whose name matches no known server.
             Clue::NewLeader => {
-                self.leaves_role(line, None);
-                self.ends_spell(place);
+                self.leave_role(line, None);
+                self.close_period_at(place);
             }
             _ => {}
         }

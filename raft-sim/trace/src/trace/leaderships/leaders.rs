@@ -44,7 +44,7 @@ pub(super) fn list<'a>(facts: &'a Facts<'_>) -> (Vec<Leader<'a>>, Vec<Leader<'a>
         while let Some(next) = upcoming.next_if(|next| next.line.place.position <= claim.line.place.position) {
             list.push(next);
         }
-        if !list.may_have(claim)
+        if !list.matches_listed(claim)
             && list.ends_before(claim)
             && upcoming.peek().is_none_or(|&it| precedes(facts, claim, it))
         {
@@ -174,12 +174,12 @@ impl<'a> List<'a> {
     /// The term that the witness had reached before it followed the leader that it names.
     fn least_term(&self, line: Mention) -> Option<Term> {
         let history = &self.facts.servers[&line.witness];
-        let earlier = &history.spells[..history.spells.partition_point(|it| it.first.position < line.place.position)];
+        let earlier = &history.periods[..history.periods.partition_point(|it| it.first.position < line.place.position)];
         history.term_before(if line.is_past { earlier.last()?.last } else { line.place })
     }
 
     /// Whether a line without a term can refer to a listed leadership. If so, updates `reached` to the first match.
-    fn may_have(&mut self, Leader { line, office, .. }: Leader<'a>) -> bool {
+    fn matches_listed(&mut self, Leader { line, office, .. }: Leader<'a>) -> bool {
         if office.is_some() {
             let same = self.leaders.last_mut().filter(|it| it.line.leader == line.leader && it.office.is_none());
             return same.map(|same| same.office = office).is_some();

@@ -112,11 +112,11 @@ fn of_cause(gap: &Gap<'_>, cause: ChangeCause, place: Place) -> Option<Hint> {
 /// The old leader's last line, if it fell silent without logging the end of its leadership.
 fn of_silence(gap: &Gap<'_>, first: Place) -> Option<Hint> {
     let (office, server) = (gap.office()?, gap.old?.line.leader);
-    let has_words = office.notice.is_some() || (gap.own_end().is_some() && office.has_stepped_down);
+    let has_logged_end = office.notice.is_some() || (gap.own_end().is_some() && office.has_stepped_down);
     let hint = Hint { place: office.last_line, server, kind: ReasonKind::LastLine, other: None };
     // A skipped line of the same file may be the leader's.
     let is_whole = gap.facts.trace.skipped.iter().all(|line| line.source.file != hint.place.source.file);
-    (!has_words && is_whole && hint.place.position < first.position).then_some(hint)
+    (!has_logged_end && is_whole && hint.place.position < first.position).then_some(hint)
 }
 
 const fn is_delay(kind: ReasonKind) -> bool {

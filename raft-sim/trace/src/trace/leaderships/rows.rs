@@ -21,18 +21,18 @@ struct Group {
 
 impl Group {
     const fn of(shown: Span) -> Self {
-        Self { first: shown.spell.first, last: shown.spell.last, shown }
+        Self { first: shown.period.first, last: shown.period.last, shown }
     }
 
     /// Whether a span belongs to this group. The span must not begin before the group.
-    fn includes(&self, Span { spell, seen_by }: Span) -> bool {
-        let shown = self.shown.spell;
-        let is_same_loss = spell.lost.is_some()
-            && spell.lost == shown.lost
+    fn includes(&self, Span { period, seen_by }: Span) -> bool {
+        let shown = self.shown.period;
+        let is_same_loss = period.lost.is_some()
+            && period.lost == shown.lost
             && shown.found.is_none()
             && seen_by != self.shown.seen_by
-            && since_us(spell.first, shown.last) <= SAME_LOSS_US;
-        spell.first.position <= self.last.position || is_same_loss
+            && since_us(period.first, shown.last) <= SAME_LOSS_US;
+        period.first.position <= self.last.position || is_same_loss
     }
 }
 
@@ -65,7 +65,7 @@ impl Gap<'_> {
         let mut end = self.shown_end().filter(|_| !hides_no_leader).or(self.own_end().filter(|_| last.is_none()));
         groups.retain(|group| {
             let has_end = end.take_if(|end| end.position <= group.last.position).is_some();
-            has_end || group.shown.seen_by.is_none() || (!hides_no_leader && self.is_news(group.shown))
+            has_end || group.shown.seen_by.is_none() || (!hides_no_leader && self.deserves_row(group.shown))
         });
         let mut since = None;
         for group in groups {
@@ -81,9 +81,9 @@ impl Gap<'_> {
                 rows.push(if let Some(group) = last { self.with_outage(row, group, since) } else { row });
             }
             (None, Some(group)) => {
-                let is_end = group.shown.spell.holds || (self.office().is_some() && self.facts.is_shut_down());
+                let is_end = group.shown.period.holds || (self.office().is_some() && self.facts.is_shut_down());
                 let row = if is_end {
-                    TableRow::leaderless(RowKind::End, group.shown.spell.first)
+                    TableRow::leaderless(RowKind::End, group.shown.period.first)
                 } else {
                     self.row_after(group)
                 };
@@ -100,12 +100,12 @@ impl Gap<'_> {
         if let (Some(end), Some(old)) = (self.shown_end(), self.old) {
             spans.push(Span { seen_by: Some(old.line.leader), ..Span::of_cluster(end, end) });
         }
-        spans.sort_by_key(|span| span.spell.first.position);
+        spans.sort_by_key(|span| span.period.first.position);
         let mut groups = Vec::<Group>::new();
         for span in spans {
             match groups.last_mut().filter(|group| group.includes(span)) {
                 Some(group) => {
-                    (group.last, group.shown) = (later(group.last, span.spell.last), self.better(group.shown, span));
+                    (group.last, group.shown) = (later(group.last, span.period.last), self.better(group.shown, span));
                 }
                 None => groups.push(Group::of(span)),
             }
@@ -119,12 +119,12 @@ impl Gap<'_> {
         let history = self.facts.servers.get(&self.old?.line.leader)?;
         let stop = self.office()?.notice.filter(|_| self.new.is_none() && history.is_stopping);
         let end = self.own_end().or(stop.map(|(_, line)| line))?;
-        let has_successor = self.facts.habits.names_leaders && self.win().is_some();
+        let has_successor = self.facts.logging.names_leaders && self.win().is_some();
         let stays_without = history.rounds_in(end, self.to).first().is_some_and(|round| round.is_repeat);
         let misses_it = |other: &History| {
-            let next = other.spells.get(other.spells.partition_point(|spell| spell.first.position <= end.position));
-            next.is_some_and(|spell| {
-                spell.lost == self.old.map(|old| old.line.leader) && spell.first.position < self.to.position
+            let next = other.periods.get(other.periods.partition_point(|period| period.first.position <= end.position));
+            next.is_some_and(|period| {
+                period.lost == self.old.map(|old| old.line.leader) && period.first.position < self.to.position
             })
         };
         (!has_successor && !self.facts.servers.values().any(misses_it) && !stays_without).then_some(end)
@@ -132,8 +132,8 @@ impl Gap<'_> {
 
     /// Whether the old leader kept running while this server had no leader. False for a span at the end of the log.
     fn is_only_cut_off(&self, view: Span) -> bool {
-        let Some(office) = self.office().filter(|_| !view.spell.holds) else { return false };
-        let (first, last) = (view.spell.first, view.spell.last);
+        let Some(office) = self.office().filter(|_| !view.period.holds) else { return false };
+        let (first, last) = (view.period.first, view.period.last);
         match self.own_end().filter(|_| office.has_stepped_down) {
             Some(end) => {
                 last.position < end.position || (first.position < end.position && self.failed_elections(view) > 0)
@@ -148,37 +148,37 @@ impl Gap<'_> {
     /// Chooses the span to show. Prefers an outage of the cluster, unless one server has campaigned for twice as long.
     fn better(&self, one: Span, other: Span) -> Span {
         let rank = |span: &Span| match span.seen_by {
-            None => (span.spell.holds, true, span.us().saturating_mul(2)),
-            Some(_) => (span.spell.holds, self.rounds(*span).len() > 1, span.us()),
+            None => (span.period.holds, true, span.us().saturating_mul(2)),
+            Some(_) => (span.period.holds, self.rounds(*span).len() > 1, span.us()),
         };
         std::cmp::max_by_key(one, other, rank)
     }
 
     /// The elections that the server `seen_by` starts in the span. Empty for an outage of the cluster.
-    fn rounds(&self, Span { spell, seen_by }: Span) -> &[Round] {
-        seen_by.map_or(&[], |server| self.facts.servers[&server].rounds_in(spell.first, spell.last))
+    fn rounds(&self, Span { period, seen_by }: Span) -> &[Round] {
+        seen_by.map_or(&[], |server| self.facts.servers[&server].rounds_in(period.first, period.last))
     }
 
     /// Whether a span deserves a row: the server loses a leader or an election, or keeps reporting no leader.
-    fn is_news(&self, shown: Span) -> bool {
-        let is_stated = shown.spell.complaint.is_some() && shown.us() > 0;
-        is_stated || shown.spell.lost.is_some() || !matches!(self.rounds(shown), [] | [Round { is_repeat: true, .. }])
+    fn deserves_row(&self, shown: Span) -> bool {
+        let is_stated = shown.period.last_report.is_some() && shown.us() > 0;
+        is_stated || shown.period.lost.is_some() || !matches!(self.rounds(shown), [] | [Round { is_repeat: true, .. }])
     }
 
     /// Removes and returns the group that the new leader ends, or the group at the end of the trace.
     fn take_last(&self, groups: &mut Vec<Group>) -> Option<Group> {
         if self.new.is_none() {
-            let open = groups.iter().rposition(|group| group.shown.spell.holds);
+            let open = groups.iter().rposition(|group| group.shown.period.holds);
             return open.map(|number| groups.remove(number)).or_else(|| groups.pop());
         }
         let is_last =
-            |group: &mut Group| group.last == self.to || group.shown.spell.found.is_some_and(|it| it.place == self.to);
+            |group: &mut Group| group.last == self.to || group.shown.period.found.is_some_and(|it| it.place == self.to);
         groups.pop_if(is_last).or(self.old.and(self.win()).map(|win| Group::of(Span::of_cluster(win, win))))
     }
 
     /// The line in which a server follows the old leader again.
     fn resumption(&self, span: Span) -> Option<Mention> {
-        let (old, found) = (self.old?.line, span.spell.found?);
+        let (old, found) = (self.old?.line, span.period.found?);
         let is_same = found.leader == old.leader && found.term.is_none_or(|term| Some(term) == old.term);
         let is_in_time = match self.new {
             // With equal timestamps, the line can refer to the same server's next leadership.
@@ -192,44 +192,44 @@ impl Gap<'_> {
     fn row_after(&self, group: Group) -> TableRow {
         match self.resumption(group.shown) {
             Some(line) => TableRow::led(RowKind::Resumed, line, self.office().is_none()),
-            None => TableRow::leaderless(RowKind::UnnamedLeader, group.shown.spell.first),
+            None => TableRow::leaderless(RowKind::UnnamedLeader, group.shown.period.first),
         }
     }
 
     /// Whether a span shows no more than the moment without a leader that every election has.
-    fn says_nothing(&self, span: Span) -> bool {
-        let bound = self.facts.times.at_least(span.spell.first, span.spell.last);
+    fn is_trivial(&self, span: Span) -> bool {
+        let bound = self.facts.times.at_least(span.period.first, span.period.last);
         let length = bound.and_then(|bound| self.facts.trace.clock.at_least(bound.us, 1));
         match span.seen_by {
             Some(_) => length.is_none() && self.facts.only_writer().is_none() && self.rounds(span).len() <= 1,
-            None => bound.is_none() && !self.facts.times.are_in_order(span.spell.first, self.to),
+            None => bound.is_none() && !self.facts.times.are_in_order(span.period.first, self.to),
         }
     }
 
     /// Adds a group's outage to `row`. `since` is the last line of the previous outage in this gap.
     fn with_outage(&self, mut row: TableRow, Group { first, last, shown }: Group, since: Option<Place>) -> TableRow {
-        let shown = if row.kind == RowKind::Elected && self.says_nothing(shown) {
+        let shown = if row.kind == RowKind::Elected && self.is_trivial(shown) {
             Span::of_cluster(self.to, self.to)
         } else {
             shown
         };
-        let (facts, spell) = (self.facts, shown.spell);
+        let (facts, period) = (self.facts, shown.period);
         let is_change = matches!(row.kind, RowKind::Elected | RowKind::ElectedEarlier);
         let ends_office = self.own_end().or(self.shown_end()).map_or(is_change || row.kind == RowKind::End, |end| {
             since.is_none_or(|since| since.position < end.position) && end.position <= last.position
         });
         let cause = self.cause(first, last, shown.seen_by, ends_office);
-        let start = spell.first;
+        let start = period.first;
         row.unwatched = !facts.servers.values().any(|history| self.has_run(history, start));
         // A running follower notices a failure within its timeout, so an upper bound from a much older line is useless.
         let is_stop = cause.is_some_and(|cause| cause.kind == ChangeCause::Restart);
         let at_most = is_change.then(|| self.at_most(start)).flatten();
         let at_most = at_most.filter(|bound| row.unwatched || is_stop || since_us(start, bound.from) <= NEAR_US);
-        row.set_bounds(Bounds { at_least: facts.times.at_least(start, spell.last), at_most }, facts.trace.clock);
+        row.set_bounds(Bounds { at_least: facts.times.at_least(start, period.last), at_most }, facts.trace.clock);
 
         let end = match row.kind {
             RowKind::End => self.to,
-            RowKind::UnnamedLeader => spell.last,
+            RowKind::UnnamedLeader => period.last,
             _ => row.place,
         };
         let duration_us = facts.times.at_least(start, end).map(|bound| bound.us);

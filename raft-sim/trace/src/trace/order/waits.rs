@@ -89,7 +89,7 @@ impl TraceCheck {
 
     /// The causes that Raft implies where messages are not recorded.
     fn implied_wait(&self, id: EventId, server: ServerId, fact: &TraceEvent) -> Option<Wait> {
-        let (state, tree) = (self.check.checker.state(server)?, &self.check.checker.moments.forest);
+        let (state, tree) = (self.check.checker.state(server)?, &self.check.checker.timeline.tree);
         let commit = |index| self.causes.commit(state.term, index).map(|id| Wait::Commit(index, id));
         match *fact {
             TraceEvent::Leader(_, term) => self.quorum(server, &|voter| {

@@ -16,7 +16,7 @@ use crate::trace::{Clue, Proof, ServerRole, Source, Statement};
 /// A leader hears its own announcement within this time of its election.
 const OWN_US: u64 = 5 * SECOND_US;
 
-const NO_NEWS: Option<Statement<NameId>> = Some(Statement::Proves(Proof::Nothing, None));
+const IGNORED: Option<Statement<NameId>> = Some(Statement::Proves(Proof::Nothing, None));
 
 #[derive(Default)]
 struct Nodes {
@@ -62,10 +62,10 @@ pub(super) fn resolve(lines: &mut [Line], names: &mut Names) -> BTreeSet<NameId>
             let Some(node) = announced(line) else { continue };
             let server = *resolved.entry(node).or_insert_with(|| nodes.server(names.server(node), &identified));
             line.set_statement(match (role, server) {
-                _ if copies.contains(&line.source) => NO_NEWS,
+                _ if copies.contains(&line.source) => IGNORED,
                 // Either the writer's own lines show this election, or the announcement names an earlier leader.
-                (Some(ServerRole::Leader | ServerRole::Candidate), _) => NO_NEWS,
-                (Some(_), _) if server == line.writer => NO_NEWS,
+                (Some(ServerRole::Leader | ServerRole::Candidate), _) => IGNORED,
+                (Some(_), _) if server == line.writer => IGNORED,
                 (_, Some(server)) => Some(Statement::LeaderIs(server, None)),
                 (_, None) => Some(Statement::Clue(Clue::NewLeader, None)),
             });
@@ -81,7 +81,7 @@ fn drop_replays(own: &mut [Line]) {
     for line in own.iter_mut().rev().filter(|line| announced(line).is_some()) {
         let is_replayed = next_us.replace(line.time_us).is_some_and(|next_us| next_us <= line.time_us + DISORDER_US);
         if is_replayed || line.timed == Timed::Not {
-            line.set_statement(NO_NEWS);
+            line.set_statement(IGNORED);
         }
     }
 }
@@ -95,7 +95,7 @@ fn drop_overtaken(own: &mut [Line]) {
         } else if leads && announced(line).is_some() {
             let later_us = line.time_us.saturating_sub(*own_us.get_or_insert(line.time_us));
             if (1..DISORDER_US).contains(&later_us) {
-                line.set_statement(NO_NEWS);
+                line.set_statement(IGNORED);
             }
         }
     }
@@ -154,8 +154,8 @@ impl Nodes {
                     heard = Some(node);
                 }
                 // With timestamps in whole seconds, any of several announcements can be the leader's own, so use none.
-                NO_NEWS if !line.has_fraction && matches!(role, Some((ServerRole::Leader, _))) => role = None,
-                NO_NEWS if line.timed == Timed::Not => heard = None,
+                IGNORED if !line.has_fraction && matches!(role, Some((ServerRole::Leader, _))) => role = None,
+                IGNORED if line.timed == Timed::Not => heard = None,
                 Some(Statement::Clue(Clue::Timeout, Some(leader))) => {
                     let leader = names.server(leader);
                     self.known.insert(leader);

@@ -60,11 +60,11 @@ pub(super) fn list_runs(
         }
     }
     // A clue alone creates no group. Add those that distinguish hashicorp/raft's servers, or show that a server joins.
-    let is_telling = |line: &&Line| match line.statement() {
+    let is_evidence = |line: &&Line| match line.statement() {
         Some(Statement::Clue(clue, _)) => places.format == Format::Hashicorp || clue == Clue::HigherTerm,
         _ => false,
     };
-    for line in lines.iter().filter(is_telling) {
+    for line in lines.iter().filter(is_evidence) {
         line.group()
             .map_or(Some(&mut shared), |group| of_groups.get_mut(&group))
             .into_iter()

@@ -28,7 +28,7 @@ impl History {
 }
 
 /// Records `id` for `key`. The entry becomes `None` for good once two different ids were recorded.
-pub(super) fn agree<K: Ord>(known: &mut BTreeMap<K, Option<NameId>>, key: K, id: NameId) {
+pub(super) fn insert_unique<K: Ord>(known: &mut BTreeMap<K, Option<NameId>>, key: K, id: NameId) {
     known.entry(key).or_insert(Some(id)).take_if(|&mut other| other != id);
 }
 
@@ -68,10 +68,10 @@ impl<'a> Claims<'a> {
             let is_own = |&start_us: &u64| places.format == Format::Kraft && line.time_us <= start_us + STATED_LATER_US;
             let from_us = starts.remove(&key).filter(is_own).unwrap_or(line.time_us);
             claims.of_servers.entry(key).or_default().0.insert(from_us, id);
-            agree(&mut claims.of_origins, origin, id);
+            insert_unique(&mut claims.of_origins, origin, id);
             if let Some(writer) = line.writer {
-                agree(&mut claims.of_folders, (folder(origin), writer), id);
-                agree(&mut claims.of_writers, writer, id);
+                insert_unique(&mut claims.of_folders, (folder(origin), writer), id);
+                insert_unique(&mut claims.of_writers, writer, id);
             }
         }
         claims
@@ -90,12 +90,12 @@ fn add_by_peers(lines: &[Line], ids: &mut [Option<NameId>]) {
     let (mut members, mut peers) = (BTreeMap::new(), BTreeSet::new());
     for (line, id) in lines.iter().zip(&*ids) {
         let Some(writer) = line.writer else { continue };
-        id.iter().for_each(|&id| agree(&mut members, writer, id));
+        id.iter().for_each(|&id| insert_unique(&mut members, writer, id));
         peers.extend(line.peer().into_iter().flat_map(|peer| [(writer, peer), (peer, writer)]));
     }
     let mut found = BTreeMap::new();
     for (member, peer) in peers {
-        members.get(&peer).into_iter().flatten().for_each(|&id| agree(&mut found, member, id));
+        members.get(&peer).into_iter().flatten().for_each(|&id| insert_unique(&mut found, member, id));
     }
     for (line, id) in lines.iter().zip(ids) {
         *id = id.or_else(|| found.get(&line.writer?).copied()?);
@@ -105,8 +105,8 @@ fn add_by_peers(lines: &[Line], ids: &mut [Option<NameId>]) {
 /// Assigns a line without a writer to the previous line's cluster, unless clusters alternate in its segment.
 fn add_by_neighbours(lines: &[Line], ids: &mut [Option<NameId>]) {
     let mut sequences = BTreeMap::<u32, Vec<Option<NameId>>>::new();
-    let is_telling = |line: &Line| line.cluster().is_some() || line.statement().and(line.writer).is_some();
-    for (line, &id) in lines.iter().zip(&*ids).filter(|(line, _)| is_telling(line)) {
+    let is_evidence = |line: &Line| line.cluster().is_some() || line.statement().and(line.writer).is_some();
+    for (line, &id) in lines.iter().zip(&*ids).filter(|(line, _)| is_evidence(line)) {
         let sequence = sequences.entry(line.place).or_default();
         sequence.extend((sequence.last() != Some(&id)).then_some(id));
     }
@@ -114,7 +114,7 @@ fn add_by_neighbours(lines: &[Line], ids: &mut [Option<NameId>]) {
     let mut current: BTreeMap<u32, _> = sequences.into_iter().map(|(place, sequence)| (place, sequence[0])).collect();
     for (line, id) in lines.iter().zip(ids) {
         match current.get_mut(&line.place) {
-            Some(current) if is_telling(line) => *current = *id,
+            Some(current) if is_evidence(line) => *current = *id,
             Some(current) if line.writer.is_none() => *id = id.or(*current),
             _ => {}
         }

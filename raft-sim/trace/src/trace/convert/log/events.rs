@@ -305,7 +305,7 @@ impl Events<'_> {
                 Some(crash) => {
                     let disk = OnDisk { term: Some((process.saved, None)), last: None };
                     self.out.events[crash].fact = Some(TraceEvent::Crash(server, disk));
-                    self.out.forget_sent(server);
+                    self.out.finalize_sent(server);
                 }
                 None => self.out.discard_unsaved(server, term),
             }

@@ -19,7 +19,7 @@ struct Server {
     /// The terms in the server's remaining lines, with their times, in reverse order.
     terms: Vec<(u64, Term)>,
     /// Whether the server's own lines have shown a role or a start so far.
-    has_spoken: bool,
+    has_logged_role: bool,
     /// Whether an event was inferred for the server. `leads` is true while it holds an inferred leadership.
     has_changed: bool,
     leads: bool,
@@ -124,7 +124,7 @@ impl Hearsay {
     pub(super) fn after_statement(&mut self, writer: ServerId, statement: Statement, now_us: u64, out: &mut Builder) {
         if matches!(statement, Statement::Started(_) | Statement::Became(..) | Statement::LeaderIs(..)) {
             let server = &mut self.servers[index_of(writer)];
-            (server.has_spoken, server.leads) = (true, false);
+            (server.has_logged_role, server.leads) = (true, false);
         }
         match statement {
             Statement::Became(ServerRole::Leader, _) => self.replace_leaders(writer, out),
@@ -166,16 +166,16 @@ impl Hearsay {
         }
         let Some(term) = term else {
             // Clocks differ, so the leader's own line about its election may come a little later.
-            let will_speak = server.lines_us.is_some_and(|(first_us, last_us)| {
+            let will_log_win = server.lines_us.is_some_and(|(first_us, last_us)| {
                 first_us <= now_us + DISORDER_US
                     && now_us <= last_us + DISORDER_US
-                    && (server.has_spoken || first_us >= now_us)
+                    && (server.has_logged_role || first_us >= now_us)
             });
-            return !will_speak && state.role != ServerRole::Leader;
+            return !will_log_win && state.role != ServerRole::Leader;
         };
         while server.terms.pop_if(|&mut (at_us, _)| at_us < now_us).is_some() {}
         let fits = state.term <= term && server.terms.last().is_none_or(|&(_, next)| term <= next);
-        let is_new = term > state.term || (!server.has_spoken && state.role != ServerRole::Leader);
+        let is_new = term > state.term || (!server.has_logged_role && state.role != ServerRole::Leader);
         fits && is_new && !self.claims.contains(&(leader, term))
     }
 

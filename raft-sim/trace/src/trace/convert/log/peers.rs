@@ -92,7 +92,7 @@ pub(super) fn own_names(lines: &[Line]) -> BTreeMap<NameId, NameId> {
 /// The keys that have only one value.
 fn unique<Key: Ord>(pairs: impl IntoIterator<Item = (Key, NameId)>) -> BTreeMap<Key, NameId> {
     let mut values = BTreeMap::new();
-    pairs.into_iter().for_each(|(key, value)| super::clusters::agree(&mut values, key, value));
+    pairs.into_iter().for_each(|(key, value)| super::clusters::insert_unique(&mut values, key, value));
     values.into_iter().filter_map(|(key, value)| Some((key, value?))).collect()
 }
 

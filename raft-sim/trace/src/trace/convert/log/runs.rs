@@ -16,7 +16,7 @@ const FIRST_TERM: Term = Term(1);
 
 /// One process of a server, from its start until the next start.
 #[derive(Clone, Copy, Default)]
-struct Life {
+struct Process {
     start_us: u64,
     /// The position of the process's first line among the server's lines.
     first_line: usize,
@@ -32,13 +32,13 @@ struct Life {
 
 /// The state of the current run before a process starts.
 #[derive(Default)]
-struct Past {
+struct RunState {
     term: Term,
     has_leader: bool,
     voters: Option<(u64, Voters)>,
 }
 
-impl Past {
+impl RunState {
     fn take(&mut self, line: &Line) {
         self.term = self.term.max(line.term().unwrap_or_default());
         self.has_leader |=
@@ -49,7 +49,7 @@ impl Past {
     }
 
     /// Whether `new` founds another cluster: its voters differ from the known ones, or it is the only voter.
-    fn differs_from(&self, new: &Life, format: Format) -> bool {
+    fn differs_from(&self, new: &Process, format: Format) -> bool {
         let are_others = |voters: Voters| self.voters.map_or(voters.is_single, |(_, old)| old != voters);
         // etcd's voter list grows while a new cluster starts, so wait for a leader. KRaft's is complete from the start.
         let is_settled = self.has_leader || (format == Format::Kraft && self.voters.is_some());
@@ -57,37 +57,37 @@ impl Past {
     }
 }
 
-impl Life {
+impl Process {
     /// Whether the process catches up with an existing cluster that had reached the term `old`.
     fn rejoins(&self, old: Term) -> bool {
         self.next_term.is_some_and(|(term, elects)| term > old || (term == old && !elects))
     }
 }
 
-fn lives_of(own: &[Line], format: Format) -> Vec<Life> {
-    let mut lives = vec![Life { start_us: own[0].time_us, ..Life::default() }];
+fn processes_of(own: &[Line], format: Format) -> Vec<Process> {
+    let mut processes = vec![Process { start_us: own[0].time_us, ..Process::default() }];
     let (mut has_started, mut has_met_others) = (false, false);
     for (at, line) in own.iter().enumerate() {
         if line.begins_process {
-            lives.push(Life { start_us: line.time_us, first_line: at, ..Life::default() });
+            processes.push(Process { start_us: line.time_us, first_line: at, ..Process::default() });
             (has_started, has_met_others) = (true, false);
         }
-        let Some(life) = lives.last_mut() else { continue };
-        life.first_voters = line.voters().filter(|_| !has_met_others).or(life.first_voters);
+        let Some(process) = processes.last_mut() else { continue };
+        process.first_voters = line.voters().filter(|_| !has_met_others).or(process.first_voters);
         has_met_others |= meets_others(line);
         let Some(term) = line.term() else { continue };
         if has_started {
-            life.is_new.get_or_insert(term_before(line) <= details::first_term(format));
+            process.is_new.get_or_insert(term_before(line) <= details::first_term(format));
         }
         let elects =
             matches!(line.statement(), Some(Statement::Voted(..) | Statement::Became(ServerRole::Candidate, _)));
         if term > FIRST_TERM {
-            let next = life.next_term.get_or_insert((term, elects));
+            let next = process.next_term.get_or_insert((term, elects));
             next.1 |= elects && next.0 == term;
         }
-        life.last_term_us = Some(line.time_us);
+        process.last_term_us = Some(line.time_us);
     }
-    lives
+    processes
 }
 
 /// Whether a line shows an election, or a message of another server.
@@ -111,9 +111,10 @@ impl Boundaries {
     /// Finds the starts of runs. `lines` must be grouped by server.
     pub(super) fn find(lines: &[Line], format: Format) -> Self {
         let servers: Vec<&[Line]> = lines.chunk_by(|one, other| one.writer == other.writer).collect();
-        let lives: Vec<Vec<Life>> = servers.iter().map(|own| lives_of(own, format)).collect();
-        let mut candidates: Vec<&Life> = lives.iter().flatten().filter(|life| life.is_new == Some(true)).collect();
-        candidates.sort_by_key(|life| life.start_us);
+        let processes: Vec<Vec<Process>> = servers.iter().map(|own| processes_of(own, format)).collect();
+        let mut candidates: Vec<&Process> =
+            processes.iter().flatten().filter(|process| process.is_new == Some(true)).collect();
+        candidates.sort_by_key(|process| process.start_us);
         // If some servers have timestamps, ignore those that have none. Their lines cannot be placed before a start.
         let has_times = |lines: &[Line]| lines.iter().any(|line| line.timed != Timed::Not);
         let any_times = has_times(lines);
@@ -125,7 +126,7 @@ impl Boundaries {
         let mut found = Self::default();
         // For each server: its first line in the current run, and its first line that `past` does not cover yet.
         let (mut begun, mut read) = (vec![0; servers.len()], vec![0; servers.len()]);
-        let mut past = Past::default();
+        let mut past = RunState::default();
         for first in candidates {
             for (own, read) in ordered.iter().zip(&mut read) {
                 while let Some(line) = own.get(*read).filter(|line| line.time_us < first.start_us) {
@@ -136,17 +137,18 @@ impl Boundaries {
             let has_other_voters = past.differs_from(first, format);
             let term_falls = past.term > FIRST_TERM && !first.rejoins(past.term);
             let shows_cluster = |servers| has_other_voters || servers > 1 || first.next_term.is_some();
-            if !(has_other_voters || term_falls) || !new_servers(&lives, &begun, first).is_some_and(shows_cluster) {
+            if !(has_other_voters || term_falls) || !new_servers(&processes, &begun, first).is_some_and(shows_cluster) {
                 continue;
             }
             for (server, own) in servers.iter().enumerate() {
-                let next = next_life(&lives[server], begun[server], first.start_us);
+                let next = next_process(&processes[server], begun[server], first.start_us);
                 let is_late = own.get(begun[server]).is_some_and(|line| line.time_us >= first.start_us);
-                begun[server] = if is_late { begun[server] } else { next.map_or(own.len(), |life| life.first_line) };
+                begun[server] =
+                    if is_late { begun[server] } else { next.map_or(own.len(), |process| process.first_line) };
                 found.first_lines.entry(own[0].writer).or_default().push(begun[server]);
             }
             found.times_us.push(first.start_us);
-            (past, read) = (Past::default(), begun.clone());
+            (past, read) = (RunState::default(), begun.clone());
         }
         found
     }
@@ -159,21 +161,21 @@ impl Boundaries {
 }
 
 /// A server's first process that starts at `from_us` or later, and not before its line `begun`.
-fn next_life(lives: &[Life], begun: usize, from_us: u64) -> Option<&Life> {
+fn next_process(processes: &[Process], begun: usize, from_us: u64) -> Option<&Process> {
     // The first entry stands for the lines before any start.
-    let started = &lives[1..];
-    started.get(started.partition_point(|life| life.start_us < from_us || life.first_line < begun))
+    let started = &processes[1..];
+    started.get(started.partition_point(|process| process.start_us < from_us || process.first_line < begun))
 }
 
 /// The number of servers that start afresh at or after `first`. `None` if any server continues in the old cluster.
-fn new_servers(servers: &[Vec<Life>], begun: &[usize], first: &Life) -> Option<usize> {
+fn new_servers(servers: &[Vec<Process>], begun: &[usize], first: &Process) -> Option<usize> {
     let mut new = 0;
-    for (lives, &begun) in servers.iter().zip(begun) {
-        let goes_on = || lives.iter().rev().find_map(|life| life.last_term_us) > Some(first.start_us);
-        match next_life(lives, begun, first.start_us).and_then(|next| next.is_new) {
+    for (processes, &begun) in servers.iter().zip(begun) {
+        let continues = || processes.iter().rev().find_map(|process| process.last_term_us) > Some(first.start_us);
+        match next_process(processes, begun, first.start_us).and_then(|next| next.is_new) {
             Some(true) => new += 1,
             Some(false) => return None,
-            None if goes_on() => return None,
+            None if continues() => return None,
             None => {}
         }
     }

@@ -13,7 +13,7 @@ const STARTUP_US: u64 = 30 * SECOND_US;
 pub(super) fn mark(own: &mut [Line], format: Format, resolution_us: u64) {
     for at in 0..own.len() {
         if let (Format::EtcdLog, Some(Statement::Started(term))) = (format, own[at].statement()) {
-            silence_first_role(&mut own[..at], term);
+            drop_first_role(&mut own[..at], term);
         }
     }
     add_implied(own, resolution_us);
@@ -25,7 +25,7 @@ pub(super) fn mark(own: &mut [Line], format: Format, resolution_us: u64) {
 }
 
 /// Removes the `became follower` that etcd/raft and raft-rs log just before `newRaft`. It is not a role change.
-fn silence_first_role(before: &mut [Line], term: Option<Term>) {
+fn drop_first_role(before: &mut [Line], term: Option<Term>) {
     if let Some(line) = before.iter_mut().rev().find(|line| line.statement().is_some())
         && term.is_some()
         && line.statement() == Some(Statement::Became(ServerRole::Follower, term))

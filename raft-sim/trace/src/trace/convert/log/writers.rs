@@ -29,7 +29,7 @@ pub(super) fn assign(
         match writers.first() {
             None => {}
             Some(&only) if writers.len() == 1 => segment.iter_mut().for_each(|line| line.writer = Some(only)),
-            Some(_) => share_out(segment, writers.len()),
+            Some(_) => assign_by_context(segment, writers.len()),
         }
     }
     origins::name_segments(lines, places, names)
@@ -57,7 +57,7 @@ fn role_after(statement: Statement<NameId>) -> Option<ServerRole> {
 }
 
 /// Assigns each line without a writer to one of the segment's several servers, where the evidence is strong enough.
-fn share_out(segment: &mut [Line], writers: usize) {
+fn assign_by_context(segment: &mut [Line], writers: usize) {
     let mut order: Vec<NameId> = segment.iter().filter_map(|line| line.writer).collect();
     order.dedup();
     // If each writer appears in one block and begins with a start, they are successive members on one host.

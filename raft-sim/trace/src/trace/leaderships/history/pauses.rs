@@ -4,7 +4,7 @@
 
 use raft_core::Term;
 
-use super::{History, Line, Spell};
+use super::{History, LeaderlessPeriod, Line};
 use crate::trace::duration::SECOND_US;
 use crate::trace::leaderships::Place;
 use crate::trace::leaderships::bounds::since_us;
@@ -34,49 +34,49 @@ pub(super) const fn interrupts(sign: Sign) -> bool {
 
 impl History {
     /// Handles a line that reports having no leader without changing the role.
-    pub(super) fn complains(&mut self, Line { place, habits, .. }: Line<'_>) {
+    pub(super) fn on_no_leader_report(&mut self, Line { place, logging, .. }: Line<'_>) {
         let is_late = |(line, sign)| matches!(sign, Sign::Names(..)) && since_us(place, line) < THREAD_DELAY_US;
         // A log of only warnings hides restarts. There, an error extends a period only if that also ended with an
         // error.
-        let may_go_on = |spell: &Spell| habits.logs_roles || spell.complaint == Some(spell.last);
-        match habits.format {
+        let may_continue = |period: &LeaderlessPeriod| logging.logs_roles || period.last_report == Some(period.last);
+        match logging.format {
             // A server that is shutting down logs this error for every request.
             Format::Hashicorp if self.is_stopping => return,
             // Without role lines, the candidate may have won in between, so do not extend the period.
-            Format::Hashicorp if self.first_role.is_none() && self.spell().is_some() => return,
+            Format::Hashicorp if self.first_role.is_none() && self.period().is_some() => return,
             Format::Hashicorp
-                if self.spells.last().is_some_and(|spell| may_go_on(spell) && self.reaches(spell, place)) => {}
-            Format::Hashicorp => self.has_no_leader(place, false),
+                if self.periods.last().is_some_and(|period| may_continue(period) && self.reaches(period, place)) => {}
+            Format::Hashicorp => self.record_no_leader(place, false),
             Format::Nats if self.is_stopping || self.latest[0].is_some_and(is_late) => return,
-            _ => self.has_no_leader(place, habits.names_leaders),
+            _ => self.record_no_leader(place, logging.names_leaders),
         }
-        self.extends_spell(place);
+        self.extend_period(place);
     }
 
-    fn extends_spell(&mut self, complaint: Place) {
-        if let Some(spell) = self.spells.last_mut() {
-            (spell.last, spell.complaint) = (complaint, Some(complaint));
+    fn extend_period(&mut self, last_report: Place) {
+        if let Some(period) = self.periods.last_mut() {
+            (period.last, period.last_report) = (last_report, Some(last_report));
         }
     }
 
     /// Whether a leaderless period of hashicorp/raft extends to `line`. A timeout that names a leader starts a new
     /// period. A transfer or the leader's own candidacy can remove a leader without a line, so the pause must be short.
-    fn reaches(&self, spell: &Spell, line: Place) -> bool {
-        self.interrupted_at < Some(spell.last.position) && since_us(line, spell.last) <= REPEAT_US
+    fn reaches(&self, period: &LeaderlessPeriod, line: Place) -> bool {
+        self.interrupted_at < Some(period.last.position) && since_us(line, period.last) <= REPEAT_US
     }
 
     /// Handles an election by a server that already had no leader: joins it to the period of its last error or
     /// step-down. This needs role lines, because a log of only warnings would hide a restart, after which there is no
     /// leader either.
-    pub(super) fn joins_election_to_spell(&mut self, Line { place, habits, .. }: Line<'_>) {
-        if let [.., before, latest] = self.spells[..]
-            && habits.logs_roles
+    pub(super) fn join_election_to_period(&mut self, Line { place, logging, .. }: Line<'_>) {
+        if let [.., before, latest] = self.periods[..]
+            && logging.logs_roles
             && latest.first == place
-            && [before.complaint, self.step_down()].contains(&Some(before.last))
+            && [before.last_report, self.step_down()].contains(&Some(before.last))
             && self.reaches(&before, place)
         {
-            self.spells.truncate(self.spells.len() - 2);
-            self.spells.push(Spell { last: place, holds: latest.holds, ..before });
+            self.periods.truncate(self.periods.len() - 2);
+            self.periods.push(LeaderlessPeriod { last: place, holds: latest.holds, ..before });
         }
     }
 
@@ -87,17 +87,17 @@ impl History {
 
     /// Whether a line only repeats the latest step-down, as Consul does from another thread.
     pub(super) fn repeats_step_down(&self, line: Place) -> bool {
-        let latest = self.spells.last().filter(|spell| !spell.holds && Some(spell.last) == self.step_down());
-        latest.is_some_and(|spell| since_us(line, spell.last) < THREAD_DELAY_US)
+        let latest = self.periods.last().filter(|period| !period.holds && Some(period.last) == self.step_down());
+        latest.is_some_and(|period| since_us(line, period.last) < THREAD_DELAY_US)
     }
 
     /// Extends a leaderless period to a second line without a leader in the same term, and returns whether it did. This
     /// is safe because etcd/raft loses a leader only in a logged role change.
     pub(super) fn stays_without_leader(&mut self, line: Place, term: Option<Term>) -> bool {
         let Some((before, Sign::Lost(_, before_term @ Some(_)))) = self.latest[0] else { return false };
-        let stays = before_term == term && self.spells.last().is_some_and(|spell| spell.last == before);
+        let stays = before_term == term && self.periods.last().is_some_and(|period| period.last == before);
         if stays {
-            self.extends_spell(line);
+            self.extend_period(line);
         }
         stays
     }
@@ -105,12 +105,12 @@ impl History {
     /// Reopens the leaderless period if a new election starts exactly one timeout after the server became a follower.
     /// After a failed Pre-Vote, KRaft returns to its last leader without having heard from it. A reply from that leader
     /// would have restarted the timer, and its resignation would have shortened it.
-    pub(super) fn resumes_spell_after_return(&mut self, line: Line<'_>) {
+    pub(super) fn resume_period_after_return(&mut self, line: Line<'_>) {
         if let Some((since, Sign::Follows(_, Some(timeout_us)))) = self.latest[0]
-            && let Some(spell) = self.spells.last_mut().filter(|spell| spell.last == since)
+            && let Some(period) = self.periods.last_mut().filter(|period| period.last == since)
         {
-            let difference_us = since_us(line.place, since).abs_diff(timeout_us).saturating_add(line.habits.error_us);
-            spell.holds = difference_us <= timeout_us / TIMER_PRECISION;
+            let difference_us = since_us(line.place, since).abs_diff(timeout_us).saturating_add(line.logging.error_us);
+            period.holds = difference_us <= timeout_us / TIMER_PRECISION;
         }
     }
 }
