@@ -1,7 +1,7 @@
 //! Recordings: the trace of any Raft implementation, viewed like a simulated run.
 //!
 //! A [`Recorder`] reads and checks the input. Its [`Recording`] has a viewed moment that moves like that of a
-//! [`History`](raft_sim_world::History), and returns the servers, messages, event records and explanations at that moment.
+//! [`History`](raft_sim_world::History), and returns that moment's servers, messages, event records and explanations.
 //!
 //! Votes, known leaders and causes are derived from the content of messages. They affect only the picture, never a
 //! verdict. A message is in flight from its `send` to its first `receive`.

@@ -10,7 +10,7 @@ use crate::trace::{Format, Limits, LoadOptions, OnError};
 pub enum Mode {
     /// Files of any format. They are ordered by causes, and can be viewed once they are complete.
     File,
-    /// Ordered `raft_trace` lines that can be viewed while more arrive. [`Limits::SMALL`] limits their bytes and number.
+    /// Ordered `raft_trace` lines that can be viewed while more arrive, within [`Limits::SMALL`].
     Growing,
     /// Ordered `raft_trace` lines that are only checked, without keeping anything to view.
     Check,

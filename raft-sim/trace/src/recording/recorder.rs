@@ -190,7 +190,7 @@ impl Recorder {
         Ok(())
     }
 
-    /// Keeps the first `lines` lines of a growing recording, which then ends at `until`. The viewed moment stays if it can.
+    /// Cuts a growing recording to `lines` lines and the end time `until`. The viewed moment is kept if possible.
     ///
     /// The checks cannot go back, so the kept lines are read again.
     ///
@@ -213,7 +213,7 @@ impl Recorder {
         Ok(())
     }
 
-    /// Ends the files, and does a slice of the remaining work. Returns whether all is done. Other modes have no such work.
+    /// Ends the files, and does a slice of the remaining work. Returns true when done, and at once in other modes.
     ///
     /// # Errors
     /// Those of [`Loader::finish`] and [`TraceCheck::finish`]. The recording then stays empty.

@@ -1,7 +1,7 @@
 //! Event records and timeline marks as plain data.
 //!
-//! `kind` and `event` have the shapes of a simulated run's [`Record`](raft_sim_world::Record), without the reasons of decisions.
-//! `trace` is the event's name in the trace. `implied` is a change of role that follows from the event, in the shape of `event`.
+//! `kind` and `event` have the shapes of a simulated [`Record`](raft_sim_world::Record), without decisions' reasons.
+//! `trace` is the event's name in the trace. `implied` is a resulting role change, in the shape of `event`.
 
 use std::borrow::Cow;
 

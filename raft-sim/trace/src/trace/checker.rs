@@ -27,7 +27,7 @@ use super::server_states::{ServerRole, ServerState, ServerStates};
 /// The result of applying a line. The error names the field that is invalid or contradicts earlier lines.
 pub(super) type LineResult = Result<(), Box<FieldError>>;
 
-/// The Pre-Vote messages of etcd/raft and raft-rs. They carry the proposed term instead of the sender's, and promise nothing.
+/// The Pre-Vote messages of etcd/raft and raft-rs. They carry a proposed term, not the sender's, and promise nothing.
 const PRE_VOTES: [&str; 4] = ["MsgPreVote", "MsgPreVoteResp", "MsgRequestPreVote", "MsgRequestPreVoteResponse"];
 
 /// Tracks the servers' states through a trace, and passes each event to the safety checkers.
@@ -55,7 +55,7 @@ pub(super) struct TraceChecker {
 }
 
 impl TraceChecker {
-    /// Creates a checker from the header and the `begin` lines. With `keeps_states`, it records the states at every line.
+    /// Creates a checker from the header and the `begin` lines. With `keeps_states`, it records all server states.
     pub(super) fn new(
         header: &Header,
         configuration_from: ConfigurationFrom,

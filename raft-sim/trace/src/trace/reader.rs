@@ -33,7 +33,7 @@ impl Limits {
     /// For a web page: at most 100 kB per line, 50 MB in total, 500,000 lines and 200,000 entries. The server states of
     /// all lines then take at most 60 MB.
     pub const SMALL: Self = Self { line_bytes: 100_000, bytes: 50_000_000, lines: 500_000, entries: 200_000 };
-    /// For a [`Loader`](super::Loader) in 256 MiB of memory: 100 MiB of text and 1,000,000 events, with room for other lines.
+    /// For a [`Loader`](super::Loader) in 256 MiB of memory: 100 MiB of text, and 1,000,000 events plus other lines.
     pub const PAGE: Self = Self { line_bytes: 1_000_000, bytes: 100 << 20, lines: 1_100_000, entries: 1_000_000 };
 }
 

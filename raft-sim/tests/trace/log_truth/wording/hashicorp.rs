@@ -107,7 +107,7 @@ pub(super) fn write(log: &mut Log<'_>, memory: &mut Memory, step: &Step) {
         Act::Decides(ref event) => {
             decision(log, memory, step, event);
             if step.after.role == RoleName::Follower && step.before.role != RoleName::Follower {
-                // The thread that gets a heartbeat sets the role, and then the leader. The line can come between the two.
+                // The heartbeat thread sets the role, and then the leader. The line can be logged in between.
                 enter_follower(log, step.after.leader.filter(|_| !step.at.is_multiple_of(3)));
                 if leads {
                     // Consul's `monitorLeadership` thread also writes "acquired", so the two stay in order.

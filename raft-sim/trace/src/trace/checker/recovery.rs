@@ -1,6 +1,6 @@
 //! Continues the checks after a violation.
 //!
-//! The checkers return at a violation and may leave their state half updated. This module completes the update. If their
+//! The checkers return at a violation and may leave their state half updated. This module completes it. If their
 //! state cannot represent the result, it ends the checks that depend on that state.
 
 use raft_core::{Index, ServerId, Time};
@@ -54,7 +54,7 @@ fn violated(check: &Check) -> Option<Property> {
 }
 
 impl TraceChecker {
-    /// Collects the first violation of each property from now on. A violation in the initial state still ends all checks.
+    /// Collects the first violation of each property from now on. A violation in the initial state ends all checks.
     pub(crate) fn continue_after_violations(&mut self) {
         self.recovery.enabled = true;
         if let Some(evidence) = self.evidence.clone() {

@@ -40,7 +40,7 @@ impl Majorities {
                 _ => {}
             }
             let majority = trace.text(line.position).and_then(majority_in).or(majority);
-            // A server of hashicorp/raft that starts without members joins the cluster. Only the leader logs the change.
+            // A hashicorp/raft server that starts without members is joining. Only the leader logs the new size.
             let joins = trace.format == Format::Hashicorp && matches!(line.statement, Statement::Started(_));
             if majority.is_some() || (joins && !stated.is_empty()) {
                 stated.push((line.position, majority));

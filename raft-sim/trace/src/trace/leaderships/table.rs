@@ -106,7 +106,7 @@ pub enum RowKind {
     End,
 }
 
-/// The sum of the outages, without the cluster's start, an outage at the end, and those [seen by](TableRow::seen_by) one server.
+/// The sum of the outages, without the cluster's start, a final outage, and [one server's](TableRow::seen_by) outages.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
 pub struct Totals {

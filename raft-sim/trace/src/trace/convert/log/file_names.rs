@@ -4,7 +4,7 @@ const EXTENSIONS: [&str; 9] = [".log", ".txt", ".out", ".err", ".json", ".jsonl"
 /// The minimum number of digits in a date or a Unix time.
 const DATE_DIGITS: usize = 8;
 
-/// A path without its extension and without what rotation adds: `n1.log.2`, `n1-2026-04-20.log` and `n1/0.log` are `n1`.
+/// A path without its extension and rotation suffix: `n1.log.2`, `n1-2026-04-20.log` and `n1/0.log` all give `n1`.
 pub(super) fn stem(path: &str) -> &str {
     let start = path.rfind(['/', '\\']).map_or(0, |slash| slash + 1);
     let file = &path[start..];
