@@ -1,7 +1,7 @@
-//! `raft-sim`: the simulated world of the Raft Playground, as a command.
+//! `raft-sim`: the command line of the Raft Playground's simulator.
 //!
-//! Each group of `raft-sim --help` is a module, with one module per command. [`args`] lists the commands, and [`shared`] has
-//! the parts that several groups use.
+//! Each command group of `raft-sim --help` is a module, with one submodule per command. [`args`] lists the commands,
+//! and [`shared`] has the code that several groups use.
 //!
 //! | group | module |
 //! | --- | --- |
@@ -48,7 +48,7 @@ use teach::{figure, lesson, solve};
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Verdict {
     Holds,
-    /// A property is violated, or progress that was owed was not made.
+    /// A property is violated, or the cluster failed to make required progress.
     Fails,
     /// Nothing failed, but the check reached a limit, was cut short or had nothing to check.
     Undecided,
@@ -65,8 +65,8 @@ impl From<Conclusion> for Verdict {
 }
 
 impl Verdict {
-    /// Combines the verdict so far with the result of work that may have ended early. A failure stands even if the reader
-    /// has closed the pipe; success needs the whole work.
+    /// Combines this verdict with the result of the remaining work. Any error replaces the verdict, except that a
+    /// closed output pipe does not hide `Fails`.
     fn after(self, work: Result<(), impl Into<Error>>) -> Result<Self, Error> {
         match work.map_err(Into::into) {
             Err(error) if self == Self::Fails && error.is_closed_pipe() => Ok(self),
@@ -75,7 +75,7 @@ impl Verdict {
     }
 }
 
-/// Writes something as a line of JSON.
+/// Writes a value as one line of JSON.
 fn write_line(out: &mut (impl Write + ?Sized), what: &impl Serialize) -> Result<(), Error> {
     let line = serde_json::to_string(what).map_err(|error| Error::Output(error.into()))?;
     Ok(writeln!(out, "{line}")?)

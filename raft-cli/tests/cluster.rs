@@ -28,7 +28,7 @@ impl Viewer {
         Self { lines: Box::new(cluster.stream()), recorder: Recorder::new(options), has_started: false, us: 0 }
     }
 
-    /// Returns the next line that contains `part`. All lines up to it must be accepted, and violate nothing.
+    /// Returns the next line that contains `part`. Asserts that all lines up to it are valid and violate no property.
     #[track_caller]
     fn read_until(&mut self, part: &str) -> Value {
         let deadline = Instant::now() + PATIENCE;
@@ -50,7 +50,7 @@ impl Viewer {
     }
 }
 
-/// Runs a command that must not start, and returns its error.
+/// Runs `raft-sim cluster`, which must fail to start, and returns its error.
 #[track_caller]
 fn start_error(folder: &Path, arguments: &str) -> String {
     let output = command(folder, arguments).output().unwrap();
@@ -137,7 +137,7 @@ fn the_routes_refuse_other_sites_and_bad_input() {
     let stranger = request(&cluster.http(1), "PUT", "/members/3", "", "127.0.0.1:0").unwrap();
     assert_eq!((stranger.status, &*stranger.body), (404, "this cluster has no S3; start it first\n"));
 
-    // At the first slowdown, an election would take minutes.
+    // With the initial slowdown of 1000, an election would take minutes.
     assert_eq!(cluster.call("POST", "slowdown", r#"{"slowdown": 3}"#).status, 200);
     cluster.put(&[1, 2], "x", "1");
     Viewer::new(&cluster).read_until(r#""slowdown":3,"#);
@@ -166,13 +166,13 @@ mod signals {
         kill_process(Pid::from_raw(pid.try_into().unwrap()).unwrap(), signal).unwrap();
     }
 
-    /// Whether a process of this server exists. It holds the lock of its folder, even while it is paused.
+    /// Whether the server's process exists. A process holds the lock on its folder, even while it is paused.
     fn is_alive(folder: &Path, server: u32) -> bool {
         let files = std::fs::read_dir(folder.join(format!("s{server}"))).unwrap();
         files.filter_map(|file| std::fs::File::open(file.ok()?.path()).ok()).any(|file| file.try_lock_shared().is_err())
     }
 
-    /// Repeats a change of the voters until it has lasted through a later write.
+    /// Requests a change of the voters until the change is still in effect after a later write.
     fn set_voters(cluster: &Cluster, voters: &[u32]) {
         wait_for("the change of the voters", || {
             cluster.call("POST", "input", &json!({"kind": "set_members", "voters": voters}).to_string());

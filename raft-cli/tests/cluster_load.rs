@@ -13,11 +13,10 @@ use crate::support::raft_sim;
 const SERVERS: [u32; 5] = [1, 2, 3, 4, 5];
 const CLIENTS: u64 = 8;
 const SHARED_KEYS: u64 = 4;
-/// A client then tries another server. Its first attempt may still take effect.
+/// The timeout after which a client tries another server. The first attempt may still take effect.
 const TIMEOUT: Duration = Duration::from_secs(1);
 const FLAGS: &str = "--servers 5 --slow 1";
 
-/// What the clients share.
 struct Load {
     addresses: Vec<String>,
     start: Instant,
@@ -40,7 +39,7 @@ impl Load {
     }
 }
 
-/// Ends the clients, also if the test fails.
+/// Stops the clients on drop, even if the test fails.
 struct EndsLoad<'a>(&'a Load);
 
 impl Drop for EndsLoad<'_> {
@@ -53,12 +52,12 @@ struct Client<'a> {
     load: &'a Load,
     id: u64,
     session: u64,
-    /// The index of the server that it tries first.
+    /// The index of the server that this client tries first.
     server: usize,
 }
 
 impl Client<'_> {
-    /// Returns the keys of its own that it has written once each, with the key as the value.
+    /// Reads and writes until the load ends. Returns the unique keys that this client wrote, each with itself as value.
     fn run(mut self) -> Vec<String> {
         let Some(opened) = self.repeat("POST", "/sessions", "", "") else { return Vec::new() };
         self.session = serde_json::from_str::<Value>(&opened).unwrap()["index"].as_u64().unwrap();
@@ -102,7 +101,7 @@ impl Client<'_> {
         self.record(sequence, json!({"event": event}));
     }
 
-    /// The server may be down, cut off, or a leader that was replaced.
+    /// Reads a shared key from `server`, which may be down, cut off, or a deposed leader.
     fn read_shared(&self, sequence: u64, key: &str, server: usize) {
         self.record(sequence, json!({"event": "ask", "kind": "read", "key": key}));
         let end = match request_within(TIMEOUT, &self.load.addresses[server], "GET", &format!("/kv/{key}"), "", "") {
@@ -119,7 +118,7 @@ impl Client<'_> {
     }
 }
 
-/// Cuts off and pauses the leader until it is replaced. It wakes up as a leader with old values, and is asked for them.
+/// Cuts off and pauses the leader until it is replaced, then resumes it and reads from it while its values are stale.
 fn read_at_replaced_leader(cluster: &Cluster, load: &Load, round: u64) {
     let leader = cluster.leader(&SERVERS);
     cluster.input(json!({"kind": "pause", "server": leader}));
@@ -192,7 +191,7 @@ fn clients_see_one_order_and_lose_no_write_under_kills_and_cuts() {
         clients.into_iter().flat_map(|client| client.join().unwrap()).collect()
     });
 
-    // Only the disks remain. The last reads of the shared keys belong to the history.
+    // Crash and restart all servers, so that only the disks remain. Then add final reads to the history.
     SERVERS.iter().for_each(|server| cluster.input(json!({"kind": "crash", "server": server})));
     SERVERS.iter().for_each(|server| cluster.input(json!({"kind": "restart", "server": server})));
     let reader = client(CLIENTS + 1);

@@ -1,4 +1,4 @@
-//! The command as its users run it.
+//! End-to-end tests of the main subcommands.
 
 use std::fs;
 use std::io::Write;
@@ -9,7 +9,7 @@ fn raft_sim(words: &[&str]) -> Output {
     Command::new(env!("CARGO_BIN_EXE_raft-sim")).args(words).output().unwrap()
 }
 
-/// With this on its standard input.
+/// Runs `raft-sim` with `input` on its standard input.
 fn raft_sim_reading(words: &[&str], input: &str) -> Output {
     let mut command = Command::new(env!("CARGO_BIN_EXE_raft-sim"));
     let piped = command.args(words).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
@@ -26,7 +26,7 @@ fn err(output: &Output) -> &str {
     std::str::from_utf8(&output.stderr).unwrap()
 }
 
-/// A file of this test run alone.
+/// The path of a temporary file. Any file left by an earlier test run is removed.
 fn file(name: &str) -> PathBuf {
     let path = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join(name);
     drop(fs::remove_file(&path));
@@ -140,7 +140,7 @@ fn a_soak_without_a_version_keeps_its_runs_and_names_the_version_of_raft_node() 
 
 #[test]
 fn rules_are_switched_off_one_after_another_until_a_run_shows_it() {
-    // No server of a simulated cluster acknowledges in advance, so that search is given up.
+    // No simulated server acknowledges entries that it lacks, so the search for `ack_bounded_by_log` finds nothing.
     let words = ["rules", "one_vote_per_term", "ack_bounded_by_log", "--searches", "2", "--runs-max", "3"];
     let output = raft_sim(&words);
     assert_eq!(output.status.code(), Some(1), "{}", err(&output));
@@ -182,7 +182,7 @@ fn shards_together_are_the_whole_and_a_soak_that_was_stopped_goes_on() {
     let short = raft_sim(&[&["merge", "--seeds", "0..12"][..], &names[1..]].concat());
     assert!(short.status.code() == Some(1) && out(&short).ends_with("4 seeds are missing, the first is 0\n"));
 
-    // Stopped in the middle of its third line.
+    // Cut the file off in the middle of its third line, as if the soak had been killed.
     let stopped = fs::read_to_string(&paths[0]).unwrap();
     let third = stopped.match_indices('\n').nth(1).unwrap().0 + 20;
     fs::write(&paths[0], &stopped[..third]).unwrap();
@@ -190,12 +190,12 @@ fn shards_together_are_the_whole_and_a_soak_that_was_stopped_goes_on() {
     assert_eq!(raft_sim(&words).status.code(), Some(0));
     assert_eq!(fs::read_to_string(&paths[0]).unwrap(), stopped);
 
-    // What belongs to another soak is not mixed in.
+    // A soak with other settings must not append to the file.
     let other = raft_sim(&["soak", "--seeds", "0..12", "--duration", "11s", "--out", names[0]]);
     assert!(other.status.code() == Some(2) && err(&other).contains("--duration is 10s, expected 11s"));
     assert_eq!(fs::read_to_string(&paths[0]).unwrap(), stopped);
 
-    // The same run with another end is a sign of something very wrong.
+    // Two results for the same seed with different fingerprints are an error.
     fs::write(&paths[1], stopped.replace("\"fingerprint\":\"", "\"fingerprint\":\"f")).unwrap();
     let differ = raft_sim(&["merge", names[0], names[1]]);
     assert!(
@@ -222,7 +222,7 @@ fn a_run_writes_its_trace_and_a_trace_is_checked() {
     assert!(out(&holds).contains("Election Safety              holds\n"), "{}", out(&holds));
     assert!(out(&holds).ends_with("no checked property is violated\n"));
 
-    // A line more: S1 says that it has won a term that another has won.
+    // Replace the last line by one in which a second server becomes leader of the same term.
     let (before, _) = text.rsplit_once("\n{").unwrap();
     let leader = text.lines().find(|line| line.contains("\"leader\"")).unwrap();
     let leader: serde_json::Value = serde_json::from_str(leader).unwrap();
@@ -241,7 +241,7 @@ fn a_run_writes_its_trace_and_a_trace_is_checked() {
     assert_eq!((&row["property"], &row["verdict"]), (&"election_safety".into(), &"violated".into()));
     assert!(out(&raft_sim_reading(&["check", "-"], &broken)).contains("were both leader in term"));
 
-    // A line that cannot be read: no verdict, or one without it.
+    // An unreadable line prevents a verdict, unless --keep-going skips the line.
     let cut = format!("{before}\n{{\"time_us\":\n");
     let refused = raft_sim_reading(&["check", "-"], &cut);
     let line = cut.lines().count();
@@ -383,7 +383,7 @@ fn shards_of_a_search_are_taken_up_again_and_merged() {
     };
     assert_eq!(of("0/2", names[0], "0..4").status.code(), Some(0));
     assert_eq!(of("1/2", names[1], "0..6").status.code(), Some(0));
-    // What was cut off in the middle is done again, and what is there is not.
+    // Resuming repeats the epoch whose line was cut off, and skips the complete epochs.
     let cut = fs::read_to_string(&paths[0]).unwrap();
     fs::write(&paths[0], &cut[..cut.len() - 10]).unwrap();
     assert_eq!(of("0/2", names[0], "0..6").status.code(), Some(0));

@@ -1,4 +1,4 @@
-//! What `run` and `show` report besides the verdict.
+//! The diagnostics that `run` and `show` print besides the verdict.
 
 use crate::support::{VIOLATING, assert_contains, raft_sim};
 use serde_json::{Value, json};
@@ -10,7 +10,7 @@ fn run(scenario: &str) -> (String, Value) {
     (text.out, serde_json::from_str(&raft_sim("run - --until 5s --json", scenario).out).unwrap())
 }
 
-/// A cluster led by S1, with inputs at times given in milliseconds.
+/// A scenario in which S1 starts an election at time 0, followed by `inputs` with their times in milliseconds.
 fn scenario(servers: u32, inputs: &[(u64, Value)]) -> String {
     let elect = (0, to("time_out", 1));
     let inputs = [&elect].into_iter().chain(inputs).map(|(ms, input)| json!({"at_us": ms * 1_000, "input": input}));

@@ -18,7 +18,7 @@ fn code() -> &'static str {
     code_of("partition")
 }
 
-/// Grades a text in which `CODE` stands for a complete code.
+/// Grades `text` after replacing each `CODE` by a valid completion code.
 fn grade(text: &str, flags: &str) -> Finished {
     raft_sim(&format!("lesson grade - {flags}"), &text.replace("CODE", code()))
 }
@@ -171,7 +171,7 @@ fn a_name_belongs_to_the_lone_codes_below_it() {
 #[ignore = "slow"]
 fn the_encodings_of_spreadsheets_are_recognised() {
     let export = |name: &str| format!("Name;Code\r\n{name};{}\r\n", code());
-    // The first two are valid GBK too.
+    // The Windows-1252 bytes of the first two names are also valid GBK.
     let names = [
         ("Jürgen Müller", WINDOWS_1252),
         ("Conceição", WINDOWS_1252),

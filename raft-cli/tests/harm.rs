@@ -1,4 +1,4 @@
-//! Harm in the output of `explore`, `run` and `check`.
+//! How `explore`, `run` and `check` report harm, such as a lost write.
 
 use serde_json::Value;
 

@@ -6,9 +6,9 @@ use std::path::{Path, PathBuf};
 use crate::support::{VIOLATING, assert_contains, raft_sim};
 use serde_json::Value;
 
-/// Links that the page wrote, with their moments and fingerprints.
+/// Links that a released page wrote, each with a time and the run's fingerprint at that time.
 const PAGE_RUNS: &str = include_str!("../../tests/releases/ed57bb5/runs.json");
-/// The run of the first of them.
+/// The encoded scenario of the first link in `PAGE_RUNS`.
 const RUN: &str = "r=AQUCCBAIFA0CEhaAurcDFQIZK3AaeD0xDYCS9AEVUmNvbG9yPWJsdWU";
 
 fn result(arguments: &str, input: &str) -> Value {
@@ -109,7 +109,7 @@ fn an_unusable_name_or_link_is_refused_with_advice() {
     }
 }
 
-/// Runs a script with the command on its path and the variables that a scheduler sets for shard 0.
+/// Runs a shell script with `raft-sim` on the PATH, and with the variables that a scheduler sets for shard 0.
 #[cfg(unix)]
 fn shell(script: &str, folder: &Path) -> std::process::Output {
     std::process::Command::new("/bin/sh")

@@ -7,7 +7,7 @@ use crate::programs::{EXAMPLES, PYTHON};
 use crate::support::assert_contains;
 use crate::support::folder::{Folder, PROGRAM};
 
-/// Runs a command on a terminal, and types Ctrl+C after each of the awaited texts. The alarm only ends a hang.
+/// A Python script that runs a command on a terminal and types Ctrl+C after each awaited text. Its alarm ends a hang.
 const TERMINAL: &str = r"
 import contextlib, os, pty, signal, sys
 awaited, command, shown = sys.argv[1].encode().split(b'|'), sys.argv[2:], b''
@@ -63,7 +63,7 @@ fn a_signal_during_a_trace_leaves_only_the_old_file() {
     let (old, path) = (folder.read("t.jsonl"), folder.0.canonicalize().unwrap());
     let names = || fs::read_dir(&path).unwrap().map(|entry| entry.unwrap().file_name()).collect::<Vec<_>>();
     let before = names();
-    // SIGHUP has the same effect, but tests that run under `nohup` ignore it.
+    // SIGHUP is not tested, because it is ignored when the tests run under `nohup`.
     for signal in [Signal::TERM, Signal::KILL] {
         let arguments = ["run", "--until", "1000h", "--trace", "t.jsonl"];
         let mut command = Command::new(PROGRAM).args(arguments).current_dir(&path).spawn().unwrap();

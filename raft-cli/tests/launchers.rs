@@ -1,6 +1,6 @@
-//! No program outlives `raft-sim test`, even if a launcher has started it.
+//! No tested program outlives `raft-sim test`, even if a launcher has started it.
 //!
-//! The program holds a connection to the test, which closes when the program ends.
+//! To observe this, each program holds a TCP connection to the test, which closes when the program ends.
 #![cfg(unix)]
 
 use std::io::{ErrorKind, Read};
@@ -13,11 +13,11 @@ use rustix::process::{Pid, Signal, kill_process};
 use crate::programs::EXAMPLES;
 use crate::support::cluster::{PATIENCE, wait_for};
 
-/// The last command keeps the shell from replacing itself by the program.
+/// A launcher that waits for the program. The final `true` keeps the shell from replacing itself by the program.
 const WAITING_LAUNCHER: &str = r#"python3 -c "$0"; true"#;
-/// Ends as soon as the program has printed a line.
+/// A launcher that exits as soon as the program has printed a line.
 const ENDING_LAUNCHER: &str = r#"{ python3 -c "$0" & } | read -r line"#;
-/// Ignores its input. It ends with the test, so a failure leaves no process behind.
+/// Python code that blocks until the test closes the connection, so a failed test leaves no process behind.
 const HANG: &str = "test.recv(1)";
 const NO_TIMEOUT: &str = "--step-timeout 3600000";
 
@@ -40,7 +40,7 @@ fn accept(listener: &TcpListener) -> Option<TcpStream> {
 #[track_caller]
 fn assert_ends(mut program: TcpStream) {
     program.set_nonblocking(false).unwrap();
-    // macOS refuses this for a closed connection.
+    // On macOS, setting a timeout fails if the connection is already closed.
     drop(program.set_read_timeout(Some(PATIENCE)));
     let read = program.read(&mut [0]).map_err(|error| error.kind());
     assert!(matches!(read, Ok(0) | Err(ErrorKind::ConnectionReset)), "the program still runs: {read:?}");
@@ -52,7 +52,7 @@ fn a_timeout_ends_the_program() {
     let program = format!(r#"print('{{"raft_handlers": 1}}', flush=True); {HANG}"#);
     let (mut command, listener) = start("--step-timeout 1000", WAITING_LAUNCHER, &program);
     assert_eq!(command.wait().unwrap().code(), Some(2));
-    // On an overloaded machine, the first step's longer timeout may come before the program has connected.
+    // There may be no connection: on an overloaded machine, the timeout can expire before the program connects.
     accept(&listener).into_iter().for_each(assert_ends);
 }
 
@@ -74,7 +74,7 @@ fn the_program_is_ended_after_its_launcher_has_ended() {
 
 #[test]
 fn a_signal_to_the_command_ends_the_program() {
-    // SIGINT has the same effect, but tests that a script runs in the background ignore it.
+    // SIGINT is not tested, because it is ignored when a script runs the tests in the background.
     for signal in [Signal::TERM, Signal::KILL] {
         let (mut command, listener) = start(NO_TIMEOUT, WAITING_LAUNCHER, &format!("input(); test.send(b'.'); {HANG}"));
         let mut program = wait_for("the program", || accept(&listener));

@@ -1,7 +1,7 @@
-//! Does every shipped task in other orders, at other servers and with other values.
+//! Solves each task of the shipped lessons in many variants: in other orders, at other servers and with other values.
 //!
-//! Whenever the judge accepts such a variant, the sentences that follow must be true of the run that is shown with them.
-//! `fixtures/lesson-facts.txt` states those sentences as expressions, independently of the judge.
+//! If the lesson accepts a variant, the text that it shows next must be true of the run that it shows.
+//! `fixtures/lesson-facts.txt` states those texts as expressions, independently of the lesson's own goals.
 
 use std::collections::BTreeMap;
 
@@ -22,7 +22,7 @@ type Actions = Vec<Value>;
 struct Task<'a> {
     lesson: &'a Lesson,
     step: usize,
-    /// The lesson's name and the step's number, as in the facts.
+    /// The lesson's name and the step's number, as in `lesson-facts.txt`.
     name: String,
 }
 
@@ -35,7 +35,7 @@ impl Task<'_> {
         &self.lesson.plan(self.step).unwrap().script
     }
 
-    /// Acts wherever the page pauses, and stops at the goal as the page does. Returns `None` if the goal is missed.
+    /// Applies the actions as a learner would, one at each pause, until the goal. Returns `None` if the goal is missed.
     fn play(&self, actions: &[Value], delay_us: u64) -> Option<Ending> {
         let plan = self.lesson.plan(self.step).unwrap();
         let mut world = World::new(plan.scenario.clone()).unwrap();
@@ -62,7 +62,7 @@ impl Task<'_> {
         verdict.unwrap_or_else(|| self.lesson.judge(self.step, &world.scenario(), &[], world.now().0).unwrap()).ending
     }
 
-    /// Whether the fact holds at the end of the clip, and the latest read has returned what it returns in the scene.
+    /// Whether `fact` holds at the end of the clip, and the last read returns what it does in the lesson's own run.
     fn is_true(&self, fact: Option<&Expression>, clip: &Clip) -> bool {
         let mut run = Replay::new(clip.scenario.clone()).unwrap();
         run.advance_to(clip.to, u64::MAX);
@@ -81,7 +81,7 @@ fn last_read(clip: &Clip) -> Option<String> {
     answers.last().flatten()
 }
 
-/// Visits the tasks that have sentences after their goal.
+/// Calls `visit` for each task that shows a text after its goal is reached.
 fn each_task(mut visit: impl FnMut(&Task<'_>)) {
     for name in shipped() {
         let lesson = Lesson::new(definition(&file(&name, ""))).unwrap();
@@ -103,7 +103,7 @@ fn facts() -> BTreeMap<String, Option<Expression>> {
     FACTS.lines().filter(|line| !line.is_empty() && !line.starts_with('#')).map(parse).collect()
 }
 
-/// The action with two servers exchanged, in every field that names servers.
+/// Returns the action with two server ids swapped in every field that names servers.
 fn exchanged(action: &Value, one: u64, other: u64) -> Value {
     fn exchange(value: &mut Value, one: u64, other: u64) {
         match value {

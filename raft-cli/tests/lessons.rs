@@ -33,7 +33,7 @@ pub(crate) fn definition(path: &Path) -> Definition {
     Definition::parse(&fs::read_to_string(path).unwrap(), &mut read).unwrap_or_else(|error| panic!("{path:?}: {error}"))
 }
 
-/// The code of a learner who does what the scene does, after a change to that work.
+/// The completion code of a learner who follows the lesson's own solution, after `change` has edited that work.
 fn code(path: &Path, change: impl Fn(&mut Vec<Work>)) -> String {
     let lesson = Lesson::new(definition(path)).unwrap();
     let mut list = Vec::new();
@@ -101,7 +101,8 @@ fn every_shipped_lesson_is_graded_without_its_files() {
     }
 }
 
-/// The page adds the control for the device in use, and a worksheet has no controls. "Let S1 time out" reads as waiting.
+/// Tasks name no controls, because the page adds them for the user's device, and a printed worksheet has none. "Let" is
+/// banned because "Let S1 time out" sounds like waiting.
 #[test]
 fn tasks_and_hints_say_what_to_do_and_name_no_control() {
     let english = "press click right-click tap long-press drag type key keys button buttons menu shift let";

@@ -1,10 +1,10 @@
-//! `check` states only what the lines of a log show. Each kind of evidence is tried in the wording of two systems.
+//! `check` claims only what the log lines prove. Each kind of evidence is tested with the log wording of two systems.
 
 use serde_json::{Value, json};
 
 use crate::support::{assert_contains, raft_sim};
 
-/// Writes a merged log. A line of `script` is seconds (or `-` for no time), a server, and a text for `word`.
+/// Builds a merged log. A line of `script` has seconds (`-` for none), a server, and a shorthand for `word`.
 fn log(script: &str, word: fn(&str, &[&str]) -> Option<String>, frame: fn(&str, &str, &str) -> String) -> String {
     let lines = script.split(['\n', ';']).map(|line| line.split_whitespace().collect::<Vec<_>>());
     let write = |words: Vec<&str>| {
@@ -69,7 +69,7 @@ fn nats(script: &str) -> String {
     log(script, word, |time, _, message| format!("{time}[INF] {message}"))
 }
 
-/// A state is written as `Follower:5:1`, with its epoch and its leader.
+/// Builds a Kafka KRaft log. In `script`, the state `Follower:5:1` means a follower in epoch 5 with leader 1.
 fn kraft(script: &str) -> String {
     fn state(me: &str, short: &str) -> String {
         match short.split(':').collect::<Vec<_>>()[..] {
@@ -119,7 +119,7 @@ fn json(log: &str) -> Value {
     serde_json::from_str(&raft_sim("check - --json", log).out).unwrap()
 }
 
-/// Repeats the lines that `round` writes for a second.
+/// Concatenates the script lines that `round` returns for each of `seconds`.
 fn each(seconds: impl IntoIterator<Item = u32>, round: impl Fn(u32) -> String) -> String {
     seconds.into_iter().map(|second| round(second) + ";").collect()
 }
@@ -142,7 +142,7 @@ fn returns(server: u32, at: u32) -> String {
 fn a_server_that_keeps_returning_to_a_dead_leader_has_none() {
     let ends = |starts: [u32; 2]| kraft(&format!("{} 108 3 timeout", each(starts, |at| returns(3, at))));
     assert_eq!(rows(&ends([100, 104])), ["6|S1 *", "-|none|unknown|at least 8.0 s, 2 failed elections"]);
-    // It has followed for longer than its timeout, so the leader has answered.
+    // S3 was a follower for longer than its timeout between the two Pre-Votes, so the leader must have answered.
     assert_eq!(last_row(&ends([99, 104])), "-|none|unknown|at least 4.0 s, 1 failed election");
 }
 
@@ -258,7 +258,7 @@ fn lines_a_minute_apart_that_state_that_there_is_no_leader_prove_only_their_mome
     assert_eq!(last_row(&elected), "9|S1 a:1|unknown|at least 20.0 s");
     assert_eq!(rows(&hashicorp(&errors)), ["-|none|unknown|?"]);
     assert_eq!(rows(&hashicorp(&format!("{errors} 5000 a agent: Synced node info"))), ["?|?|unknown|?"]);
-    // KRaft would log a leader in between.
+    // KRaft would have logged any leader between these two lines, so the outage spans both.
     let backs_off = each([0, 180], |at| format!("{at} 2 Election has timed out, backing off for 100ms"));
     assert_eq!(rows(&kraft(&backs_off)), ["-|none|unknown|at least 3 min 0 s"]);
 }
@@ -312,7 +312,7 @@ fn consul_names_each_leader_on_every_server() {
     for words in ["[INFO] agent.server: New leader elected: payload=", "[INFO] consul: New leader elected: "] {
         let log = hashicorp(&format!("0 c follower; 2 c {words}east; 900 c {words}west; 2000 c {words}east"));
         assert_eq!(rows(&log), ["?|S2 east *", "?|S3 west *", "?|S2 east *"]);
-        // The name of a node adds no server that Raft's lines have under its address.
+        // Consul's node names must not add servers that Raft's own lines already identify by address.
         let log = hashicorp(&format!(
             "0 c follower; 2 c {words}east; 900 c timeout a; 900 c candidate 3; 900.1 c leader; 900.2 c {words}west"
         ));
@@ -366,7 +366,7 @@ fn an_outage_in_the_log_of_one_server_is_called_its_view() {
     }
 }
 
-/// The reader of logs has its own list of these texts, because its crate cannot ask the command.
+/// The log reader recognises saved reports by its own copy of these headings, because it cannot depend on raft-cli.
 #[test]
 fn each_headline_and_heading_marks_a_saved_report() {
     let after_election = |script: &str| etcd(&format!("{A1_LEADS}; {script}"));

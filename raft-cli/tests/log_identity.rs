@@ -1,4 +1,4 @@
-//! Who is who in ordinary logs: files of one process, names of one server, several clusters, and prefixes.
+//! How `check` identifies servers in logs: by files of one process, by several names, across clusters, and by prefixes.
 
 use serde_json::json;
 
@@ -7,7 +7,7 @@ use crate::support::logs::{
     Folder, etcd, etcd_election, hashicorp, hashicorp_election, leaders, left_out, nameless_election,
 };
 
-/// The two files of a controller that starts and wins epoch 1. `fraction` gives the end of a time.
+/// The two log files of a Kafka controller that starts and wins epoch 1. `fraction` formats the milliseconds.
 fn kafka_files(cluster: &str, fraction: impl Fn(u32) -> String) -> [String; 2] {
     let line =
         |ms, logger, message: &str| format!("[2026-08-11 07:00:04{}] INFO [{logger} id=3] {message}\n", fraction(ms));
@@ -47,7 +47,7 @@ fn members_with_different_cluster_ids_are_different_runs() {
     let folder = Folder::new("clusters");
     let one = member("00:01", "a1", "c1") + &etcd_election("00:03", "a1", 7);
     let other = member("00:02", "b2", "c2") + &etcd_election("00:04", "b2", 7);
-    // This member states no cluster, and follows one that does.
+    // This member logs no cluster id, so it is assigned to the cluster of its leader.
     let follower = etcd("00:04.140", "raft.node: b3 elected leader b2 at term 7", "");
     folder.write("one.log", &one);
     folder.write("other.log", &other);
@@ -212,7 +212,7 @@ fn a_member_is_shown_by_the_name_that_it_logs_at_its_start() {
 
     let consul = folder.check_text(banner("bern", "dc1") + &hashicorp_election("00:03", "a:1", 2));
     assert_eq!(consul["leaderships"][0]["member_name"], "bern");
-    // In a merged file, either name can belong to either id.
+    // In a merged file, either name could belong to the member id, so neither is used.
     let merged = start("00:00.800", "oslo")
         + &start("00:00.900", "riga")
         + &member("00:01", "b2", "c1")

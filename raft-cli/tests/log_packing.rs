@@ -1,4 +1,4 @@
-//! Logs as people are sent them: gzip, zip, folders, JSON arrays and CSV.
+//! Logs in the forms in which people send them: gzip, zip, folders, JSON arrays and CSV.
 
 use std::io::Write;
 
@@ -121,7 +121,7 @@ fn the_limit_applies_to_the_unpacked_size() {
     assert_contains(&folder.run("large.zip").err, "at most 2000000000 bytes after unpacking");
 }
 
-/// The lines of two servers that do not name themselves, each with its server.
+/// Log lines that do not name their server, each paired with the server that wrote it.
 fn nameless() -> Vec<(&'static str, String)> {
     let of = |server, second, term| nameless_election(second, term).map(|line| (server, line));
     [of("east", "00:03", 2), of("west", "09:00", 3)].concat()

@@ -1,4 +1,4 @@
-//! Text that only quotes a log is not read as one, and lines that were not understood are quoted.
+//! Text that only quotes a log is not parsed as a log, and unrecognised lines are quoted in the report.
 
 use std::path::Path;
 

@@ -1,4 +1,4 @@
-//! A file or a prefix is one server. Also the default run, and the logs of unknown systems.
+//! Each log file or line prefix counts as one server. Also tests the default run, and logs of unknown systems.
 
 use serde_json::json;
 
@@ -9,7 +9,7 @@ fn timeout(time: &str, leader: &str) -> String {
     hashicorp(time, &format!("heartbeat timeout reached, starting election: last-leader={leader}"))
 }
 
-/// The warnings of three servers, of which the last has led.
+/// The warnings of three servers. The third server was the leader.
 fn warnings() -> [String; 3] {
     let again = |time| hashicorp(time, "Election timeout reached, restarting election");
     [
@@ -30,11 +30,11 @@ fn each_file_of_warnings_is_a_server_whatever_its_name() {
         assert_eq!((&result["names"], left_out(&result)), (&json!(names), vec![]));
     }
     assert_eq!(folder.check("db1.log db2.log db3.log")["ends_without_leader"]["lower_bound"]["us"], 11_300_000);
-    // Both name the leader as another server.
+    // Both files name a leader that is neither of them, so it becomes a third server.
     assert_eq!(folder.check("a.log b.log")["names"], json!(["a", "b", "db3.example:8300"]));
     folder.write("db3.log", hashicorp("00:01.000", "failed to append to logs"));
     assert_eq!(leaders(&folder.check("db1.log db3.log")), ["db3@0"]);
-    // A file's own lines count for more than its name.
+    // The content outweighs the file name: this db3.log timed out waiting for db3, so it is another server's log.
     folder.write("db3.log", &warnings()[0]);
     assert_eq!(folder.check("db3.log")["names"], json!(["db3", "db3.example:8300"]));
 }

@@ -1,4 +1,4 @@
-//! The tests that run the command. They are one program, so that it is linked once and slow tests run beside each other.
+//! The tests that run `raft-sim`. They form one program, so that it is linked once and slow tests run in parallel.
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
 mod cluster;

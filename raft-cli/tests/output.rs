@@ -15,7 +15,7 @@ fn save(name: &str, text: &str) {
     fs::write(Path::new(env!("CARGO_TARGET_TMPDIR")).join(name), text).unwrap();
 }
 
-/// Checks `COMMAND | head` and `COMMAND 2>&1 | head`.
+/// Asserts the exit code of each command when its output pipe is closed, as in `| head` and `2>&1 | head`.
 fn assert_exit_code_with_closed_pipe(code: i32, commands: &[(&str, &str)]) {
     for (arguments, input) in commands {
         for err in [Stdio::piped(), closed_pipe()] {
@@ -131,7 +131,7 @@ fn a_long_mermaid_diagram_keeps_its_latest_rows_and_counts_the_others() {
     assert_eq!((end.out.lines().last(), end.err.as_str()), (shown.out.lines().last(), ""));
 }
 
-/// Times never fall, and each reply follows a request of its own. The runs have no duplicated messages.
+/// Asserts that times never decrease, and that each reply follows its own request. No message may be duplicated.
 fn assert_sequence_is_in_order(diagram: &str) {
     let (mut latest_us, mut open) = (0, Vec::new());
     for line in diagram.lines().filter_map(|line| line.trim().strip_suffix(" ms)")) {

@@ -1,4 +1,4 @@
-//! No command loses a file (docs/run.md).
+//! No command destroys a user's file (docs/run.md).
 
 use std::fs;
 use std::path::Path;
@@ -13,7 +13,7 @@ const TRACE_START: &str = "{\"raft_trace\":";
 const SOLVE: &str = "solve 1/1/1 --scenario";
 const EXPLORE: &str = "explore --rules-off one_vote_per_term --epochs 0..1 --story";
 const EXHAUST: &str = "exhaust --rules-off one_vote_per_term --story";
-/// Every flag that names a file to write.
+/// A command line for every flag that names an output file. Tests append the file name.
 const WRITERS: [&str; 8] = [
     TRACE,
     SOLVE,
@@ -167,7 +167,7 @@ fn devices_pipes_and_descriptors_are_written() {
     assert_contains(&folder.run(0, "soak --seeds 0..1 --duration 1s --out /dev/stdout").out, "{\"plan\":");
 }
 
-/// Answers as the page's script does, with a picture that shows the number of servers.
+/// A stand-in for the page's figure runner. Its picture shows only the number of servers.
 const DRAWER: &str = r"import { createInterface } from 'node:readline';
 for await (const line of createInterface({ input: process.stdin })) {
   const file = `<svg>\n${JSON.parse(line).attributes.servers} servers</svg>`;
@@ -205,13 +205,13 @@ fn a_picture_is_replaced_only_for_its_own_notes_and_only_unedited() {
     assert_contains(&folder.read(picture), "5 servers");
 }
 
-/// The calls of Rust and Node.js that create, change or remove a file, also as imported names.
+/// A pattern for the Rust and Node.js calls that create, change or remove a file, including their imports.
 const WRITING_CALLS: &str = r"(?x)
     File::(create|options) | OpenOptions | tempfile | Writer\w*::.*from_path
     | fs::(\{[^}]*)?\b(write|copy|rename|hard_link|remove_file|remove_dir_all)\b
     | \b(writeFile|appendFile|copyFile)(Sync)?\b | \b(open|rename|rm|unlink|cp|truncate)Sync\b | createWriteStream";
 
-/// The files that write only in a folder that the command owns, each with its number of such calls.
+/// The source files that write only into raft-sim's own folders, each with its number of matches of `WRITING_CALLS`.
 const PRIVATE_WRITERS: [(&str, usize); 8] = [
     ("cluster/folder.rs", 3),
     ("own_raft/lab/capture.mjs", 4),

@@ -1,6 +1,6 @@
 //! `raft-sim test` with real processes: raft-core through the Rust adapter, the Python example, and broken programs.
 //!
-//! Seed 0 has a schedule of three times the usual length, which is slow to run and to shorten.
+//! Most tests avoid seed 0, whose schedule is three times the usual length, and so is slow to run and to shorten.
 
 use std::io::Write;
 use std::path::{Path, PathBuf};
@@ -15,10 +15,10 @@ const COMMAND: &str = env!("CARGO_BIN_EXE_raft-sim");
 pub(crate) const EXAMPLES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../examples/any-language");
 pub(crate) const PYTHON: &str = if cfg!(windows) { "python" } else { "python3" };
 
-/// The packages are those of `cargo test` in the root, so that the example shares its compiled dependencies.
+/// The folder of the built examples. They are built from the workspace root, to reuse the dependencies of `cargo test`.
 static BUILT: LazyLock<PathBuf> = LazyLock::new(|| {
     let build = "build --quiet --manifest-path ../Cargo.toml --example program --example skeleton".split(' ');
-    // The test command sets this variable for test programs. With it, cargo would compile everything again.
+    // The test runner sets RUSTC_BOOTSTRAP for test programs. If it stayed set, cargo would recompile everything.
     assert!(Command::new(env!("CARGO")).args(build).env_remove("RUSTC_BOOTSTRAP").status().unwrap().success());
     Path::new(COMMAND).with_file_name("examples")
 });
@@ -103,7 +103,7 @@ fn a_finding_shows_the_last_lines_of_standard_error_of_its_own_run() {
     let log = ("self.votes.add(sender)", "print('vote from', sender, file=__import__('sys').stderr); 1 / 0");
     let finished = test_python("--servers 3 --json", &[log]);
     let summary: Value = serde_json::from_str(&finished.out).unwrap();
-    // The first vote ends a run. The search and the shortening have counted many more.
+    // Each run fails at its first vote, so one line shows that the output of the many other runs is left out.
     let lines = summary["findings"][0]["stderr"].as_array().unwrap();
     assert!(matches!(&lines[..], [line] if line.as_str().unwrap().starts_with("vote from ")), "{lines:?}");
     let finished = test_python("--servers 3", &[log]);

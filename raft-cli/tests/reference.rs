@@ -1,4 +1,4 @@
-//! docs/commands.md is the help of every subcommand.
+//! Checks that docs/commands.md matches the help of every subcommand.
 
 use std::path::Path;
 use std::process::Command;
@@ -16,7 +16,7 @@ fn help(words: &[&str]) -> String {
     text.lines().map(str::trim_end).collect::<Vec<_>>().join("\n")
 }
 
-/// The names between the usage and the options, whatever their headings. A description's further lines are indented more deeply.
+/// The subcommand names in a help text, between the usage and the options. Wrapped descriptions are indented further.
 fn subcommands(help: &str) -> Vec<&str> {
     let below_usage = help.lines().skip_while(|line| !line.ends_with(" <COMMAND>"));
     let rows = below_usage.take_while(|line| *line != "Options:").filter_map(|line| line.strip_prefix("  "));

@@ -23,7 +23,7 @@ fn releases() -> impl Iterator<Item = PathBuf> {
     entries(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/releases")).into_iter().filter(|path| path.is_dir())
 }
 
-/// The files in a folder that only later releases have.
+/// The files with this ending in `folder` of every release. Early releases may lack the folder.
 fn files_in(folder: &str, ending: &str) -> Vec<PathBuf> {
     let folders = releases().map(|release| release.join(folder)).filter(|path| path.is_dir());
     let files = folders.flat_map(|path| entries(&path)).filter(|path| path.to_string_lossy().ends_with(ending));
@@ -45,7 +45,7 @@ fn json_output(args: &[&str], file: &Path) -> Value {
 #[test]
 #[cfg(unix)]
 fn released_subcommands_and_flags_still_work() {
-    // One after the other, the scripts would end long after all other tests.
+    // Run the scripts in parallel. In sequence, they would take far longer than all other tests.
     std::thread::scope(|scope| {
         for release in releases() {
             scope.spawn(move || {
@@ -85,7 +85,7 @@ fn released_lesson_files_pass_the_check() {
     succeed(Command::new(BINARY).args(["lesson", "check"]).args(files_in("lessons", ".lesson.md")));
 }
 
-/// `shipped.txt` has codes of the shipped lessons, and `files.txt` those of the release's lesson files.
+/// `shipped.txt` has codes for the built-in lessons, and `files.txt` has codes for the release's lesson files.
 #[test]
 fn released_completion_codes_keep_their_grades() {
     for codes in files_in("codes", ".txt") {
@@ -110,7 +110,7 @@ fn released_completion_codes_keep_their_grades() {
     }
 }
 
-/// Each release's `version.txt` has what its programs print.
+/// Each release's `version.txt` holds the `--version` output of its programs.
 #[test]
 fn the_version_is_that_of_no_earlier_release() {
     let printed = raft_sim("--version", "").out;
@@ -147,7 +147,7 @@ fn succeed(command: &mut Command) {
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&[output.stdout, output.stderr].concat()));
 }
 
-/// The skeleton's manifest also builds the program of the general protocol, so that both share their dependencies.
+/// One manifest builds the programs of both protocols, so that their dependencies are compiled once.
 #[test]
 #[ignore = "slow"]
 fn released_rust_adapters_pass_all_stages() {
@@ -163,7 +163,7 @@ fn released_rust_adapters_pass_all_stages() {
         );
         let manifest = fs::read_to_string(skeleton.join("Cargo.toml")).unwrap() + &additions;
         fs::write(folder.join("Cargo.toml"), manifest).unwrap();
-        // These versions are already downloaded.
+        // Reuse the workspace's lock file, whose versions are already downloaded.
         fs::copy(workspace.join("Cargo.lock"), folder.join("Cargo.lock")).unwrap();
         let build = "build --offline --target-dir target --config profile.dev.opt-level=0";
         let quickly = [("CARGO_INCREMENTAL", "0"), ("CARGO_PROFILE_DEV_DEBUG", "false")];

@@ -1,4 +1,5 @@
-//! The risk of a finding, against the stories of "Break Raft". tests/tests/rules_stories.rs checks their endings.
+//! Compares the risk that `check` predicts for a violation with the endings of the "Break Raft" stories.
+//! tests/tests/rules_stories.rs checks those endings.
 
 use std::collections::BTreeMap;
 use std::io::{BufRead, BufReader};
@@ -18,7 +19,7 @@ fn stories() -> BTreeMap<String, Value> {
     serde_json::from_str(&std::fs::read_to_string(path).unwrap()).unwrap()
 }
 
-/// The story without its rule, up to its first violation. The harm comes later.
+/// The trace of a story with its rule disabled. It stops at the first violation, before any harm.
 fn trace_of(story: &Value) -> String {
     let bytes = BASE64_URL_SAFE_NO_PAD.decode(story["off"]["run"].as_str().unwrap()).unwrap();
     let (mut world, header) = World::traced(Scenario::from_bytes(&bytes).unwrap()).unwrap();
@@ -38,7 +39,7 @@ fn the_damage_of_each_rule_is_the_ending_of_its_story() {
     }
 }
 
-/// A trace shows only that these rules' more general rule is broken.
+/// The rule that `check` can name. For some rules, a trace shows only that a more general rule is broken.
 fn general_rule(rule: &str) -> &str {
     match rule {
         "last_term_compared_first" | "then_length_compared" => "vote_only_for_up_to_date_log",
@@ -58,7 +59,7 @@ fn the_first_violation_of_each_story_foretells_its_ending_and_names_no_other_rul
     for (rule, story) in stories() {
         let result: Value = serde_json::from_str(&raft_sim("check - --json", &trace_of(&story)).out).unwrap();
         let (evidence, risk) = (&result["evidence"], &result["evidence"]["risk"]);
-        // A wait violates nothing, and a wrong read is the harm itself.
+        // Skip stalls, which violate no property, and wrong reads, which are already the harm.
         if evidence.is_null() || evidence["violation"]["property"] == "linearizability" {
             continue;
         }

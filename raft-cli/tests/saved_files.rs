@@ -12,7 +12,7 @@ fn path(name: &str) -> String {
     format!("{}/saved-{name}", env!("CARGO_TARGET_TMPDIR"))
 }
 
-/// Runs the command with `bytes` both in the file `FILE` and on its standard input. Returns exit code, output and errors.
+/// Runs the command with `bytes` in the file `FILE` and on standard input. Returns exit code, output and errors.
 fn run(name: &str, args: &str, bytes: impl AsRef<[u8]>) -> (i32, String, String) {
     let path = path(name);
     fs::write(&path, bytes).unwrap();
@@ -41,7 +41,7 @@ fn assert_all_forms_agree(name: &str, args: &str, text: &str, code: i32) {
     }
 }
 
-/// A client writes `written`, then reads `read`.
+/// A trace in which a client writes `written`, then reads `read`.
 fn client_trace(written: &str, read: &str) -> String {
     let events = [
         format!(r#""ask","sequence":1,"kind":"write","key":"x","value":"{written}""#),
@@ -62,7 +62,7 @@ fn scenarios_give_the_same_run_in_every_encoding() {
 #[test]
 fn traces_give_the_same_verdict_in_every_encoding() {
     assert_all_forms_agree("trace", "check -", &client_trace("é", "共识🦀"), 1);
-    // Long enough for a surrogate pair to span two reads.
+    // The text is long enough for a surrogate pair to span two reads of the file.
     let about = format!("{{\"about\":\"{}\",", "a🦀".repeat(6_000));
     assert_all_forms_agree("trace", "check FILE", &client_trace("é", "é").replacen('{', &about, 1), 0);
 }

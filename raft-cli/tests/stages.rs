@@ -1,4 +1,4 @@
-//! `raft-sim test --stage` and `raft-sim new`. Files need the built page, so tests/workshop/command*.test.mjs test them.
+//! `raft-sim test --stage` and `raft-sim new`. tests/workshop/command*.test.mjs has the cases that need the built page.
 
 use std::fs;
 use std::path::{Path, PathBuf};

@@ -1,4 +1,4 @@
-//! Stored results answer only the question that they were made for (docs/searching.md).
+//! Stored results are resumed and merged only with the settings that produced them (docs/searching.md).
 
 use crate::support::assert_contains;
 use crate::support::folder::Folder;

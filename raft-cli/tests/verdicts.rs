@@ -1,4 +1,4 @@
-//! "Holds" needs a complete check, and a violation of Linearizability names its operations (docs/checks.md).
+//! "Holds" requires a complete check, and a Linearizability violation names its operations (docs/checks.md).
 
 use std::collections::BTreeSet;
 
@@ -50,7 +50,7 @@ fn an_explanation_names_only_the_operations_that_contradict_each_other() {
         let [operations, clients, explanation] = row.split('\t').collect::<Vec<_>>()[..] else { panic!("{row}") };
         let (text, json) = check(&folder, 1, &client_trace("", operations));
         assert_contains(&text, &format!("is violated: {explanation} No order"));
-        // The request of each named operation, and the last answer.
+        // The evidence has the request line of each named operation, and the line of the last answer.
         assert_eq!(json["evidence"]["lines"].as_array().unwrap().len(), clients.split(' ').count() + 1, "{row}");
     }
 }
@@ -107,7 +107,7 @@ fn a_property_without_events_is_not_checked() {
 #[test]
 fn a_read_beyond_the_limits_is_undecided_also_in_an_earlier_run() {
     let folder = Folder::new("undecided-trace");
-    // The order of the first two writes is fixed long before the only read, which needs the other order.
+    // The checker commits to one order of the first two writes long before the only read, which needs the other order.
     let appends: Vec<String> = (4..2_500).map(|at| format!("{at} append <{at}> {} {}", 2 * at, 2 * at + 1)).collect();
     let shown = (4..2_500).fold("a".to_owned(), |value, at| format!("{value}<{at}>"));
     let operations = format!("2 write a 0 2; 3 write b 1 3; {}; 9000 read {shown} 9000 9001", appends.join("; "));

@@ -9,14 +9,14 @@ use serde_json::{Value, json};
 pub(crate) trait Node: Sized {
     type Message: Clone;
 
-    /// `crashed` is the server before its crash, of which only the disk may be used. In a new run it is `None`.
+    /// Starts a server. After a crash, `crashed` is its old state: use only its disk. In a new run, it is `None`.
     fn start(id: u64, servers: u64, seed: u64, now_us: u64, crashed: Option<Self>) -> Self;
     fn step(&mut self, now_us: u64, command: Command<'_, Self::Message>);
     /// The report of the latest start or step, without `log` and `send`.
     fn report(&mut self) -> Value;
     /// The terms and commands of the entries after the snapshot.
     fn log(&self) -> Vec<(u64, Option<String>)>;
-    /// The messages of the latest step, each with its description without `data`.
+    /// Takes the messages that the latest step sent, each with its JSON description (without the field `data`).
     fn take_messages(&mut self) -> Vec<(Self::Message, Value)>;
 }
 
@@ -32,7 +32,7 @@ pub(crate) fn serve<N: Node>() -> io::Result<()> {
     let mut nodes: BTreeMap<u64, N> = BTreeMap::new();
     // The snapshot index and the log that each server has last reported.
     let mut reported = BTreeMap::new();
-    // Messages stay in this process, and only their numbers travel.
+    // Messages stay in this process. The simulator receives only their indexes in this list.
     let mut messages: Vec<N::Message> = Vec::new();
     for line in io::stdin().lock().lines() {
         let request: Value = serde_json::from_str(&line?)?;

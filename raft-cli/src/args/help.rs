@@ -1,4 +1,4 @@
-//! The groups of `raft-sim --help`, and the examples and needs of each command.
+//! The command groups of `raft-sim --help`, and the examples and requirements of each command.
 
 use clap::Command;
 use clap::builder::StyledStr;
@@ -10,7 +10,7 @@ struct Group {
 
 struct Entry {
     name: &'static str,
-    /// What the command needs besides this program.
+    /// Other software that the command requires, such as Node.js.
     needs: Option<&'static str>,
     /// Command lines without the program's name. tests/go/help-examples.slow.test.mjs runs them in this order.
     examples: &'static [&'static str],
@@ -100,7 +100,7 @@ const GROUPS: &[Group] = &[
     Group { heading: "Set up", entries: &[Entry::new("completions", &["completions bash > raft-sim.bash"])] },
 ];
 
-/// Replaces clap's flat list of commands by the groups, and completes the help of each command.
+/// Replaces clap's flat list of commands by the groups, and adds requirements and examples to each command's help.
 pub(super) fn with_groups(mut program: Command) -> Command {
     for entry in GROUPS.iter().flat_map(|group| group.entries) {
         program = program.mut_subcommand(entry.name, |command| with_needs_and_examples(command, entry));
@@ -123,7 +123,7 @@ fn with_needs_and_examples(command: Command, entry: &Entry) -> Command {
     command.about(about + &needs).after_help(format!("{heading}Example:{heading:#}\n{examples}\n{details}"))
 }
 
-/// clap has one list of commands per program. So each group poses as a program, and is wrapped like any other help.
+/// Renders the commands of one group. clap lists commands only per program, so this builds a program for the group.
 fn rows(program: &Command, group: &Group) -> StyledStr {
     let commands = group.entries.iter().enumerate().filter_map(|(order, entry)| {
         let about = program.find_subcommand(entry.name)?.get_about()?;

@@ -14,7 +14,7 @@ use crate::search::{exhaust, explore, soak};
 use crate::shared::output::escape;
 use crate::teach::{figure, lesson, solve};
 
-/// The exit code when a property is violated, or progress that was owed was not made.
+/// The exit code when a property is violated, or the cluster fails to make required progress.
 pub(crate) const EXIT_FAILS: u8 = 1;
 /// The exit code when there is no verdict.
 pub(crate) const EXIT_ERROR: u8 = 2;
@@ -28,7 +28,7 @@ pub(crate) struct Args {
 }
 
 impl Args {
-    /// Parses the command line. Error messages quote arguments, so they are produced from an escaped copy.
+    /// Parses the command line. Errors quote arguments, so they come from a copy with control characters escaped.
     pub(crate) fn parse_or_exit() -> Self {
         let program = || help::with_groups(Self::command());
         let parsed = program().try_get_matches().and_then(|matches| Self::from_arg_matches(&matches));

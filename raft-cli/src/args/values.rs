@@ -1,10 +1,10 @@
-//! The parsers of values that commands of several groups take.
+//! Parsers for argument values that several commands share.
 
 use std::ops::Range;
 
 use raft_core::Rule;
 
-/// The largest range of seeds.
+/// The maximum number of seeds in a range.
 const SEEDS_MAX: u64 = 1_000_000_000;
 
 pub(crate) fn seeds(text: &str) -> Result<Range<u64>, String> {
@@ -24,7 +24,7 @@ pub(crate) fn rule(name: &str) -> Result<Rule, String> {
     found.copied().ok_or_else(|| format!("expected one of {}", names()))
 }
 
-/// A span of time, in microseconds.
+/// Parses a duration such as `1.5s` into microseconds.
 pub(crate) fn duration_us(text: &str) -> Result<u64, String> {
     const UNITS: [(&str, u64); 5] =
         [("us", 1), ("ms", 1_000), ("min", 60_000_000), ("h", 3_600_000_000), ("s", 1_000_000)];

@@ -1,13 +1,14 @@
-//! Passes the stream to its readers, and keeps the last two windows for new ones.
+//! Broadcasts the cluster's event stream, and keeps its last two windows for readers that connect later.
 //!
-//! The kept windows have no ticks, which are lines with only a time. So a reader's first tick marks the present.
+//! A window is a section of the stream that starts with the full state. Ticks (lines with only a time) are not kept, so
+//! a reader has caught up when it receives its first tick.
 
 use axum::body::Bytes;
 use futures_util::{Stream, StreamExt, stream};
 use raft_sim::cluster::Chunk;
 use tokio::sync::broadcast;
 
-/// A reader is disconnected when it is this many chunks behind: at two for each tick, about 6 seconds.
+/// A reader is disconnected when it is this many chunks behind. At two chunks per tick, that is about 6 seconds.
 const BEHIND_MAX: usize = 256;
 
 pub(super) struct Feed {
@@ -30,13 +31,13 @@ impl Feed {
         self.publish_once(bytes);
     }
 
-    /// Sends lines that later readers do not need.
+    /// Sends lines to the current readers, without keeping them for later readers.
     pub(super) fn publish_once(&self, bytes: Bytes) {
-        // There may be no reader.
+        // Sending fails if there is no reader, which is harmless.
         let _ = self.readers.send(bytes);
     }
 
-    /// The kept windows, then all later lines. It ends if the reader falls behind, so it never has a gap.
+    /// Streams the kept windows, then all later lines. If the reader falls behind, the stream ends, so it has no gap.
     pub(super) fn subscribe(&self) -> impl Stream<Item = Bytes> + use<> {
         let kept = [&self.previous_window[..], &self.current_window[..]].concat();
         let next = |mut reader: broadcast::Receiver<Bytes>| async { Some((reader.recv().await.ok()?, reader)) };

@@ -14,15 +14,15 @@ const VERSION: u32 = 1;
 const SERVERS_DEFAULT: u32 = 5;
 const DESCRIPTION_FILE: &str = "cluster.json";
 
-/// The members are not listed here, because the servers' logs have them.
+/// The content of cluster.json. It does not list the members, because the servers' logs record them.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(super) struct Description {
     version: u32,
     /// The cluster id, with which servers refuse the files and connections of other clusters.
     pub(super) id: String,
-    /// The number of servers that founded the cluster. Later ones joined it.
+    /// The number of initial members. Servers with higher ids joined later.
     pub(super) founders: u32,
-    /// The number of all servers so far, including removed ones.
+    /// The number of servers ever created, including removed servers.
     pub(super) servers: u32,
 }
 
@@ -66,7 +66,7 @@ impl Folder {
         Ok(Self { path: path.into(), description, _lock: lock })
     }
 
-    /// Records a new server, before it can become a member.
+    /// Adds a new server to cluster.json. This must happen before the server becomes a member.
     pub(super) fn include(&mut self, server: ServerId) -> io::Result<()> {
         if server.0 > self.description.servers {
             let description = Description { servers: server.0, ..self.description.clone() };
@@ -97,12 +97,12 @@ fn parse(bytes: &[u8]) -> Result<Description, String> {
     Ok(description)
 }
 
-/// Replaces the description in one step.
+/// Replaces cluster.json atomically.
 fn write(folder: &Path, description: &Description) -> io::Result<()> {
     let temporary = folder.join("cluster.json.new");
     let mut file = File::create(&temporary)?;
     writeln!(file, "{}", serde_json::to_string(description)?)?;
-    // For example, macOS cannot sync a file on an SMB share.
+    // Syncing can fail on a network drive, such as an SMB share on macOS.
     let advice = |error| io::Error::other(format!("the sync failed: {error}; pass a --dir on a local disk"));
     file.sync_all().map_err(advice)?;
     drop(file);

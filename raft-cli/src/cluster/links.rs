@@ -1,4 +1,4 @@
-//! The TCP connections of the relay: from each server to the command, and from the command to each receiver.
+//! The TCP connections of the relay, which receives every server's messages and forwards them to their receivers.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -20,13 +20,13 @@ const ACCEPT_PAUSE: Duration = Duration::from_millis(100);
 /// The outgoing connections, one for each sender and receiver.
 #[derive(Default)]
 pub(super) struct Links {
-    /// Each server's latest handshake. The relay introduces itself with it, also after that server has crashed.
+    /// Each server's latest handshake. The relay reuses it to forward that server's messages, even after a crash.
     hellos: BTreeMap<ServerId, Hello>,
     queues: BTreeMap<(ServerId, ServerId), Sender<Envelope>>,
 }
 
 impl Links {
-    /// Passes a message to its receiver at `address`. It is lost if the receiver does not keep up.
+    /// Forwards a message to its receiver at `address`. The message is dropped if the receiver's queue is full.
     pub(super) fn deliver(&mut self, Delivery { number, message }: Delivery, address: &str) {
         let (from, to) = (message.from, message.to);
         let Some(hello) = self.hellos.get(&from) else { return };
@@ -46,7 +46,7 @@ impl Links {
 
 async fn transmit(address: String, hello: Hello, mut messages: Receiver<Envelope>) {
     let (mut connection, mut batch) = (None, Vec::new());
-    // After the receiver's end, another process may have its port.
+    // Stop when the receiver's process has ended, because another process may have taken its port.
     while messages.recv_many(&mut batch, QUEUE_MAX).await > 0 && !messages.is_closed() {
         if connection.is_none() {
             connection = wire::dial(&address, &hello).await.ok();

@@ -81,7 +81,7 @@ pub(crate) struct Args {
     no_open: bool,
 }
 
-/// The HTTP server for the page, before it runs.
+/// The settings and the socket of the page's HTTP server.
 struct Front {
     site: Option<Site>,
     listener: TcpListener,
@@ -119,7 +119,7 @@ async fn run(
     if !args.no_open && !args.no_page && !serve::open_browser(&url) {
         writeln!(out, "Open the page's address in a browser.")?;
     }
-    // The cluster also runs if nobody reads the output.
+    // The cluster keeps running even if standard output is closed.
     drop(out.flush());
     let routes = routes::routes(cluster.clone(), front.token, front.address.port());
     let result = tokio::select! {
@@ -157,7 +157,7 @@ fn print_instructions(cluster: &Cluster, url: &str, out: &mut impl Write) -> io:
     })
 }
 
-/// Passes the stream's new lines to its readers, and prints new findings.
+/// At every tick, sends the stream's new lines to its readers, and prints new violations and contradictions.
 async fn publish(cluster: &Arc<Cluster>, out: &mut impl Write) {
     let mut ticks = interval(TICK);
     ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
@@ -178,7 +178,7 @@ async fn publish(cluster: &Arc<Cluster>, out: &mut impl Write) {
     }
 }
 
-/// Completes at Ctrl+C, at SIGTERM, or when the terminal closes. The handlers are installed at once.
+/// Installs signal handlers immediately, and returns a future that completes on SIGINT, SIGTERM or SIGHUP.
 #[cfg(unix)]
 fn end_signal() -> io::Result<impl Future<Output = ()>> {
     use tokio::signal::unix::{SignalKind, signal};

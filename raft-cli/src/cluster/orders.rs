@@ -1,4 +1,4 @@
-//! Executes inputs: signals to processes, new processes, and requests to the leader.
+//! Executes the page's inputs: signals processes, starts processes, and sends requests to the leader.
 
 use std::error::Error;
 use std::sync::Arc;
@@ -16,7 +16,7 @@ use tokio::sync::OwnedSemaphorePermit;
 
 use super::state::{Cluster, Server};
 
-/// The most requests that wait for a server's answer.
+/// The maximum number of HTTP requests that may be waiting for a server's answer.
 pub(super) const REQUESTS_MAX: u32 = 64;
 const ANSWER_BYTES_MAX: usize = 4_096;
 
@@ -27,12 +27,12 @@ struct Call {
     body: String,
 }
 
-/// The kinds of inputs that this system supports.
+/// The kinds of inputs that this operating system supports.
 pub(super) fn input_kinds() -> Vec<&'static str> {
     INPUT_KINDS.iter().copied().filter(|&kind| cfg!(unix) || !matches!(kind, "pause" | "resume")).collect()
 }
 
-/// Returns when a process has started or ended, but does not wait for a commit.
+/// Executes an input. Waits for a process to start or exit, but not for a write or a membership change to commit.
 pub(super) async fn execute(cluster: Arc<Cluster>, input: Input) -> Result<(), Refusal> {
     if !cfg!(unix) && matches!(input, Input::Pause { .. } | Input::Resume { .. }) {
         return Err(Refusal::Unsupported("pausing needs SIGSTOP, which this system does not have".to_owned()));
@@ -89,7 +89,7 @@ async fn start(cluster: &Arc<Cluster>, id: ServerId) -> Result<(), String> {
     })
 }
 
-/// Makes a request, and reports a failure in the stream.
+/// Sends an HTTP request to a server. A failure is reported in the event stream.
 async fn call(cluster: Arc<Cluster>, server: ServerId, call: Call, _permit: Option<OwnedSemaphorePermit>) {
     let address = cluster.with(|state| state.server(server).http_address.clone());
     let name = format!("{} {}", call.method, call.path);

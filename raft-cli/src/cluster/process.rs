@@ -20,10 +20,10 @@ use super::links;
 use super::state::Cluster;
 
 const START_TIME_MAX: Duration = Duration::from_secs(60);
-/// A large store must not delay snapshots for longer, because a `begin` line has the whole log.
+/// The log length that forces a snapshot even of a large store, because a trace's `begin` line holds the whole log.
 const LOG_ENTRIES_MAX: u64 = 8 * SNAPSHOT_ENTRIES;
 
-/// What all processes of a cluster are started with.
+/// The settings that all server processes of a cluster share.
 pub(super) struct Launcher {
     program: PathBuf,
     folder: PathBuf,
@@ -31,23 +31,23 @@ pub(super) struct Launcher {
     client_port: u16,
 }
 
-/// A process that nothing reads from yet.
+/// A started server process, until [`Process::supervise`] takes it over.
 pub(super) struct Process {
     id: ServerId,
     child: Child,
     input: ChildStdin,
     reports: Split<BufReader<ChildStdout>>,
     errors: Split<BufReader<ChildStderr>>,
-    /// Each process has its own, so a message of a killed process cannot be taken for one of its successor.
+    /// Each process has its own listener, so a killed process's messages cannot be attributed to the restarted server.
     relay: TcpListener,
 }
 
-/// The control of a supervised process. It is removed when the process has ended, before the pid can be reused.
+/// A handle to a supervised process. It is removed when the process ends, before the pid can be reused.
 #[derive(Clone)]
 pub(super) struct Handle {
     pub(super) pid: u32,
     kill: Arc<Notify>,
-    /// Its sender is dropped when the crash is recorded.
+    /// The sender of this channel is dropped once the crash has been recorded.
     ended: watch::Receiver<()>,
 }
 
@@ -57,7 +57,7 @@ impl Launcher {
         Ok(Self { program, folder: std::path::absolute(&folder.path)?, description, client_port })
     }
 
-    /// The address for clients that a server gets at its first start.
+    /// The HTTP address that a server listens on for clients at its first start.
     pub(super) fn http_address(&self, server: ServerId) -> String {
         let port = if self.client_port == 0 { 0 } else { u32::from(self.client_port) + server.0 - 1 };
         format!("127.0.0.1:{port}")
@@ -83,7 +83,7 @@ impl Launcher {
         let relay = TcpListener::bind("127.0.0.1:0").await?;
         let joins = id.0 > self.description.founders;
         let listed = if joins { id.0..=id.0 } else { 1..=self.description.founders };
-        // With --via, a server dials none of these addresses.
+        // The addresses are placeholders: with --via, a server sends all messages through the relay.
         let peers: Vec<String> = listed.map(|peer| format!("{peer}=127.0.0.1:0")).collect();
         let Options { election_timeout_us_min, heartbeat_us, .. } = Options::default();
         let mut command = Command::new(&self.program);
@@ -100,8 +100,8 @@ impl Launcher {
             format!("--log-entries-max={LOG_ENTRIES_MAX}"),
             format!("--slow={slowdown}"),
         ]);
-        // In its own group, a server does not get the terminal's Ctrl+C. If it is paused when the command is killed, the
-        // system sends it SIGHUP.
+        // A separate process group keeps the terminal's Ctrl+C from the server. If this command is killed while the
+        // server is paused, the operating system sends the server SIGHUP.
         #[cfg(unix)]
         command.process_group(0);
         command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).kill_on_drop(true);
@@ -128,11 +128,11 @@ impl Process {
     }
 
     pub(super) async fn kill(mut self) {
-        // It may have exited already.
+        // The process may have exited already.
         let _ = self.child.kill().await;
     }
 
-    /// Starts the task that serves this process until it ends.
+    /// Starts a task that reads the process's output and messages until the process ends.
     pub(super) fn supervise(self, cluster: Arc<Cluster>) -> Handle {
         let (ending, ended) = watch::channel(());
         let handle = Handle { pid: self.child.id().unwrap_or_default(), kill: Arc::default(), ended };
@@ -151,13 +151,13 @@ impl Process {
         tasks.spawn(pass_slowdowns(input, cluster.slowdown.subscribe()));
         let (mut has_reports, mut has_errors, mut is_killed) = (true, true, false);
         let mut last_line = String::new();
-        // Both pipes are read to their ends, so the crash follows everything that the process did.
+        // Read both pipes to the end, so that the crash is recorded after everything that the process reported.
         while has_reports || has_errors {
             tokio::select! {
                 line = reports.next_segment(), if has_reports => match line {
                     Ok(Some(line)) => match serde_json::from_slice(&line) {
                         Ok(report) => cluster.with(|state| state.relay.report(id, report)),
-                        // A kill can cut off the last line. Nothing that it reports has left the process.
+                        // A kill can truncate the last report. That is safe, because a server reports before it sends.
                         Err(_) => {
                             has_reports = false;
                             drop(child.start_kill());
@@ -191,7 +191,7 @@ impl Process {
     }
 }
 
-/// Closing the pipe would end the process, so this returns only after an error.
+/// Writes each new slowdown to a server's standard input. Closing that pipe ends the server, so only errors return.
 async fn pass_slowdowns(mut input: ChildStdin, mut slowdown: watch::Receiver<u32>) {
     loop {
         let line = format!("{}\n", *slowdown.borrow_and_update());
@@ -205,7 +205,7 @@ impl Handle {
     /// Sends SIGKILL, which also ends a paused process, and waits until the crash is recorded.
     pub(super) async fn kill(mut self) {
         self.kill.notify_one();
-        // Nothing is ever sent, so this waits for the sender's end.
+        // The channel carries no values, so this waits until its sender is dropped.
         let _ = self.ended.changed().await;
     }
 

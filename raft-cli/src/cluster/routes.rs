@@ -1,10 +1,10 @@
-//! The routes under /cluster/, and the checks that keep other sites away from them.
+//! The routes under /cluster/, and the checks that keep other websites from using them.
 //!
-//! Each needs `Authorization: Bearer TOKEN`, or it answers 401. It also needs a loopback `Host` with the right port,
-//! and its own `Origin` or none, or it answers 403. The routes serve the page of the same version, and may change.
+//! A request needs `Authorization: Bearer TOKEN`, or it gets 401. It also needs a loopback `Host` with the right port,
+//! and a matching `Origin` or none, or it gets 403. The routes are for the page of the same version, and may change.
 //!
 //! An error's body is `{"error": the simulator's error or null, "text": English}`.
-//! `web/src/features/cluster/engine/protocol.ts` has the types of the status, and of the stream's endless JSON Lines.
+//! `web/src/features/cluster/engine/protocol.ts` has the types of the status, and of the stream's JSON Lines.
 
 use std::convert::Infallible;
 use std::sync::Arc;
@@ -74,7 +74,7 @@ async fn guarded(State(guard): State<Arc<Guard>>, request: Request, next: Next) 
 impl Guard {
     fn check(&self, headers: &HeaderMap) -> Result<(), Problem> {
         let text = |name| headers.get(name).map(|value| value.to_str().unwrap_or_default());
-        // Another site can point its own name at 127.0.0.1.
+        // Check the host, because another website can point its own name at 127.0.0.1 (DNS rebinding).
         let (host, port) = (text(HOST).unwrap_or_default(), self.port);
         let name = host.strip_suffix(&format!(":{port}")).or((port == 80).then_some(host));
         if !matches!(name, Some("127.0.0.1" | "localhost")) {
@@ -88,7 +88,7 @@ impl Guard {
             ));
         }
         let token = text(AUTHORIZATION).and_then(|value| value.strip_prefix("Bearer ")).unwrap_or_default();
-        // The time of this comparison does not depend on how many characters match.
+        // Compare in constant time, so that timing does not reveal how many characters match.
         let difference = token.bytes().zip(self.token.bytes()).fold(0, |bits, (found, own)| bits | (found ^ own));
         if difference != 0 || token.len() != self.token.len() {
             let why = "expected the header `Authorization: Bearer TOKEN`, with the token of the printed address";
@@ -134,7 +134,7 @@ async fn stream(State(cluster): State<Arc<Cluster>>) -> Response {
 
 async fn input(State(cluster): State<Arc<Cluster>>, body: Body) -> Result<Response, Problem> {
     let input: Input = read(body).await?;
-    // In its own task, an input completes even if the client disconnects.
+    // A separate task lets the input complete even if the client disconnects.
     let executed = tokio::spawn(execute(cluster, input)).await;
     executed.map_err(|error| Problem::new(StatusCode::INTERNAL_SERVER_ERROR, error.to_string()))??;
     Ok(json_response(&json!({})))

@@ -1,4 +1,4 @@
-//! Serves a command's own routes beside the site. This is apart from [`crate::shared::serve`], so that xtask needs no axum.
+//! Serves a command's routes with the site. This is outside [`crate::shared::serve`] so that xtask needs no axum.
 
 use std::convert::Infallible;
 use std::io;

@@ -1,4 +1,5 @@
-//! The hidden subcommand that runs one server. Reports leave on standard output, and slowdowns arrive on standard input.
+//! The hidden subcommand that runs one server. It writes reports to standard output, and reads new slowdown factors
+//! from standard input.
 
 use std::io::{self, Write};
 use std::path::PathBuf;
@@ -16,12 +17,12 @@ use crate::shared::error::Error;
 pub(crate) struct ServerArgs {
     #[command(flatten)]
     settings: Settings,
-    /// The first slowdown.
+    /// The initial slowdown factor.
     #[arg(long)]
     slow: u32,
 }
 
-/// Returns only if the server cannot start or continue.
+/// Runs the server. Returns only if the server cannot start or continue.
 pub(crate) fn run_server(ServerArgs { settings, slow }: ServerArgs) -> Error {
     let clock = Clock::start();
     clock.set_slowdown(slow);
@@ -29,7 +30,7 @@ pub(crate) fn run_server(ServerArgs { settings, slow }: ServerArgs) -> Error {
     std::thread::spawn(move || {
         let lines = io::stdin().lines().map_while(Result::ok);
         lines.filter_map(|line| line.parse().ok()).for_each(|slowdown| shared.set_slowdown(slowdown));
-        // The command has ended. Its servers must not outlive it, even if it was killed.
+        // Standard input has closed, so `raft-sim cluster` has ended or was killed. A server must not outlive it.
         exit(0)
     });
     let reporter = Reporter::new(ServerId(settings.id), raft_node::describe);
@@ -81,12 +82,12 @@ impl Observer for Reports {
         self.reporter.acknowledged(entry);
     }
 
-    /// A trace cannot have a member that the command has not started.
+    /// Whether `raft-sim cluster` has ever started this server. A trace can name only such servers as members.
     fn knows(&self, server: ServerId) -> bool {
         server_dir(&self.folder, server).is_dir()
     }
 
-    /// Blocks while the pipe is full, so a server cannot run ahead of the command.
+    /// Writes the pending reports. Blocks while the pipe is full, so a server cannot run ahead of `raft-sim cluster`.
     fn flush(&mut self) {
         let mut out = io::stdout().lock();
         if out.write_all(&self.reporter.take_lines()).and_then(|()| out.flush()).is_err() {

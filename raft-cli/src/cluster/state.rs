@@ -19,9 +19,9 @@ use crate::shared::output::note;
 pub(super) struct Cluster {
     pub(super) launcher: Launcher,
     pub(super) slowdown: watch::Sender<u32>,
-    /// It is held while an input is executed.
+    /// Held while an input is executed, so that inputs run one at a time.
     pub(super) input_turn: tokio::sync::Mutex<()>,
-    /// Limits the requests that inputs have made to servers.
+    /// Limits the number of unanswered HTTP requests that inputs have sent to servers.
     pub(super) requests: Arc<Semaphore>,
     clock: Clock,
     /// Wakes [`Cluster::deliver_messages`].
@@ -32,7 +32,7 @@ pub(super) struct Cluster {
 pub(super) struct State {
     pub(super) relay: Relay,
     pub(super) folder: Folder,
-    /// S1 first.
+    /// The servers in the order of their ids, starting with S1.
     pub(super) servers: Vec<Server>,
     pub(super) links: Links,
     pub(super) feed: Feed,
@@ -41,13 +41,13 @@ pub(super) struct State {
 #[derive(Default)]
 pub(super) struct Server {
     pub(super) process: Option<Handle>,
-    /// It stays the same after a restart.
+    /// The address for clients. It stays the same after a restart.
     pub(super) http_address: String,
     pub(super) peer_address: String,
 }
 
 impl Cluster {
-    /// Starts all servers of a folder. If one fails, the others are ended.
+    /// Starts all servers of a folder. If any server fails to start, the others are killed.
     pub(super) async fn start(folder: Folder, launcher: Launcher, slowdown: u32) -> Result<Arc<Self>, String> {
         let ids = || (1..=launcher.description.servers).map(ServerId);
         let start = async |id| launcher.start(id, &launcher.http_address(id), slowdown).await;
@@ -87,7 +87,7 @@ impl Cluster {
         Ok(cluster)
     }
 
-    /// Acts on the state at the present time. All events get their times here, from one clock.
+    /// Advances the relay to the current time, then runs `act` on the state. All events get their timestamps here.
     pub(super) fn with<T>(&self, act: impl FnOnce(&mut State) -> T) -> T {
         let state = &mut *self.state.lock().unwrap_or_else(PoisonError::into_inner);
         state.relay.advance(self.clock.now());
@@ -106,7 +106,7 @@ impl Cluster {
         loop {
             let due = self.with(|state| state.relay.next_due());
             let wait = due.map_or(Duration::from_secs(1), |due| self.clock.until(due));
-            // Both outcomes mean the same: look again.
+            // After a timeout or a notification alike, the loop computes the next due time.
             let _ = tokio::time::timeout(wait, self.schedule_changed.notified()).await;
         }
     }
@@ -130,7 +130,7 @@ impl State {
         &mut self.servers[id.0 as usize - 1]
     }
 
-    /// A process has ended, or did not start. `problem` is missing if the command killed it.
+    /// Records that a process has ended or failed to start. `problem` is `None` if this command killed the process.
     pub(super) fn exited(&mut self, id: ServerId, problem: Option<String>) {
         self.server(id).process = None;
         self.links.close(id);

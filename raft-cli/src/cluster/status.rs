@@ -19,13 +19,13 @@ pub(super) struct Status {
     pub(super) servers: Vec<ServerStatus>,
 }
 
-/// A violation that the command has found. It checks every event, while the page may skip some.
+/// A violation that `raft-sim cluster` has found. The command checks every event, while the page may skip some.
 #[derive(Serialize)]
 pub(super) struct ReportedViolation {
     pub(super) property: Property,
     pub(super) text: String,
     pub(super) us: Time,
-    /// With `servers` and `operations`, this lets the page write the sentence in its own language.
+    /// With `servers` and `operations`, this lets the page describe the violation in the user's language.
     pub(super) details: Option<ViolationKind>,
     pub(super) servers: Vec<ServerId>,
     pub(super) operations: Vec<ClientOperation>,

@@ -1,4 +1,4 @@
-//! The group "Read logs and traces": `check`, `open` and `convert`, and the reading of their files.
+//! The command group "Read logs and traces": `check`, `open` and `convert`, and the code that reads their files.
 
 pub(crate) mod check;
 pub(crate) mod convert;

@@ -66,7 +66,7 @@ pub(crate) fn open(args: &Open, out: &mut impl Write) -> Result<(), Error> {
     Err(Error::Scenario(format!("cannot serve at {address}: {cause}")))
 }
 
-/// A file itself, or the files of a folder that can be read. The others are named.
+/// Returns the file itself, or the readable files of a folder. Unreadable files are reported and skipped.
 fn files_in(argument: &Path) -> Result<Vec<PathBuf>, Error> {
     if !argument.is_dir() {
         return Ok(vec![argument.into()]);
@@ -88,7 +88,7 @@ fn check_file(path: &Path) -> Result<(), Error> {
     Ok(())
 }
 
-/// The URL path of a file. The page shows its last segment, which has only characters that need no escaping.
+/// The URL path of a file. The page shows the last segment, so characters that would need escaping become `_`.
 fn target(number: usize, name: &OsStr) -> String {
     let name = name.to_string_lossy();
     format!(
@@ -97,7 +97,7 @@ fn target(number: usize, name: &OsStr) -> String {
     )
 }
 
-/// The directory of the built page. `otherwise` ends the error's text.
+/// Finds the directory of the built page. `otherwise` is advice that is appended to the error message.
 pub(crate) fn page(chosen: Option<&Path>, otherwise: &str) -> Result<PathBuf, Error> {
     let chosen = chosen.map(Path::to_path_buf).or_else(|| std::env::var_os(PAGE_VARIABLE).map(PathBuf::from));
     let (found, searched) = match chosen {
@@ -114,7 +114,7 @@ pub(crate) fn page(chosen: Option<&Path>, otherwise: &str) -> Result<PathBuf, Er
 
 /// Finds `dist` beside the program, as in a release's archive, or in the checkout whose `target/<profile>/` holds it.
 fn page_near(program: &Path) -> Option<PathBuf> {
-    // On macOS, the path of a program that was started through a symbolic link is that of the link.
+    // On macOS, `current_exe` returns the symbolic link that started the program, so resolve the link too.
     let target = program.canonicalize().ok();
     let mut directories =
         target.as_deref().into_iter().chain([program]).flat_map(|path| path.ancestors().skip(1).take(3));

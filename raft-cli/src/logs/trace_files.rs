@@ -10,23 +10,23 @@ use raft_sim::trace::{Contents, Input};
 use crate::shared::error::Error;
 
 const FOLDER_FILES_MAX: usize = 1_000;
-/// A packed file is read twice, so one that comes through a pipe is held in memory.
+/// The size limit for a compressed file from a pipe. It is held in memory, because compressed files are read twice.
 const HELD_BYTES_MAX: u64 = 200_000_000;
-/// Enough to recognize gzip and zip.
+/// The number of leading bytes that identify gzip and zip.
 const MAGIC_BYTES: u64 = 4;
 
 enum Data {
     OnDisk,
     Held(Rc<Vec<u8>>),
-    /// It can be read once.
+    /// A stream that can be read only once.
     Pipe(Option<Box<dyn Read>>),
-    /// With the reason.
+    /// A file that is skipped, with the reason.
     Unread(String),
 }
 
 pub(crate) struct Listed {
     pub(crate) path: PathBuf,
-    /// Whether a folder holds it.
+    /// Whether the file was found in a folder, rather than named as an argument.
     pub(crate) is_found: bool,
     data: Data,
 }
@@ -36,7 +36,7 @@ impl Listed {
         matches!(self.data, Data::Pipe(_))
     }
 
-    /// The error is the reason why it is not read.
+    /// Opens the file, or returns the reason why it is skipped.
     pub(crate) fn open(&mut self) -> Result<Input, String> {
         match &mut self.data {
             Data::OnDisk => File::open(&self.path).map(Input::File).map_err(|error| cannot_read(&error)),
@@ -51,7 +51,7 @@ fn cannot_read(error: &io::Error) -> String {
     format!("it cannot be read: {error}")
 }
 
-/// The files in the order of the arguments, and those of a folder in the order of their paths.
+/// Lists the files in the order of the arguments. The files of a folder are sorted by path.
 pub(crate) fn list(arguments: &[PathBuf]) -> Result<Vec<Listed>, Error> {
     let mut files = Vec::new();
     for path in arguments {
@@ -86,7 +86,8 @@ fn of_pipe(path: &Path, mut pipe: Box<dyn Read>) -> Result<Data, Error> {
     Ok(Data::Held(Rc::new(bytes)))
 }
 
-/// Links to files are followed, as in `/var/log/containers`. Links to folders could form a circle.
+/// Adds a folder's files recursively. Follows links to files, as in `/var/log/containers`, but not links to folders,
+/// which could form a cycle.
 fn add_folder(folder: &Path, files: &mut Vec<Listed>) -> io::Result<()> {
     let mut entries = fs::read_dir(folder)?.collect::<io::Result<Vec<_>>>()?;
     entries.retain(|entry| !Contents::is_metadata(&entry.file_name().to_string_lossy()));

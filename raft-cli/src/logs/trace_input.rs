@@ -49,12 +49,12 @@ fn pattern(text: &str) -> Result<Regex, String> {
     Ok(pattern)
 }
 
-/// The number of events between two updates of the progress.
+/// The number of events between two updates of the progress bar.
 const SLICE_EVENTS: usize = 1_000;
 
-/// Reads, orders and checks a trace. `options` supplies what `input` does not set.
+/// Reads, orders and checks a trace. `options` supplies the settings that `input` lacks.
 ///
-/// Also returns the files that its sources count, with those inside folders and archives.
+/// Also returns the files that `Source::file` indexes, including files inside folders and archives.
 pub(crate) fn load(input: &TraceInput, options: LoadOptions) -> Result<(Trace, Vec<PathBuf>), Error> {
     let progress = Progress::waiting("Reading");
     let mut listed = trace_files::list(&input.files)?;
@@ -81,7 +81,7 @@ pub(crate) fn load(input: &TraceInput, options: LoadOptions) -> Result<(Trace, V
     }
 }
 
-/// The check counts as one step, which the first Ctrl+C lets finish: only its end shows whether a finding stands.
+/// Checks all events. The first Ctrl+C does not stop this, because a finding is certain only at the end of the trace.
 fn check_all(mut check: TraceCheck) -> Result<Trace, LoadError> {
     let progress = Progress::start(check.progress().1 as u64, "events");
     for _ in 0..check.progress().1 / SLICE_EVENTS {
@@ -91,7 +91,7 @@ fn check_all(mut check: TraceCheck) -> Result<Trace, LoadError> {
     check.finish()
 }
 
-/// Refuses packed files that are too large, before their lines take any memory.
+/// Refuses compressed files that unpack to too many bytes, before their lines take any memory.
 fn measure(listed: &mut [Listed], limits: Limits) -> Result<(), Error> {
     let mut unpacker = Unpacker::new(limits.bytes);
     for file in listed.iter_mut().filter(|file| !file.is_pipe()) {
@@ -111,7 +111,7 @@ struct Reading<'a> {
 }
 
 impl Reading<'_> {
-    /// Reads a file, or those inside it.
+    /// Reads a file, or the files inside an archive.
     fn read(&mut self, file: &mut Listed) -> Result<(), LoadError> {
         let name = file.path.to_string_lossy().into_owned();
         match file.open() {
@@ -147,7 +147,7 @@ impl Reading<'_> {
     }
 }
 
-/// Adds the file and the next step. `current` is named if the error has no line.
+/// Adds the file name and advice to an error. The file is `current` if the error does not point to a line.
 fn explain(input: &TraceInput, files: &[PathBuf], current: &Path, error: &LoadError) -> Error {
     let hint = match error.kind {
         LoadErrorKind::InvalidLine => ". --keep-going skips invalid lines",

@@ -1,9 +1,9 @@
-//! How much processor time a thread has used.
+//! Measures the CPU time of a thread.
 
 use std::fs;
 use std::time::{Duration, Instant};
 
-/// A moment in the life of a thread. Only that thread can say what has passed since.
+/// The start of a CPU time measurement. It is valid only on the thread that created it.
 pub(crate) struct CpuTime {
     begun: Instant,
     used: Option<Duration>,
@@ -14,7 +14,7 @@ impl CpuTime {
         Self { begun: Instant::now(), used: used() }
     }
 
-    /// The processor time that this thread has used since; the time that has passed where the system does not say.
+    /// The CPU time that this thread has used since the start. Falls back to wall-clock time where that is unknown.
     pub(crate) fn passed(&self) -> Duration {
         match (self.used, used()) {
             (Some(before), Some(now)) => now.saturating_sub(before),
@@ -23,7 +23,7 @@ impl CpuTime {
     }
 }
 
-/// As Linux counts it: the first number is in nanoseconds.
+/// The CPU time of this thread on Linux. The first number in `schedstat` is that time in nanoseconds.
 fn used() -> Option<Duration> {
     let counted = fs::read_to_string("/proc/thread-self/schedstat").ok()?;
     Some(Duration::from_nanos(counted.split_ascii_whitespace().next()?.parse().ok()?))

@@ -1,4 +1,4 @@
-//! `raft-sim explore-rules`: how soon a search finds out that a rule of Raft is switched off, and how short its story is.
+//! `raft-sim explore-rules`: measures how fast `explore` detects each disabled rule, and in how few steps.
 
 use std::io::Write;
 use std::num::NonZeroUsize;
@@ -58,26 +58,26 @@ Prints one line of JSON per rule. For each search it has the seed, the numbers o
 violated property, the number of steps after shrinking, and the time spent shrinking. The field `story` is the shortest \
 counterexample, encoded as in a page link after #r=. The exit code is 1 if a search reached its limit.";
 
-/// What the searches for one rule's absence came to.
+/// The results of all searches for one disabled rule.
 #[derive(Serialize, Debug)]
 struct Explored {
     rule: Rule,
     searches: Vec<Searched>,
-    /// The shortest story of all searches, as in a link.
+    /// The shortest counterexample of all searches, encoded as in a page link.
     #[serde(skip_serializing_if = "Option::is_none")]
     story: Option<String>,
-    /// Its sentences, if it is a story of harm.
+    /// With `--harm`, the sentences that narrate the counterexample.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     sentences: Vec<StoryStep>,
 }
 
-/// What one search came to: epoch after epoch, until one finds something.
+/// The result of one search, which runs epochs (batches of runs) until it has a finding or reaches its limit.
 #[derive(Clone, Serialize, Debug, Default)]
 struct Searched {
     seed: u64,
     runs: u64,
     actions: u64,
-    /// The processor time up to the end of the epoch that found something, in milliseconds.
+    /// The CPU time until the end of the last epoch, in milliseconds.
     cpu_ms: u64,
     #[serde(flatten, skip_serializing_if = "Option::is_none")]
     found: Option<Told>,
@@ -89,14 +89,14 @@ impl Detection for Searched {
     }
 }
 
-/// The shortest story of the epoch that found something.
+/// The shortest counterexample among an epoch's findings.
 #[derive(Clone, Serialize, Debug)]
 struct Told {
     #[serde(skip_serializing_if = "Option::is_none")]
     property: Option<&'static str>,
-    /// How many steps the story has.
+    /// The number of steps in the counterexample.
     steps: usize,
-    /// The processor time that it took to make all of the epoch's finds short, in milliseconds.
+    /// The CPU time spent on shrinking the epoch's findings, in milliseconds.
     shrink_ms: u64,
     #[serde(skip)]
     story: String,
@@ -145,7 +145,7 @@ fn search(args: &ExploreRules, rule: Rule, seed: u64) -> Result<Searched, Scenar
     Ok(searched)
 }
 
-/// The shortest of these that can be given times.
+/// Shrinks the findings, and returns the shortest that can be replayed as a timed scenario.
 fn tell(search: &Search, found: &[Found]) -> Result<Option<Told>, ScenarioError> {
     let begun = CpuTime::now();
     let Some(Counterexample { scenario, property, steps, .. }) = shortest_story(search, found)? else {
@@ -154,7 +154,7 @@ fn tell(search: &Search, found: &[Found]) -> Result<Option<Told>, ScenarioError>
     Ok(property.map(|property| Told::new(&scenario, Some(property.name()), steps.len(), &begun)))
 }
 
-/// The steps of a story of harm are its sentences up to the harm, and that of the harm.
+/// Returns the shortest harmful run. Its steps are the sentences up to the harm, plus one sentence for the harm.
 fn tell_harm(found: &[HarmfulRun]) -> Result<Option<Told>, ScenarioError> {
     let begun = CpuTime::now();
     let Some(story) = HarmStory::shortest(found)? else { return Ok(None) };

@@ -17,9 +17,9 @@ pub(crate) trait Detection: Send {
     fn has_detected(&self) -> bool;
 }
 
-/// Runs one search per rule and number, and reports the results of each rule together. No rules mean all rules.
+/// Runs one search per rule and number, and reports the results grouped by rule. An empty `rules` means all rules.
 ///
-/// The verdict is a failure if a search reached its limit. Searches that Ctrl+C has cut short are left out.
+/// The verdict is `Fails` if a search reached its limit. Searches that Ctrl+C has cut short are left out.
 pub(crate) fn search_each<D: Detection>(
     rules: &[Rule],
     numbers: Range<u64>,
@@ -51,7 +51,7 @@ pub(crate) fn search_each<D: Detection>(
         }
         Ok(())
     });
-    // After Ctrl+C, the last rule has only some of its searches.
+    // After Ctrl+C, report the completed searches of the unfinished rule.
     if ended.is_ok() && !results.is_empty() {
         ended = report(current_rule, results);
     }

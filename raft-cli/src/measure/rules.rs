@@ -1,4 +1,4 @@
-//! `raft-sim rules`: how soon random runs find out that a rule of Raft is switched off.
+//! `raft-sim rules`: measures how fast random runs detect each disabled rule.
 
 use std::io::Write;
 use std::num::NonZeroUsize;
@@ -47,27 +47,27 @@ const HELP: &str = "\
 Prints one line of JSON per rule. For each search it has the first seed, the number of runs, the CPU time, and the check \
 that failed in the last run. The exit code is 1 if a search reached its limit.";
 
-/// What searches for the consequences of one rule's absence came to.
+/// The results of all searches for one disabled rule.
 #[derive(Serialize, Debug)]
 struct Searched {
     rule: Rule,
     plan: &'static str,
-    /// How long each run was to be, in microseconds of virtual time.
+    /// The planned duration of each run, in microseconds of virtual time.
     duration_us: u64,
     searches: Vec<Search>,
 }
 
-/// One search: seed after seed, until a run does not end well.
+/// One search, which runs consecutive seeds until a run fails or a limit is reached.
 #[derive(Clone, Serialize, Debug)]
 struct Search {
     first_seed: u64,
-    /// How many runs were lived, the last one included.
+    /// The number of runs, including the last.
     runs: u64,
-    /// How many of them have no verdict, and may hide a violation.
+    /// The number of runs without a verdict. They may hide a violation.
     undecided: u64,
-    /// The processor time that they took together, in milliseconds.
+    /// The total CPU time of the runs, in milliseconds.
     cpu_ms: u64,
-    /// What the last one broke: a property's name, or `Progress`. None: the search was given up.
+    /// Why the last run failed: a property's name, `Progress`, or a sentence. `None` if no run failed.
     #[serde(skip_serializing_if = "Option::is_none")]
     caught_by: Option<String>,
 }
@@ -78,7 +78,7 @@ impl Detection for Search {
     }
 }
 
-/// How far the first seeds of two searches for a rule are apart.
+/// The distance between the first seeds of consecutive searches.
 const BETWEEN_SEARCHES: u64 = 1_000_000;
 
 pub(crate) fn rules(args: &Rules, out: &mut impl Write) -> Result<Verdict, Error> {
@@ -104,7 +104,7 @@ fn search(args: &Rules, rule: Rule, first_seed: u64) -> Search {
     Search { first_seed, runs, undecided, cpu_ms: begun.passed().as_millis() as u64, caught_by }
 }
 
-/// What a run broke, in a word or two.
+/// Why a run failed, or `None` if it did not fail.
 fn broken(outcome: &Outcome) -> Option<String> {
     match outcome.kind() {
         Kind::Holds | Kind::Undecided | Kind::Unlivable => None,

@@ -1,4 +1,4 @@
-//! `raft-sim whatif`: searches for the harm that a change of Raft does (docs/break-raft.md).
+//! `raft-sim whatif`: searches for harm, such as a lost write, that a modified Raft causes (docs/break-raft.md).
 
 use std::ffi::OsString;
 use std::io::Write;
@@ -21,7 +21,7 @@ use crate::{Verdict, write_line};
 
 /// Built from web/src/build/runner.ts.
 const RUNNER: &str = "raft-runner.mjs";
-/// The interpreter ends loops itself. This is for what it cannot interrupt, such as a regular expression.
+/// The timeout of one answer. The interpreter ends endless loops itself, but cannot interrupt a regular expression.
 const PATIENCE: Duration = Duration::from_secs(30);
 
 #[derive(clap::Args, Debug)]
@@ -52,7 +52,7 @@ pub(crate) struct WhatIfArgs {
     file: Option<PathBuf>,
 }
 
-/// Why a search cannot go on.
+/// The reason why a search cannot continue.
 enum Stop {
     /// The `kind`, `text` and `line` of a fault in the code.
     Code(Value),
@@ -113,7 +113,7 @@ fn read(path: &Path) -> Result<String, Error> {
 fn start(runner: &[OsString], role: &str, source: Option<&str>) -> Result<(Process, String), Stop> {
     let unusable = |error: ProgramError| Stop::Other(Error::Program(error.to_string()));
     let mut process = Process::start(runner, PATIENCE).map_err(unusable)?;
-    // The first answer shows that the runner works, so a later hang is the code's.
+    // The first answer shows that the runner works, so a later hang is the fault of the tested code.
     process.exchange(&json!({"language": "javascript", "role": role}).to_string()).map_err(unusable)?;
     let loaded: Value =
         serde_json::from_str(&process.exchange(&json!({ "source": source }).to_string())?).unwrap_or_default();
@@ -152,7 +152,7 @@ fn search(
     Ok(goes_on.map(drop)?)
 }
 
-/// The search goes on after any verdict but "unsafe". The user may prefer to correct the code first.
+/// Prints an interim verdict. The search continues until it finds harm, but the user may want to fix the code first.
 fn announce(findings: &Findings) {
     let Some(comparison) = &findings.comparison else { return };
     let (name, ending) = (name_of(findings.verdict), comparison.changed.ending_text());

@@ -1,4 +1,4 @@
-//! The group "Run a scenario": `run`, `show` and `shrink`. `schema` is one line of `main`.
+//! The command group "Run a scenario": `run`, `show` and `shrink`. `main` handles `schema` itself.
 
 pub(crate) mod run;
 pub(crate) mod show;

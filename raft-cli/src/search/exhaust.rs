@@ -1,4 +1,4 @@
-//! `raft-sim exhaust`: trying everything in a small world, up to a bound that is always said.
+//! `raft-sim exhaust`: checks every event order of a small cluster, and reports the bounds that it reached.
 
 use std::io::Write;
 use std::num::NonZeroUsize;
@@ -74,7 +74,7 @@ and the features not covered. A lost message is one that is never delivered, so 
 The exit code is 0 if no violation was found, even if the time or memory limit stopped the search. The result then \
 reads \"undecided\".";
 
-/// A number of bytes.
+/// Parses a size such as `8GB` into bytes.
 fn size(text: &str) -> Result<u64, String> {
     const UNITS: [(&str, u64); 3] = [("kB", 1_000), ("MB", 1_000_000), ("GB", 1_000_000_000)];
     let found = UNITS.iter().find_map(|&(unit, bytes)| Some((text.strip_suffix(unit)?, bytes)));
@@ -107,13 +107,13 @@ impl Ended {
     }
 }
 
-/// How far a search has come, as a line of JSON: one for each level, and one at the end.
+/// The progress of a search as a line of JSON. There is one line per depth, and one at the end.
 #[derive(Serialize)]
 struct Line {
     depth: u32,
     all: u64,
     unique: u64,
-    /// How many states of the next level were tried, and how many there are.
+    /// The number of states at `depth` that have been expanded, and the total number of states at `depth`.
     beyond: (u64, u64),
     bytes: u64,
     ms: u64,

@@ -4,7 +4,7 @@ use std::iter::StepBy;
 use std::ops::Range;
 use std::str::FromStr;
 
-/// A part of all seeds: those that leave `at` when divided by `of`.
+/// A subset of the seeds: those with `seed % of == at`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct Shard {
     at: u64,
@@ -16,7 +16,7 @@ impl Shard {
         seed % self.of == self.at
     }
 
-    /// Its numbers in a range.
+    /// The seeds or epochs in `range` that belong to this shard.
     pub(crate) fn within(self, range: &Range<u64>) -> StepBy<Range<u64>> {
         let remainder = range.start % self.of;
         let skipped = if remainder <= self.at { self.at - remainder } else { self.of - remainder + self.at };

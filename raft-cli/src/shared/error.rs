@@ -1,4 +1,4 @@
-//! What can go wrong before there is a verdict.
+//! The errors that end a command without a verdict.
 
 use std::path::PathBuf;
 use std::{fmt, io};
@@ -8,11 +8,11 @@ use std::{fmt, io};
 pub(crate) enum Error {
     /// A file could not be read or written.
     File { path: PathBuf, error: io::Error },
-    /// A file is larger than it may be.
+    /// A file exceeds the size limit.
     TooLarge { path: PathBuf, at_most: u64 },
-    /// A file does not hold what it should.
+    /// A file has invalid content.
     Unreadable { path: PathBuf, why: String },
-    /// The arguments ask for what cannot be.
+    /// The arguments or the scenario are invalid, or another error that a message describes.
     Scenario(String),
     /// A tested program has ended, hangs or breaks the protocol. The text may have several lines.
     Program(String),

@@ -12,7 +12,7 @@ use signal_hook::flag;
 
 use crate::shared::output::note;
 
-/// Signals within this time count as one, because launchers such as `timeout` send theirs twice.
+/// Signals within this interval count as one, because launchers such as `timeout` send a signal twice.
 const GRACE: Duration = Duration::from_millis(250);
 
 static REQUESTED: LazyLock<Arc<AtomicBool>> = LazyLock::new(Arc::default);
@@ -23,12 +23,12 @@ pub(crate) fn interrupted() -> bool {
     REQUESTED.load(Ordering::Relaxed)
 }
 
-/// The items up to an interruption.
+/// Yields the items until the user interrupts the command.
 pub(crate) fn until_interrupted<I: IntoIterator>(items: I) -> impl Iterator<Item = I::Item> {
     items.into_iter().take_while(|_| !interrupted())
 }
 
-/// From now on, Ctrl+C sets [`interrupted`].
+/// Makes Ctrl+C set [`interrupted`] instead of ending the process.
 pub(crate) fn catch() {
     static CAUGHT: Once = Once::new();
     CAUGHT.call_once(|| {
@@ -43,19 +43,19 @@ pub(crate) fn catch_termination() {
     register(SIGTERM);
 }
 
-/// From now on, Ctrl+C ends the command at once.
+/// Makes Ctrl+C end the process immediately again.
 pub(crate) fn release() {
     ENDS_AT_ONCE.store(true, Ordering::Relaxed);
 }
 
 fn register(signal: i32) {
-    // If this fails, the signal keeps its usual effect.
+    // If registration fails, the signal keeps its default effect.
     if flag::register(signal, Arc::clone(&REQUESTED)).is_ok() {
         drop(flag::register_conditional_default(signal, Arc::clone(&ENDS_AT_ONCE)));
     }
 }
 
-/// The current step may be long, or may wait for a program that hangs.
+/// After the first Ctrl+C, lets a second one end the process, because the current step may be long or may hang.
 fn allow_second_signal() {
     while !interrupted() {
         thread::sleep(GRACE);

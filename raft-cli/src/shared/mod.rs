@@ -1,4 +1,4 @@
-//! The parts that commands of several groups use: errors, input, output, progress, threads and child processes.
+//! Code that several command groups share: errors, input, output, progress, threads and child processes.
 
 pub(crate) mod error;
 pub(crate) mod interrupt;

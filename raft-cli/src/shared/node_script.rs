@@ -7,7 +7,7 @@ use crate::logs::open;
 use crate::shared::error::Error;
 use crate::shared::require::require;
 
-/// The command that runs the script `name` for `raft-sim task`. `reason` tells a user without a page why it is needed.
+/// The command line that runs the script `name` for `raft-sim <task>`. `reason` explains a missing page to the user.
 pub(crate) fn command(task: &str, page: Option<&Path>, name: &str, reason: &str) -> Result<[OsString; 2], Error> {
     let script = open::page(page, reason)?.join(name);
     if !script.is_file() {

@@ -7,8 +7,8 @@ use crate::shared::progress::AboveProgress;
 
 /// Returns a text as one line that a terminal displays and does not interpret.
 ///
-/// Control characters, line separators and bidirectional controls become `\u001b` and so on. This is JSON's notation, so
-/// escaping a line of JSON preserves its value.
+/// Control characters, line separators and bidirectional controls become `\u001b` and so on. This is JSON's notation,
+/// so escaping a line of JSON preserves its value.
 pub(crate) fn escape(text: impl Display) -> String {
     let mut escaped = String::new();
     for character in text.to_string().chars() {

@@ -1,12 +1,12 @@
-//! Work that is shared among threads.
+//! Runs work on several threads.
 
 use std::collections::BTreeMap;
 use std::num::NonZeroUsize;
 use std::sync::{Mutex, PoisonError, mpsc};
 use std::thread;
 
-/// Does the work of each item, by so many threads, or by as many as there are processors; what came of each is handed on in the
-/// order of the items. Each item is one thread's from its beginning to its end. Ends early where handing on fails.
+/// Runs `work` on each item with `jobs` threads (default: one per processor), and passes the results to `hand_on` in
+/// the order of the items. Stops early if `hand_on` fails.
 pub(crate) fn in_parallel<T, R: Send, E>(
     jobs: Option<NonZeroUsize>,
     items: impl Iterator<Item = T> + Send,
@@ -16,7 +16,7 @@ pub(crate) fn in_parallel<T, R: Send, E>(
     let items = Mutex::new((0_u64..).zip(items).fuse());
     let jobs = jobs.or_else(|| thread::available_parallelism().ok()).map_or(1, NonZeroUsize::get);
     thread::scope(|scope| {
-        // Whoever is far ahead waits: what is done out of turn is held in memory.
+        // The bounded channel pauses the workers while `hand_on` is slow. Results that finish early wait in `waiting`.
         let (sender, receiver) = mpsc::sync_channel(jobs * 4);
         for _ in 0..jobs {
             let (sender, items, work) = (sender.clone(), &items, &work);
@@ -25,7 +25,7 @@ pub(crate) fn in_parallel<T, R: Send, E>(
                     let next = items.lock().unwrap_or_else(PoisonError::into_inner).next();
                     let Some((at, item)) = next else { break };
                     if sender.send((at, work(item))).is_err() {
-                        // Nobody listens any more: the output is gone.
+                        // The receiver is gone, because `hand_on` has failed.
                         break;
                     }
                 }
@@ -60,7 +60,7 @@ mod tests {
                 NonZeroUsize::new(jobs),
                 items.iter(),
                 |&item| {
-                    // The first ones take longest.
+                    // Earlier items take longer, so they finish out of order.
                     thread::sleep(std::time::Duration::from_micros(200 - item));
                     item * item
                 },

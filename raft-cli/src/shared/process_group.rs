@@ -5,7 +5,7 @@
 use std::io;
 use std::process::{Child, Command, Stdio};
 
-/// Dropping it kills all its processes.
+/// A child process and its descendants. Dropping this value kills them all.
 pub(crate) struct ProcessGroup {
     pub(crate) leader: Child,
     guard: Option<Child>,
@@ -24,16 +24,16 @@ impl Drop for ProcessGroup {
     fn drop(&mut self) {
         kill_group(&mut self.leader);
         for child in [&mut self.leader].into_iter().chain(&mut self.guard) {
-            // Both fail only if the process has already ended.
+            // Both calls fail only if the process has already ended.
             drop(child.kill().and_then(|()| child.wait()));
         }
     }
 }
 
-/// Adds a shell to the group that kills the group when its input closes, which happens when this command ends.
+/// Adds a guard to the group: a shell that kills the group when its input closes, that is, when raft-sim ends.
 ///
-/// A separate group gets no Ctrl+C from the terminal. Unlike a signal handler, the guard also works after SIGKILL.
-/// It also reserves the group's number after the leader has ended. The program can run without it.
+/// A separate group gets no Ctrl+C from the terminal. Unlike a signal handler, the guard also works after SIGKILL. It
+/// also keeps the group's id from being reused after the leader has ended. If it fails to start, there is no guard.
 #[cfg(unix)]
 fn spawn_guard(leader: &Child) -> Option<Child> {
     use std::os::unix::process::CommandExt;
@@ -46,17 +46,17 @@ fn spawn_guard(leader: &Child) -> Option<Child> {
 #[cfg(unix)]
 fn kill_group(leader: &mut Child) {
     use rustix::process::{Pid, Signal, kill_process_group};
-    // It fails only if the group has no process left.
+    // This fails only if the group has no process left.
     let _ = kill_process_group(Pid::from_child(leader), Signal::KILL);
 }
 
-/// Ctrl+C reaches every process of the console.
+/// Windows needs no guard, because Ctrl+C reaches every process of the console.
 #[cfg(windows)]
 fn spawn_guard(_leader: &Child) -> Option<Child> {
     None
 }
 
-/// `taskkill` finds the descendants only of a running process. A job object would need unsafe code.
+/// Kills the tree with `taskkill`, which works only while the leader runs. A job object would need unsafe code.
 #[cfg(windows)]
 fn kill_group(leader: &mut Child) {
     if matches!(leader.try_wait(), Ok(None)) {

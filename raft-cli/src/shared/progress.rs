@@ -20,28 +20,28 @@ use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 use crate::shared::interrupt;
 use crate::shared::output::escape;
 
-/// A command that ends sooner shows nothing.
+/// The delay before progress is shown, so that short commands show none.
 const DELAY: Duration = Duration::from_millis(500);
 const REDRAW_INTERVAL: Duration = Duration::from_millis(100);
 
-/// The line of the outermost work in progress, if standard error is a terminal.
+/// The progress bar of the outermost running task, if standard error is a terminal.
 static CURRENT: Mutex<Option<ProgressBar>> = Mutex::new(None);
 
-/// A line on standard error, which disappears when this value is dropped. Other output appears above it.
+/// A progress line on standard error, which disappears on drop. Other output appears above it.
 pub(crate) struct Progress {
     bar: ProgressBar,
     is_current: bool,
 }
 
 impl Progress {
-    /// Counts up to `total` of a unit, such as "runs". This catches Ctrl+C, so the work must poll
+    /// Shows a bar that counts up to `total` of a unit, such as "runs". This catches Ctrl+C, so the caller must poll
     /// [`interrupt::interrupted`].
     pub(crate) fn start(total: u64, unit: &str) -> Self {
         interrupt::catch();
         Self::new(Some(total), &format!("{{bar:20}} {{pos}} of {{len}} {unit}, {{eta}} left {{wide_msg}}"))
     }
 
-    /// Shows the elapsed time of work that has no known length. This leaves Ctrl+C as it is.
+    /// Shows the elapsed time of work of unknown length. This does not catch Ctrl+C.
     pub(crate) fn waiting(activity: &str) -> Self {
         Self::new(None, &format!("{{spinner}} {activity}, {{elapsed}} {{wide_msg}}"))
     }
@@ -86,7 +86,7 @@ fn current() -> MutexGuard<'static, Option<ProgressBar>> {
     CURRENT.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
-/// Runs on its own thread, so that the line also appears during one long step.
+/// Redraws the progress line periodically. It has its own thread, so the line also appears during one long step.
 fn redraw() {
     thread::sleep(DELAY);
     loop {
@@ -100,7 +100,7 @@ fn redraw() {
     }
 }
 
-/// A stream that removes the line of progress while it writes to the terminal.
+/// A writer that hides the progress line while it writes to the terminal.
 pub(crate) struct AboveProgress<W>(pub(crate) W);
 
 impl<W: Write + IsTerminal> Write for AboveProgress<W> {

@@ -4,7 +4,7 @@ use std::process::Command;
 
 use crate::shared::error::Error;
 
-/// Returns the output of a command that prints a version of at least `minimum` after `prefix`.
+/// Runs `command` and returns its output, which must start with `prefix` and a version of at least `minimum`.
 pub(crate) fn require(task: &str, name: &str, command: &[&str], prefix: &str, minimum: u32) -> Result<String, Error> {
     let found = match Command::new(command[0]).args(&command[1..]).output() {
         Ok(output) => {

@@ -1,4 +1,4 @@
-//! Marks the key on histories by trying every order.
+//! Checks the answer key of the history exercises by trying every order of the operations.
 
 use std::collections::BTreeSet;
 
@@ -32,7 +32,7 @@ fn bars(part: &[String], unknown: usize) -> Vec<Bar> {
     bars
 }
 
-/// Every valid order, in the words of the key.
+/// Every valid order of the operations from the value `x`, worded as in the answer key.
 fn orders(bars: &[Bar], x: usize) -> Vec<String> {
     let mut found = Vec::new();
     for (at, bar) in bars.iter().enumerate() {
@@ -46,7 +46,7 @@ fn orders(bars: &[Bar], x: usize) -> Vec<String> {
     found
 }
 
-/// Checks the reason, and returns whether the history is linearizable.
+/// Checks the answer key's reason, and returns whether the history is linearizable.
 fn judge(bars: &[Bar], reason: &str) -> bool {
     let orders = orders(bars, 0);
     assert_eq!(orders.is_empty(), reason.contains("No order"), "{reason}");

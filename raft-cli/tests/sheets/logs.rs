@@ -1,10 +1,10 @@
-//! Marks the key on logs by trying every election and delivery. Leaders write only entries that the sheet shows.
+//! Checks the answer key of the log exercises by trying every election and delivery. Only the exercise's entries occur.
 
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 use super::{Parts, numbers, sheets};
 
-/// A log as hexadecimal digits: 0x112 is `1 1 2`.
+/// A log with one hexadecimal digit per entry's term: 0x112 is `1 1 2`.
 type Log = u64;
 type Logs = [Log; 5];
 
@@ -37,7 +37,7 @@ fn sorted(mut logs: Logs) -> Logs {
     logs
 }
 
-/// The states after a leader with this log sends a prefix to one follower.
+/// Calls `add` with each state that results when the leader sends a prefix of its log to one follower.
 fn deliveries(logs: Logs, leader: Log, mut add: impl FnMut(Logs)) {
     for sent in (1..=length(leader)).map(|index| prefix(leader, index)) {
         for follower in (0..5).filter(|&follower| !has(logs[follower], sent)) {
@@ -48,7 +48,7 @@ fn deliveries(logs: Logs, leader: Log, mut add: impl FnMut(Logs)) {
     }
 }
 
-/// The states after any number of terms without new entries. A delivery never costs a leader a vote.
+/// The states reachable through elections and deliveries alone. A delivery never costs the sending leader a vote.
 fn futures(mut states: HashSet<Logs>) -> HashSet<Logs> {
     let mut open = Vec::from_iter(states.clone());
     while let Some(logs) = open.pop() {
@@ -77,14 +77,14 @@ fn is_possible(goal: Logs) -> bool {
                 add((sorted(logs), longer));
             }
         }
-        // An entry of a past term that no server has cannot return.
+        // Discard states that lack an entry of the goal from a past term, because no later leader can write it.
         let past = || entries.iter().filter(|&entry| entry % 16 <= term);
         states.retain(|logs| past().all(|&entry| logs.iter().any(|&log| has(log, entry))));
     }
     futures(states).contains(&sorted(goal))
 }
 
-/// Plays the first lines, such as "Term 3: S1 wins with S2 and S4; writes 2 entries; sends up to index 4 to S2."
+/// Replays the key's lines, such as "Term 3: S1 wins with S2 and S4; writes 2 entries; sends up to index 4 to S2."
 fn replay(mut logs: Logs, lines: &[String]) -> Logs {
     let mut previous = logs.iter().map(|log| log % 16).max().unwrap();
     for line in lines.iter().take_while(|line| line.starts_with("Term ")) {
@@ -166,7 +166,7 @@ fn mark_reason(logs: Logs, entry: Log, fate: &str, reasons: &[String]) {
     }
 }
 
-/// Returns the kind of proof.
+/// Checks the key's answer on whether the changed logs are possible, and returns the kind of its reason.
 fn mark_change(mut logs: Logs, question: &str, answer: &[String]) -> &'static str {
     let change = numbers(question);
     logs[change[0] - 1] = log_of(&change[1..]);
@@ -189,7 +189,7 @@ fn mark_sheet((questions, key): &(Parts, Parts)) -> [String; 2] {
     [format!("{winners} can win"), mark_change(logs, &questions[3][0], &key[3]).to_owned()]
 }
 
-/// Counts the kinds of answer.
+/// Checks the keys of `count` exercises, and counts how often each kind of answer occurs.
 pub(super) fn mark(count: usize, flags: &str) -> BTreeMap<String, usize> {
     let mut counts = BTreeMap::new();
     for sheet in sheets(count, flags) {

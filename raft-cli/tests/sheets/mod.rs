@@ -1,4 +1,4 @@
-//! `raft-sim solve --exercises`. Judges that share no code with the solver read the printed sheets, and mark the key.
+//! `raft-sim solve --exercises`. Checkers that share no code with the solver verify the printed answer keys.
 
 mod history;
 mod logs;
@@ -10,7 +10,7 @@ use serde_json::Value;
 
 use crate::support::{assert_contains, raft_sim};
 
-/// The text before part (a), and then each part. Each is a list of items, with wrapped lines joined.
+/// The text before part (a), followed by each lettered part. Each is a list of items, with wrapped lines joined.
 type Parts = Vec<Vec<String>>;
 
 fn print(arguments: &str) -> String {

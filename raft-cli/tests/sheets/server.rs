@@ -1,4 +1,4 @@
-//! Marks the key on one server by the rules of Figure 2.
+//! Checks the answer key of the single-server exercises against the rules of Figure 2.
 
 use std::collections::BTreeSet;
 
@@ -8,7 +8,7 @@ use super::{numbers, sheets};
 struct Server {
     is_follower: bool,
     term: usize,
-    /// 0 for none.
+    /// The candidate that the server voted for, or 0 for none.
     voted: usize,
     commit: usize,
     log: Vec<usize>,
@@ -21,7 +21,7 @@ impl Server {
         Self { is_follower: line.starts_with("follower"), term, voted, commit, log: log.to_vec() }
     }
 
-    /// Returns the words that the key's reason must have, as an error if the server refuses.
+    /// Handles a request. Returns words that the key's reason must contain: as `Ok` on success, as `Err` on a refusal.
     fn receive(&mut self, request: &str) -> Result<&'static str, &'static str> {
         let [1, from, term, index, its_term, ref rest @ ..] = numbers(request)[..] else { panic!("{request}") };
         if term < self.term {

@@ -8,14 +8,14 @@ use std::time::{Duration, Instant};
 
 use serde_json::Value;
 
-/// It only ends a hang.
+/// A generous timeout, which only ends a test that hangs.
 pub(crate) const PATIENCE: Duration = Duration::from_secs(120);
 const POLL: Duration = Duration::from_millis(20);
 
-/// The command. Dropping it kills the command, whose servers then exit.
+/// A running `raft-sim cluster`. Dropping it kills that process, and its servers then exit.
 pub(crate) struct Cluster {
     pub(crate) command: Child,
-    /// The page's `127.0.0.1:PORT`.
+    /// The address of the page, as `127.0.0.1:PORT`.
     pub(crate) address: String,
     pub(crate) token: String,
     /// Everything that the command printed at its start.
@@ -36,7 +36,7 @@ pub(crate) fn new_folder(name: &str) -> PathBuf {
     folder
 }
 
-/// Repeats `attempt` until it has a result.
+/// Repeats `attempt` until it returns `Some`. Panics after `PATIENCE`.
 #[track_caller]
 pub(crate) fn wait_for<T>(what: &str, mut attempt: impl FnMut() -> Option<T>) -> T {
     let deadline = Instant::now() + PATIENCE;
@@ -49,9 +49,9 @@ pub(crate) fn wait_for<T>(what: &str, mut attempt: impl FnMut() -> Option<T>) ->
     }
 }
 
-/// Sends a request, and returns the status and the unread body. HTTP/1.0 has no chunks.
+/// Sends a request, and returns the status and a reader for the body. It uses HTTP/1.0 to avoid chunked encoding.
 ///
-/// `headers` are whole lines with their endings. `Host` is added unless they have it.
+/// `headers` are whole lines with their endings. `Host` is added if it is missing.
 fn open(
     limit: Duration,
     address: &str,
@@ -80,7 +80,7 @@ pub(crate) fn request(address: &str, method: &str, path: &str, headers: &str, bo
     request_within(PATIENCE, address, method, path, headers, body)
 }
 
-/// A [`request`] that fails if the server is silent for this long.
+/// Like [`request`], but fails if the server is silent for `limit`.
 pub(crate) fn request_within(
     limit: Duration,
     address: &str,
@@ -103,7 +103,7 @@ pub(crate) fn command(folder: &Path, arguments: &str) -> Command {
 }
 
 impl Cluster {
-    /// Returns when all servers listen. There is no leader yet.
+    /// Starts a cluster, and returns when all servers listen. It does not wait for a leader.
     pub(crate) fn start(folder: &Path, arguments: &str) -> Self {
         let mut command = command(folder, arguments).stdin(Stdio::null()).stdout(Stdio::piped()).spawn().unwrap();
         let mut output = BufReader::new(command.stdout.take().unwrap());
@@ -136,7 +136,7 @@ impl Cluster {
         serde_json::from_str(&self.call("GET", "status", "").body).unwrap()
     }
 
-    /// The lines of the stream, from its last but one `start`.
+    /// The lines of the event stream, starting at its second most recent `start` line.
     pub(crate) fn stream(&self) -> impl Iterator<Item = Value> + use<> {
         let (status, reader) =
             open(PATIENCE, &self.address, "GET", "/cluster/stream", &self.authorization(), "").unwrap();
@@ -149,7 +149,7 @@ impl Cluster {
         self.status()["servers"][server as usize - 1]["http"].as_str().unwrap().to_owned()
     }
 
-    /// A server's own `/status`. The server must not be paused.
+    /// Fetches a server's `/status`. This blocks if the server is paused.
     pub(crate) fn server_status(&self, server: u32) -> Option<Value> {
         serde_json::from_str(&request(&self.http(server), "GET", "/status", "", "").ok()?.body).ok()
     }

@@ -40,14 +40,14 @@ impl Folder {
         self.finish(code, Command::new(PROGRAM).args(arguments.split(' ')))
     }
 
-    /// Runs a script in which `sim` is the command.
+    /// Runs a shell script in which `sim` calls `raft-sim`, and asserts its exit code.
     #[cfg(unix)]
     #[track_caller]
     pub(crate) fn shell(&self, code: i32, script: &str) -> Finished {
         self.finish(code, Command::new("sh").args(["-ec", &format!("sim() {{ \"$0\" \"$@\"; }}; {script}"), PROGRAM]))
     }
 
-    /// Asserts that the command ends with an error before its work, and leaves `file` as it is. Returns the error.
+    /// Asserts that the command exits with 2, prints nothing and leaves `file` unchanged. Returns the error output.
     #[track_caller]
     pub(crate) fn refuses(&self, arguments: &str, file: &str) -> String {
         let before = fs::read(self.0.join(file)).ok();

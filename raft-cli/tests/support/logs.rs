@@ -1,4 +1,4 @@
-//! Writes logs in the systems' wording into a folder, and reads the result of `check`.
+//! Writes logs in the formats of real systems into a folder, and reads the result of `check`.
 
 use std::path::{Path, PathBuf};
 
@@ -6,7 +6,6 @@ use serde_json::{Value, json};
 
 use super::{Finished, raft_sim};
 
-/// A folder of one test's files.
 pub(crate) struct Folder(pub(crate) PathBuf);
 
 impl Folder {
@@ -50,7 +49,7 @@ pub(crate) fn leaders(result: &Value) -> Vec<String> {
     result["leaderships"].as_array().unwrap().iter().map(row).collect()
 }
 
-/// What was not read, as `file: reason`.
+/// The skipped lines and files, as `file: reason`.
 pub(crate) fn left_out(result: &Value) -> Vec<String> {
     let line = |line: &Value| {
         let file = result["files"][line["file"].as_u64().unwrap() as usize].as_str().unwrap();
@@ -59,7 +58,7 @@ pub(crate) fn left_out(result: &Value) -> Vec<String> {
     result["left_out"].as_array().unwrap().iter().map(line).collect()
 }
 
-/// A line of etcd at `mm:ss.fff`. `fields` are further JSON, after a comma.
+/// A JSON log line of etcd at `mm:ss.fff`. `fields` is further JSON that starts with a comma, or is empty.
 pub(crate) fn etcd(time: &str, message: &str, fields: &str) -> String {
     format!(
         "{{\"level\":\"info\",\"ts\":\"2026-08-11T07:{time}Z\",\"caller\":\"a.go:1\",\"msg\":\"{message}\"{fields}}}\n"
@@ -72,7 +71,7 @@ pub(crate) fn etcd_election(second: &str, id: &str, term: u32) -> String {
         + &etcd(&format!("{second}.130"), &format!("{id} became leader at term {term}"), "")
 }
 
-/// A line of hashicorp/raft as text.
+/// A plain-text log line of hashicorp/raft.
 pub(crate) fn hashicorp(time: &str, message: &str) -> String {
     format!("2026-08-11T07:{time}Z [INFO]  raft: {message}\n")
 }
@@ -83,7 +82,7 @@ pub(crate) fn hashicorp_election(second: &str, name: &str, term: u32) -> String 
         + &hashicorp(&format!("{second}.130"), &format!("entering leader state: leader=\"Node at {name} [Leader]\""))
 }
 
-/// The same in JSON, where no line names the server.
+/// The JSON log lines of a hashicorp/raft server that wins a term. They do not name the server.
 pub(crate) fn nameless_election(second: &str, term: u32) -> [String; 2] {
     [("100", "candidate"), ("130", "leader")].map(|(ms, role)| {
         let (message, time) = (format!("entering {role} state"), format!("2026-08-11T07:{second}.{ms}Z"));

@@ -17,14 +17,14 @@ pub(crate) struct Finished {
     pub(crate) err: String,
 }
 
-/// `arguments` are separated by spaces. Paths are relative to the temporary directory of the tests.
+/// Runs `raft-sim` in the tests' temporary directory. `arguments` are separated by spaces.
 pub(crate) fn raft_sim(arguments: &str, input: &str) -> Finished {
     raft_sim_into(arguments, input, Stdio::piped(), Stdio::piped())
 }
 
 pub(crate) fn raft_sim_into(arguments: &str, input: &str, out: Stdio, err: Stdio) -> Finished {
     let mut command = Command::new(env!("CARGO_BIN_EXE_raft-sim"));
-    // Without colors, clap strips control sequences that it would pass to a terminal.
+    // Force colors. Otherwise clap would strip control sequences, and tests could not see a missing escape.
     command.args(arguments.split(' ')).current_dir(env!("CARGO_TARGET_TMPDIR")).env("CLICOLOR_FORCE", "1");
     let mut child = command.stdin(Stdio::piped()).stdout(out).stderr(err).spawn().unwrap();
     child.stdin.take().unwrap().write_all(input.as_bytes()).unwrap();

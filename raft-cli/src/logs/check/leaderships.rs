@@ -1,4 +1,4 @@
-//! The table of leaderships that `raft-sim check` prints, and the lines that explain each change.
+//! The table of leaders that `raft-sim check` prints, and the log lines that explain each change of leader.
 
 use std::cmp::Reverse;
 use std::io::{self, Write};
@@ -13,11 +13,11 @@ use serde_json::{Map, Value};
 
 use crate::shared::output::{counted, escape};
 
-/// The number of changes that are explained without `--why`.
+/// The maximum number of leader changes that are explained without `--why`.
 const EXPLAINED_MAX: usize = 10;
-/// The same for the quotes under each heading below the table.
+/// The maximum number of log lines quoted under each heading below the table, without `--why`.
 const QUOTED_MAX: usize = 6;
-/// The number of warnings above the table.
+/// The maximum number of warnings quoted above the table.
 const FREQUENT_MAX: usize = 5;
 /// A shortened quote keeps this many characters at each end.
 const END_CHARS: usize = 75;
@@ -34,7 +34,7 @@ impl<'a> Table<'a> {
         Self { trace, files, table: trace.leadership_table() }
     }
 
-    /// Writes the headline, the warnings, the table and the reasons: those of all changes, or only those of the longest outages.
+    /// Writes the headline, warnings, table and reasons. Without `all_reasons`, only the longest outages are explained.
     pub(crate) fn write(&self, all_reasons: bool, out: &mut impl Write) -> io::Result<()> {
         writeln!(out, "{}", self.headline())?;
         for &server in &self.table.unordered {
@@ -73,7 +73,7 @@ impl<'a> Table<'a> {
             self.write_rows(out)?;
             self.write_reasons(all_reasons, out)?;
         }
-        // A single line can decide, so the rarest ones are shown too.
+        // A single log line can explain an outage, so the rarest warnings are shown too.
         let mut rare = rare.to_vec();
         rare.sort_by_key(|group| (group.count, !group.is_error, Reverse(group.place.map(|place| place.position))));
         self.write_list("Rarer warnings and errors", warnings.count - lines_of(frequent), &rare, all_reasons, out)?;
@@ -112,7 +112,7 @@ impl<'a> Table<'a> {
         writeln!(out, "      {}", quote(self.files, group.source, &group.text, is_whole))
     }
 
-    /// The time of a line, or its number if it has none.
+    /// The timestamp of a log line, or its line number if it has no timestamp.
     fn time(&self, Place { at_us, source, .. }: Place) -> String {
         match self.files {
             _ if self.trace.has_time(source) => self.trace.clock.text(at_us),
@@ -170,7 +170,7 @@ impl<'a> Table<'a> {
         name.map_or_else(|| server.to_string(), |name| format!("{server} {}", escape(name)))
     }
 
-    /// What happened to the leader in the end.
+    /// One sentence on who leads at the end of the log.
     fn headline(&self) -> String {
         let input = if self.trace.statements.is_empty() { "trace" } else { "log" };
         match (self.table.ending, self.table.rows.last()) {
@@ -308,7 +308,7 @@ fn cause(outage: &Outage) -> String {
     marked(name, outage.cause_inferred)
 }
 
-/// A line as `file:line: text`, escaped. A shortened one loses its middle, because an error ends with its cause.
+/// Formats a log line as `file:line: text`, escaped. A long line is cut in the middle, as errors end with their cause.
 pub(crate) fn quote(files: &[PathBuf], source: Source, text: &str, is_whole: bool) -> String {
     let mut shown = message_of_json(text).unwrap_or_else(|| message(text).to_owned()).replace('\t', " ");
     let starts: Vec<usize> = shown.char_indices().map(|(at, _)| at).collect();
@@ -319,20 +319,20 @@ pub(crate) fn quote(files: &[PathBuf], source: Source, text: &str, is_whole: boo
     escape(format_args!("{}:{}{colon}{shown}", files[source.file as usize].display(), source.line))
 }
 
-/// The message of a line of JSON, followed by its values as `name=value`.
+/// Formats a JSON log line as its message, followed by its other fields as `name=value`.
 fn message_of_json(line: &str) -> Option<String> {
     const ROUTINE: [&str; 8] =
         ["ts", "timestamp", "level", "caller", "logger", "module", "stacktrace", "local-member-id"];
     let mut fields: Map<String, Value> = serde_json::from_str(line).ok()?;
     let plain = |value: Value| if let Value::String(text) = value { text } else { value.to_string() };
     let message = plain(fields.remove("msg").or_else(|| fields.remove("@message"))?);
-    // The error comes last, where a shortened quote keeps it.
+    // The `error` field goes last, so that it survives when the quote is shortened.
     let error = fields.remove_entry("error");
     let values = fields.into_iter().chain(error).filter(|(name, _)| !ROUTINE.contains(&name.trim_start_matches('@')));
     Some(values.fold(message, |text, (name, value)| format!("{text} {name}={}", plain(value))))
 }
 
-/// A line from its message on, without the time and the level before it.
+/// Removes the timestamp and the level from the start of a log line.
 fn message(line: &str) -> &str {
     let is_time = |word: &str| word.contains([':', '/', '-']) && !word.contains(|it: char| it.is_lowercase());
     let is_prefix = |word: &str| is_time(word) || word.starts_with('[') && word.ends_with(']') || word.len() == 1;

@@ -43,7 +43,7 @@ struct ZonedClock {
     has_times: bool,
 }
 
-/// A [`Place`] with its time as a text.
+/// A [`Place`] with its time formatted as text.
 #[derive(Serialize)]
 struct Moment {
     #[serde(flatten)]
@@ -52,7 +52,7 @@ struct Moment {
     has_time: bool,
 }
 
-/// A [`Bound`] with its lines' times as texts.
+/// A [`Bound`] with the times of its two log lines formatted as text.
 #[derive(Serialize)]
 struct Between {
     us: u64,

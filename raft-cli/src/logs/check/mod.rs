@@ -39,7 +39,7 @@ pub(crate) struct Check {
     json: bool,
 }
 
-/// Accepts a property as the report prints it and as the JSON output names it.
+/// Parses a property name, spelled either as in the text report or as in the JSON output.
 fn property(name: &str) -> Result<Property, String> {
     let id = |name: &str| name.to_ascii_lowercase().replace([' ', '-'], "_");
     let ids: Vec<String> = Property::ALL.iter().map(|property| id(property.name())).collect();
@@ -47,13 +47,13 @@ fn property(name: &str) -> Result<Property, String> {
     found.map(|position| Property::ALL[position]).ok_or_else(|| format!("expected one of {}", ids.join(", ")))
 }
 
-/// The number of recorded failures and of runs that are listed.
+/// The maximum number of recorded failures, and of runs, that the text report lists.
 const LISTED_MAX: usize = 20;
 
 /// The result as a line of JSON.
 #[derive(Serialize)]
 struct Outcome<'a> {
-    /// The released field, which only tells whether a violation was found.
+    /// Only says whether a violation was found. It is kept for existing scripts; `conclusion` is more precise.
     verdict: &'static str,
     conclusion: Conclusion,
     lines: u64,
@@ -73,7 +73,7 @@ struct Outcome<'a> {
     runs: u32,
     names: &'a [String],
     member_names: &'a [Option<String>],
-    /// The files that `file` counts in a source.
+    /// The input files. The field `file` of a source is an index into this list.
     files: Vec<String>,
     clock_corrections_us: &'a [i64],
     run_names: &'a [String],
@@ -167,7 +167,7 @@ pub(crate) fn check(args: &Check, out: &mut impl Write) -> Result<Verdict, Error
         if args.why || is_log(&trace) {
             Table::new(&trace, &files).write(args.why, out)?;
         }
-        // A log records so little that "holds" says nearly nothing.
+        // A log records so little that a list of properties that "hold" would say almost nothing.
         let is_plain_log = is_log(&trace) && trace.findings.is_empty() && trace.conclusion() != Conclusion::Undecided;
         if is_plain_log && !args.properties {
             write_input(&trace, &files, out)?;
@@ -177,11 +177,11 @@ pub(crate) fn check(args: &Check, out: &mut impl Write) -> Result<Verdict, Error
         }
     }
     Ok(match trace.conclusion() {
-        // The result for a log is its table of leaders, also if it has no terms to check.
+        // A log's result is its table of leaders, so the command succeeds even if no property could be checked.
         Conclusion::NotChecked if is_log(&trace) => Verdict::Holds,
-        // Released scripts rely on this code for every trace with an event of a server.
+        // Existing scripts rely on exit code 0 for a trace that has server events but nothing to check.
         Conclusion::NotChecked if has_only_unexamined_events(&trace) => Verdict::Holds,
-        // Released scripts rely on this code after `--keep-going`, and for the last line of a killed process.
+        // Existing scripts rely on exit code 0 when lines were skipped: by `--keep-going`, or a truncated last line.
         Conclusion::Undecided if is_decided_without_skipped_events(&trace) => Verdict::Holds,
         conclusion => conclusion.into(),
     })
@@ -197,7 +197,7 @@ fn is_decided_without_skipped_events(trace: &Trace) -> bool {
     gaps.all(|gap| gap == Gap::SkippedEvents || !gap.is_undecided())
 }
 
-/// Whether the input is the ordinary log of a system.
+/// Whether the input is a system's ordinary log, as opposed to a structured trace.
 const fn is_log(trace: &Trace) -> bool {
     !trace.statements.is_empty()
 }
@@ -239,7 +239,7 @@ fn outcome<'a>(trace: &'a Trace, table: &'a LeadershipTable, files: &[PathBuf]) 
     }
 }
 
-/// Lines that report what was read, corrected and skipped. They are not escaped.
+/// Describes what was read, corrected and skipped. The caller must escape the returned lines.
 pub(crate) fn describe_input(trace: &Trace, files: &[PathBuf]) -> Vec<String> {
     // A log need not show all members of its cluster.
     let servers = if is_log(trace) { "recognised server" } else { "initial server" };
@@ -284,7 +284,7 @@ fn write_input(trace: &Trace, files: &[PathBuf], out: &mut impl Write) -> std::i
     describe_input(trace, files).into_iter().try_for_each(|line| writeln!(out, "{}", escape(line)))
 }
 
-/// Prints the result for people.
+/// Prints the result as text.
 pub(crate) fn report(trace: &Trace, files: &[PathBuf], out: &mut impl Write) -> Result<(), Error> {
     write_input(trace, files, out)?;
     let verdicts = trace.verdicts();
@@ -330,7 +330,7 @@ pub(crate) fn report(trace: &Trace, files: &[PathBuf], out: &mut impl Write) -> 
     write_failures(trace, files, out)
 }
 
-/// The text after a verdict.
+/// The text that follows a property's verdict and says what was not checked.
 fn gaps_text(trace: &Trace, verdict: &PropertyVerdict) -> String {
     for gap in &verdict.gaps {
         if let Gap::UndecidedRun { run } = gap {
@@ -346,7 +346,7 @@ fn gaps_text(trace: &Trace, verdict: &PropertyVerdict) -> String {
     }
 }
 
-/// Whether a property is not checked for a reason that all ordinary logs share.
+/// Whether a property is unchecked only because ordinary logs never record the events that it needs.
 fn is_beyond_logs(verdict: &PropertyVerdict) -> bool {
     let has_own_reason = |gap: &Gap| matches!(gap, Gap::Excepted | Gap::NothingToCheck { .. });
     let is_special = verdict.property == Property::ElectionSafety || verdict.gaps.iter().any(has_own_reason);

@@ -11,14 +11,13 @@ use crate::shared::error::Error;
 use crate::shared::output::{note, stderr};
 use crate::shared::require::require;
 
-/// The levels of the overlay, each with what is lost if the tests do not compile at that level.
+/// The overlay's levels of instrumentation, highest first, each with the warning to print if it does not compile.
 const LEVELS: [(&str, &str); 3] = [
     ("traced", "The tests do not compile with tracing, so they run without it"),
     ("timed", "The tests do not compile with interruptible loops, so a loop that never waits stops the clock"),
     ("layout", ""),
 ];
 
-/// The installed Go.
 pub(super) struct Go {
     root: PathBuf,
     /// The path of the working directory's go.mod, if it has one.
@@ -32,7 +31,7 @@ impl Go {
         Ok(Self { root: line(1).into(), go_mod: line(2).to_owned() })
     }
 
-    /// Fills `folder` with all that run.mjs needs. `arguments` are those of `go test`.
+    /// Writes the compiled tests and the scripts that run them into `folder`. `arguments` are passed to `go test`.
     pub(super) fn compile(&self, folder: &Path, arguments: &[String], traces: bool) -> Result<(), Error> {
         for (name, text) in FILES {
             let path = folder.join(name);
@@ -41,7 +40,7 @@ impl Go {
                 .and_then(|()| fs::write(&path, text))
                 .map_err(in_file(&path))?;
         }
-        // The file moved in Go 1.24.
+        // wasm_exec.js moved from misc/ to lib/ in Go 1.24.
         let [new, old] = ["lib", "misc"].map(|parent| self.root.join(parent).join("wasm/wasm_exec.js"));
         let glue = if old.is_file() { old } else { new };
         fs::copy(&glue, folder.join("wasm_exec.js")).map_err(in_file(&glue))?;
@@ -58,7 +57,7 @@ impl Go {
                 levels[..tried].iter().for_each(|(_, loss)| note!("{loss}"));
                 return Ok(());
             }
-            // The last level changes least, so its errors are the lab's own.
+            // Keep only the latest errors: the last level changes the lab least, so its errors are the lab's own.
             errors = [output.stderr, output.stdout].concat();
             if output.status.success() || folder.join("tests.json").is_file() {
                 break;
@@ -68,7 +67,7 @@ impl Go {
         Err(Error::Scenario("`go test` built no tests; expected one package that compiles".to_owned()))
     }
 
-    /// Builds the program in overlay/ for this machine, whatever the settings for the lab are.
+    /// Builds the Go program in overlay/ for this machine, ignoring the user's Go settings.
     fn build_tool(&self, folder: &Path) -> Result<PathBuf, Error> {
         let (sources, tool) = (folder.join("overlay"), folder.join("write-overlay.exe"));
         fs::write(sources.join("go.mod"), "module overlay\n\ngo 1.22\n").map_err(in_file(&sources))?;
@@ -87,7 +86,8 @@ impl Go {
     }
 }
 
-/// Go itself separates build flags from test flags. Without paths, a seed gives the same run in any folder.
+/// Runs `go test` with capture.mjs in place of the test binary, so that Go separates build flags from test flags. With
+/// `-trimpath`, a seed gives the same run in any folder.
 fn capture(folder: &Path, overlay: &Path, arguments: &[String]) -> Result<Output, Error> {
     let mut go = Command::new("go");
     go.args(["test", "-trimpath", "-vet=off", "-exec", &format!("node \"{}\"", folder.join("capture.mjs").display())]);

@@ -1,20 +1,20 @@
-//! `raft-sim lab`: a Go lab's own tests in virtual time, with one seed after another.
+//! `raft-sim lab`: runs a Go lab's own tests in virtual time, once per seed.
 //!
 //! `compile.rs` adapts the lab with the Go program in `overlay/` and the packages in `added/`, and compiles its tests.
 //! `run.mjs` runs one seed in Node.js with the page's virtual clock, and `run.rs` judges the output and the trace. List
 //! each new script or Go file in `embedded.rs`.
 //!
-//! The tests run as WebAssembly because a native run does not repeat with its seed, even inside `testing/synctest`.
-//! That package's clock also stops while a goroutine waits for the mutex of one that sleeps.
+//! The tests run as WebAssembly because a native run is not repeatable, even inside `testing/synctest`. That package's
+//! clock also stops while a goroutine waits for a mutex that a sleeping goroutine holds.
 //!
-//! This command and the page share the reader `added/raftstate/`, but find a Raft's fields differently:
+//! This command and the page both read a Raft's state with `added/raftstate/`, but find its fields differently:
 //!
-//! - The command goes by names, because the lab's tests control the run, and each server must be read from `Make` on.
-//!   It records no messages, so without the fields it checks no property.
-//! - The page goes by behaviour, in a run that it controls. That needs code which already appends commands.
+//! - The command matches field names, because the lab's tests control the run, and each server must be read from `Make`
+//!   on. It records no messages, so without the fields it checks no property.
+//! - The page watches how fields change, in a run that it controls. That needs code which already appends commands.
 //!
-//! Neither way can replace the other. Only names find the fields of code that has nothing but elections. Only behaviour
-//! finds an unusual log, such as a slice of `ApplyMsg`.
+//! Both methods are needed. Only names work for code that implements nothing but elections. Only watching finds an
+//! unusual log, such as a slice of `ApplyMsg`.
 
 mod compile;
 mod embedded;
@@ -148,7 +148,7 @@ fn write_summary(args: &Lab, runs: &[Run], started: Instant, out: &mut impl Writ
     Ok(())
 }
 
-/// Prints the command for a failed seed, and runs it again to confirm that it is repeatable.
+/// Prints the command that repeats a failed seed, and runs the seed again to confirm that the run is repeatable.
 fn repeat(args: &Lab, program: &Program, seed: u32, stop: &AtomicBool, out: &mut impl Write) -> Result<(), Error> {
     let words: Vec<String> = args.command.iter().map(|word| quoted(word)).collect();
     let tracing = if args.no_trace { " --no-trace" } else { "" };
@@ -172,7 +172,7 @@ fn repeat(args: &Lab, program: &Program, seed: u32, stop: &AtomicBool, out: &mut
     Ok(())
 }
 
-/// A word as a POSIX shell reads it.
+/// Quotes a word for a POSIX shell, if necessary.
 fn quoted(word: &str) -> String {
     let is_plain = !word.is_empty() && word.chars().all(|c| c.is_ascii_alphanumeric() || "-_=./,".contains(c));
     if is_plain { word.to_owned() } else { format!("'{}'", word.replace('\'', r"'\''")) }

@@ -15,10 +15,10 @@ use crate::shared::interrupt::interrupted;
 use crate::shared::process_group::ProcessGroup;
 use crate::shared::require::require;
 
-/// The name of the trace in the program (files.mjs).
+/// The environment variable that gives the Go program the path of its trace (files.mjs).
 const TRACE_VARIABLE: &str = "RAFT_TRACE=/raft-trace.jsonl";
 
-/// The compiled tests, in a temporary folder that is removed with this value.
+/// The compiled tests, in a temporary folder that is removed on drop.
 pub(super) struct Program {
     folder: PathBuf,
     variables: Vec<String>,
@@ -31,7 +31,7 @@ pub(super) struct Exit {
     pub(super) virtual_us: u64,
     /// The reason, if the program failed without exiting.
     pub(super) stopped: Option<String>,
-    /// The limit of this command that ended the program.
+    /// The limit of `raft-sim lab` that stopped the program, if any.
     pub(super) limit: Option<String>,
 }
 
@@ -57,7 +57,7 @@ impl Program {
         Ok(program)
     }
 
-    /// A run's output (`log`), trace (`jsonl`), result (`json`) or folder of created files (`files`).
+    /// The path of a run's output (`log`), trace (`jsonl`), result (`json`) or folder of created files (`files`).
     pub(super) fn file(&self, seed: u32, extension: &str) -> PathBuf {
         self.folder.join(format!("{seed}.{extension}"))
     }
@@ -76,7 +76,7 @@ impl Program {
         let mut group = ProcessGroup::spawn(&mut node).map_err(&failed)?;
         let status = loop {
             let status = group.leader.try_wait().map_err(&failed)?;
-            // On Windows, Ctrl+C also reaches the child, which may end before the flag is set.
+            // On Windows, Ctrl+C also ends the child. Sleep before the check, so that `interrupted()` is set by then.
             std::thread::sleep(Duration::from_millis(10));
             if is_stopped() {
                 return Ok(None);

@@ -16,12 +16,12 @@ use crate::shared::error::Error;
 use crate::shared::output::{escape, note};
 use crate::shared::output_file::{Kind, OutputFile};
 
-/// The beginnings of the lines that the code in added/ prints.
+/// The prefixes of the lines that the Go code in added/ prints.
 const LIMIT_PREFIX: &str = "raft-sim lab: ";
 const TRACED_PREFIX: &str = "raft-sim traces ";
 const UNTRACED_PREFIX: &str = "raft-sim does not trace: ";
 
-/// Texts by which Go reports a limit of WebAssembly, each with its explanation.
+/// Go's error messages for the limits of WebAssembly, each with an explanation for the user.
 const LIMITS: [(&str, &str); 3] = [
     ("implemented on js", "the tests use a function of the operating system that WebAssembly lacks"),
     ("executable file not found", "the tests start a program, which WebAssembly cannot do"),
@@ -32,7 +32,7 @@ const LIMITS: [(&str, &str); 3] = [
 pub(super) enum Tests {
     Passed,
     Failed(String),
-    /// The tests did not pass, but this command may be the cause.
+    /// The tests did not pass, but a limit of `raft-sim lab` may be the cause.
     Limited(String),
 }
 
@@ -43,7 +43,7 @@ pub(super) struct Run {
     pub(super) tests: Tests,
     /// The violations in the trace or the reason why it is invalid; `None` if no trace had anything to check.
     pub(super) trace: Option<Result<Vec<String>, Error>>,
-    /// The tests that the overlay's tracer gave up on, each with its reason.
+    /// The tests that could not be traced, each with the reason.
     untraced: Vec<String>,
     kept: Vec<PathBuf>,
 }
@@ -96,7 +96,7 @@ fn open_kept(path: &Path, extension: &str) -> Result<OutputFile, Error> {
     OutputFile::open(path, if extension == "jsonl" { Kind::LabTrace } else { Kind::LabFile }, &[])
 }
 
-/// Checks before the work that the files of every run could be kept.
+/// Checks, before any test runs, that the output files of every run can be written.
 pub(super) fn check_outputs(args: &Lab) -> Result<(), Error> {
     for seed in args.seed..args.seed + args.times {
         for extension in ["log", "jsonl"] {
@@ -108,7 +108,7 @@ pub(super) fn check_outputs(args: &Lab) -> Result<(), Error> {
     }
     match open_kept(&kept_path(args, args.seed, "log"), "log") {
         Err(error) if args.keep => return Err(error),
-        // Runs that pass write nothing, so a lab in a read-only folder can be tested.
+        // Only warn: runs that pass write nothing, so a lab in a read-only folder can still be tested.
         Err(error) => note!("warning: failed runs cannot be kept; choose another folder with --out. {error}"),
         Ok(_) => {}
     }
@@ -119,12 +119,12 @@ pub(super) fn run_and_check(args: &Lab, program: &Program, seed: u32, stop: &Ato
     let Some(exit) = program.run(seed, args.stall_seconds, stop)? else { return Ok(None) };
     let mut output = TestOutput::read(&program.file(seed, "log"))?;
     let path = program.file(seed, "jsonl");
-    // The overlay's tracer removes the tests that it gives up on.
+    // The overlay's tracer omits tests that it cannot trace, so the file may be empty.
     if output.is_traced_by_overlay && fs::metadata(&path).is_ok_and(|file| file.len() == 0) {
         drop(fs::remove_file(&path));
     }
     let mut trace = if path.is_file() { violations(&path).transpose() } else { None };
-    // The user did not write the overlay's tracer, so its mistakes must not cost the tests' verdict.
+    // An invalid trace from the overlay's tracer is not the user's fault, so it must not change the verdict.
     if let (true, Some(Err(error))) = (output.is_traced_by_overlay, &trace) {
         output.untraced.insert(0, format!("the recorded states cannot be checked ({error})"));
         trace = None;
@@ -137,7 +137,7 @@ pub(super) fn run_and_check(args: &Lab, program: &Program, seed: u32, stop: &Ato
             match copy(&from, &to, extension) {
                 Ok(true) => run.kept.push(to),
                 Ok(false) => {}
-                // The failure of a run stands without its files.
+                // A failed run is reported even if its files cannot be saved.
                 Err(error) if run.fails() => note!("warning: not kept: {error}"),
                 Err(error) => return Err(error),
             }
@@ -147,7 +147,7 @@ pub(super) fn run_and_check(args: &Lab, program: &Program, seed: u32, stop: &Ato
     Ok(Some(run))
 }
 
-/// Copies a file or a folder. Returns whether there was any file.
+/// Copies a file or a folder. Returns whether any file was copied.
 fn copy(from: &Path, to: &Path, extension: &str) -> Result<bool, Error> {
     if from.is_dir() {
         return fs::read_dir(from).map_err(in_file(from))?.try_fold(false, |any, entry| {
@@ -163,7 +163,7 @@ fn copy(from: &Path, to: &Path, extension: &str) -> Result<bool, Error> {
     Ok(from.is_file())
 }
 
-/// `None` if no property was checked.
+/// Checks a trace file and returns its violations, or `None` if no property could be checked.
 fn violations(path: &Path) -> Result<Option<Vec<String>>, Error> {
     let input = TraceInput { files: vec![path.to_path_buf()], ..TraceInput::default() };
     let (trace, _) = trace_input::load(&input, LoadOptions::default())?;
@@ -183,7 +183,7 @@ struct TestOutput {
 }
 
 impl TestOutput {
-    /// A mistake that affects every seed is an error.
+    /// Reads a run's output. A mistake that would affect every seed, such as an unknown flag, is returned as an error.
     fn read(path: &Path) -> Result<Self, Error> {
         let mut output = Self::default();
         for line in BufReader::new(File::open(path).map_err(in_file(path))?).split(b'\n') {
@@ -200,7 +200,7 @@ impl TestOutput {
             if starts_with(&["--- FAIL: ", "panic: ", "fatal error: "]) && output.failures.len() < 5 {
                 output.failures.push(line.trim_start_matches("--- FAIL: ").to_owned());
             }
-            // Our lines may follow output without a line end.
+            // A prefix may appear in the middle of a line, if the lab's own output did not end with a line break.
             let after = |prefix| line.split_once(prefix).map(|(_, rest)| rest);
             let of_go = || LIMITS.iter().find(|(text, _)| line.contains(text)).map(|(_, explanation)| *explanation);
             output.limit = output.limit.or_else(|| after(LIMIT_PREFIX).or_else(of_go).map(str::to_owned));

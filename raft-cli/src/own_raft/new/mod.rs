@@ -22,17 +22,17 @@ enum Language {
     Go,
 }
 
-/// The page's tasks and tests. `workshop-tasks.test.ts` of the page generates it.
+/// The tasks and tests of "Build your own Raft". The page's `workshop-tasks.test.ts` generates this file.
 pub(crate) const TASKS: &str = include_str!("tasks.md");
 
 struct Skeleton {
-    /// Paths and contents. The user writes the first file.
+    /// The path and content of each file. The first file is the one that the user edits.
     files: &'static [(&'static str, &'static str)],
     test: &'static str,
 }
 
-/// Cargo leaves a folder with a manifest out of a package, so this one is no file. The empty workspace keeps the
-/// skeleton out of a surrounding one.
+/// The skeleton's Cargo.toml. It is a string because `cargo package` omits any folder that contains a manifest. The
+/// empty `[workspace]` keeps the skeleton out of a surrounding workspace.
 const CARGO_MANIFEST: &str = r#"[package]
 name = "my-raft"
 version = "0.1.0"

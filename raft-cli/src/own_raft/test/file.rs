@@ -1,4 +1,4 @@
-//! A class in JavaScript or Python. The page's runner script loads it into a confined interpreter.
+//! A Raft that is given as a JavaScript or Python file. The page's runner script loads it into a sandboxed interpreter.
 
 use std::ffi::OsString;
 use std::path::Path;
@@ -18,7 +18,7 @@ use crate::shared::{load, node_script};
 const RUNNER: &str = "raft-runner.mjs";
 
 pub(super) struct SourceFile {
-    /// Without its folders.
+    /// The file name, without folders.
     pub(super) name: String,
     language: &'static str,
     pub(super) source: String,
@@ -39,7 +39,7 @@ struct Refusal {
 }
 
 impl Problem {
-    /// The interpreters cannot interrupt all built-in functions, such as that in `7**(10**7)`.
+    /// The problem for an interpreter that hangs or has exited. It can hang in a built-in, as in `7**(10**7)`.
     pub(super) fn stopped(error: &ProgramError) -> Self {
         let why = error.to_string();
         let text = format!("The interpreter hangs or has ended: {}", why.lines().next().unwrap_or_default());
@@ -68,7 +68,7 @@ impl SourceFile {
     pub(super) fn start(&self, patience: Duration, hooks: bool) -> Result<Connection, NoResult> {
         let mut process = Process::start(&self.runner, patience)?;
         let request = json!({"language": self.language, "hooks": hooks}).to_string();
-        // The first answer shows that the runner works, so a later hang is the code's.
+        // The first answer shows that the runner works, so a later hang is the fault of the tested code.
         let ready = process.exchange(&request)?;
         let loaded = process.exchange(&json!({"source": self.source}).to_string());
         match serde_json::from_str(&loaded.map_err(|error| NoResult::Code(Problem::stopped(&error)))?) {

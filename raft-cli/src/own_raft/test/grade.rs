@@ -1,4 +1,4 @@
-//! The result of the stages, for people and as JSON (docs/grading.md).
+//! The result of the stages, as text and as JSON (docs/grading.md).
 
 use std::io::Write;
 
@@ -14,7 +14,7 @@ use crate::shared::error::Error;
 use crate::shared::output::escape;
 
 const VERSION: u32 = 1;
-/// Enough for the whole story of a situation.
+/// The maximum number of sentences printed for a failed test. It is enough for any scripted test.
 const SENTENCES_SHOWN: usize = 60;
 
 #[derive(Serialize)]
@@ -53,7 +53,7 @@ pub(super) enum StageResult {
 
 #[derive(Serialize)]
 pub(super) struct FailedTest {
-    /// `None` for a random schedule.
+    /// The name of the scripted test, or `None` for a random schedule.
     situation: Option<&'static str>,
     text: String,
     cause_text: Option<String>,
@@ -66,7 +66,7 @@ pub(super) struct FailedTest {
 #[derive(Serialize)]
 pub(super) struct Printed {
     pub(super) server: ServerId,
-    /// On the server's clock.
+    /// The time on the server's own clock.
     pub(super) now_us: Time,
     pub(super) text: String,
 }
@@ -95,7 +95,7 @@ impl Grade {
         }
     }
 
-    /// The stage at this position has passed, unless there is a failure or a problem.
+    /// Records the result of the stage at index `at`: passed, unless there is a failure or a problem with the code.
     pub(super) fn end_stage(&mut self, at: usize) -> StageResult {
         let has_passed = self.failure.is_none() && self.problem.is_none();
         self.highest_passed += usize::from(has_passed);
@@ -103,7 +103,7 @@ impl Grade {
         self.stages[at].result
     }
 
-    /// Writes what follows the lines of the stages.
+    /// Writes the part of the report that follows the per-stage lines.
     pub(super) fn write_end(&self, out: &mut impl Write) -> Result<(), Error> {
         writeln!(out)?;
         if let Some(Problem { text, line, .. }) = &self.problem {
@@ -136,13 +136,13 @@ impl Grade {
             None => writeln!(out, "Schedule {seed} fails. The faults and commands that it needs: {inputs}")?,
         }
         write_inputs(&story(&finding.failure), SENTENCES_SHOWN, out)?;
-        // A mark that was followed back is not the step of the cause.
+        // A mark whose clue describes a possibly correct step does not locate the cause.
         let is_at_cause =
             |mark: &Mark| mark.kind == MarkKind::Failure || mark.clue.as_ref().is_none_or(StepClue::is_cause);
         let step_of =
             |kind| marks.iter().find(|mark| mark.kind == kind && is_at_cause(mark)).and_then(|mark| self.step(mark));
         finding.write_run(|kind| step_of(kind).unwrap_or_default(), out)?;
-        // A stall may have a typical step and no cause.
+        // A stall may have no known cause, but still a related step that is worth showing.
         let typical = marks
             .iter()
             .find(|mark| mark.kind == MarkKind::Cause && (failed.cause_text.is_none() || !is_at_cause(mark)));
@@ -161,7 +161,7 @@ impl Grade {
         Ok(writeln!(out)?)
     }
 
-    /// Such as ", in onTimer of S2 (raft.js:118)".
+    /// Describes where a step ran, such as ", in onTimer of S2 (raft.js:118)".
     fn step(&self, Mark { server, line, step, .. }: &Mark) -> Option<String> {
         let handler = step.as_ref().map(|step| format!(", in {} of {server}", escape(&step.handler)));
         let line = line.map(|line| format!(" ({})", self.place(line)));

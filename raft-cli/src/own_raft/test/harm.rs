@@ -1,13 +1,14 @@
-//! Adds the search for harm to a finding, on request.
+//! Searches, on request, for a run in which a failure leads to harm, such as a lost write.
 
 use raft_sim::hosted::{Failure, HARM_RUNS, Search};
 
 use super::pool::Pool;
 use crate::shared::interrupt::interrupted;
 
-/// The finding stands even if the program breaks in these further runs. With `--harm`, it gets the harmful run's trace.
+/// Adds the result of the harm search to `failure`. If the program breaks during the search, the failure is kept. With
+/// `--harm`, the harmful run's trace replaces the failure's trace.
 pub(super) fn with_harm(pool: &Pool<'_>, search: &Search, mut failure: Failure) -> Failure {
-    // The field `harm` of the JSON is released, so `--json` asks for it too.
+    // Existing scripts read the JSON field `harm`, so `--json` runs the search too.
     if !(pool.args.harm || pool.args.json) || interrupted() {
         return failure;
     }

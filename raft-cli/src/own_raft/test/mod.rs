@@ -116,10 +116,10 @@ fn keep_trace(args: &Test, file: OutputFile, failure: &Failure, out: &mut impl W
     }
 }
 
-/// Whether this command wrote a trace. Its traces name no origin, so the whole header is compared.
+/// Whether a trace header comes from `raft-sim test`. These headers name no origin, so the whole header is compared.
 pub(crate) fn is_own_header(header: &Value) -> bool {
     let Some(servers) = header["servers"].as_u64().and_then(|servers| servers.try_into().ok()) else { return false };
-    // The header of a stage's trace equals that of a search which checks disks.
+    // The header of a stage's trace equals the header of a random search with `checks_disks`, so two cases suffice.
     [false, true].into_iter().any(|checks_disks| {
         let own = Cluster { servers, profile: Profile::General, checks_disks }.header().to_json();
         serde_json::from_str(&own).is_ok_and(|own: Value| own == *header)

@@ -21,9 +21,9 @@ pub(super) struct Pool<'a> {
 
 /// Why a run has no result.
 pub(super) enum NoResult {
-    /// The code of a file is at fault, so it fails.
+    /// The code in a tested file does not load or has stopped its interpreter. This counts as a failed test.
     Code(Problem),
-    /// There is no verdict.
+    /// The program cannot start, hangs or breaks the protocol, so there is no verdict.
     Program(ProgramError),
 }
 
@@ -48,7 +48,7 @@ impl<'a> Pool<'a> {
         Ok(Self { args, file, idle: Mutex::default() })
     }
 
-    /// Works with an idle copy, or with a new one.
+    /// Runs `work` on an idle copy of the program, and starts a new copy if none is idle.
     pub(super) fn with<T>(
         &self,
         work: impl FnOnce(&mut dyn Program) -> Result<T, ProgramError>,
@@ -64,7 +64,7 @@ impl<'a> Pool<'a> {
         Ok(result)
     }
 
-    /// Starts a copy outside the pool. With `hooks`, a file reports its lines.
+    /// Starts a copy outside the pool. With `hooks`, the interpreter of a tested file reports source line numbers.
     pub(super) fn start(&self, hooks: bool) -> Result<Connection, NoResult> {
         match &self.file {
             Some(file) => file.start(self.patience(), hooks),
@@ -80,8 +80,8 @@ impl<'a> Pool<'a> {
         Duration::from_millis(self.args.step_timeout)
     }
 
-    /// The last lines of standard error of a new copy that repeats `failure`. The copies in the pool have also printed
-    /// for other schedules. A file has no standard error, and a run that ends otherwise would mislead.
+    /// Replays `failure` in a new copy, because pooled copies have printed for other schedules, and returns the end of
+    /// its standard error. Returns nothing for a tested file, or if the replay does not fail in the same way.
     pub(super) fn stderr_at(&self, search: &Search, failure: &Failure) -> Vec<String> {
         let repeat = || {
             let process = self.start_process().ok()?;

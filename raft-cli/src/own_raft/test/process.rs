@@ -14,12 +14,12 @@ use raft_sim::hosted::{Guest, ProgramError};
 use crate::shared::process_group::ProcessGroup;
 
 const LINE_BYTES_MAX: u64 = 16_000_000;
-/// The first answer may wait for a compiler.
+/// The first answer gets this multiple of the step timeout, because the program may have to be compiled first.
 const FIRST_ANSWER_TIMES: u32 = 12;
-/// How much of the program's own output an error quotes.
+/// The maximum number of characters per line when an error quotes the program's output.
 const QUOTED_CHARS: usize = 200;
 const QUOTED_LINES: usize = 12;
-/// How long an ended program's last error lines are awaited.
+/// How long to wait for the rest of standard error after the program has ended.
 const LAST_WORDS: Duration = Duration::from_millis(500);
 
 type Lines = Arc<Mutex<VecDeque<String>>>;
@@ -42,7 +42,7 @@ impl Stderr {
         self.lines.lock().unwrap_or_else(PoisonError::into_inner).iter().cloned().collect()
     }
 
-    /// The lines of a program that has ended. Some may still be in the pipe.
+    /// The last lines of a program that has ended. Waits briefly for lines that are still in the pipe.
     pub(super) fn last_lines(&self) -> Vec<String> {
         wait_for_last_words(|| self.reader.is_finished());
         self.lines()
@@ -66,7 +66,7 @@ pub(crate) struct Process {
 }
 
 impl Process {
-    /// `patience` is the real time that one step may take.
+    /// Starts the program. `patience` is the wall-clock timeout of one step.
     pub(crate) fn start(words: &[OsString], patience: Duration) -> Result<Self, ProgramError> {
         let cannot_start = |why: &dyn ToString| {
             ProgramError::Broken(format!("cannot start {}: {}", words[0].display(), why.to_string()))
@@ -80,7 +80,7 @@ impl Process {
             return Err(cannot_start(&"it has no pipes"));
         };
         let ((requests, to_write), (answered, responses)) = (mpsc::channel(), mpsc::channel());
-        // Pipes have no timeouts, so other threads wait for them.
+        // Pipes have no timeouts, so separate threads do the blocking reads and writes.
         thread::spawn(move || exchange(input, output, &to_write, &answered));
         Ok(Self { group, requests, responses, stderr: Stderr::read(errors), patience, steps: 0 })
     }
@@ -113,7 +113,7 @@ impl Process {
         }
     }
 
-    /// The number of lines that were sent.
+    /// The number of lines sent to the program.
     pub(super) const fn steps(&self) -> u64 {
         self.steps
     }
@@ -133,7 +133,7 @@ impl Process {
 impl Guest for Process {
     fn exchange(&mut self, line: &str) -> Result<String, ProgramError> {
         self.steps += 1;
-        // If the other thread has ended, the missing response says why.
+        // If the I/O thread has ended, `receive` reports the reason.
         let _ = self.requests.send([line.as_bytes(), b"\n"].concat());
         let answer = self.receive(line.as_bytes()).map_err(|why| self.broken(why))?;
         let json = answer.strip_prefix("\u{feff}".as_bytes()).unwrap_or(&answer);
@@ -152,7 +152,7 @@ fn exchange(
 ) {
     let mut output = BufReader::new(output);
     for request in requests {
-        // A program that has ended may still have printed the reason.
+        // Ignore a failed write: a program that has ended may still have printed the reason.
         let _ = input.write_all(&request);
         let mut line = Vec::new();
         let read = output.by_ref().take(LINE_BYTES_MAX).read_until(b'\n', &mut line);

@@ -1,4 +1,4 @@
-//! The two protocols of a process: the general one, and that of handlers (docs/any-language.md).
+//! The two protocols that a tested program can speak: the general one, and the handler protocol (docs/any-language.md).
 
 use raft_core::{ServerId, Time};
 use raft_sim::hosted::{Command, Guest, Handlers, Program, ProgramError, Report};
@@ -35,7 +35,7 @@ pub(super) enum Connection {
 }
 
 impl Connection {
-    /// Sends the first line. Every run starts its servers anew, so a report for this line is not needed.
+    /// Sends a `start` command to detect the protocol. Its report is discarded, because every run restarts the servers.
     pub(super) fn greet(mut process: Process, servers: u32) -> Result<Self, ProgramError> {
         let answer = ask(&mut process, ServerId(1), Time::ZERO, Command::Start { servers, seed: 0, fresh: true })?;
         Self::of_first_answer(process, &answer)
@@ -52,7 +52,7 @@ impl Connection {
         }
     }
 
-    /// The program itself. A wrapper could omit one of the methods that have a default.
+    /// Returns the inner program. Implementing `Program` for this enum could forget to forward a default method.
     pub(super) fn program(&mut self) -> &mut dyn Program {
         match self {
             Self::General(process) => process,

@@ -1,4 +1,4 @@
-//! The result of `raft-sim test`, for people and as JSON.
+//! The result of `raft-sim test`, as text and as JSON.
 
 use std::io::Write;
 
@@ -12,16 +12,16 @@ use crate::shared::error::Error;
 use crate::shared::output::{counted, escape};
 use crate::shared::risk::risk_text;
 
-/// The most inputs that are listed. The JSON has all.
+/// The maximum number of inputs in the text output. The JSON has all inputs.
 const INPUTS_SHOWN: usize = 30;
 
 #[derive(Serialize)]
 pub(super) struct Finding {
     #[serde(flatten)]
     pub(super) failure: Failure,
-    /// Whether its schedule failed again in a replay.
+    /// Whether the schedule failed again in a replay.
     pub(super) repeats: bool,
-    /// The last lines of the program's standard error in that replay.
+    /// The last lines of the program's standard error in a replay of the failure.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(super) stderr: Vec<String>,
 }
@@ -47,7 +47,7 @@ impl Finding {
         Ok(writeln!(out)?)
     }
 
-    /// Writes the two moments. `place` gives the text after the time of each moment.
+    /// Writes the likely cause and the failure. `place` returns the source location that follows each timestamp.
     pub(super) fn write_run(&self, place: impl Fn(MarkKind) -> String, out: &mut impl Write) -> Result<(), Error> {
         let Failure { at, symptom, .. } = &self.failure;
         if let Some((at, cause)) = self.failure.likely_cause() {
@@ -79,7 +79,7 @@ impl Finding {
     }
 }
 
-/// Such as "250.000 ms", and from ten seconds on "153.250 s".
+/// Formats a time as "250.000 ms", or from ten seconds on as "153.250 s".
 pub(super) fn moment(us: u64) -> String {
     if us < 10_000_000 { format!("{} ms", milliseconds(us)) } else { format!("{} s", milliseconds(us / 1_000)) }
 }
@@ -120,7 +120,7 @@ impl Summary {
     }
 }
 
-/// Writes at most so many lines, each with its time in microseconds.
+/// Writes at most `most` lines. Each item is a time in microseconds and a text.
 pub(super) fn write_inputs(lines: &[(u64, String)], most: usize, out: &mut impl Write) -> Result<(), Error> {
     for (at_us, text) in lines.iter().take(most) {
         writeln!(out, "{:>12} ms  {text}", milliseconds(*at_us))?;
@@ -131,11 +131,11 @@ pub(super) fn write_inputs(lines: &[(u64, String)], most: usize, out: &mut impl 
     Ok(())
 }
 
-/// An input as its kind and its fields.
+/// Formats an input as its kind followed by its fields.
 pub(super) fn describe(timed: &TimedAction) -> String {
     let Ok(Value::Object(fields)) = serde_json::to_value(&timed.input) else { return String::new() };
     let field = |(name, value): (&String, &Value)| match name.as_str() {
-        // The last two are settings of `end_faults`, which are the same in all runs.
+        // `goal` and `timeout_us` are settings of `end_faults` that are the same in all runs.
         "kind" | "goal" | "timeout_us" => None,
         "leaves_minority_down" if value == false => None,
         "server" => Some(format!(" S{value}")),

@@ -17,13 +17,13 @@ use crate::{Verdict, write_line};
 
 const SCHEDULES: u64 = 500;
 
-/// Why the schedules end early.
+/// The reason to stop before the last schedule.
 enum Stop {
     Found(Box<Failure>),
     Error(Error),
 }
 
-/// Returns the first finding too.
+/// Runs the search and prints its result. Returns the verdict and the first failure.
 pub(super) fn run(args: &Test, pool: &Pool<'_>, out: &mut impl Write) -> Result<(Verdict, Option<Failure>), Error> {
     let starting = Progress::waiting("Starting the program");
     let mut search = pool.with(|program| Search::measure(program, args.servers, Profile::General))?;
@@ -32,7 +32,7 @@ pub(super) fn run(args: &Test, pool: &Pool<'_>, out: &mut impl Write) -> Result<
     let mut summary = Summary::new(&search);
     let first_seed = u64::from(args.seed.unwrap_or(0));
     let end_seed = first_seed + args.schedules.unwrap_or(SCHEDULES);
-    // After a finding, its schedule runs again, because it may hide another one.
+    // After a failure, the same schedule runs again, because the failure may have hidden a different one.
     while let Some(failure) = first_failure(pool, &search, first_seed + summary.passed..end_seed, &mut summary)? {
         let _progress = Progress::waiting("Shortening a failed schedule");
         let shorter = pool.with(|program| search.shorten(program, &failure, &mut |_| {}))?;
@@ -55,7 +55,7 @@ pub(super) fn run(args: &Test, pool: &Pool<'_>, out: &mut impl Write) -> Result<
     Ok((if first.is_some() { Verdict::Fails } else { Verdict::Holds }, first))
 }
 
-/// Runs the seeds on all threads, and returns the failure of the first one that has one.
+/// Runs the seeds on all threads, and returns the failure with the lowest seed.
 fn first_failure(
     pool: &Pool<'_>,
     search: &Search,

@@ -25,9 +25,9 @@ use crate::{Verdict, write_line};
 const PRINTED_LINES_MAX: usize = 20;
 const PRINTED_CHARS_MAX: usize = 500;
 
-/// Returns the failed run too, if there is one.
+/// Runs the stages and prints their result. Returns the verdict and the failed run, if any.
 pub(super) fn run(args: &Test, pool: &Pool<'_>, out: &mut impl Write) -> Result<(Verdict, Option<Failure>), Error> {
-    // A submission cannot be tuned to seeds that nobody knows.
+    // Grading with `--json` uses a random seed, so that a submission cannot be tuned to known seeds.
     let seed = args.seed.unwrap_or_else(|| if args.json { RandomState::new().hash_one(0) as u32 } else { 0 });
     let stages = &STAGES[..args.stage.map_or(STAGES.len(), |last| last as usize)];
     let mut grade = Grade::new(pool.file.as_ref().map(|file| file.name.clone()), seed, stages, args.schedules);
@@ -54,7 +54,7 @@ pub(super) fn run(args: &Test, pool: &Pool<'_>, out: &mut impl Write) -> Result<
         }
     }
     if let Some(workshop) = workshop.filter(|_| grade.highest_passed == stages.len()) {
-        // The pass stands without its notes.
+        // If collecting the notes fails, the stages still count as passed.
         grade.notes = pool.with(|program| workshop.notes(program, stages.len())).unwrap_or_default();
     }
     if args.json { write_line(out, &grade) } else { grade.write_end(out) }?;
@@ -68,7 +68,7 @@ pub(super) fn run(args: &Test, pool: &Pool<'_>, out: &mut impl Write) -> Result<
     Ok((verdict, grade.failure.map(|failed| failed.finding.failure)))
 }
 
-/// Runs a stage's tests on all threads. The program is measured before its first stage.
+/// Runs a stage's tests on all threads. The first call measures the program's timing and stores it in `measured`.
 fn first_failure(
     pool: &Pool<'_>,
     measured: &mut Option<Workshop>,
@@ -92,7 +92,7 @@ fn first_failure(
     explain(pool, workshop, stage, &test, *failure).map(Some)
 }
 
-/// Shortens a failure, and repeats it for its output and its lines.
+/// Shortens a failure, and replays it to collect the servers' output and the source lines involved.
 fn explain(
     pool: &Pool<'_>,
     workshop: Workshop,
@@ -110,7 +110,7 @@ fn explain(
         pool.with(|program| search.replay(&mut Listened { program, printed: &mut printed }, &failure.schedule))?;
     let repeats = replay.failure.is_some_and(|again| again.symptom.is_like(&failure.symptom));
     let marks = match pool.start(true)? {
-        // The failure stands without its lines.
+        // If the source lines cannot be found, the failure is reported without them.
         Connection::Handlers(mut handlers) => {
             handlers.set_source(pool.file.as_ref().map_or("", |file| &file.source));
             handlers.explain(&search, &mut failure).unwrap_or_default()
@@ -122,7 +122,7 @@ fn explain(
     Ok(FailedTest::new(situation, Finding { failure, repeats, stderr }, marks, printed.into()))
 }
 
-/// Keeps the last lines that a program's servers print.
+/// Wraps a program, and keeps the last lines that its servers print.
 struct Listened<'a> {
     program: &'a mut dyn Program,
     printed: &'a mut VecDeque<Printed>,

@@ -1,4 +1,4 @@
-//! The inputs of a failed stage and the elections between them, as sentences.
+//! Narrates a failed test of a stage: its inputs, and the elections between them.
 
 use std::collections::BTreeMap;
 
@@ -15,13 +15,13 @@ use crate::shared::output::escape;
 const FULL_RATE_PPM: u32 = 1_000_000;
 const SERVERS: u32 = 5;
 
-/// One sentence. Inputs with the same `template` share it.
+/// One sentence, which can cover several inputs with the same `template`.
 struct Sentence {
     at_us: u64,
-    /// `{}` stands for the subjects.
+    /// The text, with `{}` in place of the subjects.
     template: String,
     subjects: Vec<String>,
-    /// The number of messages that it is about; 0 for other inputs.
+    /// The number of messages that the sentence covers, or 0 if its inputs do not act on messages.
     messages: usize,
 }
 
@@ -43,20 +43,20 @@ struct InTerm {
     term: u64,
 }
 
-/// The title and the purpose of a situation, as the page has them.
+/// The title and purpose of a scripted test, from the page's task list.
 pub(super) fn purpose(situation: &str) -> Option<&'static str> {
     let start = format!("- `{situation}`: ");
     TASKS.lines().find_map(|line| line.strip_prefix(&start))
 }
 
-/// Each sentence with its time.
+/// Returns the sentences that narrate a failure, each with its time in microseconds.
 pub(super) fn story(failure: &Failure) -> Vec<(u64, String)> {
     let inputs = input_sentences(failure);
     let end_us = inputs.last().map_or(0, |last| last.at_us);
     let elections = events::<InTerm>(failure).filter(|it| it.event == "leader" && it.time_us <= end_us);
     let elections = elections.map(|it| (it.time_us, format!("{} wins term {}.", it.server, it.term)));
     let mut lines = Vec::from_iter(elections.chain(inputs.iter().map(|input| (input.at_us, input.text()))));
-    // The sort is stable, and an input follows all events of its microsecond.
+    // The stable sort keeps an election before an input with the same time, which is the order in which they ran.
     lines.sort_by_key(|&(at_us, _)| at_us);
     lines
 }
@@ -70,7 +70,7 @@ fn input_sentences(failure: &Failure) -> Vec<Sentence> {
     let sent = events::<Sent>(failure).map(|it| (it.message, it)).collect();
     let mut sentences: Vec<Sentence> = Vec::new();
     for new in failure.schedule.inputs.iter().map(|timed| sentence(timed, &sent)) {
-        // Heartbeats are too many to list. Up to the next other input, equal messages share the first one's sentence.
+        // Heartbeats are too many to list. Within a series of message inputs, repeats join the earlier sentence.
         let mut about_messages = sentences.iter_mut().rev().take_while(|old| old.messages > 0);
         if let Some(old) = about_messages.find(|old| old.includes(&new)) {
             old.messages += new.messages;
@@ -109,7 +109,7 @@ fn sentence(timed: &TimedAction, sent: &BTreeMap<u64, Sent>) -> Sentence {
     Sentence { at_us, template, subjects: Vec::from_iter(subject), messages: 0 }
 }
 
-/// The verb and the message, if the input is about one.
+/// If the input holds, drops or releases a message, returns the verb and that message.
 fn message_of<'a>(action: &Action, sent: &'a BTreeMap<u64, Sent>) -> Option<(&'static str, &'a Sent)> {
     let (verb, message) = match action {
         Action::Input(Input::Hold { message }) => ("holds", message),
@@ -120,7 +120,7 @@ fn message_of<'a>(action: &Action, sent: &'a BTreeMap<u64, Sent>) -> Option<(&'s
     Some((verb, sent.get(message)?))
 }
 
-/// The template and the subject of an input that the stages use.
+/// The sentence template and the subject for an input, or `None` for inputs that the stages do not use.
 fn words(action: &Action) -> Option<(String, Option<String>)> {
     let of = |template: &str, server: &ServerId| (template.to_owned(), Some(server.to_string()));
     let plain = |sentence: &str| (sentence.to_owned(), None);
@@ -162,7 +162,7 @@ fn words(action: &Action) -> Option<(String, Option<String>)> {
     })
 }
 
-/// Such as "S1, S2 | S3, S4, S5". Unlisted servers form the last group.
+/// Formats a partition, such as "S1, S2 | S3, S4, S5". Unlisted servers form the last group.
 fn partition(groups: &[Vec<ServerId>]) -> String {
     let listed = groups.concat();
     let rest = Vec::from_iter((1..=SERVERS).map(ServerId).filter(|server| !listed.contains(server)));

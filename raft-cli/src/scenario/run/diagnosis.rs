@@ -1,4 +1,4 @@
-//! The part of `raft-sim run`'s result that the verdict does not show: what was not done, and why.
+//! The details of `raft-sim run`'s result: refused inputs, unanswered requests, lost quorums and warnings.
 
 use std::collections::BTreeMap;
 use std::io::{self, Write};
@@ -10,7 +10,7 @@ use serde::Serialize;
 use crate::scenario::run::milliseconds;
 use crate::shared::output::counted;
 
-/// The fields are documented in docs/run.md.
+/// The details of a run's result. docs/run.md documents the fields.
 #[derive(Serialize, Debug)]
 pub(crate) struct Diagnosis<'a> {
     #[serde(skip)]
@@ -32,7 +32,7 @@ struct Warning {
     text: String,
 }
 
-/// The end of a run that continued after a violation.
+/// The final state of a run that continued after a violation.
 #[derive(Serialize, Debug)]
 struct Continued<'a> {
     since_us: Time,

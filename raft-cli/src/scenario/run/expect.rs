@@ -11,7 +11,7 @@ pub(crate) fn unmet(results: &[ExpectationResult]) -> usize {
     results.iter().filter(|result| result.status != ExpectationStatus::Met).count()
 }
 
-/// Writes the number of met expectations, then each unmet one with its reason. Writes nothing if there are no expectations.
+/// Writes the number of met expectations, then each unmet one with its reason. Writes nothing if there are none.
 pub(crate) fn write(results: &[ExpectationResult], world: &World, out: &mut dyn Write) -> io::Result<()> {
     if results.is_empty() {
         return Ok(());

@@ -1,4 +1,4 @@
-//! `raft-sim run`: one life of a scenario, its trace, and how it ends.
+//! `raft-sim run`: runs a scenario once, writes its trace, and prints the result.
 
 mod diagnosis;
 mod expect;
@@ -44,7 +44,6 @@ pub(crate) struct Run {
     json: bool,
 }
 
-/// How a run ended.
 #[derive(Serialize, Debug)]
 struct Ending<'a> {
     seed: u64,
@@ -81,7 +80,7 @@ pub(crate) fn run(args: &Run, out: &mut impl Write) -> Result<Verdict, Error> {
     let out: &mut dyn Write = if args.trace.as_deref() == Some(Path::new("-")) { &mut errors } else { out };
 
     let is_cut_short = interrupted() && world.now().0 < until_us;
-    // An expectation may be about a moment that the run has not reached.
+    // After Ctrl+C, skip the expectations: they may refer to a time that the run has not reached.
     let expectations = if is_cut_short {
         Vec::new()
     } else {
@@ -112,13 +111,13 @@ pub(crate) fn run(args: &Run, out: &mut impl Write) -> Result<Verdict, Error> {
 
 fn verdict(world: &World) -> Verdict {
     match world.conclusion() {
-        // Released scripts rely on this code for a run that ends before its first election.
+        // Existing scripts rely on exit code 0 for a run that ends before its first election.
         Conclusion::NotChecked => Verdict::Holds,
         conclusion => conclusion.into(),
     }
 }
 
-/// So many events are lived before what they wrote down is passed on.
+/// The number of events that are simulated between two writes of the trace.
 const STEPS: u64 = 10_000;
 
 /// Runs the scenario and writes its trace, if one is requested. Returns the final world.
@@ -193,7 +192,7 @@ fn write_for_people(args: &Run, ending: &Ending<'_>, world: &World, out: &mut dy
     Ok(())
 }
 
-/// Microseconds as milliseconds with three digits behind the point.
+/// Formats microseconds as milliseconds with three decimals.
 pub(crate) fn milliseconds(us: u64) -> String {
     format!("{}.{:03}", us / 1_000, us % 1_000)
 }

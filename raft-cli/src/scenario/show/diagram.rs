@@ -1,4 +1,4 @@
-//! What is drawn of a run: its rows, in the order in which things happened.
+//! Turns a run into the rows of the text diagram, in chronological order.
 
 use std::collections::BTreeMap;
 
@@ -9,17 +9,17 @@ use serde_json::Value;
 
 use crate::scenario::run::milliseconds;
 
-/// A run as rows.
+/// The rows to draw, and the state of the servers before the first row.
 #[derive(Debug)]
 pub(super) struct Diagram {
-    /// How many servers there are at the end; they are numbered from 1.
+    /// The number of servers at the end of the run. Their ids start at 1.
     pub(super) servers: u32,
-    /// What each was at the first row.
+    /// The state of each server before the first row.
     pub(super) standing: Vec<Standing>,
     pub(super) rows: Vec<Row>,
 }
 
-/// What a server is, as far as a picture shows it.
+/// The state of a server, as the diagram shows it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Standing {
     NotThere,
@@ -34,7 +34,7 @@ pub(super) struct Row {
 }
 
 impl Row {
-    /// Whether it is an append or an answer to one, of which most only say that the leader is alive.
+    /// Whether this row is a delivered AppendEntries or its reply. Most are heartbeats that change nothing.
     fn may_say_nothing(&self) -> bool {
         matches!(&self.what, What::Message { label, end: End::Arrived, .. } if label.name.starts_with("AppendEntries"))
     }
@@ -42,35 +42,35 @@ impl Row {
 
 #[derive(PartialEq, Eq, Debug)]
 pub(super) enum What {
-    /// A message came to the end of its way.
+    /// A message was delivered, lost or blocked.
     Message { label: MessageInfo, sent_at: Option<Time>, end: End },
-    /// Something happened at a server. `now` is what it is since then, when that changed.
+    /// An event at a server. `now` is the server's new state, if the event changed it.
     At { server: ServerId, now: Option<Standing>, text: String },
-    /// An input was applied or refused, as the heading says.
+    /// An input was applied or refused. `heading` says which.
     Input { heading: &'static str, text: String },
-    /// Something happened that is no one server's.
+    /// An event that belongs to no single server.
     Around { text: String },
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum End {
     Arrived,
-    /// Lost by chance, or because nobody was there.
+    /// Dropped, for example at random or because the receiver was down.
     Lost,
-    /// A wall or a cut stopped it.
+    /// Stopped by a wall or a cut link.
     Blocked,
 }
 
 impl Diagram {
-    /// Lives a world from its beginning and draws what happens from a moment until `step` returns false. Without `all`,
-    /// decisions that change nothing are left out.
+    /// Runs `world` until `step` returns false, and collects the rows from `from_us` on. Without `all`, decisions that
+    /// change nothing are left out.
     pub(super) fn of(world: &mut World, from_us: u64, all: bool, step: impl Fn(&mut World) -> bool) -> Self {
         let mut sent_at = BTreeMap::new();
         let mut standing = vec![Standing::Is(RoleName::Follower); world.servers().len()];
         let mut first_standing = None;
         let (mut rows, mut seen) = (Vec::new(), 0);
         loop {
-            // A heartbeat that arrives: it is drawn if something comes of it.
+            // A delivered AppendEntries or reply. It is drawn only if a later record shows that it had an effect.
             let mut waits = None;
             for record in world.events_since(seen) {
                 if record.at.0 >= from_us {
@@ -102,7 +102,7 @@ impl Diagram {
     }
 }
 
-/// The last row of a run that continued after a violation, or that stopped before the interval that is drawn.
+/// The closing note for a run that continued after a violation, or that a violation stopped before `from_us`.
 pub(super) fn violation_note(world: &World, from_us: u64) -> Option<String> {
     let violation = world.violation()?;
     let cause = format!("{} was violated at {} ms", violation.property, milliseconds(violation.at.0));
@@ -112,7 +112,7 @@ pub(super) fn violation_note(world: &World, from_us: u64) -> Option<String> {
     (violation.at.0 < from_us).then(|| format!("the run stopped before this interval, because {cause}"))
 }
 
-/// What a record is in a picture, if anything.
+/// Converts an event record into the content of a row, or `None` if the record is not drawn.
 fn what(record: &Record, all: bool, sent_at: &mut BTreeMap<u64, Time>, standing: &mut Vec<Standing>) -> Option<What> {
     let mut ends =
         |label: MessageInfo, end| Some(What::Message { label, sent_at: sent_at.remove(&label.message), end });
@@ -165,7 +165,7 @@ fn become_(standing: &mut [Standing], server: ServerId, now: Option<Standing>) {
     }
 }
 
-/// What a server is after a decision that changes it.
+/// The server's new role, if the event changes the role.
 const fn role_after(event: &Event) -> Option<RoleName> {
     match event {
         Event::BecameLeader { .. } => Some(RoleName::Leader),
@@ -176,7 +176,7 @@ const fn role_after(event: &Event) -> Option<RoleName> {
     }
 }
 
-/// Whether a decision changes what the cluster knows: timers, repeated answers and questions do not.
+/// Whether a decision is worth drawing. Timer resets, empty appends and routine bookkeeping are not.
 pub(super) const fn changes_something(event: &Event) -> bool {
     !matches!(
         event,
@@ -191,12 +191,12 @@ pub(super) const fn changes_something(event: &Event) -> bool {
     )
 }
 
-/// Whether a server has learned something, although that alone is not drawn.
+/// Whether a decision makes the message that caused it worth drawing, even if the decision itself is not drawn.
 const fn tells_something(event: &Event) -> bool {
     changes_something(event) || matches!(event, Event::FollowerMatches { .. })
 }
 
-/// A value as its kind and its fields: `vote_granted again=false candidate=1`.
+/// Formats a value as its kind and its fields: `vote_granted again=false candidate=1`.
 fn words(value: &impl Serialize) -> String {
     let Ok(Value::Object(fields)) = serde_json::to_value(value) else { return String::new() };
     let mut text = fields.get("kind").and_then(Value::as_str).unwrap_or_default().to_owned();
@@ -206,11 +206,11 @@ fn words(value: &impl Serialize) -> String {
     text
 }
 
-/// A value in few characters: an entry as `index/term`, votes as `have/needed`.
+/// Formats a value compactly: an entry as `index/term`, a vote count as `have/needed`.
 fn short(value: &Value) -> String {
     let fields = match value {
         Value::Object(fields) => fields,
-        // As typed, without JSON's backslashes.
+        // Print the text without JSON's backslash escapes.
         Value::String(text) => return format!("\"{text}\""),
         _ => return value.to_string(),
     };

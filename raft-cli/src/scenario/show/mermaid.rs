@@ -1,4 +1,4 @@
-//! The picture as a sequence diagram in Mermaid's language, for notes and issues.
+//! Writes a run as a Mermaid sequence diagram.
 
 use std::collections::BTreeSet;
 use std::io::Write;
@@ -49,7 +49,7 @@ fn lanes(row: &Row) -> Vec<Lane> {
     }
 }
 
-/// Client 1 carries the user's requests that address no server, so it shares a lane with those that do.
+/// The name of a lane. Clients 0 and 1 share a name, because both send the user's own requests.
 fn name(lane: Lane) -> String {
     match lane {
         Lane::Client(0 | 1) => "Client".into(),
@@ -68,9 +68,9 @@ fn line(row: &Row, all_servers: &str) -> String {
     format!("    {place}: {} ({} ms)\n", plain(&row.text), milliseconds(row.at.0))
 }
 
-/// Characters that Mermaid interprets: statement ends (`;`), entities (`#`, `&`), HTML (`<`, `>`), directives and comments
-/// (`%`), formulas (`$`), styles (`:`), Markdown (backtick), line breaks (`\`), and its internal placeholders for
-/// entities (the last two).
+/// Characters that Mermaid interprets: statement ends (`;`), entities (`#`, `&`), HTML (`<`, `>`), directives and
+/// comments (`%`), formulas (`$`), styles (`:`), Markdown (backtick), line breaks (`\`), and its internal placeholders
+/// for entities (the last two).
 const MARKUP: &str = ";#&<>%$:`\\\u{fb02}\u{b6}";
 
 /// Writes markup and control characters as character codes, so that Mermaid shows the text as typed.

@@ -1,4 +1,4 @@
-//! `raft-sim show`: a run as a picture of who sent what to whom.
+//! `raft-sim show`: draws the messages and decisions of a run as a sequence diagram.
 
 mod diagram;
 mod mermaid;

@@ -1,4 +1,4 @@
-//! The notes of a sequence diagram. A note stands over its server, so it does not repeat the name.
+//! The texts of a sequence diagram's notes. A note is drawn over its server, so it omits the server's name.
 
 use raft_core::{Event, Index, ServerId};
 use raft_sim::{EventKind, Input, ReadError, Retry};
@@ -6,7 +6,7 @@ use raft_sim::{EventKind, Input, ReadError, Retry};
 use super::sequence::Lane;
 use crate::scenario::run::milliseconds;
 
-/// A server's decision. The frequent ones are shorter than their lines in a service's log.
+/// Describes a server's decision. Frequent decisions get a shorter text than their `Display` form.
 pub(super) fn decision(event: &Event) -> String {
     match *event {
         Event::ElectionTimedOut { .. } => "timed out".into(),
@@ -41,7 +41,7 @@ pub(super) fn retry(why: Retry) -> String {
     format!("retry, because {reason}")
 }
 
-/// The lane and the note of a record that is no decision and no arrow. `all` includes those that change nothing.
+/// The lane and note for an event that is neither a decision nor a message. `all` includes events that change nothing.
 pub(super) fn happening(happening: &EventKind, all: bool) -> Option<(Option<Lane>, String)> {
     let at = |server: &ServerId, text: &str| Some((Some(Lane::Server(*server)), text.to_owned()));
     let around = |text: String| Some((None, text));

@@ -1,6 +1,6 @@
-//! Selects the arrows and notes of a sequence diagram, in the order of time. No reply is shown without its request.
+//! Selects the arrows and notes of a sequence diagram, in chronological order. No reply is shown without its request.
 //!
-//! Each client and server has a lane. An arrow stands at the time at which its message ends.
+//! Each client and server has a lane. An arrow is placed at the time when its message is delivered, lost or blocked.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,10 +10,10 @@ use raft_sim::{EventKind, Input, MessageInfo, Record, World};
 use super::diagram::{changes_something, violation_note};
 use super::sentences;
 
-/// One end of an arrow.
+/// A client's or a server's column in the diagram.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(super) enum Lane {
-    /// Client 0 makes the inputs that address a server directly.
+    /// A client. Client 0 sends the writes and reads that name their target server.
     Client(u32),
     Server(ServerId),
 }
@@ -25,7 +25,7 @@ pub(super) enum Shape {
         to: Lane,
         arrives: bool,
     },
-    /// Without a lane, it spans all servers.
+    /// A note over one lane, or over all servers if the lane is `None`.
     Note(Option<Lane>),
 }
 
@@ -34,13 +34,13 @@ pub(super) struct Row {
     pub(super) at: Time,
     pub(super) shape: Shape,
     pub(super) text: String,
-    /// The number of its record.
+    /// The number of the event record that this row shows.
     pub(super) number: u64,
-    /// For a reply, the number of its request's record; 0 if that is before the interval.
+    /// For a reply, the record number of its request, or 0 if the request precedes the drawn interval.
     pub(super) request: Option<u64>,
 }
 
-/// Runs a world from its start, and returns the rows from a moment until `step` returns false.
+/// Runs `world` until `step` returns false, and returns the rows from `from_us` on.
 pub(super) fn rows(world: &mut World, from_us: u64, all: bool, step: impl Fn(&mut World) -> bool) -> Vec<Row> {
     let (mut sequence, mut seen) = (Sequence::default(), 0);
     loop {
@@ -61,13 +61,13 @@ pub(super) fn rows(world: &mut World, from_us: u64, all: bool, step: impl Fn(&mu
 #[derive(Default)]
 struct Sequence {
     rows: Vec<Row>,
-    /// Appends and their replies that have changed nothing so far. Most are heartbeats.
+    /// The record numbers of AppendEntries and their replies that have had no effect so far. Most are heartbeats.
     idle: BTreeSet<u64>,
-    /// For each record that follows from the arrival of a message, the number of that arrival.
+    /// Maps the number of each record that a message delivery caused to the number of that delivery.
     arrivals: BTreeMap<u64, u64>,
-    /// The latest request of a name between two lanes.
+    /// The record number of the latest request, by sender, receiver and message name.
     requests: BTreeMap<(Lane, Lane, &'static str), u64>,
-    /// For each reply in flight, the arrival that it follows from.
+    /// Maps each reply in flight to the record number of its request's delivery.
     replies: BTreeMap<u64, u64>,
 }
 
@@ -75,13 +75,13 @@ const CLIENT_REQUEST: &str = "request";
 const READ_INDEX: &str = "ReadIndex";
 
 impl Sequence {
-    /// Without `all`, records that change nothing get no row.
+    /// Adds the row for a record. Without `all`, records that change nothing get no row.
     fn add(&mut self, record: &Record, all: bool) {
         let arrival = record.cause.and_then(|cause| self.arrivals.get(&cause)).copied();
         self.arrivals.extend(arrival.map(|arrival| (record.number, arrival)));
         match &record.happening {
             EventKind::Sent { label } | EventKind::Duplicated { label, .. } => {
-                // A read is answered after a round of heartbeats, so its request is not the latest cause.
+                // A ReadIndex is answered after a round of heartbeats, so its reply is not caused by the request.
                 let asked = (Lane::Server(label.to), Lane::Server(label.from), READ_INDEX);
                 let request =
                     if label.name.starts_with(READ_INDEX) { self.requests.get(&asked).copied() } else { arrival };
@@ -105,7 +105,7 @@ impl Sequence {
                 }
             }
             other => {
-                // A refusal has a note, which needs the arrow of the refused message.
+                // A refused message gets a note, so its arrow must be kept.
                 if let (EventKind::Refused { .. }, Some(arrival)) = (other, arrival) {
                     self.idle.remove(&arrival);
                 }
@@ -118,7 +118,7 @@ impl Sequence {
         }
     }
 
-    /// Discards idle messages, unless a reply to them is shown.
+    /// Returns the rows without the messages that had no effect. A request stays if its reply is shown.
     fn finish(mut self) -> Vec<Row> {
         for row in self.rows.iter().rev() {
             if let Some(request) = row.request.filter(|_| !self.idle.contains(&row.number)) {
@@ -144,7 +144,7 @@ impl Sequence {
         self.push(record, Shape::Arrow { from, to, arrives: failure.is_empty() }, text, request);
     }
 
-    /// Returns false if the record is neither a client's request nor an answer.
+    /// Adds an arrow for a client's request or a server's answer. Returns false for any other record.
     fn client_arrow(&mut self, record: &Record) -> bool {
         let (client, server, text, is_answer) = match &record.happening {
             EventKind::ClientRequested { client, server, value, reads, .. } => {

@@ -1,4 +1,4 @@
-//! The picture as lanes of characters: one for each server, time going down.
+//! Writes a run as a text diagram, with one column per server and time running down.
 
 use std::io::Write;
 
@@ -8,13 +8,13 @@ use super::diagram::{Diagram, End, Row, Standing, What};
 use crate::scenario::run::milliseconds;
 use crate::shared::error::Error;
 
-/// How far lanes stand apart: far enough for an arrow.
+/// The distance between two columns in characters, which leaves room for an arrow.
 const WIDE: usize = 8;
-/// With many servers.
+/// The distance between two columns if there are more than `MANY` servers.
 const NARROW: usize = 4;
-/// How many are many.
+/// The largest cluster that gets wide columns.
 const MANY: u32 = 12;
-/// The width of the time's column.
+/// The width of the time column.
 const TIME: usize = 12;
 
 pub(super) fn draw(diagram: &Diagram, out: &mut impl Write) -> Result<(), Error> {
@@ -27,7 +27,7 @@ pub(super) fn draw(diagram: &Diagram, out: &mut impl Write) -> Result<(), Error>
     for Row { at, what } in &diagram.rows {
         let lanes = lanes(what, &standing, apart);
         let text = text(what, *at);
-        // One moment is written once.
+        // Print the time only if it differs from the previous row's time.
         let time = if before == Some(*at) { String::new() } else { milliseconds(at.0) };
         writeln!(out, "{time:>TIME$}  {lanes}  {text}")?;
         if let &What::At { server, now: Some(now), .. } = what {
@@ -57,7 +57,7 @@ const fn lane(standing: Standing) -> char {
     }
 }
 
-/// All lanes in one row, with what happens drawn into them.
+/// Draws one row: each server's column, and the arrow or symbol of the event.
 fn lanes(what: &What, standing: &[Standing], apart: usize) -> String {
     let mut row = vec![' '; standing.len() * apart];
     for (server, &standing) in standing.iter().enumerate() {

@@ -81,7 +81,7 @@ fn help() -> String {
     format!("{HELP}\n\n{}", shards::examples("explore", options, &format!("explore {options} --merge")))
 }
 
-/// A feature set by its name.
+/// The parser for `--on`, which takes the name of a feature set.
 fn on() -> impl TypedValueParser<Value = FeatureSet> {
     let about = [
         "the features that expose a single disabled rule fastest",
@@ -104,7 +104,7 @@ pub(crate) fn shares(text: &str) -> Result<[u32; 5], String> {
         .ok_or_else(|| "expected five whole numbers up to 1000000, not all 0, such as 20,10,60,5,5".to_owned())
 }
 
-/// The shares in the order of the command line.
+/// Builds `Shares` from the five numbers of `--shares`.
 pub(crate) const fn shares_of([swarm, weighted, macros, priorities, coverage]: [u32; 5]) -> Shares {
     Shares { swarm, weighted, macros, priorities, coverage }
 }

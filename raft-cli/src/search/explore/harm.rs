@@ -1,4 +1,4 @@
-//! `--goal harm`: the option, and the story as text.
+//! Parses `--goal`, and prints the story that `--goal harm` finds.
 
 use std::fmt;
 use std::io::Write;
@@ -8,7 +8,6 @@ use raft_sim::explore::{Goal, HarmStory};
 
 use crate::shared::error::Error;
 
-/// What a search looks for.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) enum Sought {
     Harm,
@@ -35,7 +34,7 @@ impl fmt::Display for Sought {
     }
 }
 
-/// Prints the title, the numbered sentences and the harm. The first violation stands below its step.
+/// Prints the title, the numbered steps and the harm. The first violation is noted below the step that causes it.
 pub(crate) fn write_story(story: &HarmStory, out: &mut impl Write) -> Result<(), Error> {
     writeln!(out, "{}", story.scenario.title.as_deref().unwrap_or_default())?;
     for (number, step) in (1..).zip(&story.steps) {

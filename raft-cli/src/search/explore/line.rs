@@ -1,4 +1,4 @@
-//! The result of one epoch as a line of JSON, and the totals of many.
+//! The result of one epoch (a batch of runs) as a line of JSON, and the totals over all epochs.
 
 use std::collections::BTreeMap;
 
@@ -11,7 +11,7 @@ use crate::shared::output::{counted, note};
 
 #[derive(Clone, Default, Serialize, Deserialize, Debug)]
 pub(super) struct Line {
-    /// The flags as they were given.
+    /// The search's command-line flags, as the user gave them.
     pub(super) search: String,
     epoch: u64,
     strategy: String,

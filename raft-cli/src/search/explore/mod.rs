@@ -1,4 +1,4 @@
-//! `raft-sim explore`: searches for a violation step by step.
+//! `raft-sim explore`: searches random event orders for a violation, in batches of runs called epochs.
 
 pub(crate) mod args;
 mod harm;
@@ -29,7 +29,7 @@ use settings::Settings;
 const EPOCHS: Range<u64> = 0..10_000;
 const HARM_EPOCHS: Range<u64> = 0..250;
 
-/// Why the epochs ended before the last one.
+/// The reason to stop before the last epoch.
 enum Stop {
     Found,
     Failed(Error),
@@ -41,7 +41,7 @@ struct Exploration<'a> {
     search: Search,
     name: String,
     experiment: Experiment,
-    /// The names in old lines that were found to mean this experiment.
+    /// The `search` fields of old result lines that are already known to match this experiment.
     accepted_names: BTreeSet<String>,
     stored: Coverage,
     sum: Sum,
@@ -63,7 +63,7 @@ pub(crate) fn explore(args: &Explore, out: &mut impl Write) -> Result<Verdict, E
     }
     let story = exploration.tell_shortest(out)?;
 
-    // If the goal is a state, a finding is the success.
+    // If the goal is to reach a state, a finding means success.
     let wants_finding = matches!(args.goal, Sought::Goal(Goal::Reach(_)));
     let verdict = match exploration.sum.conclusion() {
         Conclusion::Violated if wants_finding => Verdict::Holds,
@@ -89,7 +89,7 @@ impl<'a> Exploration<'a> {
         })
     }
 
-    /// Returns a sentence about the missing epochs. Findings outside `--epochs` count too, as in `raft-sim merge`.
+    /// Reads the files of `--merge`, and describes any missing epochs. Findings outside `--epochs` count too.
     fn merge(&mut self) -> Result<Option<String>, Error> {
         for path in &self.args.merge {
             results::merge(path, |line| {
@@ -115,7 +115,7 @@ impl<'a> Exploration<'a> {
             return Ok(());
         }
         match self.run(&epochs, file) {
-            // A finding stands even if the reader has closed the pipe.
+            // A closed output pipe is no error if there is a finding to report.
             Err(Stop::Failed(error)) if !(error.is_closed_pipe() && self.sum.first_find.is_some()) => Err(error),
             _ => Ok(()),
         }
@@ -163,7 +163,7 @@ impl<'a> Exploration<'a> {
         })
     }
 
-    /// Runs the first epoch with a finding again, prints its shortest story, and returns the story's scenario.
+    /// Repeats the first epoch with a finding, prints its shortest counterexample, and returns that scenario.
     fn tell_shortest(&self, out: &mut impl Write) -> Result<Option<Scenario>, Error> {
         let Self { args, search, .. } = self;
         let Some(epoch) = self.sum.first_find else {
@@ -194,7 +194,7 @@ fn invalid(why: ScenarioError) -> Error {
     Error::Scenario(why.to_string())
 }
 
-/// The shortest of these that can be given times.
+/// Shrinks the findings, and returns the shortest that can be replayed as a timed scenario.
 pub(crate) fn shortest_story(search: &Search, found: &[Found]) -> Result<Option<Counterexample>, ScenarioError> {
     let mut all: Vec<Shrunk> = found.iter().map(|found| search.shrink(found)).collect::<Result<_, _>>()?;
     all.sort_by_key(|shrunk| shrunk.actions.len());
@@ -206,7 +206,7 @@ pub(crate) fn shortest_story(search: &Search, found: &[Found]) -> Result<Option<
     Ok(None)
 }
 
-/// Tells a story: its title, its steps, and what happens in it.
+/// Prints a counterexample: its title, its numbered steps, and its description.
 pub(crate) fn tell_story(scenario: &Scenario, steps: &[String], out: &mut impl Write) -> Result<(), Error> {
     writeln!(out, "{}", scenario.title.as_deref().unwrap_or_default())?;
     for (number, step) in (1..).zip(steps) {
@@ -215,7 +215,7 @@ pub(crate) fn tell_story(scenario: &Scenario, steps: &[String], out: &mut impl W
     Ok(writeln!(out, "{}", scenario.text.as_deref().unwrap_or_default())?)
 }
 
-/// Writes the file of `--story` after the printed story. A failure of either leaves the other.
+/// Flushes the output and writes the file of `--story`. The file is written even if flushing fails.
 pub(crate) fn save_story(
     file: Option<OutputFile>,
     story: Option<&Scenario>,

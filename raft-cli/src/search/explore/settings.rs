@@ -1,4 +1,4 @@
-//! The flags that decide the result of an epoch, and the search and the experiment that they mean.
+//! The flags that determine an epoch's result, and their conversion to a `Search` and an `Experiment`.
 
 use std::collections::BTreeSet;
 
@@ -51,13 +51,13 @@ impl Settings {
         request.search().map_err(|why| why.to_string())
     }
 
-    /// The values are read from the search, so a default that is written out changes nothing.
+    /// The effective settings. They are read from the search, so passing a default explicitly changes nothing.
     pub(super) fn experiment(&self) -> Result<Experiment, String> {
         let search = self.search()?;
         let values = |field: fn(&SearchConfig) -> u32| {
             list(BTreeSet::from_iter(search.configs().iter().map(|config| field(config))))
         };
-        // For many sets of rules, `rule` means `plain`.
+        // For many sets of disabled rules, `--on rule` selects the same features as `--on plain`.
         let plain = Self { on: Some(FeatureSet::Plain), ..self.clone() };
         let is_plain = plain.search().is_ok_and(|plain| plain.configs() == search.configs());
         let on = if is_plain { FeatureSet::Plain } else { self.on.unwrap_or(FeatureSet::Rule) };
@@ -103,7 +103,7 @@ impl Settings {
             rules_off: rules.strip_prefix("without ")?.split('+').flat_map(rule).collect(),
             goal: goal.parse().ok()?,
         };
-        // An unreadable part has become a default, and gives another name.
+        // A part that failed to parse has become a default, so the round trip gives a different name.
         (settings.name() == name).then_some(settings)
     }
 }

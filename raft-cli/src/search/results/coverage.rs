@@ -11,14 +11,14 @@ use crate::shared::output::counted;
 #[derive(Default)]
 pub(crate) struct Coverage {
     fingerprints: BTreeMap<u64, String>,
-    /// The ranges that the results name.
+    /// The seed or epoch ranges that the results were planned to cover.
     planned: BTreeSet<[u64; 2]>,
-    /// Old results name no range. A gap within the span of one file still shows a missing shard.
+    /// The span of numbers in each file of old results, which record no range. A gap in a span shows a missing shard.
     old_spans: BTreeMap<PathBuf, [u64; 2]>,
 }
 
 impl Coverage {
-    /// Returns whether the result is new. A repeated one, as from a shard that was started twice, must be the same.
+    /// Adds a result and returns whether it is new. A duplicate, as from a shard run twice, must match the first.
     pub(crate) fn add<T: Stored>(&mut self, path: &Path, line: &T) -> Result<bool, String> {
         let number = line.number();
         if let Some(range) = line.range() {
@@ -36,7 +36,7 @@ impl Coverage {
         }
     }
 
-    /// The count and the sequence of a shard's numbers that have no result.
+    /// The shard's seeds or epochs that have no result yet: their count, and an iterator over them.
     pub(crate) fn remaining(&self, range: &Range<u64>, shard: Shard) -> (u64, impl Iterator<Item = u64>) {
         let numbers = shard.within(range);
         let done = self.fingerprints.range(range.clone()).filter(|&(&number, _)| shard.holds(number)).count();
@@ -44,7 +44,7 @@ impl Coverage {
         (count as u64, numbers.filter(|number| !self.fingerprints.contains_key(number)))
     }
 
-    /// A sentence about the results that `required` lacks, if any. The default is what the results name.
+    /// Describes the results that are missing from `required`, if any. By default, the recorded ranges are required.
     pub(crate) fn missing<T: Stored>(&self, required: Option<&Range<u64>>) -> Option<String> {
         let ranges: BTreeSet<[u64; 2]> = match required {
             Some(range) => [[range.start, range.end]].into(),

@@ -1,4 +1,4 @@
-//! The question that a result answers: the effective settings, and the program's version.
+//! An experiment: the effective settings and the program version that produced a result.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
@@ -6,15 +6,15 @@ use std::fmt;
 use raft_core::Rule;
 use serde::{Deserialize, Serialize};
 
-/// The versions that draw the same runs from a seed as this one, so that their results can be resumed and merged.
+/// The versions in which a seed gives the same run as in this version. Their results can be resumed and merged.
 const VERSIONS_WITH_SAME_RUNS: [&str; 3] = ["0.1.4", "0.1.5", env!("CARGO_PKG_VERSION")];
 
-/// Values by the names of their flags. Settings with the same effect have the same text.
+/// Maps flag names to values. Settings with the same effect have the same text.
 #[derive(Clone, Default, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
 pub(crate) struct Experiment(BTreeMap<String, String>);
 
 impl Experiment {
-    /// An experiment of this program.
+    /// An experiment with this program's version and the given disabled rules.
     pub(crate) fn new(rules_off: &[Rule]) -> Self {
         let names: BTreeSet<&str> = rules_off.iter().map(|rule| rule.name()).collect();
         let rules = if names.is_empty() { "none".to_owned() } else { Vec::from_iter(names).join(",") };
@@ -26,13 +26,13 @@ impl Experiment {
         self
     }
 
-    /// Leaves out the settings that `part` has.
+    /// Removes the settings that `part` contains.
     pub(crate) fn without(mut self, part: &Self) -> Self {
         self.0.retain(|flag, _| !part.0.contains_key(flag));
         self
     }
 
-    /// Fails with every difference. Settings that an old result does not record cannot differ.
+    /// Returns an error that lists every difference from `expected`. Settings that `self` does not record are ignored.
     pub(crate) fn require(&self, expected: &Self, remedy: &str) -> Result<(), String> {
         let difference = |(flag, found): (&String, &String)| {
             let expected = expected.0.get(flag).map_or("no such setting", String::as_str);

@@ -13,22 +13,22 @@ use crate::shared::output::note;
 
 pub(crate) const LINE_BYTES_MAX: usize = 1_000_000;
 const CHUNK_BYTES: usize = 65_536;
-/// How the lines of `soak` and of `explore` begin, and the command that merges them.
+/// The prefixes of the result lines of `soak` and `explore`, each with the command that merges those lines.
 const LINE_STARTS: [(&[u8], &str); 2] = [(br#"{"plan":""#, "merge"), (br#"{"search":""#, "explore --merge")];
 
-/// Whether a last line is a result that a killed process left unfinished. Other broken JSON is somebody's file.
+/// Whether a last line is a result that a killed process left unfinished. Other invalid JSON may be a user's data.
 pub(crate) fn is_cut_off(line: &[u8]) -> bool {
     let line = without_mark(line);
     let starts_as_result = LINE_STARTS.iter().any(|(start, _)| line.starts_with(start) || start.starts_with(line));
     !line.is_empty() && starts_as_result && serde_json::from_slice::<IgnoredAny>(line).is_err()
 }
 
-/// Concatenated files can have a byte-order mark on any line.
+/// Strips a byte-order mark. In concatenated files, any line can have one.
 fn without_mark(line: &[u8]) -> &[u8] {
     line.strip_prefix("\u{feff}".as_bytes()).unwrap_or(line)
 }
 
-/// Blank lines are ignored; a last line that is cut off is skipped with a warning.
+/// Passes each result to `take`. Blank lines are ignored, and a truncated last line is skipped with a warning.
 pub(super) fn for_each<T: Stored>(path: &Path, mut take: impl FnMut(T) -> Result<(), String>) -> Result<(), Error> {
     let in_file = |error| Error::File { path: path.into(), error };
     let mut file = File::open(path).map_err(in_file)?;

@@ -19,16 +19,16 @@ pub(crate) use lines::{LINE_BYTES_MAX, is_cut_off};
 pub(crate) trait Stored: DeserializeOwned {
     /// "seed" or "epoch".
     const UNIT: &str;
-    /// The command that merges such lines.
+    /// The command that merges lines of this type.
     const MERGE: &str;
-    /// The facts that lines up to version 0.1.3 lack.
+    /// The information that lines up to version 0.1.3 lack, for use in a notice.
     const UNRECORDED: &str;
 
-    /// Its seed or epoch.
+    /// The seed or epoch of this result.
     fn number(&self) -> u64;
     /// A text that is equal whenever the same work is repeated.
     fn fingerprint(&self) -> String;
-    /// The start and end of the range that all shards together were to cover. `None` up to version 0.1.3.
+    /// The start and end of the range that all shards were planned to cover together. `None` up to version 0.1.3.
     fn range(&self) -> Option<[u64; 2]>;
 }
 
@@ -40,7 +40,7 @@ pub(crate) fn resume<T: Stored>(path: &Path, take: impl FnMut(T) -> Result<(), S
     Ok(())
 }
 
-/// Reads a file to merge. It must have a result: a shard that failed at its start leaves an empty file.
+/// Reads a file to merge. A file without results is an error, because it means that a shard failed at its start.
 pub(crate) fn merge<T: Stored>(path: &Path, take: impl FnMut(T) -> Result<(), String>) -> Result<(), Error> {
     if read(path, take)? == 0 {
         return Err(Error::unreadable(path, "expected at least one result to merge, found none"));
@@ -48,7 +48,7 @@ pub(crate) fn merge<T: Stored>(path: &Path, take: impl FnMut(T) -> Result<(), St
     Ok(())
 }
 
-/// Returns the number of results.
+/// Passes each result of a file to `take`, and returns the number of results.
 fn read<T: Stored>(path: &Path, mut take: impl FnMut(T) -> Result<(), String>) -> Result<u64, Error> {
     let progress = Progress::waiting("Reading results");
     progress.set_status(&path.to_string_lossy());

@@ -1,4 +1,4 @@
-//! `raft-sim soak`: many runs drawn from seeds, each with its verdict.
+//! `raft-sim soak`: generates one random run per seed, and reports the verdict of each.
 
 pub(crate) mod outcome;
 
@@ -64,7 +64,7 @@ impl Soak {
     }
 }
 
-/// The default cannot follow raft-node: released shards with the same arguments must stay one experiment.
+/// The default stays at version 1, so that the same arguments give the same experiment as in earlier releases.
 const DEFAULT_VERSION_NOTE: &str =
     "These runs have scenario version 1. To test the behaviour that raft-node uses, add --scenario-version 4.";
 
@@ -88,14 +88,14 @@ pub(crate) struct Merge {
     seeds: Option<Range<u64>>,
 }
 
-/// A plan by its name.
+/// The parser for `--faults`, which takes the name of a fault profile.
 pub(crate) fn plan() -> impl TypedValueParser<Value = Plan> {
     let values = Plan::ALL.iter().map(|plan| PossibleValue::new(plan.name()).help(plan.about()));
     PossibleValuesParser::new(values)
         .map(|name| Plan::ALL.iter().copied().find(|plan| plan.name() == name).unwrap_or(Plan::Calm))
 }
 
-/// The number of old results that are run again before a soak resumes.
+/// The number of results from version 0.1.3 or earlier that are run again, to verify them before a soak resumes.
 const REPEATED_MAX: usize = 8;
 const RESUME_REMEDY: &str = "Use the same settings and version, or another file for --out";
 
@@ -118,7 +118,7 @@ pub(crate) fn soak(args: &Soak) -> Result<Verdict, Error> {
         outcome.experiment = Some(experiment.clone());
         outcome.range = Some([args.seeds.start, args.seeds.end]);
         write_line(&mut file, &outcome)?;
-        // A command that is killed loses no finished run.
+        // Flush each line, so that no finished run is lost if the command is killed.
         file.flush().map_err(Error::from)
     });
     drop(progress);
@@ -133,9 +133,9 @@ fn run_seed(args: &Soak, seed: u64) -> Outcome {
     live(args.faults, &planned)
 }
 
-/// One run, whatever becomes of it.
+/// Executes one run and returns its outcome, even if the run panics.
 pub(crate) fn live(plan: Plan, planned: &Planned) -> Outcome {
-    // A panic is a mistake of this program, and one run's mistake must not take the others with it.
+    // A panic is a bug in this program. Catch it, so that the other runs continue.
     catch_unwind(AssertUnwindSafe(|| live_planned(plan, planned)))
         .unwrap_or_else(|_| Outcome::of(plan, planned, Ended::Panicked))
 }
@@ -157,7 +157,7 @@ fn with_faults(experiment: Experiment, plan: &str, duration_us: u64, scenario_ve
     experiment.with("faults", plan).with("duration", duration).with("scenario-version", scenario_version)
 }
 
-/// The part of its experiment that a result of any version has.
+/// The fault settings of a result, which every version records.
 fn faults_of(outcome: &Outcome) -> Experiment {
     with_faults(Experiment::default(), &outcome.plan, outcome.duration_us, outcome.scenario_version)
 }
@@ -180,10 +180,10 @@ fn resume(path: &Path, args: &Soak, experiment: &Experiment) -> Result<(Sum, Cov
     Ok((sum, stored))
 }
 
-/// An old result does not name its rules, but other rules often give another run.
-/// A rule that changes none of the repeated runs goes unnoticed, and `merge` repeats none.
+/// Repeats an old result's seed and compares fingerprints, because old results do not record their disabled rules. A
+/// rule that changes none of the repeated runs goes unnoticed. `merge` makes no such check.
 fn require_same_run(args: &Soak, old: &Outcome) -> Result<(), String> {
-    // A run ends at its first violation, and later versions decide more histories.
+    // Later versions decide Linearizability for more histories, so they may stop the same run at a different point.
     let may_end_elsewhere = old.undecided > 0 || old.property.as_deref() == Some(Property::Linearizability.name());
     if may_end_elsewhere || run_seed(args, old.seed).fingerprint == old.fingerprint {
         return Ok(());
@@ -195,10 +195,10 @@ fn require_same_run(args: &Soak, old: &Outcome) -> Result<(), String> {
     ))
 }
 
-/// `raft-sim merge`: the totals of several soaks, such as the shards of one.
+/// `raft-sim merge`: prints the totals of several soaks, such as the shards of one soak.
 ///
-/// All must test the same Raft: one version with one set of rules. Their faults may differ, but the seeds of one
-/// setting never fill the gaps of another.
+/// All results must come from one version with one set of rules. Their fault settings may differ, and missing seeds are
+/// counted separately for each setting.
 pub(crate) fn merge(args: &Merge, out: &mut impl Write) -> Result<Verdict, Error> {
     let mut sum = Sum::default();
     let mut settings = BTreeMap::<Experiment, Coverage>::new();

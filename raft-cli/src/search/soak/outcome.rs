@@ -1,4 +1,4 @@
-//! What one run of a soak came to, as a line of JSON; and what all of them came to together.
+//! The outcome of one soak run as a line of JSON, and the totals over all runs.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -10,38 +10,36 @@ use serde::{Deserialize, Serialize};
 use crate::search::results::{Experiment, Stored};
 use crate::shared::output::{counted, escape};
 
-/// What one run came to.
+/// The outcome of one run.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub(crate) struct Outcome {
     pub(crate) plan: String,
     pub(crate) seed: u64,
-    /// How long the run was to be, in microseconds of virtual time.
+    /// The planned duration of the run, in microseconds of virtual time.
     pub(crate) duration_us: u64,
     #[serde(default = "default_version", skip_serializing_if = "is_default_version")]
     pub(crate) scenario_version: u32,
-    /// Read it with [`Self::kind`].
+    /// The stored verdict. Use [`Self::kind`], which corrects the verdicts of old versions.
     verdict: Kind,
-    /// What was wrong, in a sentence.
+    /// A sentence that says why the run failed or is undecided.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) why: Option<String>,
-    /// The property that is violated.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) property: Option<String>,
-    /// Where the run ended, in microseconds.
+    /// The virtual time at which the run ended, in microseconds.
     pub(crate) time_us: u64,
     pub(crate) events: u64,
     pub(crate) committed: u64,
-    /// How many of their operations clients were answered, and how often it could not be decided whether the answers so far can
-    /// be explained.
+    /// The number of answered client operations. `undecided` counts the linearizability checks that hit their limit.
     pub(crate) answered: u64,
     pub(crate) undecided: u64,
-    /// How many inputs of each kind were applied.
+    /// The number of applied inputs of each kind.
     pub(crate) inputs: BTreeMap<String, u64>,
-    /// The slowest of its calms, in microseconds: a leader, answers, agreement.
+    /// The longest times in any quiet period to elect a leader, answer clients and agree, in microseconds.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) slowest_us: Option<[u64; 3]>,
     pub(crate) fingerprint: String,
-    /// Lines up to version 0.1.3 have neither this nor `range`.
+    /// The settings of the run. Lines up to version 0.1.3 lack this field and `range`.
     pub(crate) experiment: Option<Experiment>,
     pub(crate) range: Option<[u64; 2]>,
 }
@@ -73,19 +71,19 @@ const fn is_default_version(version: &u32) -> bool {
     *version == Scenario::VERSION
 }
 
-/// In a word, what a run came to.
+/// The verdict of a run.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum Kind {
     Holds,
-    /// Nothing failed, but a check reached its limit, or the run was too short for it.
+    /// Nothing failed, but a check reached its limit, or the run was too short to judge.
     Undecided,
     Violated,
     Stalled,
     ExcessTraffic,
-    /// The program itself went wrong.
+    /// The simulator panicked.
     Panicked,
-    /// There is no such run.
+    /// The scenario is invalid, so it could not be run.
     Unlivable,
 }
 
@@ -103,7 +101,6 @@ impl Kind {
 
 const UNDECIDED: &str = "the check of Linearizability reached its limit";
 
-/// How a run ended.
 pub(crate) enum Ended {
     Holds,
     Undecided { why: String },
@@ -114,7 +111,7 @@ pub(crate) enum Ended {
     Unlivable { why: String },
 }
 
-/// Correct servers may need the whole quiet period, so a shorter run proves no stall.
+/// The ending of a run that is too short to judge. Correct servers may need a whole quiet period to make progress.
 fn too_short(plan: Plan, state: impl fmt::Display) -> Ended {
     let seconds = plan.quiet_period_us() / 1_000_000;
     Ended::Undecided {
@@ -123,7 +120,7 @@ fn too_short(plan: Plan, state: impl fmt::Display) -> Ended {
 }
 
 impl Outcome {
-    /// Of a run that has no world to look at.
+    /// An outcome without statistics, as for a run that panicked or could not start.
     pub(crate) fn of(plan: Plan, planned: &Planned, ended: Ended) -> Self {
         let (verdict, why, property) = match ended {
             Ended::Holds => (Kind::Holds, None, None),
@@ -160,7 +157,7 @@ impl Outcome {
         }
     }
 
-    /// Of a run that was lived.
+    /// The outcome of a completed run, with its statistics.
     pub(crate) fn of_lived(plan: Plan, planned: &Planned, lived: &SoakResult) -> Self {
         let SoakResult { world, progress, stalled } = lived;
         let ended = match (world.violation(), stalled) {
@@ -200,7 +197,7 @@ impl Outcome {
     }
 }
 
-/// What all runs came to.
+/// The totals over all runs.
 #[derive(Default, Debug)]
 pub(crate) struct Sum {
     runs: u64,
@@ -212,13 +209,13 @@ pub(crate) struct Sum {
     verdicts: BTreeMap<Kind, u64>,
     inputs: BTreeMap<String, u64>,
     slowest_us: [u64; 3],
-    /// Those that did not end well, with their seeds.
+    /// The seed and the reason of each failed run.
     bad: Vec<(u64, String)>,
-    /// Listed apart, so that they cannot displace a failure.
+    /// Undecided runs have their own list, so that they cannot push a failure out of the report.
     undecided_runs: Vec<(u64, String)>,
 }
 
-/// How many bad runs are named.
+/// The maximum number of failed runs, and of undecided runs, that the report lists.
 const NAMED_MAX: usize = 20;
 
 impl Sum {

@@ -1,4 +1,4 @@
-//! Reads the run of a `.raft` file, which holds the text of one figure's block.
+//! Reads the scenario in a `.raft` file, which holds the text of one figure (a `raft` block).
 
 use std::path::Path;
 
@@ -11,7 +11,7 @@ pub(super) fn is_block(path: &Path) -> bool {
     path.extension().is_some_and(|extension| extension.eq_ignore_ascii_case("raft"))
 }
 
-/// The run that the figure's link opens. `path` is the block's file.
+/// Returns the scenario that the figure's link would open. `path` is the `.raft` file.
 pub(super) fn read(text: &str, path: &Path) -> Result<ScenarioFile, String> {
     let block = Block::parse(text).map_err(|mistake| describe(&mistake, mistake.line.unwrap_or(1)))?;
     let located = |mistake: &Mistake| describe(mistake, block.line_of(mistake.attribute, mistake.line));
@@ -19,7 +19,7 @@ pub(super) fn read(text: &str, path: &Path) -> Result<ScenarioFile, String> {
     tag.scenario = named_scenario(&block, path)?;
     let figure = Figure::new(&tag).map_err(|mistake| located(&mistake))?;
     let outline = figure.outline();
-    // Impossible logs get the warning of every scenario.
+    // Most notices are errors here. Unreachable logs are not: `Source::load` warns about them for every scenario.
     if let Some(slip) =
         outline.notices.iter().find(|one| !matches!(one.expected, Expected::Reachable | Expected::MoreRows))
     {
@@ -49,7 +49,7 @@ fn named_scenario(block: &Block, path: &Path) -> Result<Option<Scenario>, String
     Ok(Some(file.scenario))
 }
 
-/// The full wording of each kind is in the figure's script, with its translations.
+/// Describes a mistake briefly. The figure's script on the page has the full wording and its translations.
 fn describe(Mistake { found, expected, detail, .. }: &Mistake, line: u32) -> String {
     let advice = match expected {
         Expected::Meant => format!("expected `{detail}`"),

@@ -4,7 +4,7 @@ use std::io;
 
 use raft_sim::trace::Decoder;
 
-/// Decodes a file. Invalid text stays invalid.
+/// Converts a file to UTF-8 without validating it.
 pub(crate) fn utf8(bytes: &[u8]) -> io::Result<Vec<u8>> {
     Decoder::default().decode(bytes, true).map_err(io::Error::other)
 }

@@ -1,14 +1,14 @@
-//! Decodes the files that spreadsheets and forms export. On Windows they often have the system's older encoding.
+//! Decodes the files that spreadsheets and forms export. On Windows, these often have a legacy encoding.
 
 use encoding_rs::{Encoding, GBK, WINDOWS_1252};
 
 use super::decode;
 use crate::shared::output::note;
 
-/// The first bytes of a zip archive such as .xlsx, and of .xls.
+/// The magic bytes of a zip archive (such as .xlsx), and of an .xls file.
 const WORKBOOKS: [&[u8]; 2] = [b"PK\x03\x04", b"\xd0\xcf\x11\xe0"];
 
-/// Returns the text, or why the file has none.
+/// Returns the decoded text, or the reason why the file cannot be read as text.
 pub(super) fn text(bytes: &[u8], given: Option<&'static Encoding>) -> Result<String, String> {
     if WORKBOOKS.iter().any(|start| bytes.starts_with(start)) {
         return Err("found a workbook or a zip archive; expected text. Save it as CSV, or unpack it".into());
@@ -37,7 +37,8 @@ pub(crate) fn older_encoding(bytes: &[u8]) -> &'static Encoding {
     if is_gbk(bytes) { GBK } else { WINDOWS_1252 }
 }
 
-/// Western text is often valid GBK too. But there, a byte above ASCII is an accented letter within an ASCII word.
+/// Whether the text is probably GBK. Western text is often valid GBK too, but its non-ASCII bytes are accented letters
+/// inside ASCII words.
 fn is_gbk(bytes: &[u8]) -> bool {
     let (mut accented, mut other) = (0, 0);
     for word in bytes.split(|byte| byte.is_ascii() && !byte.is_ascii_alphabetic()) {

@@ -1,6 +1,6 @@
-//! Reads the run in a link of the page. Nothing is downloaded.
+//! Decodes the scenario in a link to the page. Nothing is downloaded.
 //!
-//! The page reads the same forms in `storage/parse-link.ts` and `element/frame-page.ts`.
+//! The page parses the same formats in `storage/parse-link.ts` and `element/frame-page.ts`.
 
 use std::collections::BTreeMap;
 use std::str::FromStr;
@@ -26,14 +26,14 @@ fn is_run_fragment(text: &str) -> bool {
     ["r=", "t=", "n="].iter().any(|start| text.starts_with(start))
 }
 
-/// The cluster of an element without attributes.
+/// The default cluster, which the page's element shows if it has no attributes.
 pub(super) fn plain_cluster() -> ScenarioFile {
     let mut file = ScenarioFile::default();
     file.scenario.seed = 1;
     file
 }
 
-/// Returns the scenario, not yet validated, and the link's moment in microseconds.
+/// Returns the scenario, not yet validated, and the time at which the link opens it, in microseconds.
 pub(super) fn read(link: &str) -> Result<(ScenarioFile, u64), String> {
     // The link may have been copied from HTML source.
     let link = link.replace("&amp;", "&");
@@ -47,7 +47,7 @@ pub(super) fn read(link: &str) -> Result<(ScenarioFile, u64), String> {
     let Some(text) = parameters.get("start-at").filter(|text| !text.is_empty()) else { return Ok((file, moment_us)) };
     let start_ms = text.parse::<f64>().ok().filter(|ms| *ms >= 0.0);
     let start_ms = start_ms.ok_or_else(|| format!("start-at is `{text:.24}`; expected milliseconds"))?;
-    // Whole milliseconds, rounded up, include the moment.
+    // Round up to whole milliseconds, so that the run includes the requested time.
     Ok((file, (start_ms.ceil() as u64).saturating_mul(1_000)))
 }
 

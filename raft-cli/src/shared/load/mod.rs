@@ -16,7 +16,7 @@ pub(crate) use source::{Loaded, MINUTE_US, Source};
 
 use crate::shared::error::Error;
 
-/// The largest file that is read.
+/// The maximum size of an input file.
 const FILE_BYTES_MAX: u64 = 5_000_000;
 
 /// Opens a file, or the standard input for `-`.
@@ -29,7 +29,7 @@ pub(crate) fn text(path: &Path) -> Result<String, Error> {
     decode::text(&bytes(path)?).map_err(|error| Error::File { path: path.into(), error })
 }
 
-/// Like [`text`], for a file from a spreadsheet or a form, which may have an older encoding.
+/// Like [`text`], for a file from a spreadsheet or a form, which may have a legacy encoding.
 pub(crate) fn exported_text(path: &Path, encoding: Option<&'static Encoding>) -> Result<String, Error> {
     export::text(&bytes(path)?, encoding).map_err(|why| Error::unreadable(path, why))
 }
@@ -38,7 +38,7 @@ pub(crate) fn exported_text(path: &Path, encoding: Option<&'static Encoding>) ->
 pub(crate) fn bytes(path: &Path) -> Result<Vec<u8>, Error> {
     let named = |error| Error::File { path: path.into(), error };
     let mut bytes = Vec::new();
-    // One byte more than may be there shows that there are too many.
+    // Read one byte beyond the limit, to detect a file that is too large.
     let read = open(path).map_err(named)?.take(FILE_BYTES_MAX + 1).read_to_end(&mut bytes);
     if read.map_err(named)? as u64 > FILE_BYTES_MAX {
         return Err(Error::TooLarge { path: path.into(), at_most: FILE_BYTES_MAX });
@@ -50,7 +50,7 @@ fn scene_names() -> String {
     raft_sim::scenes::names().collect::<Vec<_>>().join(", ")
 }
 
-/// Adds what was found to a JSON syntax error, which names only a position.
+/// Describes a JSON error. A syntax error gives only a position, so the text at that position is added.
 fn describe(text: &str, error: &serde_json::Error) -> String {
     if text.trim().is_empty() {
         return "expected a scenario in JSON, found an empty file".to_owned();

@@ -12,7 +12,7 @@ use crate::shared::output::note;
 
 /// The default duration of `run` and `shrink`.
 pub(crate) const MINUTE_US: u64 = 60_000_000;
-/// The latest moment that a link can request without `--until`.
+/// The latest time that a link can run to without `--until`.
 const LINK_MOMENT_US_MAX: u64 = 60 * MINUTE_US;
 
 #[derive(clap::Args, Debug)]
@@ -28,16 +28,16 @@ pub(crate) struct Source {
 /// A validated scenario.
 pub(crate) struct Loaded {
     pub(crate) file: ScenarioFile,
-    /// The name of its source in error messages.
+    /// The name of the scenario's source, for error messages.
     pub(crate) name: PathBuf,
-    /// Why correct Raft cannot reach its initial state.
+    /// The reason, if correct Raft cannot reach the scenario's initial state.
     pub(crate) impossible_start: Option<Impossibility>,
-    /// The moment that a link opens, otherwise 0.
+    /// The time at which a link opens the run, or 0 for other sources.
     moment_us: u64,
 }
 
 impl Source {
-    /// The file that is read, or `-`. A scene or a link has none.
+    /// The path of the scenario file, or `-`. `None` for a scene or a link.
     pub(crate) fn file(&self) -> Option<&Path> {
         self.scenario.as_deref().filter(|&path| path.is_file() || path == Path::new("-"))
     }
@@ -67,7 +67,7 @@ impl Source {
 }
 
 impl Loaded {
-    /// The end of the run: `--until` if given, otherwise the later of the default and a link's moment.
+    /// The end of the run: `--until` if given, otherwise the later of the default and the link's time.
     pub(crate) fn until_us(&self, given: Option<u64>, default_us: u64) -> Result<u64, Error> {
         if given.is_none() && self.moment_us > LINK_MOMENT_US_MAX {
             let why = format!("its moment is later than 1h; pass --until {}us to run that far", self.moment_us);
@@ -94,7 +94,7 @@ fn read(argument: &Path) -> Result<Loaded, Error> {
             other => other,
         })?,
     };
-    // No block starts with a brace, and a scenario may have any file name.
+    // A JSON scenario may be named `.raft` too. It starts with a brace, which a figure's text never does.
     let file = if block::is_block(argument) && !text.trim_start().starts_with('{') {
         block::read(&text, argument)
     } else {

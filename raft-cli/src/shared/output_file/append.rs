@@ -7,7 +7,7 @@ use std::path::Path;
 use crate::search::results::{LINE_BYTES_MAX, is_cut_off};
 use crate::shared::load::decode;
 
-/// A last line that is cut off is removed; a complete one gets its line ending.
+/// Opens a file for appending. A truncated last line is removed, and a complete one gets its missing line break.
 pub(super) fn open(path: &Path) -> io::Result<File> {
     let mut file = File::options().create(true).read(true).append(true).open(path)?;
     let mut head = Vec::new();

@@ -1,4 +1,4 @@
-//! Recognises the command's own earlier outputs, including those of released versions.
+//! Recognises files that raft-sim wrote earlier, in any released version, so that no other file is overwritten.
 
 use std::fs::File;
 use std::io::{self, Read};
@@ -10,36 +10,36 @@ use crate::own_raft::test;
 use crate::shared::load::decode;
 use crate::teach::figure::mark;
 
-/// Enough for any scenario or picture. A trace is known by its first line.
+/// The number of bytes read to recognise a scenario or a picture. A trace is recognised by its first line.
 const READ_BYTES_MAX: u64 = 32_000_000;
 const TRACE_HEAD_BYTES: u64 = 100_000;
 
-/// Every version writes all options of a scenario, even these. People write only those that they change.
+/// Options that mark a scenario as generated: raft-sim writes all options, but people write only those they change.
 const RARE_OPTIONS: [&str; 3] = ["entries_in_flight_max", "snapshot_chunk_bytes", "clock_drift_ppm_max"];
 
-/// The content of an output, which decides what it may replace. An empty file may always be replaced.
+/// The kind of an output, which decides which existing files it may replace. An empty file may always be replaced.
 pub(crate) enum Kind {
     /// A trace of `run` or `test`.
     Trace,
     Scenario,
-    /// The picture of a figure in these notes.
+    /// The picture of a figure in the file `notes`.
     Picture {
         notes: PathBuf,
     },
     /// A trace of a Go test.
     LabTrace,
-    /// The output of a Go test, or a file that it has created. It can have any content, so only its name marks it.
+    /// The output of a Go test, or a file that the test created. Its content is arbitrary, so it replaces any file.
     LabFile,
-    /// A file of `new`, which replaces nothing.
+    /// A file that `raft-sim new` creates. It replaces no file that has content.
     Skeleton,
     /// The notes that `figure --embed` was asked to change.
     Notes,
-    /// Lines are added to it. The caller has read the file to resume, and has refused any other content.
+    /// A result file to append to. The caller has already read it and refused any other content.
     Results,
 }
 
 impl Kind {
-    /// Whether the user names a folder, and the command names the files in it.
+    /// Whether missing folders are created. They are if the user names a folder and the command names the files.
     pub(super) const fn creates_folders(&self) -> bool {
         matches!(self, Self::Picture { .. } | Self::LabTrace | Self::LabFile | Self::Skeleton)
     }
@@ -88,12 +88,12 @@ fn trace_header(text: &str) -> Option<Value> {
     serde_json::from_str(text.lines().next()?).ok().filter(|header: &Value| header["raft_trace"].is_u64())
 }
 
-/// The recording of another program may be the only copy.
+/// Whether raft-sim generated this trace. Another program's trace may be the only copy, so it is never replaced.
 fn is_simulated(header: &Value) -> bool {
     header["about"].as_str().is_some_and(|about| about.starts_with("raft-sim ")) || test::is_own_header(header)
 }
 
-/// Only people add expectations.
+/// Whether raft-sim generated this scenario. A scenario with expectations was edited, because only people add them.
 fn is_generated_scenario(text: &str) -> bool {
     serde_json::from_str(text).is_ok_and(|scenario: Value| {
         RARE_OPTIONS.iter().all(|name| scenario["options"].get(name).is_some()) && scenario.get("expect").is_none()

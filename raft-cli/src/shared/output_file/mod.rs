@@ -1,7 +1,7 @@
 //! Opens every file that the command writes for the user (docs/run.md).
 //!
-//! A command calls [`OutputFile::open`] before its work, so that a wrong path costs neither time nor a file.
-//! A test in tests/output_files.rs refuses any other way to write a file.
+//! A command calls [`OutputFile::open`] before its work, so that a wrong path wastes no time and destroys no file.
+//! A test in tests/output_files.rs fails if the source writes a file in any other way.
 
 mod append;
 mod kind;
@@ -20,9 +20,9 @@ use crate::shared::progress::AboveProgress;
 pub(crate) use kind::Kind;
 use replacement::Replacement;
 
-/// An output that may be written. An existing file is replaced only by [`Self::finish`].
+/// An output that has been checked for writing. An existing file is replaced only by [`Self::finish`].
 pub(crate) struct OutputFile {
-    /// As the user has spelled it.
+    /// The path as the user typed it.
     path: PathBuf,
     kind: Kind,
     sink: Sink,
@@ -35,10 +35,10 @@ enum Sink {
 }
 
 impl OutputFile {
-    /// `others` are the command's inputs and its other outputs. `-` is the standard output, and among `others` the
-    /// standard input.
+    /// Opens an output, or standard output for `-`. `others` are the command's inputs and its other outputs, where `-`
+    /// means standard input.
     ///
-    /// Refuses one of `others`, an existing file of another kind, and a path that cannot be written.
+    /// Refuses a path in `others`, an existing file of another kind, and a path that cannot be written.
     pub(crate) fn open(path: &Path, kind: Kind, others: &[&Path]) -> Result<Self, Error> {
         let sink = Sink::open(path, &kind, others).map_err(|error| Error::File { path: path.into(), error })?;
         Ok(Self { path: path.into(), kind, sink })
@@ -59,16 +59,16 @@ impl OutputFile {
         self.finish()
     }
 
-    /// Puts the written content in the place of the old file.
+    /// Flushes the content and replaces the old file with it.
     pub(crate) fn finish(mut self) -> Result<(), Error> {
         self.flush()?;
         let Sink::Replacement(replacement) = self.sink else { return Ok(()) };
-        // The user may have saved another file under this name during the work.
+        // Check again, because the user may have saved another file under this name while the command ran.
         let replaced = self.kind.check(&self.path).and_then(|()| replacement.commit());
         replaced.map_err(|error| Error::File { path: self.path, error })
     }
 
-    /// Reports that there is nothing to write, so that nobody takes an old file for this command's result.
+    /// Reports that the file was not written, so that the user does not mistake an old file for the new result.
     pub(crate) fn skip(self, reason: &str) {
         let has_old_file = matches!(self.sink, Sink::Replacement(_)) && self.path.is_file();
         let old_file = if has_old_file { "; the file from before is unchanged" } else { "" };
@@ -121,7 +121,7 @@ impl Sink {
             return Ok(Self::Stream(Box::new(output::stderr())));
         }
         kind.check(path)?;
-        // A rename ignores the permissions of the file that it replaces.
+        // Check the old file's permissions here, because a rename would ignore them.
         if let Ok(old) = fs::metadata(path) {
             if old.permissions().readonly() {
                 return Err(io::Error::other("the file is read-only"));

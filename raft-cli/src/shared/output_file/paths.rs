@@ -1,4 +1,4 @@
-//! Finds the file that a path means.
+//! Resolves paths, and finds out whether two paths name the same file.
 
 use std::path::{self, Path, PathBuf};
 use std::{fs, io};
@@ -10,7 +10,7 @@ pub(crate) fn resolve(path: &Path) -> io::Result<PathBuf> {
     let path = path::absolute(path)?;
     let missing = match path.canonicalize() {
         Err(error) if error.kind() == io::ErrorKind::NotFound => error,
-        // A circle of links ends here too.
+        // This includes the error for a cycle of links, which ends the recursion.
         result => return result,
     };
     let Some(folder) = path.parent() else { return Err(missing) };
@@ -21,7 +21,7 @@ pub(crate) fn resolve(path: &Path) -> io::Result<PathBuf> {
     }
 }
 
-/// Whether both mean one file, also through links. `other` may be `-` for the standard input.
+/// Whether both paths name the same file, even through links. `other` may be `-` for standard input.
 pub(crate) fn is_same(path: &Path, other: &Path) -> bool {
     if other == Path::new("-") {
         is_open_as(path, Handle::stdin())
@@ -32,7 +32,7 @@ pub(crate) fn is_same(path: &Path, other: &Path) -> bool {
     }
 }
 
-/// Compares only regular files, because opening a named pipe would wait for its other end.
+/// Whether `handle` is the regular file at `path`. Other paths are not opened, because a named pipe would block.
 pub(super) fn is_open_as(path: &Path, handle: io::Result<Handle>) -> bool {
     path.is_file() && matches!((Handle::from_path(path), handle), (Ok(file), Ok(handle)) if file == handle)
 }

@@ -1,11 +1,11 @@
-//! Collects new content in a temporary file, so that a failure leaves the old file whole.
+//! Collects new content in a temporary file, so that a failure leaves the old file intact.
 //!
-//! That file has no name until it is complete, so the system removes it however the command ends. A signal handler
-//! would miss SIGKILL, and would undo `nohup`.
+//! The temporary file has no name until it is complete, so the operating system removes it however the command ends.
+//! Cleanup in a signal handler would miss SIGKILL, and would undo `nohup`.
 //!
 //! Complete content gets a hidden name, `.raft-sim-*`, and is then renamed. Only a command that is killed between these
-//! steps leaves that file. Without Linux's `O_TMPFILE`, the first step copies the content. Other hard links to the old
-//! file keep the old content.
+//! steps leaves that file behind. Without Linux's `O_TMPFILE`, the first step copies the content. Other hard links to
+//! the old file keep the old content.
 
 use std::fs::{self, File};
 use std::io::{self, BufWriter, ErrorKind, Seek};
@@ -24,14 +24,14 @@ pub(super) struct Replacement {
 
 #[derive(Clone, Copy)]
 enum Method {
-    /// The temporary file is beside the target, and replaces it in one step.
+    /// The temporary file is in the target's folder, and replaces the target atomically.
     Rename,
     /// The target can be written but not replaced, so the complete content is copied into it.
     Copy,
 }
 
 impl Replacement {
-    /// Checks that the file can be written, and changes nothing.
+    /// Checks that the file can be written, without changing anything.
     pub(super) fn prepare(path: &Path, creates_folders: bool) -> io::Result<Self> {
         if paths::is_descriptor(path) && path.is_file() {
             return Ok(Self { target: path.into(), method: Method::Copy, content: None });
@@ -91,7 +91,7 @@ impl Replacement {
                 return Ok(linked.into_temp_path());
             }
         }
-        // It has the permissions of any new file. The library's default would make it private.
+        // Create the file manually to get the usual permissions. `tempfile` would make it private.
         let mut named = hidden.make_in(folder, |path| File::create_new(path))?;
         self.inherit_access(named.as_file());
         copy(content, named.as_file_mut())?;
@@ -99,7 +99,8 @@ impl Replacement {
         Ok(named.into_temp_path())
     }
 
-    /// Otherwise a power failure could leave an empty file in place of the old one. Some shares cannot sync.
+    /// Syncs before a file is replaced, so that a power failure cannot leave it empty. Only a full disk or quota is an
+    /// error, because some network drives cannot sync.
     fn sync(&self, file: &File) -> io::Result<()> {
         match self.target.exists().then(|| file.sync_all()) {
             Some(Err(error)) if matches!(error.kind(), ErrorKind::StorageFull | ErrorKind::QuotaExceeded) => Err(error),
@@ -107,7 +108,8 @@ impl Replacement {
         }
     }
 
-    /// Failures are ignored: only root can give a file away, and some file systems have no permissions.
+    /// Copies the old file's owner and permissions. Failures are ignored: only root can change the owner, and some file
+    /// systems have no permissions.
     fn inherit_access(&self, file: &File) {
         let Ok(old) = fs::metadata(&self.target) else { return };
         #[cfg(unix)]
@@ -120,7 +122,7 @@ impl Replacement {
     }
 }
 
-/// Names an unnamed file without a copy. Not every file system can.
+/// Gives an unnamed file a name without copying it. Some file systems do not support this.
 #[cfg(target_os = "linux")]
 fn link(file: &File, path: &Path) -> io::Result<()> {
     use rustix::fs::{AtFlags, CWD, linkat};
@@ -132,7 +134,7 @@ fn folder_of(file: &Path) -> &Path {
     file.parent().unwrap_or(file)
 }
 
-/// The errors of a read-only folder, and of a single file that is mounted into a container.
+/// Whether the error comes from a read-only folder, or from a single file that is mounted into a container.
 fn forbids_rename(error: &io::Error) -> bool {
     matches!(error.kind(), ErrorKind::PermissionDenied | ErrorKind::ReadOnlyFilesystem | ErrorKind::ResourceBusy)
 }

@@ -4,9 +4,9 @@ use std::path::{Path, PathBuf};
 
 use hyper::{Method, StatusCode, header};
 
-/// The page's own headers, as a host should send them. lit names its Trusted Types policy `lit-html`; workers, and the classic
-/// script in frames without an origin, are started by two of the page's own; wasm needs
-/// `'wasm-unsafe-eval'`. There is no `frame-ancestors`: even `*` blocks notes opened from disk and frames without an origin.
+/// The security headers that a host should send with the page. The Trusted Types policies are lit's `lit-html`, and two
+/// that start workers and, in frames without an origin, the classic script. WebAssembly needs `'wasm-unsafe-eval'`.
+/// There is no `frame-ancestors`: even `*` blocks notes opened from disk and frames without an origin.
 const SECURITY_HEADERS: [(&str, &str); 3] = [
     (
         "Content-Security-Policy",
@@ -18,26 +18,26 @@ const SECURITY_HEADERS: [(&str, &str); 3] = [
     ("Referrer-Policy", "no-referrer"),
 ];
 
-/// Whoever rebuilds and reloads wants what was just built.
+/// The `Cache-Control` value for most files, so that a reload shows the latest build.
 const ASK_AGAIN: &str = "no-cache";
-/// For a file whose name changes with its content, as in docs/hosting.md.
+/// The `Cache-Control` value for a file whose name contains a hash of its content (docs/hosting.md).
 const KEEP: &str = "public, max-age=31536000, immutable";
 
-/// Marks a single-file page, under any file name. It allows its scripts by their hashes, which only the page can know.
+/// Identifies the single-file build under any file name. That page sets its own policy, with the hashes of its scripts.
 const SINGLE_FILE_MARK: &str = r#"<script type="text/plain" id="raft-playground-script">"#;
 
-/// Sets its own policy too. In a sandboxed frame, WebKit would match nothing with the header's `'self'`.
+/// Pages that set their own security policy. In a sandboxed frame, WebKit matches nothing with a header's `'self'`.
 const FRAME_PAGES: [&str; 2] = ["embed.html", "figure.html"];
 
-/// A request without its body, which no file needs.
+/// A request without its body, which static files do not need.
 pub(crate) type Request = hyper::Request<()>;
 
-/// What to send. A body is read into memory: the largest file of the site is a few hundred kilobytes.
+/// An HTTP response. The whole body is held in memory.
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) struct Response {
     pub(crate) status: StatusCode,
     pub(crate) content_type: &'static str,
-    /// One more header, as name and value.
+    /// An additional header, as name and value.
     pub(crate) header: Option<(&'static str, String)>,
     pub(crate) has_its_own_policy: bool,
     pub(crate) cache_control: &'static str,
@@ -57,7 +57,7 @@ impl Response {
         }
     }
 
-    /// Adds the headers that every answer carries.
+    /// Converts to a hyper response, and adds the headers that every response carries.
     pub(crate) fn with_headers(self) -> hyper::Response<Vec<u8>> {
         let mut response = hyper::Response::builder()
             .status(self.status)
@@ -69,7 +69,7 @@ impl Response {
         for (name, value) in own.into_iter().chain(security) {
             response = response.header(name, value);
         }
-        // Only `header` can be invalid, and a plain response has none.
+        // Only `self.header` can be invalid. A plain response has none, so the recursion ends.
         response.body(self.body).unwrap_or_else(|_| Self::plain(StatusCode::BAD_REQUEST).with_headers())
     }
 }
@@ -85,7 +85,7 @@ pub(crate) fn answer(root: &Path, request: &Request) -> Response {
         return Response { header: Some(allow), ..Response::plain(StatusCode::METHOD_NOT_ALLOWED) };
     }
     if request.uri().authority().is_some() {
-        // Only a proxy is asked for a whole address.
+        // A request with a full URL is meant for a proxy.
         return Response::plain(StatusCode::BAD_REQUEST);
     }
     let path = request.uri().path();
@@ -94,7 +94,7 @@ pub(crate) fn answer(root: &Path, request: &Request) -> Response {
     file.extend(&segments);
     if file.is_dir() {
         if !path.ends_with('/') {
-            // Without the slash, the relative links of the page behind it would lead elsewhere.
+            // Redirect to the path with a final slash, or the page's relative links would resolve wrongly.
             let location = path
                 .split('/')
                 .filter(|segment| !segment.is_empty())
@@ -106,7 +106,7 @@ pub(crate) fn answer(root: &Path, request: &Request) -> Response {
         }
         file.push("index.html");
     }
-    // Resolves links as well: whatever the way, the file served is one beneath the root.
+    // Resolve symbolic links before the check, so that no file outside the root is served.
     let Ok(real) = file.canonicalize() else { return Response::plain(StatusCode::NOT_FOUND) };
     if !real.starts_with(root) {
         return Response::plain(StatusCode::NOT_FOUND);
@@ -130,7 +130,7 @@ pub(crate) fn has_content_hash(name: &str) -> bool {
     hash.len() == 8 && hash.bytes().all(|byte| byte.is_ascii_uppercase() || byte.is_ascii_digit())
 }
 
-/// A source map has the hash of its script, and a page's name may end in a date.
+/// Whether a file can be cached forever. A source map has its script's hash, and a page's date can look like a hash.
 fn never_changes(path: &str) -> bool {
     has_content_hash(path) && [".js", ".wasm"].iter().any(|end| path.ends_with(end))
 }
@@ -150,8 +150,8 @@ pub(crate) fn private_file(request: &Request, path: &Path) -> Response {
         .map_or(Response::plain(StatusCode::NOT_FOUND), |body| Response { body, ..Response::plain(StatusCode::OK) })
 }
 
-/// The decoded names between the slashes, or `None` where one of them is not a plain file name: steps upwards, and
-/// what some system takes for a separator, a drive or an end, never get as far as the file system.
+/// Splits a path into decoded segments. Returns `None` if a segment is `.` or `..`, or contains a character that some
+/// operating system treats as a separator, a drive or a terminator.
 fn segments(path: &str) -> Option<Vec<String>> {
     let path = path.strip_prefix('/')?;
     let decoded: Option<Vec<String>> =
@@ -181,7 +181,7 @@ fn content_type(path: &Path) -> &'static str {
         "html" => "text/html; charset=utf-8",
         "js" | "mjs" => "text/javascript; charset=utf-8",
         "css" => "text/css; charset=utf-8",
-        // Browsers compile a module while it arrives only when it is called by this name.
+        // Browsers compile WebAssembly while it downloads only with this content type.
         "wasm" => "application/wasm",
         "json" | "map" => "application/json; charset=utf-8",
         "webmanifest" => "application/manifest+json; charset=utf-8",
@@ -204,7 +204,7 @@ mod tests {
     struct Site(PathBuf);
 
     impl Site {
-        /// `<temporary>/site` with a few files, beside a file that must never be served.
+        /// Creates `<temporary>/site` with a few files, and beside it a file that must never be served.
         fn new(name: &str) -> Self {
             let base = std::env::temp_dir().join(format!("raft-xtask-http-{name}-{}", std::process::id()));
             let root = base.join("site");
@@ -222,7 +222,7 @@ mod tests {
         }
     }
 
-    /// The value of a header as it is sent.
+    /// The value of a header in the final response.
     fn sent(response: Response, name: &str) -> Option<String> {
         response.with_headers().headers().get(name).map(|value| value.to_str().unwrap().to_owned())
     }
@@ -241,7 +241,7 @@ mod tests {
         assert_eq!(site.get("/guide/").body, b"<p>guide</p>");
         let moved = site.get("/guide");
         assert_eq!((moved.status, moved.header), (StatusCode::MOVED_PERMANENTLY, Some(("Location", "/guide/".into()))));
-        // Two slashes in front would lead the browser to another host.
+        // A location with two leading slashes would send the browser to another host.
         assert_eq!(site.get("//guide").header, Some(("Location", "/guide/".into())));
     }
 

@@ -1,7 +1,7 @@
-//! The static server, which listens only on 127.0.0.1.
+//! The static file server, which listens only on 127.0.0.1.
 //!
-//! xtask includes this module too, and the first `cargo xtask play` waits for its dependencies. It therefore uses plain
-//! hyper, which compiles in less than half the time of axum.
+//! xtask includes this module too, and the first `cargo xtask play` waits until xtask's dependencies are compiled. The
+//! module therefore uses plain hyper, which compiles in less than half the time of axum.
 
 pub(crate) mod connections;
 pub(crate) mod files;
@@ -20,10 +20,9 @@ use hyper::body::{Bytes, Incoming};
 use hyper::service::service_fn;
 
 const PORT_FIRST: u16 = 8080;
-/// How many ports to try: someone with this many servers running has to choose one.
+/// The number of ports to try. If all are taken, the user must pass `--port`.
 const PORTS_TRIED: u16 = 100;
 
-/// The files to serve.
 pub(crate) struct Site {
     /// The canonical path of the page's directory.
     pub(crate) root: PathBuf,
@@ -31,9 +30,9 @@ pub(crate) struct Site {
     pub(crate) files: Vec<(String, PathBuf)>,
 }
 
-/// Decides what a request is answered with.
+/// Produces the response to a request.
 pub(crate) trait Answer: Send + Sync + 'static {
-    /// May block, for example until a build ends.
+    /// Returns the response. This may block, for example until a build ends.
     fn answer(&self, request: &Request) -> Response;
 }
 
@@ -57,14 +56,14 @@ pub(crate) fn serve(site: Arc<impl Answer>, listener: TcpListener) -> io::Result
     runtime.block_on(connections::accept(listener, service))
 }
 
-/// Answers on another thread, so that a slow answer delays no other one.
+/// Computes the response on another thread, so that a slow response does not delay others.
 pub(crate) async fn respond(site: Arc<impl Answer>, request: Request) -> hyper::Response<Full<Bytes>> {
     let answer = tokio::task::spawn_blocking(move || site.answer(&request)).await;
     let response = answer.unwrap_or_else(|_| Response::plain(StatusCode::INTERNAL_SERVER_ERROR));
     response.with_headers().map(Full::from)
 }
 
-/// Listens on 127.0.0.1: on `port`, or else on the first free one.
+/// Listens on 127.0.0.1: on `port` if given, otherwise on the first free port from 8080.
 pub(crate) fn listen(port: Option<u16>) -> Result<(TcpListener, SocketAddr), String> {
     match port {
         Some(port) => bind(port).map_err(|cause| port_error(port, &cause)),
@@ -104,7 +103,7 @@ pub(crate) fn open_browser(url: &str) -> bool {
         Command::new("open")
     } else if cfg!(windows) {
         let mut command = Command::new("cmd");
-        // The empty word is the title of the window, which `start` takes from the first text in quotes.
+        // `start` takes its first quoted argument as the window title, so pass an empty one.
         command.args(["/C", "start", ""]);
         command
     } else if set("DISPLAY") || set("WAYLAND_DISPLAY") {
@@ -115,7 +114,7 @@ pub(crate) fn open_browser(url: &str) -> bool {
     // cmd reads a plain `&` as the end of a command.
     let url = if cfg!(windows) { url.replace('&', "^&") } else { url.to_owned() };
     command.arg(url).stdin(Stdio::null()).stdout(Stdio::null()).stderr(Stdio::null());
-    // Some of these stay until the browser is closed.
+    // Wait on another thread, because some launchers run until the browser is closed.
     command.spawn().map(|mut child| std::thread::spawn(move || child.wait())).is_ok()
 }
 

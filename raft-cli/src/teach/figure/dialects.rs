@@ -1,14 +1,14 @@
-//! Rewrites what other dialects add to CommonMark, so that its parser tells their code from their text.
+//! Rewrites MkDocs and MDX syntax to CommonMark, so that the parser can distinguish code from text.
 //! Every replacement has the length of its original, so offsets stay valid.
 
 use pulldown_cmark::{Event, Options, Parser, Tag};
 
-/// What follows these is indented by four spaces: the boxes and tabs of MkDocs, and a definition.
+/// Markers whose content is indented by four spaces: the admonitions ("boxes") and tabs of MkDocs, and a definition.
 const BOX_SIGNS: [&str; 7] = ["!!! ", "??? ", "???+ ", "=== ", "===+ ", "===! ", ":   "];
-/// A list item with the same indentation.
+/// The replacement for a marker: a list item, whose content is also indented by four spaces.
 const ITEM: &str = "-   x";
 
-/// Markdown in which each box is a list item.
+/// Rewrites each of the [`BOX_SIGNS`] as a list item, so that its indented content is not parsed as code.
 pub(super) fn from_markdown(text: &str) -> String {
     let mut common = String::with_capacity(text.len());
     for line in body(text).split_inclusive('\n') {
@@ -25,7 +25,8 @@ pub(super) fn from_markdown(text: &str) -> String {
     common
 }
 
-/// MDX has neither indented code nor blocks of HTML. So tags become text, and indentation moves to the line before.
+/// Rewrites MDX, which has no indented code and no HTML blocks: tags become text, and indentation moves to the end of
+/// the previous line.
 pub(super) fn from_mdx(text: &str) -> String {
     let mut common = String::with_capacity(text.len());
     for line in body(text).replace('<', "%").replace('\r', " ").split_inclusive('\n') {
@@ -47,12 +48,12 @@ fn without_item_marker(line: &str) -> &str {
     if is_number || ["-", "*", "+"].contains(&marker) { content.trim_start_matches(' ') } else { line }
 }
 
-/// The text with empty lines for its byte order mark and front matter, and a line feed for each lone carriage return.
+/// Replaces the byte order mark and the front matter by empty lines, and each lone carriage return by a line feed.
 fn body(text: &str) -> String {
     let lines: Vec<_> =
         text.trim_start_matches('\u{feff}').split("\r\n").map(|line| line.replace('\r', "\n")).collect();
     let unmarked = lines.join("\r\n");
-    // Only at the start: further down, `---` separates slides.
+    // Front matter counts only at the start of the file. Further down, `---` separates slides.
     let options = Options::ENABLE_YAML_STYLE_METADATA_BLOCKS | Options::ENABLE_PLUSES_DELIMITED_METADATA_BLOCKS;
     let body = match Parser::new_ext(&unmarked, options).into_offset_iter().next() {
         Some((Event::Start(Tag::MetadataBlock(_)), range)) if range.start == 0 => &unmarked[range.end..],

@@ -1,4 +1,4 @@
-//! The mark of a saved picture: it names the notes, and has a checksum that shows later edits.
+//! Marks a saved picture with the path of its notes, and with a checksum that reveals later edits.
 
 use std::io;
 use std::path::Path;
@@ -11,7 +11,7 @@ use crate::shared::output_file::paths::{is_same, resolve};
 const NOTES: &str = "data-notes";
 const CHECKSUM: &str = "data-checksum";
 
-/// The content of the file `picture`.
+/// Adds the marks to an SVG, and returns the content of the file `picture`.
 pub(super) fn marked(svg: &str, picture: &Path, notes: &Path) -> io::Result<String> {
     let body = svg.strip_prefix("<svg").unwrap_or(svg);
     let notes = relative_path(picture, notes)?;
@@ -23,7 +23,7 @@ pub(crate) fn is_marked(text: &str) -> bool {
     text.starts_with(&still::marked("<svg"))
 }
 
-/// Why a picture of `notes` must not replace this marked one. Those of 0.1.3 have neither attribute, and are replaced.
+/// The reason, if any, not to replace this marked picture. Pictures from 0.1.3 lack both attributes, and are replaced.
 pub(crate) fn objection(picture: &Path, text: &str, notes: &Path) -> Option<String> {
     let (owner, rest) = attribute(text, NOTES)?;
     if attribute(rest, CHECKSUM).is_none_or(|(stored, body)| stored != checksum(body)) {
@@ -31,7 +31,7 @@ pub(crate) fn objection(picture: &Path, text: &str, notes: &Path) -> Option<Stri
     }
     let owner = percent_decode_str(owner).decode_utf8_lossy();
     let owner_path = resolve(picture).ok()?.with_file_name(&*owner);
-    // Notes that no longer exist were moved, and may be these.
+    // If the recorded notes no longer exist, they may have been renamed to `notes`, so replacing is allowed.
     let is_of_others = owner_path.exists() && !is_same(notes, &owner_path);
     is_of_others.then(|| format!("the picture belongs to other notes, {owner}"))
 }
@@ -41,12 +41,12 @@ fn attribute<'a>(text: &'a str, name: &str) -> Option<(&'a str, &'a str)> {
     text.split_once(&format!(" {name}=\""))?.1.split_once('"')
 }
 
-/// Git and editors change line endings, which is no edit.
+/// A checksum that ignores line endings, because Git and editors change them.
 fn checksum(body: &str) -> String {
     format!("{:08x}", crc32fast::hash(body.trim_end().replace('\r', "").as_bytes()))
 }
 
-/// The path from the folder of one file to another file, which stays valid in a copy of the course.
+/// The path from the folder of `from` to the file `to`. It stays valid when the folder that holds both is copied.
 pub(super) fn relative_path(from: &Path, to: &Path) -> io::Result<String> {
     let (from, to) = (resolve(from)?, resolve(to)?);
     let folder = from.parent().unwrap_or(&from);

@@ -1,4 +1,4 @@
-//! Takes the HTML and the `raft` blocks out of Markdown.
+//! Extracts the HTML and the `raft` blocks from Markdown.
 
 use std::ops::Range;
 
@@ -51,11 +51,11 @@ struct Reader<'a> {
     is_in_table: bool,
     open_images: usize,
     open_quotations: usize,
-    /// The end of the last tag or comment that was read from text.
+    /// The offset after the last tag or comment that `take_text` has consumed.
     read_until: usize,
 }
 
-/// A `raft` block becomes `<pre class=raft>`. Text and other code are left out.
+/// Returns the HTML in a Markdown text. A `raft` block becomes `<pre class=raft>`. Text and other code are left out.
 pub(super) fn page(text: &str, is_mdx: bool) -> Page {
     let common = if is_mdx { dialects::from_mdx(text) } else { dialects::from_markdown(text) };
     let mut reader = Reader { text, is_mdx, ..Reader::default() };
@@ -72,7 +72,7 @@ impl Reader<'_> {
         match event {
             Event::Start(tag) => self.start(&tag, range),
             Event::End(tag) => self.end(tag, range),
-            // The description of an image is only text.
+            // Skip an image's description, which is never HTML, and anything that was already consumed.
             _ if self.open_images > 0 || range.end <= self.read_until => {}
             Event::Html(html) => self.page.push(&html, range, Origin::Lines),
             Event::InlineHtml(html) => self.push_tag(&html, range, Origin::Inline),
@@ -122,7 +122,7 @@ impl Reader<'_> {
         self.page.push(html, range, origin);
     }
 
-    /// Looks for what CommonMark takes for text: all tags of MDX, and a figure with, say, a blank line in its tag.
+    /// Finds tags in what CommonMark parses as text: all tags of MDX, and figure tags that contain, say, a blank line.
     fn take_text(&mut self, range: Range<usize>) {
         let text = self.text;
         for (offset, _) in text[range.clone()].match_indices(['<', '{']) {
@@ -144,7 +144,7 @@ impl Reader<'_> {
         let rest = &self.text[at..];
         let tag = &rest[..tag_length(rest).unwrap_or(rest.len())];
         self.read_until = at + tag.len();
-        // The tag's own `>` cannot be told from those of the quotation.
+        // A multi-line tag in a block quote is refused, because the quote's `>` looks like the end of the tag.
         let is_cut = self.open_quotations > 0 && tag.contains(['\n', '\r']) && starts_figure(tag);
         let html = if is_cut { &format!("{FIGURE_START} {BREAK}") } else { tag };
         self.push_tag(html, at..self.read_until, if self.is_mdx { Origin::Inline } else { Origin::Text });

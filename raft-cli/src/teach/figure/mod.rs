@@ -1,4 +1,4 @@
-//! `raft-sim figure`: draws the `raft` blocks and `<raft-figure>` tags of a page of notes, with the element's own code.
+//! `raft-sim figure`: draws the `raft` blocks and `<raft-figure>` tags in lecture notes, with the page's drawing code.
 
 mod dialects;
 pub(crate) mod mark;
@@ -30,7 +30,7 @@ use tags::{Form, Found, Syntax};
 
 /// Built from web/src/build/figure-runner.ts.
 const RUNNER: &str = "raft-figure-runner.mjs";
-/// The real time that one figure may take.
+/// The wall-clock timeout for drawing one figure.
 const PATIENCE: Duration = Duration::from_secs(60);
 const ESCAPED_IN_PATHS: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'_').remove(b'.').remove(b'/');
 
@@ -66,9 +66,9 @@ pub(crate) struct Args {
 
 #[derive(Deserialize)]
 struct Drawing {
-    /// A picture that stands alone.
+    /// The SVG for a separate file.
     file: String,
-    /// The same in the font and colours of the page around it.
+    /// The SVG for embedding, which inherits the font and colours of the surrounding page.
     inline: String,
     sentence: String,
     /// The fragment of a link to the Playground.
@@ -84,15 +84,15 @@ enum Answer {
         drawing: Drawing,
         #[serde(default)]
         notices: Vec<String>,
-        /// Those of a block.
+        /// The attributes that a `raft` block sets.
         #[serde(default)]
         attributes: BTreeMap<String, String>,
     },
     Wrong {
         mistake: String,
-        /// From 1, within a block.
+        /// The line of the mistake within a `raft` block, counted from 1.
         line: Option<usize>,
-        /// The file whose text a block needs.
+        /// The file that a `raft` block refers to. The runner needs its text to draw the block.
         src: Option<String>,
     },
 }
@@ -110,14 +110,14 @@ pub(crate) fn figure(args: &Args, out: &mut impl Write) -> Result<(), Error> {
             "found no <raft-figure> tag or raft block outside of comments and code",
         ));
     }
-    // Files are opened before the work, if their names are known. The id of a block comes with its drawing.
+    // Open the output files before drawing if their names are known. A block's id is known only after drawing.
     let has_blocks = figures.iter().any(|figure| matches!(figure.form, Form::Block(_)));
     let opened = (!has_blocks).then(|| open_pictures(args, &figures, &[])).transpose()?;
     let drawings = draw_all(args, &figures)?;
     let files = opened.map_or_else(|| open_pictures(args, &figures, &drawings), Ok)?;
     let pictures = figures.iter().zip(drawings.iter().map(|drawing| drawing.inline.as_str()));
     let changed = args.embed.then(|| still::embed(&notes.text, pictures)).filter(|text| *text != notes.text);
-    // Notes that are up to date may be read-only, so they are opened only now, but before anything is written.
+    // Unchanged notes may be read-only, so open them only if they change. Do so before any picture is written.
     if let Some(text) = &changed {
         if !still::reads_the_same(&notes.text, &figures, text, syntax) {
             let why = "embedded pictures would change how the notes are read; save the pictures without --embed";
@@ -158,7 +158,7 @@ impl Args {
     }
 }
 
-/// All pictures, or all mistakes.
+/// Draws every figure. If any figure is wrong, returns an error that lists all mistakes.
 fn draw_all(args: &Args, figures: &[Found]) -> Result<Vec<Drawing>, Error> {
     let command = node_script::command("figure", args.page.as_deref(), RUNNER, ". The page has the code that draws")?;
     let mut runner = Process::start(&command, PATIENCE).map_err(broken)?;
@@ -208,7 +208,7 @@ fn draw(args: &Args, runner: &mut Process, figure: &Found) -> Result<Answer, Err
         serde_json::from_str(&answer).map_err(|_| broken(runner.wrong("is no picture", answer.as_bytes())))
     };
     match ask(figure.attributes.get("src").map(|src| src.trim()).filter(|src| !src.is_empty()), None)? {
-        // Only the runner reads a block, so only it knows the block's `src`.
+        // Only the runner parses blocks, so it reports a block's `src`. Ask again with the text of that file.
         Answer::Wrong { src: Some(src), line, .. } => ask(Some(&src), line),
         answer => Ok(answer),
     }
@@ -235,7 +235,7 @@ fn save_pictures(
         file.save(mark::marked(&drawing.file, &path, &args.file)?)?;
         match &args.site {
             Some(site) => {
-                // Below the notes, the path stays as it was typed, also through a symbolic link.
+                // For a picture inside the notes' folder, keep the path as typed, without resolving symbolic links.
                 let from_notes = match path.strip_prefix(args.folder()) {
                     Ok(below) if below.is_relative() => below.to_owned(),
                     _ => mark::relative_path(&args.file, &path)?.into(),
@@ -248,7 +248,7 @@ fn save_pictures(
     Ok(())
 }
 
-/// Refuses a name that two figures share, or that a file of somebody else has.
+/// Opens one output file per figure. Refuses a name that two figures share, or that an unrelated file has.
 fn open_pictures(args: &Args, figures: &[Found], drawings: &[Drawing]) -> Result<Vec<OutputFile>, Error> {
     if args.embed && args.out.is_none() {
         return Ok(Vec::new());
@@ -262,7 +262,7 @@ fn open_pictures(args: &Args, figures: &[Found], drawings: &[Drawing]) -> Result
         let name = id.map_or_else(|| number.to_string(), |id| id.replace(|sign: char| !sign.is_alphanumeric(), "-"));
         let is_whole_file = Syntax::of(&args.file) == Syntax::Block;
         let path = folder.join(if is_whole_file { format!("{stem}.svg") } else { format!("{stem}-{name}.svg") });
-        // Some file systems ignore the case.
+        // Compare in lower case, because some file systems ignore case.
         let opened = if taken.insert(name.to_lowercase()) {
             OutputFile::open(&path, Kind::Picture { notes: args.file.clone() }, &[&args.file])
                 .map_err(|why| why.to_string())

@@ -1,4 +1,4 @@
-//! Reads a file of notes, and encodes a changed text in the same way.
+//! Reads a file of notes, and writes changes back in the file's original encoding.
 
 use std::path::Path;
 
@@ -7,11 +7,11 @@ use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE};
 use crate::shared::error::Error;
 use crate::shared::load;
 
-/// Browsers look for a declared encoding within so many bytes.
+/// Browsers look for a `charset` declaration within this many bytes.
 const DECLARED_WITHIN_BYTES: usize = 1_024;
 
 pub(super) struct Notes {
-    /// With its byte order mark, if it has one.
+    /// The text, including any byte order mark.
     pub(super) text: String,
     encoding: &'static Encoding,
 }
@@ -25,13 +25,13 @@ impl Notes {
         Ok(Self { text, encoding })
     }
 
-    /// Another text as the bytes of this file.
+    /// Encodes `text` in the encoding of this file.
     pub(super) fn encode(&self, text: &str) -> Vec<u8> {
         encode(text, self.encoding)
     }
 }
 
-/// Succeeds only if [`encode`] gives the same bytes back.
+/// Detects the encoding and decodes the text. Fails unless [`encode`] would give the same bytes back.
 fn decode(bytes: &[u8]) -> Result<(String, &'static Encoding), String> {
     let encoding = match Encoding::for_bom(bytes) {
         Some((encoding, _)) => encoding,
@@ -54,7 +54,7 @@ fn declared(bytes: &[u8]) -> Option<&'static Encoding> {
 }
 
 fn encode(text: &str, encoding: &'static Encoding) -> Vec<u8> {
-    // encoding_rs writes no UTF-16.
+    // encoding_rs cannot encode UTF-16.
     if encoding == UTF_16LE {
         text.encode_utf16().flat_map(u16::to_le_bytes).collect()
     } else if encoding == UTF_16BE {

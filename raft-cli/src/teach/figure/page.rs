@@ -1,11 +1,11 @@
-//! The HTML that a browser gets from the notes, with the place in the notes of each piece.
+//! The HTML that a browser would get from the notes, with a map from its offsets back to the notes.
 
 use std::ops::Range;
 
 use html5gum::{DefaultEmitter, StringReader, Tokenizer};
 use pulldown_cmark::TagEnd;
 
-/// Stands for the tags that Markdown writes between two blocks of HTML. The form feed tells it from the author's.
+/// A placeholder for the tags that Markdown writes between HTML blocks. The form feed sets it apart from a real `<br>`.
 pub(super) const BREAK: &str = "<br\u{c}>";
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -14,13 +14,13 @@ pub(super) enum Origin {
     Lines,
     /// A tag within a paragraph of Markdown.
     Inline,
-    /// A tag that CommonMark takes for text. Pandoc, for one, still reads it.
+    /// A tag that CommonMark parses as text. Other tools, such as Pandoc, still treat it as a tag.
     Text,
 }
 
 struct Piece {
     html: Range<usize>,
-    /// Longer than `html` if the piece has lost the signs of a quotation.
+    /// The range in the notes. It is longer than `html` if block quote markers were removed.
     notes: Range<usize>,
     origin: Origin,
 }
@@ -28,7 +28,7 @@ struct Piece {
 #[derive(Default)]
 pub(super) struct Page {
     pub(super) html: String,
-    /// The elements of Markdown, in the order of their ends.
+    /// The Markdown elements, in the order of their end tags.
     pub(super) outline: Vec<TagEnd>,
     pieces: Vec<Piece>,
 }
@@ -46,13 +46,13 @@ impl Page {
         self.pieces.push(Piece { html: start..self.html.len(), notes, origin });
     }
 
-    /// Where the tag that starts at an offset of the HTML starts in the notes.
+    /// Maps the start offset of a tag in the HTML to its offset in the notes.
     pub(super) fn start_in_notes(&self, start: usize) -> usize {
         let piece = self.piece_at(start);
         piece.notes.start + (start - piece.html.start)
     }
 
-    /// Where the tag that ends at an offset of the HTML ends in the notes.
+    /// Maps the end offset of a tag in the HTML to its offset in the notes.
     pub(super) fn end_in_notes(&self, end: usize) -> usize {
         let piece = self.piece_at(end - 1);
         piece.notes.end.saturating_sub(piece.html.end - end)

@@ -1,20 +1,20 @@
-//! Puts pictures into their tags.
+//! Embeds pictures in their `<raft-figure>` tags as stills, which show until the figure's script runs.
 
 use std::ops::Range;
 
 use super::markdown;
 use super::tags::{Form, Found, Syntax, find};
 
-/// The attribute of the pictures that this command has made, and may therefore replace.
+/// The attribute that marks a picture as made by this command, which may therefore replace it.
 pub(super) const MARK: &str = "data-raft-sim";
-/// Signs that Markdown, or a template language around it, would interpret within a line of HTML.
+/// Characters that Markdown or a template language would interpret within a line of HTML.
 const MARKUP: &str = "*_`[]{}|$\\~^@";
 
 pub(super) fn marked(svg: &str) -> String {
     svg.replacen("<svg", &format!("<svg {MARK}=\"\""), 1)
 }
 
-/// The text with each picture as the first child of its tag, or in the place of an earlier picture.
+/// Returns the text with each picture inserted as the first child of its tag, or replacing the earlier picture.
 pub(super) fn embed<'a>(text: &str, pictures: impl Iterator<Item = (&'a Found, &'a str)>) -> String {
     let (mut result, mut copied) = (String::new(), 0);
     for (figure, svg) in pictures {
@@ -33,7 +33,7 @@ pub(super) fn embed<'a>(text: &str, pictures: impl Iterator<Item = (&'a Found, &
     result + &text[copied..]
 }
 
-/// Whether the notes with their pictures still have the same figures and the same elements of Markdown.
+/// Whether `changed` still has the same figures and the same Markdown structure as `text`.
 pub(super) fn reads_the_same(text: &str, figures: &[Found], changed: &str, syntax: Syntax) -> bool {
     let Ok(found) = find(changed, syntax) else { return false };
     let outline = |text| markdown::page(text, false).outline;
@@ -41,15 +41,15 @@ pub(super) fn reads_the_same(text: &str, figures: &[Found], changed: &str, synta
         && (syntax == Syntax::Html || outline(text) == outline(changed))
 }
 
-/// A start tag that is alone on its line stays so, because only then is it a block of HTML in Markdown.
+/// The line break to add after a start tag that is alone on its line. Only then does it start an HTML block.
 fn line_break(text: &str, start_tag: &Range<usize>) -> Option<String> {
     let after = text[start_tag.end..].trim_start_matches([' ', '\t']);
     let mut result = ["\r\n", "\n", "\r"].into_iter().find(|end| after.starts_with(end))?.to_owned();
-    // The new line stays in the tag's quotations and list items, and starts no item.
+    // Indent the new line so that it stays inside the tag's block quotes and list items, without starting a new item.
     for sign in text[..start_tag.start].rsplit(['\n', '\r', '\u{feff}']).next()?.chars() {
         match sign {
             '>' | ' ' | '\t' => result.push(sign),
-            // One space after `>` is no indentation.
+            // Add two spaces, because the first space after `>` does not count as indentation.
             _ if result.ends_with('>') => result += "  ",
             _ => result.push(' '),
         }
@@ -57,7 +57,7 @@ fn line_break(text: &str, start_tag: &Range<usize>) -> Option<String> {
     Some(result)
 }
 
-/// One line of ASCII, which means the same in every encoding and in Markdown.
+/// Turns an SVG into one line of ASCII, which is safe in every encoding and in Markdown.
 fn child(svg: &str) -> String {
     let mut line = String::new();
     for sign in marked(&svg.replacen("<svg", "<svg slot=\"still\"", 1)).chars() {

@@ -1,4 +1,4 @@
-//! Finds the figures of notes: `<raft-figure>` tags and `raft` blocks, outside of comments and code.
+//! Finds the figures in notes: `<raft-figure>` tags and `raft` blocks, outside of comments and code.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -11,14 +11,14 @@ use super::page::{BREAK, Origin, Page, tokens};
 use super::still::MARK;
 
 const FIGURE: &str = "raft-figure";
-/// Elements whose content is text.
+/// Elements whose content is raw text, not markup.
 const RAW_TEXT: [&str; 5] = ["script", "style", "textarea", "title", "xmp"];
 /// Elements without content.
 const VOID: [&str; 13] =
     ["area", "base", "br", "col", "embed", "hr", "img", "input", "link", "meta", "source", "track", "wbr"];
-/// Elements that the next of their kind ends.
+/// Elements that end implicitly when another element of the same name starts.
 const ENDED_BY_SIBLING: [&str; 7] = ["dd", "dt", "li", "p", "td", "th", "tr"];
-/// An end tag looks for its start among so many open elements, which keeps the time linear.
+/// The maximum number of open elements that are searched for an end tag's start tag. This keeps parsing linear.
 const SEARCHED_DEPTH: usize = 512;
 
 const UNENDED: &str = "the tag <raft-figure does not end; expected a closing quote and >";
@@ -29,9 +29,9 @@ const UNCLOSED: &str = "the tag has no end; expected </raft-figure>, because HTM
 pub(super) enum Syntax {
     Html,
     Markdown,
-    /// Markdown with JSX: a tag may close itself, and indentation makes no code.
+    /// Markdown with JSX: a tag may close itself, and indented text is not code.
     Mdx,
-    /// The text of one block.
+    /// A `.raft` file, which holds the text of one `raft` block.
     Block,
 }
 
@@ -48,30 +48,29 @@ impl Syntax {
 
 type Attributes = BTreeMap<String, String>;
 
-/// One figure.
 pub(super) struct Found {
     pub(super) line: usize,
     pub(super) attributes: Attributes,
-    /// The nearest `lang`.
+    /// The `lang` attribute of the figure or of its nearest ancestor that has one.
     pub(super) language: Option<String>,
     pub(super) form: Form,
 }
 
-/// How a figure is written. Ranges are bytes of the notes.
+/// How a figure is written in the notes. Ranges are byte offsets in the notes.
 pub(super) enum Form {
     /// A tag without a picture.
     Empty { start_tag: Range<usize>, starts_line: bool },
-    /// A tag with the picture of an earlier run.
+    /// A tag with a picture that this command embedded earlier, and the range of that picture.
     Embedded(Range<usize>),
     /// A tag in which the author has written a child with `slot="still"`.
     OwnStill,
-    /// A tag that CommonMark takes for text.
+    /// A tag that CommonMark parses as text.
     Text,
-    /// A block, whose text starts on the figure's line.
+    /// A `raft` block and its text, which starts on the figure's line.
     Block(String),
 }
 
-/// A line, and what is wrong there.
+/// A line number and an error message.
 type Mistake = (usize, String);
 
 /// An element whose end tag is still to come.
@@ -88,7 +87,7 @@ struct Finder<'a> {
     line_ends: Vec<usize>,
     figures: Vec<Found>,
     open: Vec<Open>,
-    /// The name of the end tag that the last figure still lacks.
+    /// The name of the end tag that will close the current figure, or `None` outside a figure.
     awaited: Option<String>,
 }
 
@@ -160,7 +159,7 @@ impl Finder<'_> {
         } else if attributes.get("slot").is_some_and(|slot| slot == "still")
             && let Some(form @ (Form::Empty { .. } | Form::Embedded(_))) = self.open_form()
         {
-            // Even a marked picture is left alone, unless its end is found.
+            // Treat the picture as the author's, until `end` finds that it is marked and complete.
             *form = Form::OwnStill;
             picture_start = attributes.contains_key(MARK).then(|| self.page.start_in_notes(tag.span.start));
         }
@@ -217,7 +216,7 @@ impl Finder<'_> {
         }
     }
 
-    /// The line in the notes of a tag that starts at an offset of the HTML.
+    /// The line number in the notes of the tag that starts at offset `start` of the HTML.
     fn line(&self, start: usize) -> usize {
         let start = self.page.start_in_notes(start);
         1 + self.line_ends.partition_point(|&end| end < start)
@@ -228,7 +227,7 @@ impl Finder<'_> {
 mod tests {
     use super::*;
 
-    /// `@` stands for a figure.
+    /// The line numbers of the figures in `text`, where `@` is short for an empty figure.
     fn lines(text: &str, syntax: Syntax) -> Vec<usize> {
         let text = text.replace('@', "<raft-figure></raft-figure>");
         find(&text, syntax).unwrap().iter().map(|figure| figure.line).collect()

@@ -43,7 +43,7 @@ fn encoding_named(label: &str) -> Result<&'static Encoding, &'static str> {
     Encoding::for_label_no_replacement(label.as_bytes()).ok_or("expected a name such as gbk, big5 or windows-1250")
 }
 
-/// An accepted lesson. It is run when the first code needs it.
+/// A lesson whose codes are accepted. It is simulated only when the first code needs it.
 struct Accepted {
     name: String,
     id: u32,
@@ -115,7 +115,7 @@ fn accepted(paths: &[PathBuf], steps: &str) -> Result<Vec<Accepted>, Error> {
     paths.iter().map(load).collect()
 }
 
-/// A shipped lesson also accepts the codes of its earlier releases, whether it was named or given as a file.
+/// Adds the earlier releases of each shipped lesson in `lessons`, so that their codes are accepted too.
 fn with_earlier_versions(mut lessons: Vec<Accepted>) -> Vec<Accepted> {
     for (name, earlier) in shipped::earlier() {
         let current = shipped::all().find(|(other, _)| *other == name).map(|(_, definition)| definition.id());
@@ -126,7 +126,7 @@ fn with_earlier_versions(mut lessons: Vec<Accepted>) -> Vec<Accepted> {
     lessons
 }
 
-/// Fills in the row and returns its result.
+/// Replays a completion code, fills in `row`, and returns the text for the result column.
 fn replay(row: &mut Row, code: &str, lessons: &[Accepted], steps: &str) -> Result<String, LessonError> {
     let code = row.code.insert(Code::parse(code)?);
     let Some(accepted) = lessons.iter().find(|lesson| lesson.id == code.lesson) else {

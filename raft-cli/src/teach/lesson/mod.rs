@@ -85,13 +85,13 @@ fn check_lesson(definition: Definition, with_steps: bool) -> Result<String, Less
     Ok(report)
 }
 
-/// Reads a lesson with the scenes in its folder. The outer error is for the lesson file itself.
+/// Reads a lesson, with the scenes in its folder. The outer error means that the lesson file cannot be read.
 fn definition(path: &Path) -> Result<Result<Definition, LessonError>, Error> {
     let mut read = |name: &str| load::text(&path.with_file_name(name)).map_err(|error| error.to_string());
     Ok(Definition::parse(&load::text(path)?, &mut read))
 }
 
-/// The lesson that a file translates: its name has a language tag, and the lesson lies beside it.
+/// If `path` is a translation (NAME.LANGUAGE.lesson.md), returns the original lesson in the same folder.
 fn original_of(path: &Path) -> Option<PathBuf> {
     let (name, tag) = path.file_name()?.to_str()?.strip_suffix(SUFFIX)?.rsplit_once('.')?;
     let language = tag.split('-').next()?;

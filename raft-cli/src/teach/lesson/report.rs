@@ -8,7 +8,7 @@ use unicode_width::UnicodeWidthStr;
 
 use crate::shared::output::escape;
 
-/// A longer cell is printed whole, but does not widen its column.
+/// The maximum column width. A longer cell is printed in full, but does not widen its column.
 const COLUMN_WIDTH_MAX: usize = 60;
 const CAVEAT: &str = "A code proves that the work was done, not who did it. First answers and \"Show me\" are as the page \
     reported them.\nLearners who act at the same moments get the same code.";
@@ -16,7 +16,7 @@ const TABLE_HEADER: [&str; 8] = ["line", "name", "email", "lesson", "own work", 
 const EMAIL_COLUMN: usize = 2;
 const CSV_HEADER: &str =
     "line,name,email,lesson,complete,result,same_as,tasks,own,shown,questions,true_answers,missing,failed";
-/// A spreadsheet evaluates a cell that starts with one of these.
+/// A spreadsheet evaluates a cell as a formula if it starts with one of these characters.
 const FORMULA_STARTS: &str = "=+-@＝＋－＠";
 
 /// The grade of one code.
@@ -28,7 +28,7 @@ pub(super) struct Row {
     pub(super) lesson: Option<String>,
     pub(super) complete: bool,
     pub(super) result: String,
-    /// The first other line with the same work.
+    /// The first other line that has the same code.
     pub(super) same_as: Option<usize>,
     #[serde(flatten)]
     pub(super) grade: Option<Grade>,
@@ -81,7 +81,7 @@ pub(super) fn print_csv(rows: &[Row], out: &mut impl Write) -> io::Result<()> {
     out.write_all(&writer.into_inner().map_err(csv::IntoInnerError::into_error)?)
 }
 
-/// Each count has its own cell, because a spreadsheet takes "2/3" for a date.
+/// The CSV cells of a row. Each count has its own cell, because a spreadsheet would read "2/3" as a date.
 fn csv_cells(row: &Row) -> impl Iterator<Item = String> {
     let list = |steps: &[usize]| steps.iter().map(usize::to_string).collect::<Vec<_>>().join(" ");
     let counts: [String; 5] = row.grade.as_ref().map_or_else(Default::default, |grade| {

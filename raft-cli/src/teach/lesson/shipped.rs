@@ -1,13 +1,13 @@
-//! The shipped lessons and questions without their sentences, so that grading needs no checkout.
+//! The shipped lessons and questions, built in without their prose, so that grading needs no checkout.
 
 use raft_sim::lesson::Definition;
 
 /// Generated from `lessons/` by `RAFT_BLESS=1 cargo test -p raft-cli lessons::`. Each title is a lesson's name.
 const SHIPPED: &str = include_str!("shipped.txt");
-/// When a lesson's scenes, moments or goals change, its released part of `shipped.txt` is added to this file.
+/// Earlier releases of lessons. When a lesson's scenes, times or goals change, copy its old `shipped.txt` part here.
 const RELEASED: &str = include_str!("released.txt");
 
-/// All of them with their names. A question's name starts with `questions/`.
+/// The shipped lessons and questions with their names. A question's name starts with `questions/`.
 pub(super) fn all() -> impl Iterator<Item = (String, Definition)> {
     definitions(SHIPPED)
 }

@@ -1,4 +1,4 @@
-//! The answer of `raft-sim solve` for a history of clients.
+//! Prints the answer of `raft-sim solve` for a history of client operations.
 
 use std::io::Write;
 
@@ -8,7 +8,7 @@ use crate::shared::error::Error;
 use crate::shared::output_file::OutputFile;
 use crate::{Verdict, write_line};
 
-/// The most outcomes that are printed with an order.
+/// The maximum number of outcomes for which an order of the operations is printed.
 const ORDERS_MAX: usize = 16;
 
 pub(super) fn write(
@@ -36,14 +36,14 @@ pub(super) fn write(
     }
 }
 
-/// The history as it was read, the verdict, and the orders.
+/// Formats the parsed history, the verdict, and the valid orders of the operations.
 fn text(answer: &HistoryAnswer) -> String {
     let parts = [reading(answer), vec![answer.sentence.clone()], orders(answer)];
     let paragraphs: Vec<_> = parts.iter().filter(|lines| !lines.is_empty()).map(|lines| lines.join("\n")).collect();
     paragraphs.join("\n\n") + "\n"
 }
 
-/// The history in the notation with times.
+/// Formats the parsed history with explicit times, so that the user can check how it was understood.
 fn reading(HistoryAnswer { history, .. }: &HistoryAnswer) -> Vec<String> {
     let mut lines = Vec::new();
     if history.notation == HistoryNotation::Bars {

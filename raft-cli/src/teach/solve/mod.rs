@@ -134,14 +134,14 @@ fn save_scenario(mut file: OutputFile, rows: &[Row], answer: &Answer) -> Result<
     file.finish()
 }
 
-/// A file takes precedence over rows of the same spelling.
+/// Whether the argument names a file. An existing file takes precedence over log rows with the same spelling.
 fn is_file(argument: &str) -> bool {
     let path = Path::new(argument);
-    // Rows such as `/` or `//` name a directory.
+    // Exclude directories, because rows such as `/` or `//` are also directory names.
     argument == "-" || (path.exists() && !path.is_dir())
 }
 
-/// The error for a text that gets no answer.
+/// The error for a text that cannot be solved.
 fn refusal(argument: &str, why: impl Display) -> Error {
     let path = Path::new(argument);
     if is_file(argument) {

@@ -1,4 +1,4 @@
-//! The answer of `raft-sim solve` to steps at a server.
+//! Prints the answer of `raft-sim solve` for steps at one server, such as `S1 times out`.
 
 use std::io::Write;
 
@@ -8,7 +8,7 @@ use crate::shared::error::Error;
 use crate::shared::output_file::OutputFile;
 use crate::{Verdict, write_line};
 
-/// A refusal is an ordinary answer. Only a message that no correct server sends fails.
+/// Prints the answer. The verdict is `Fails` only for a message that no correct server sends, not for a refusal.
 pub(super) fn write(
     answer: &StepsAnswer,
     is_json: bool,

@@ -1,4 +1,4 @@
-//! The answer of `raft-sim solve` for people.
+//! Formats the answer of `raft-sim solve` as text.
 
 use std::io::{self, Write};
 
@@ -25,7 +25,7 @@ pub(super) fn verdict(answer: &Answer) -> String {
     }
 }
 
-/// A label such as `S0` replaces the server's number, because two numbers for one server would mislead.
+/// The row's label if it ends in a digit, such as `S0`. It replaces the server's id, as two numbers would confuse.
 fn numbered_label(row: &Row) -> Option<&str> {
     row.label.as_deref().filter(|label| label.ends_with(|sign: char| sign.is_ascii_digit()))
 }
@@ -38,7 +38,7 @@ fn title(server: ServerId, row: &Row) -> String {
     }
 }
 
-/// Puts the rows' labels into sentences about `S1` to `S9`.
+/// Replaces `S1` to `S9` in the sentences by the labels of their rows.
 pub(super) fn with_labels(rows: &[Row], sentences: &str) -> String {
     let label = |after: &str| rows.get(after.get(..1)?.parse::<usize>().ok()?.checked_sub(1)?)?.label.as_deref();
     let mut parts = sentences.split('S');
@@ -49,7 +49,7 @@ pub(super) fn with_labels(rows: &[Row], sentences: &str) -> String {
     })
 }
 
-/// Writes the rows under their indexes. An entry is followed by its fate, or by `!` if the proof is about it.
+/// Writes the logs as a grid. An entry is marked certain, open or doomed, or with `!` if it makes the logs impossible.
 pub(super) fn write_grid(rows: &[Row], answer: &Answer, out: &mut impl Write) -> io::Result<()> {
     let logs = || rows.iter().filter_map(|row| row.log.as_ref());
     let longest = logs().map(Vec::len).max().unwrap_or(0);
@@ -89,7 +89,7 @@ pub(super) fn write(rows: &[Row], answer: &Answer, out: &mut impl Write) -> io::
 fn write_sentences(rows: &[Row], answer: &Answer, out: &mut impl Write) -> io::Result<()> {
     use Impossibility::{Branches, TooFew, Votes};
     writeln!(out, "\n{}", verdict(answer))?;
-    // Lectures often show only a leader and one follower.
+    // Lectures often show only a leader and one follower, so explain how to add the other servers.
     if rows.len() < 3 && matches!(answer.reason, Some(TooFew { .. } | Branches { .. } | Votes { .. })) {
         writeln!(out, "The rows count as the whole cluster. Add a row `?` for each other server.")?;
     }
@@ -104,7 +104,7 @@ fn write_sentences(rows: &[Row], answer: &Answer, out: &mut impl Write) -> io::R
     Ok(())
 }
 
-/// A line for each candidate, with its voters and the reasons of those that refuse.
+/// One line per candidate, with the servers that vote for it, and the reasons why the others refuse.
 pub(super) fn ballots(answer: &Answer) -> impl Iterator<Item = String> {
     answer.ballots.iter().map(|ballot| {
         let wins = answer.winners.iter().flatten().any(|&winner| winner == ballot.server);
@@ -119,7 +119,7 @@ pub(super) fn ballots(answer: &Answer) -> impl Iterator<Item = String> {
     })
 }
 
-/// A doubt, and the texts that settle it.
+/// Describes an ambiguity in the input, and lists the possible readings.
 pub(super) fn choices(doubt: &Doubt, readings: &[Reading]) -> String {
     let numbered: String = (1..).zip(readings).map(|(number, one)| format!("\n\nReading {number}: {one}")).collect();
     format!("{doubt}{numbered}").replace('\t', " ")

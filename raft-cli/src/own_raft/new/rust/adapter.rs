@@ -1,6 +1,6 @@
-//! The state that the simulator reads, and the calls that reach it. You need not change this file.
+//! The state that the simulator reads, and the methods that call the simulator. You need not change this file.
 
-// The early stages use only a part of it.
+// The early stages use only a part of this file.
 #![allow(dead_code)]
 
 use std::cell::{Cell, RefCell};
@@ -27,7 +27,7 @@ pub(crate) struct Server {
     pub(crate) current_term: u64,
     pub(crate) voted_for: Option<Id>,
     pub(crate) role: Role,
-    /// `log[0]` is a placeholder, later the snapshot's last entry.
+    /// `log[0]` is a placeholder. Once there is a snapshot, it is the snapshot's last entry.
     pub(crate) log: Vec<Entry>,
     pub(crate) commit_index: usize,
     pub(crate) snapshot_index: usize,
@@ -38,7 +38,7 @@ pub(crate) struct Server {
 }
 
 impl Server {
-    /// Sends a request. It calls the receiver's `on_x`, and the result calls `on_x_reply` here.
+    /// Sends a request. A request `X` calls `on_x` at the receiver, and the reply calls `on_x_reply` at this server.
     pub(crate) fn send<R: Request>(&self, to: Id, request: R) {
         let mut fields = json!(request);
         fields["type"] = R::TYPE.into();
@@ -54,7 +54,7 @@ impl Server {
         self.emit(json!(["timer", name, null]));
     }
 
-    /// Writes the term, the vote, the log and the snapshot to the disk. After a crash, they are restored before `on_start`.
+    /// Saves the term, the vote, the log and the snapshot. After a crash, they are restored before `on_start`.
     pub(crate) fn save(&self) {
         self.emit(json!(["save", {
             "currentTerm": self.current_term, "votedFor": self.voted_for, "log": self.log,
@@ -82,7 +82,7 @@ impl Server {
         self.now_ms
     }
 
-    /// A number between 0 and 1. A replay gets the same numbers.
+    /// A random number between 0 and 1. A replay gets the same numbers.
     pub(crate) fn random(&self) -> f64 {
         self.seed.set(self.seed.get() * 48_271 % 2_147_483_647);
         self.seed.get() as f64 / 2_147_483_647.0
@@ -92,7 +92,7 @@ impl Server {
         self.effects.borrow_mut().push(effect);
     }
 
-    /// For main.rs: the server of a `start` line.
+    /// For main.rs: creates the server that a `start` line describes.
     pub(crate) fn started(step: &Value) -> serde_json::Result<Self> {
         let mut server = Self::deserialize(&step["disk"])?;
         server.id = Id::deserialize(&step["server"])?;
@@ -110,7 +110,7 @@ impl Server {
         Ok(())
     }
 
-    /// For main.rs: the answer to the step.
+    /// For main.rs: builds the answer to the current step.
     pub(crate) fn end_step(&self, reply: Value) -> Value {
         if !reply.is_null() {
             self.emit(json!(["reply", reply]));

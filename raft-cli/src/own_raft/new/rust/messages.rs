@@ -4,7 +4,7 @@
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-/// Servers count from 1.
+/// A server id. The first server is 1.
 pub(crate) type Id = usize;
 
 pub(crate) trait Request: Serialize {

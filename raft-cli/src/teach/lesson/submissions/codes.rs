@@ -1,22 +1,22 @@
 //! Finds completion codes in what students type or paste.
 //!
-//! Keyboards, word processors and mail programs change a code. Its checksum shows which repair is the right one.
+//! Keyboards, word processors and mail programs can alter a code. The code's checksum shows which repair is right.
 
 use std::sync::LazyLock;
 
 use raft_sim::lesson::Code;
 use regex::{Match, Regex};
 
-/// The most lines or groups of letters that are joined to one code.
+/// The maximum number of lines or groups of letters that are joined into one code.
 const PIECES_MAX: usize = 100;
-/// The most words that are cut off a code in one piece, as in `CODE-Eve-Adams`.
+/// The maximum number of trailing words to strip from a code, as in `CODE-Eve-Adams`.
 const SUFFIXES_MAX: usize = 4;
-/// Soft hyphens and spaces without width, which web pages add to long words.
+/// Soft hyphens and zero-width characters, which web pages add to long words.
 const INVISIBLE: [char; 5] = ['\u{ad}', '\u{200b}', '\u{200c}', '\u{2060}', '\u{feff}'];
 const DASHES: [char; 5] = ['‐', '‑', '–', '—', '－'];
 
 static TYPED_PREFIX: LazyLock<Regex> = LazyLock::new(|| regex(r"(?i)raft ?([0-9]) ?[-‐‑–—－]"));
-/// A piece of a code, after the spaces and quotation marks of a wrapped mail.
+/// The next piece of a code, after any whitespace and the `>` of a quoted mail.
 static PIECE: LazyLock<Regex> = LazyLock::new(|| regex(r"^[\s>]*([-A-Za-z0-9_‐‑–—－]+)"));
 static CODE: LazyLock<Regex> = LazyLock::new(|| regex(r"(?i:raft)[0-9]-[-A-Za-z0-9_]*"));
 
@@ -25,7 +25,7 @@ fn regex(pattern: &str) -> Regex {
     Regex::new(pattern).expect("a valid pattern")
 }
 
-/// Restores each valid code of a text, with spaces around it. Line numbers stay as they are.
+/// Repairs each code in a text that can be made valid, and surrounds it with spaces. Line numbers are preserved.
 pub(super) fn mend(text: &str) -> String {
     let text = text.replace(INVISIBLE, "");
     let prefixes: Vec<Match<'_>> = TYPED_PREFIX.find_iter(&text).collect();
@@ -42,7 +42,7 @@ pub(super) fn mend(text: &str) -> String {
     mended + &text[copied..]
 }
 
-/// The valid code at the start of `rest`, and the number of bytes that it takes there.
+/// The valid code at the start of `rest`, and the number of bytes of `rest` that it occupies.
 fn restore(prefix: &str, rest: &str) -> Option<(String, usize)> {
     let (mut joined, mut end) = (prefix.to_owned(), 0);
     for _ in 0..PIECES_MAX {
@@ -60,17 +60,17 @@ fn restore(prefix: &str, rest: &str) -> Option<(String, usize)> {
     None
 }
 
-/// Autocorrection turns one hyphen or two into a dash.
+/// Returns a valid code, if replacing dashes gives one. Autocorrection turns one or two hyphens into a dash.
 fn with_hyphens(typed: &str) -> Option<String> {
     let candidates = ["-", "--"].into_iter().take(if typed.is_ascii() { 1 } else { 2 });
     candidates.map(|hyphens| typed.replace(DASHES, hyphens)).find(|code| Code::parse(code).is_ok())
 }
 
-/// Separates the codes of a [mended](mend) text, including damaged ones, from the rest.
+/// Splits a text that [`mend`] has repaired into the remaining text and the codes, including damaged codes.
 pub(super) fn split(text: &str) -> (String, Vec<String>) {
     let (mut rest, mut codes, mut copied) = (String::new(), Vec::new(), 0);
     for code in CODE.find_iter(text) {
-        // "draft1-final" is no code.
+        // Skip a match inside a word, such as "draft1-final".
         if !text[..code.start()].ends_with(|letter: char| letter.is_ascii_alphanumeric()) {
             rest.extend([&text[copied..code.start()], " "]);
             codes.push(format!("raft{}", &code.as_str()["raft".len()..]));

@@ -4,25 +4,25 @@ use super::records::{Record, usual_width};
 use super::{codes, is_date, is_email};
 use crate::shared::output::note;
 
-/// Words for a name, in lower case. In other languages the columns are recognised by their content.
+/// Lower-case headings that mean "name". For other languages, name columns are recognised by their content.
 const NAME_WORDS: &str = "name names surname firstname lastname fullname student vorname nachname nom prénom nombre \
     apellido apellidos nome sobrenome cognome naam voornaam achternaam namn förnamn efternamn navn imię nazwisko \
     имя фамилия фио 姓 名 이름 성명";
-/// The same for scripts without spaces, where they are part of a longer text.
+/// Headings that mean "name" in scripts without spaces. They are matched as substrings.
 const NAME_PARTS: [&str; 5] = ["姓名", "名字", "姓氏", "氏名", "名前"];
-/// Words that leave a heading a plain request for the name.
+/// Other words that may appear in a heading that asks for a name, as in "What is your full name".
 const FILLERS: &str = "first last full given family middle your what is please enter and s";
 /// Headings of student numbers, which stand in for a missing name.
 const NUMBER_PARTS: [&str; 6] = ["student id", "student number", "id number", "sis_id", "matrikel", "学号"];
 const CODE_WORDS: &str = "code codes response answer antwort código codice kod код 完成码 代码 答案";
-/// Forms fill unanswered cells with these.
+/// The values that forms put into unanswered cells.
 const BLANKS: [&str; 6] = ["", "-", "anonymous", "anonym", "匿名", "(空)"];
 
 pub(super) struct Header {
-    /// Its place among the records. Those before it are titles.
+    /// The index of the header among the records. Earlier records are titles.
     pub(super) position: usize,
     pub(super) cells: Vec<String>,
-    /// Groups of columns. A record's name comes from the first group in which it has a value.
+    /// Groups of columns that may hold a name, best first. The first group with a value gives a record's name.
     name_columns: Vec<Vec<usize>>,
 }
 
@@ -45,7 +45,7 @@ impl Header {
         Some(Self { position, cells, name_columns })
     }
 
-    /// `None` if no column is known to hold names, or the record does not fit the columns.
+    /// The learner's name in a record. `None` if no name column is known, or the record does not fit the header.
     pub(super) fn name(&self, record: &Record) -> Option<String> {
         let has_extra_cells = record.cells.iter().skip(self.cells.len()).any(|cell| !cell.is_empty());
         let has_address = || record.cells.iter().any(|cell| is_email(cell));
@@ -57,7 +57,7 @@ impl Header {
     }
 }
 
-/// The header lies before the first code, has a heading above the codes, and holds no learner's data.
+/// Finds a table's header: a record before the first code, with a heading above the codes and no date or address.
 fn in_table(records: &[Record]) -> Option<usize> {
     let first_code = records.iter().position(|record| record.code_column.is_some());
     let code_column = first_code.and_then(|at| records[at].code_column).unwrap_or(1);
@@ -69,7 +69,7 @@ fn in_table(records: &[Record]) -> Option<usize> {
     let candidates = || (0..first_code.unwrap_or(records.len())).filter(|&at| may_be_header(&records[at]));
     let is_known = |cell: &String| asks_for_name(&cell.to_lowercase()) || mentions_code(cell);
     candidates().find(|&at| records[at].cells.iter().any(is_known)).or_else(|| {
-        // "Berg, Jon" above "Okafor, Mira CODE" is a learner in a typed list.
+        // Guess only if a cell holds just a code. Otherwise "Berg, Jon" above "Okafor, Mira CODE" is a learner.
         let is_code = |cell: &String| !cell.is_empty() && codes::split(cell).0.trim().is_empty();
         records.iter().flat_map(|record| &record.cells).find(|cell| is_code(cell))?;
         let guess = candidates().find(|&at| !records[at].is_comment())?;
@@ -78,7 +78,7 @@ fn in_table(records: &[Record]) -> Option<usize> {
     })
 }
 
-/// In a typed list, any other first line is a learner without a code.
+/// Finds a typed list's header: a first line with a word such as "code". Any other first line is a learner.
 fn in_list(records: &[Record]) -> Option<usize> {
     let first = records.iter().position(|record| !record.is_comment())?;
     (records[first].code_column.is_none() && mentions_code(&records[first].cells[0])).then_some(first)
@@ -109,13 +109,13 @@ fn mentions_code(heading: &str) -> bool {
     words(&heading.to_lowercase()).any(|word| is_in(CODE_WORDS, word)) || heading.contains("完成码")
 }
 
-/// Whether a typed word before a colon only announces a name or a code.
+/// Whether a word before a colon is a label, as in "Name:" or "Code:".
 pub(super) fn is_label(word: &str) -> bool {
     let word = word.to_lowercase();
     is_in(NAME_WORDS, &word) || is_in(CODE_WORDS, &word) || NAME_PARTS.contains(&word.as_str())
 }
 
-/// The first one or two adjacent columns in which most cells are words without digits, and differ from each other.
+/// Guesses the name columns: the first one or two adjacent columns with mostly distinct words that have no digits.
 fn columns_like_names(body: &[Record], width: usize) -> Vec<usize> {
     let is_like_names = |&column: &usize| {
         let cells = body.iter().filter_map(|record| record.cells.get(column));
@@ -132,7 +132,7 @@ fn columns_like_names(body: &[Record], width: usize) -> Vec<usize> {
     (0..width).skip_while(|column| !is_like_names(column)).take_while(is_like_names).take(2).collect()
 }
 
-/// The values of some columns as one line. A form may ask for a name that it also records itself.
+/// Joins the cells of `columns`. Repeats are dropped, because a form may both ask for a name and record it itself.
 fn joined_cells(record: &Record, columns: &[usize]) -> String {
     let mut parts: Vec<String> = Vec::new();
     for cell in columns.iter().filter_map(|&column| record.cells.get(column)) {

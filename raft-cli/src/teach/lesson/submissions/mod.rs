@@ -7,7 +7,7 @@ mod records;
 use header::Header;
 use records::Record;
 
-/// Separates a name from a code in a typed line, or surrounds one of them.
+/// Characters that separate or surround a name and a code in a typed line.
 const PUNCTUATION: &str = ",;\"|，；：“”<>";
 
 /// One code of a learner, or a learner without a code.
@@ -19,7 +19,7 @@ pub(super) struct Submission {
     pub(super) code: Option<String>,
 }
 
-/// The content of a record.
+/// The learner and the codes found in one record.
 struct Entry {
     line: usize,
     name: String,
@@ -66,7 +66,7 @@ impl Entry {
     }
 }
 
-/// A name on a line of its own belongs to the codes without a name below it.
+/// Assigns a name that is on a line of its own to the nameless codes below it.
 fn with_names_from_above(entries: Vec<Entry>) -> Vec<Entry> {
     let mut joined: Vec<Entry> = Vec::new();
     // The line of the latest code that got its name from above.
@@ -85,7 +85,7 @@ fn with_names_from_above(entries: Vec<Entry>) -> Vec<Entry> {
     joined
 }
 
-/// Everything in a record but its codes, addresses, dates and labels such as "Name:".
+/// The learner's name in a typed line: everything except codes, mail addresses, dates and labels such as "Name:".
 fn typed_name(record: &Record) -> String {
     let cells = record.cells.iter().filter(|cell| record.cells.len() == 1 || !is_date(cell));
     let mut words: Vec<String> = cells.flat_map(|cell| typed_words(&cell.replace('：', ": "))).collect();
@@ -94,7 +94,7 @@ fn typed_name(record: &Record) -> String {
     name.trim_end_matches([' ', ':', '-', '–', '—', '_', '=']).trim_start_matches([' ', ':', '-', '_']).to_owned()
 }
 
-/// The words around the codes of a cell. A word has a letter or a digit.
+/// The words of a cell, without its codes. A word must contain a letter or a digit.
 fn typed_words(cell: &str) -> Vec<String> {
     let (text, _) = codes::split(cell);
     let words = text.split(|letter: char| letter.is_whitespace() || PUNCTUATION.contains(letter));

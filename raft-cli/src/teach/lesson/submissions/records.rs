@@ -1,20 +1,20 @@
-//! Splits a text into records: those of CSV if a separator fits, otherwise its lines.
+//! Splits a text into records: CSV records if some separator fits, otherwise lines.
 
 use super::codes;
 
-/// On a tie, the later one is chosen: names and numbers often contain commas.
+/// The usual separators. On a tie the later one wins, because names and numbers often contain commas.
 const SEPARATORS: [u8; 4] = *b",|;\t";
-/// Characters beside a code that are no separators.
+/// Characters that people type next to a code, and that never count as separators.
 const TYPED: &[u8] = b"\"'`()<>[]{}.:-_=";
-/// A shorter text is an example in a question, such as "raft1-…".
+/// The minimum length of a code. A shorter match is an example in a question, such as "raft1-…".
 const CODE_CHARS_MIN: usize = 18;
 
 pub(super) struct Record {
-    /// The line at which it starts, from 1.
+    /// The line at which the record starts, counted from 1.
     pub(super) line: usize,
-    /// Without surrounding spaces. At least one has a letter or a digit.
+    /// The trimmed cells. At least one cell contains a letter or a digit.
     pub(super) cells: Vec<String>,
-    /// The first cell with a code.
+    /// The index of the first cell with a code.
     pub(super) code_column: Option<usize>,
 }
 
@@ -36,7 +36,7 @@ impl Record {
 }
 
 pub(super) fn split(text: &str) -> Vec<Record> {
-    // Excel's way to name the separator.
+    // Excel names the separator in a first line such as `sep=;`.
     if let [b's', b'e', b'p', b'=', separator, b'\n', ..] = text.as_bytes() {
         return as_csv(text, *separator).into_iter().skip(1).collect();
     }
@@ -66,9 +66,9 @@ fn as_csv(text: &str, separator: u8) -> Vec<Record> {
     let mut reader =
         csv::ReaderBuilder::new().delimiter(separator).has_headers(false).flexible(true).from_reader(text.as_bytes());
     let (mut records, mut line, mut counted) = (Vec::new(), 1, 0);
-    // A flexible reader of valid UTF-8 has no errors.
+    // `flatten` drops nothing, because a flexible reader cannot fail on valid UTF-8.
     for record in reader.records().flatten() {
-        // The reader's position lies before the empty lines that it skips.
+        // The reader's position is before any empty lines that it skipped, so skip them here too.
         let position = record.position().map_or(counted, |position| position.byte() as usize);
         let start = text.len() - text[position..].trim_start_matches('\n').len();
         line += text[counted..start].matches('\n').count();
@@ -87,10 +87,10 @@ pub(super) fn usual_width(records: &[Record]) -> usize {
     widths.chunk_by(usize::eq).max_by_key(|equal| equal.len()).map_or(0, |equal| equal[0])
 }
 
-/// The number of records of the usual width, and that width. `None` if the records are no table.
+/// Scores a separator: the number of records with the usual width, and that width. `None` if they form no table.
 fn fit(records: &[Record], has_open_quote: bool) -> Option<(usize, usize)> {
     let width = usual_width(records);
-    // A typed quotation mark without an end would join the lines of several learners.
+    // Reject this split if an unclosed quotation mark has joined several learners' lines into one cell.
     let is_joined = |record: &Record| {
         (has_open_quote || record.cells.len() != width)
             && record.cells.iter().any(|cell| cell.contains('\n') && codes::split(cell).1.len() > 1)

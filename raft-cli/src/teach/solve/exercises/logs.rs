@@ -20,7 +20,7 @@ const FATES: [&str; 3] = [
 
 pub(super) struct SolvedLogs {
     drawn: LogsExercise,
-    /// Servers that are down change the winners, but no fate.
+    /// The answer with the exercise's down servers. They affect who can win, but not which entries survive.
     answer: Answer,
     changed: Answer,
 }

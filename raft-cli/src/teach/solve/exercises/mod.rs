@@ -33,19 +33,19 @@ pub(super) enum Kind {
     All,
 }
 
-/// The questions of one kind. Both methods begin the same number of parts.
+/// The questions of one kind. `ask` and `answer` must write the same number of lettered parts.
 trait Section {
     fn ask(&self, paper: &mut Paper) -> io::Result<()>;
     fn answer(&self, paper: &mut Paper) -> io::Result<()>;
 }
 
-/// One student's questions, and a line of `--json`.
+/// One student's questions. With `--json`, each sheet is one line.
 #[derive(Serialize)]
 struct Sheet {
     exercise: usize,
     #[serde(flatten)]
     logs: Option<SolvedLogs>,
-    /// `history` is a field of the logs' answer.
+    /// The name is plural because the flattened `logs` already has a field `history`.
     #[serde(skip_serializing_if = "Option::is_none")]
     histories: Option<HistoryExercise>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -72,7 +72,7 @@ impl Sheet {
     }
 }
 
-/// Without kinds, the sheets have the narrower exercises on logs, which teachers have printed from their seeds.
+/// Generates the sheets. Without `kinds`, they are the basic log exercises, so that teachers' old seeds still work.
 fn sheets(seed: u64, kinds: &[Kind]) -> impl Iterator<Item = Sheet> {
     let has = |kind| kinds.contains(&kind) || kinds.contains(&Kind::All);
     let narrow = kinds.is_empty().then(|| exercises(seed)).into_iter().flatten().map(Into::into);
@@ -87,14 +87,14 @@ fn sheets(seed: u64, kinds: &[Kind]) -> impl Iterator<Item = Sheet> {
     })
 }
 
-/// It names the arguments that print the same exercises again.
+/// The title of the answer key. It includes the arguments that reproduce the exercises.
 fn key_title(args: &Solve) -> String {
     let kinds: Vec<String> = args.kinds.iter().map(|kind| format!("{kind:?}").to_lowercase()).collect();
     let kinds = if kinds.is_empty() { String::new() } else { format!(", kinds {}", kinds.join(",")) };
     format!("Answer key (seed {}{kinds})", args.seed)
 }
 
-/// After Ctrl+C, the key has the answers to the questions that were printed.
+/// Prints the exercises and their answer key. After Ctrl+C, the key covers the exercises printed so far.
 pub(super) fn write(args: &Solve, out: &mut impl Write) -> Result<(), Error> {
     let count = args.exercises.unwrap_or(0);
     let has_key = !args.json && args.only != Some(Part::Questions);

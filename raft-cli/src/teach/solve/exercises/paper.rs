@@ -24,12 +24,12 @@ impl Paper {
         self.next_letter += 1;
     }
 
-    /// Adds an item to the current part. Its further lines are indented more.
+    /// Adds an item to the current part, with a hanging indent.
     pub(super) fn detail(&mut self, text: &str) {
         self.wrap(INDENT, &format!("{INDENT}  "), text);
     }
 
-    /// Adds lines whose columns matter.
+    /// Adds preformatted lines, without wrapping them.
     pub(super) fn picture(&mut self, text: &str) {
         self.lines.extend(text.lines().map(|line| format!("{INDENT}{line}")));
     }

@@ -15,7 +15,7 @@ const ON_REQUEST: &str = "Give the reply of S1, and its state afterwards.";
 const ON_REPLIES: &str = "Give commitIndex after each reply. These are the first replies to AppendEntries in this \
     term. \"matchIndex N\" means that the follower accepted a request whose entries ended at index N.";
 
-/// A state with the names of Figure 2.
+/// Describes a server's state with the variable names of Figure 2.
 fn state(ServerState { role, term, voted, log, commit, .. }: &ServerState) -> String {
     let role = match role {
         ServerRole::Follower => "follower",
