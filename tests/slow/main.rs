@@ -1,4 +1,4 @@
-//! Tests whose libraries take long to compile. They are no default member, so only the slow tier runs them.
+//! Tests whose dependencies take long to compile. Only slow test runs build this crate, as it is no default member.
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
 mod scenario_schema;

@@ -1,7 +1,7 @@
-//! The JSON Schema of scenarios, docs/scenario.schema.json, against the reader: what the reader accepts the schema accepts, and
-//! what the schema refuses the reader refuses. What the reader refuses beyond that are rules between fields, listed here.
+//! Compares the JSON Schema of scenarios, docs/scenario.schema.json, with the Rust parser. The schema accepts
+//! everything that the parser accepts. The parser additionally enforces the rules between fields in `BETWEEN_FIELDS`.
 //!
-//! `RAFT_BLESS=1 cargo test -p raft-tests-slow scenario_schema::` writes the schema anew.
+//! `RAFT_BLESS=1 cargo test -p raft-tests-slow scenario_schema::` regenerates the schema.
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -19,7 +19,7 @@ fn validator() -> Validator {
     jsonschema::draft202012::new(&Scenario::schema()).unwrap()
 }
 
-/// Reads a scenario as from a file.
+/// Parses and validates a scenario in the same way as a file.
 fn read(json: &Value) -> Result<Scenario, String> {
     let scenario: Scenario = serde_json::from_str(&json.to_string()).map_err(|error| error.to_string())?;
     scenario.check().map_err(|wrong| wrong.to_string())?;
@@ -42,7 +42,7 @@ fn manual_page() -> String {
     std::fs::read_to_string(root().join("docs/scenario.md")).unwrap()
 }
 
-/// The blocks of JSON in the manual's page, and the example file that it links to.
+/// The JSON blocks in docs/scenario.md, and the example file that it links to.
 fn examples() -> Vec<Value> {
     let page = manual_page();
     let file = std::fs::read_to_string(root().join("examples/every-input.json")).unwrap();
@@ -93,7 +93,7 @@ fn inputs() -> Vec<Value> {
     ]
 }
 
-/// Scenarios that together have every field of every type.
+/// Scenarios that together use every field of every type.
 fn whole() -> Vec<Value> {
     let mut all: Vec<Value> = inputs()
         .into_iter()
@@ -124,7 +124,7 @@ fn whole() -> Vec<Value> {
             {"from": 4, "to": 3, "kind": "request_vote_reply", "refused": true}
         ]
     }}));
-    // With one more entry, this message would reach into the next term.
+    // With one more entry, this message would span two terms, which the parser refuses.
     all.push(json!({"servers": 3, "initial": {
         "servers": [
             {"server": 1, "role": "leader", "term": 2, "voted_for": 1, "log": [1, 2]},
@@ -135,7 +135,7 @@ fn whole() -> Vec<Value> {
     all
 }
 
-/// The names of all fields of a schema.
+/// Collects the names of all fields in a schema.
 fn names(schema: &Value, all: &mut BTreeSet<String>) {
     match schema {
         Value::Object(fields) => {
@@ -149,7 +149,7 @@ fn names(schema: &Value, all: &mut BTreeSet<String>) {
     }
 }
 
-/// The kinds of the inputs in some scenarios.
+/// The kinds of input that the scenarios use.
 fn kinds(scenarios: &[Value]) -> BTreeSet<&str> {
     let inputs = scenarios.iter().flat_map(|scenario| scenario["inputs"].as_array().into_iter().flatten());
     inputs.map(|timed| timed["input"]["kind"].as_str().unwrap()).collect()
@@ -166,7 +166,7 @@ fn every_field_and_every_kind_of_input_is_documented_and_described_and_stands_in
     names(&schema, &mut fields);
     assert!(fields.len() > 80, "{fields:?}");
     assert!(manual_page().contains(r#"(scenario.schema.json "fields")"#), "the manual lists no fields");
-    // Whoever edits a scenario is told what each field means.
+    // Every type and field needs a plain-text description, which editors show as help.
     for (of, form) in schema["$defs"].as_object().unwrap().iter().chain([(&String::new(), &schema)]) {
         for form in form["oneOf"].as_array().unwrap_or(&vec![form.clone()]) {
             assert!(form["description"].is_string(), "{of}: {form}");
@@ -192,7 +192,7 @@ fn omitted_fields_have_the_defaults_of_the_schema() {
                 let (mut with, mut without) = (json.clone(), json.clone());
                 with.pointer_mut(&pointer).unwrap()[name] = default.clone();
                 drop(without.pointer_mut(&pointer).unwrap().as_object_mut().unwrap().remove(name));
-                // Whether that could be lived is another question.
+                // Only parse the scenario. With the default, it need not be valid as a whole.
                 let read = |json: &Value| {
                     serde_json::from_str::<Scenario>(&json.to_string()).map_err(|error| error.to_string())
                 };
@@ -205,18 +205,18 @@ fn omitted_fields_have_the_defaults_of_the_schema() {
     assert!(tried.len() > 50, "{tried:?}");
 }
 
-/// The rules between fields, which a schema cannot say: the names of the fields at which they refuse, and a part of what they
-/// expect there. Everything else that the reader refuses, the schema refuses.
+/// The rules between fields, which a schema cannot express. Each has the field names that the parser's error can name,
+/// and a part of the error's "expected" text. The schema must refuse everything else that the parser refuses.
 const BETWEEN_FIELDS: &[(&[&str], &str)] = &[
-    // Servers are those of the scenario.
+    // Server ids must exist in the scenario, and some must differ.
     (&["server", "from", "to", "voters", "old", "learners", "groups", "voted_for"], "1 to "),
     (&["to"], "a server other than from"),
     (&["server", "groups"], "each server once"),
     (&["bx, by"], "a point other than ax, ay"),
-    // What is longest is at least the shortest.
+    // A maximum must be at least its minimum.
     (&["us_max", "delay_us_max", "disk_us_max", "election_timeout_us_max"], " to "),
     (&["lease_reads"], "false without check_quorum"),
-    // An initial state is one that correct servers can come to.
+    // The initial state must be reachable by correct servers.
     (&["configuration", "log"], "a valid configuration"),
     (&["term"], "as in its log"),
     (&["log"], "terms never decrease"),
@@ -231,13 +231,13 @@ const BETWEEN_FIELDS: &[(&[&str], &str)] = &[
     (&["servers"], "a valid server state"),
     (&["servers"], "a state that correct servers can reach"),
     (&["from"], "that can send this message"),
-    // Indexes and terms go as far as the log of the server that has them, or of the sender.
+    // Indexes and terms are limited by the log of their server, or of the message's sender.
     (&["commit_index", "prev_log_index", "match_index", "entries", "term"], " to "),
     (&["entries"], "all of one term"),
     (&["refused", "prev_log_index", "match_index"], " only"),
 ];
 
-/// The rule between fields by which an error refuses: its place in the list.
+/// The index in `BETWEEN_FIELDS` of the rule that caused a parser error, if any.
 fn between_fields(error: &str) -> Option<usize> {
     let (field, expected) = (error.split(" is ").next()?, error.split_once("; expected ")?.1);
     let name = field.rsplit('.').next()?.split('[').next()?;
@@ -273,7 +273,7 @@ fn the_schema_accepts_all_that_the_parser_accepts() {
     assert!(tried > 230, "{tried}");
 }
 
-/// The schema of a value: through references, and of several forms the one that the value has.
+/// The schema that applies to `value`. Follows `$ref`, and picks the matching alternative of `oneOf` or `anyOf`.
 fn form<'a>(schema: &'a Value, root: &'a Value, value: &Value) -> &'a Value {
     if let Some(reference) = schema["$ref"].as_str() {
         return form(root.pointer(reference.strip_prefix('#').unwrap()).unwrap(), root, value);
@@ -291,7 +291,7 @@ fn form<'a>(schema: &'a Value, root: &'a Value, value: &Value) -> &'a Value {
     forms.into_iter().find(is_of).unwrap_or_else(|| panic!("{value} has none of the forms of {schema}"))
 }
 
-/// Each place in a value, with its schema.
+/// Collects the JSON pointer and the schema of `value`, and of everything nested in it.
 fn places(pointer: &str, value: &Value, schema: &Value, root: &Value, all: &mut Vec<(String, Value)>) {
     let schema = form(schema, root, value);
     all.push((pointer.to_owned(), schema.clone()));
@@ -311,7 +311,7 @@ fn places(pointer: &str, value: &Value, schema: &Value, root: &Value, all: &mut 
     }
 }
 
-/// What could stand in a place instead: of every type, and at each limit and beyond.
+/// Replacements to try for a value: values of every JSON type, and values at and beyond each limit of its schema.
 fn others(value: &Value, schema: &Value) -> Vec<Value> {
     let mut others = vec![
         json!(null),

@@ -1,8 +1,8 @@
-//! Anything that can happen, in any order: the properties of Figure 3 hold all along, and once nothing goes wrong any more
-//! the servers come to agree and have every command that was acknowledged.
+//! Random action sequences: the properties of Figure 3 hold after every action. Once the faults end, the servers
+//! converge and have applied every acknowledged command.
 //!
-//! Actions are made by proptest from a fixed seed and made smaller when they fail; what failed once is kept beside this
-//! file and tried first.
+//! proptest generates the actions from a fixed seed, and shrinks a failing sequence. Past failures are stored beside
+//! this file and tried first.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,15 +11,15 @@ use proptest::test_runner::{Config, FileFailurePersistence, RngSeed};
 use raft_core::{Body, Change, Configuration, Durable, Entry, EntryId, Index, Input, Message, Options, ServerId, Term};
 use raft_tests_core::Cluster;
 
-/// One thing that happens. Numbers choose among what is there, so that every sequence can be played.
+/// One action. Its numbers select among the existing servers or messages, so every sequence is valid.
 #[derive(Clone, Copy, Debug)]
 enum Action {
     Deliver(u8),
     Lose(u8),
     Duplicate(u8),
-    /// All that is on its way between two servers arrives, with the answers and the disks' work.
+    /// Delivers the messages between two servers, including the replies, and completes both servers' saves.
     Exchange(u8, u8),
-    /// A server times out and asks those of a set of bits for their votes, who all answer.
+    /// A server times out, and exchanges vote messages with the servers in a bit set.
     Elect(u8, u8),
     TimeOut(u8),
     Wake(u8),
@@ -30,7 +30,7 @@ enum Action {
     Restart(u8),
     Transfer(u8, u8),
     Compact(u8),
-    /// To the members of a set of bits, some of them learners.
+    /// Changes the membership. A bit set selects the voters, and the same bits rotated select the learners.
     Reconfigure(u8, u8),
     LeaveJoint(u8),
 }
@@ -83,25 +83,25 @@ fn options() -> impl Strategy<Value = Options> {
     })
 }
 
-/// A cluster with what is remembered of it to be held against it.
+/// A cluster, and the history that its properties are checked against.
 struct World {
     cluster: Cluster,
     count: u32,
     up: BTreeSet<u32>,
-    /// Whether half of the servers are the members at first, and others join and leave.
+    /// Whether membership changes are enabled. If so, only half of the servers are initial members.
     members_change: bool,
     proposed: u32,
-    /// Commands, and who leads that was handed them.
+    /// The proposed commands that are not yet acknowledged, each with the leader that accepted it.
     waiting: Vec<(u32, String)>,
     acknowledged: Vec<String>,
-    /// What stands before an entry and what it carries: the same wherever it stands (Log Matching).
+    /// For each index and term, the previous entry's term and the entry. All servers must agree (Log Matching).
     entries: BTreeMap<(Index, Term), (Term, Entry)>,
-    /// What is committed, and in which term it was.
+    /// For each committed index, the entry's term and the term in which the commit was first seen.
     committed: BTreeMap<Index, (Term, Term)>,
-    /// Each leadership's log as it was last seen, by its last entry (Leader Append-Only).
+    /// The last entry of each term's leader at the previous check (Leader Append-Only).
     leaderships: BTreeMap<Term, EntryId>,
     votes: BTreeMap<(ServerId, Term), ServerId>,
-    /// Each server's term and commit index, in this life.
+    /// Each server's latest term and commit index since its last restart.
     reached: BTreeMap<u32, (Term, Index)>,
 }
 
@@ -133,12 +133,12 @@ impl World {
         }
     }
 
-    /// One of the running servers.
+    /// Selects a running server.
     fn running(&self, choice: u8) -> Option<u32> {
         self.up.iter().nth(usize::from(choice) % self.up.len().max(1)).copied()
     }
 
-    /// Mostly one that leads.
+    /// Selects a leader, or any running server if there is no leader.
     fn leading(&self, choice: u8) -> Option<u32> {
         let leaders: Vec<u32> = self.up.iter().copied().filter(|&id| self.cluster.server(id).is_leader()).collect();
         match leaders.len() {
@@ -149,14 +149,14 @@ impl World {
 
     fn on_its_way(&self, choice: u8) -> Option<usize> {
         let count = self.cluster.network.len();
-        // Nearer to the oldest, so that some go the whole way.
+        // Squaring favours old messages, so that some exchanges complete.
         (count > 0).then(|| usize::from(choice) * usize::from(choice) * count / (256 * 256))
     }
 
     fn receive(&mut self, message: Message) {
         if self.up.contains(&message.to.0) {
             let outcome = self.cluster.step(message.to.0, Input::Receive(message.clone()));
-            // Those who do not know each other's members may be strangers.
+            // While the membership changes, the receiver may not know the sender.
             let stranger = self.members_change && matches!(outcome, Err(raft_core::Rejected::UnknownSender { .. }));
             assert!(outcome.is_ok() || stranger, "{message:?}: {outcome:?}");
         }
@@ -274,12 +274,12 @@ impl World {
     fn restart(&mut self, id: u32) {
         if self.up.insert(id) {
             self.cluster.restart(id).unwrap();
-            // A term that was not on disk yet has bound it to nothing.
+            // A restart may lower the term, because a term that was not yet saved had no visible effect.
             self.reached.insert(id, (self.cluster.server(id).current_term(), Index::ZERO));
         }
     }
 
-    /// Holds everything against the properties.
+    /// Asserts all safety properties, and records newly acknowledged commands.
     fn look(&mut self) {
         assert_eq!(self.cluster.violations, Vec::<String>::new());
         for message in &self.cluster.network {
@@ -329,7 +329,7 @@ impl World {
         self.acknowledged.extend(done.into_iter().map(|(_, command)| command));
     }
 
-    /// Nothing goes wrong any more: whoever is there comes to agree.
+    /// Ends all faults, and runs the cluster until the servers agree. Panics if they do not.
     fn heal(&mut self) {
         self.cluster.disks_are_instant = true;
         for id in 1..=self.count {
@@ -343,14 +343,14 @@ impl World {
             }
             self.look();
             let leads = |id: &u32| self.cluster.server(*id).is_leader();
-            // Of two, the older does not know yet that it is none.
+            // If there are two leaders, the one with the older term is deposed but has not noticed yet.
             let leader = self.up.iter().copied().filter(leads).max_by_key(|&id| self.cluster.server(id).current_term());
             if let Some(leader) = leader {
                 if self.agree(leader) {
                     return;
                 }
                 let server = self.cluster.server(leader);
-                // What an older term left behind counts once something of this one does.
+                // Entries of older terms commit only together with an entry of the current term.
                 if server.log().last().term < server.current_term() && self.cluster.propose(leader, "last").is_ok() {
                     continue;
                 }
@@ -379,7 +379,7 @@ impl World {
         gone.into_iter().for_each(|id| self.cluster.crash(id));
     }
 
-    /// Whether all have applied all of the leader's log, and the leader has a say in its end.
+    /// Whether all running servers have applied the leader's log, which must end in its term and not be joint.
     fn agree(&self, leader: u32) -> bool {
         let of_leader = self.cluster.server(leader);
         let last = of_leader.log().last();

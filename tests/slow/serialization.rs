@@ -15,7 +15,7 @@ fn cbor(value: &impl Serialize) -> Vec<u8> {
     bytes
 }
 
-/// Returns the size of the largest binary encoding.
+/// Asserts that a value round-trips in every format, and returns the size of its largest binary encoding.
 fn round_trip<T: Serialize + DeserializeOwned + PartialEq + Debug>(value: &T) -> usize {
     let standard = bincode::config::standard();
     let encoded = [

@@ -8,7 +8,7 @@ use raft_sim::Property;
 
 use crate::rules_table::{assert_rows, read};
 
-/// What each property says: its documentation.
+/// Maps each `Property` variant to its doc comment.
 fn says() -> BTreeMap<String, String> {
     let text = read("raft-sim/world/src/checkers/property.rs");
     let mut said = Vec::new();

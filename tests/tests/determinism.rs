@@ -1,9 +1,9 @@
-//! The same scenario gives the same run to the last bit: natively, in a browser, and however time is cut up.
+//! The same scenario gives exactly the same run: natively, in a browser, and with any size of time step.
 //!
-//! `fixtures/determinism.json` holds scenarios with the fingerprints they end in, `fixtures/swarm.json` fingerprints of runs
-//! that `raft_sim::plans` draws. This test checks them natively, and
-//! raft-wasm's tests check the same file in Chrome. After a change that is meant to alter runs, write the file anew with
-//! `RAFT_BLESS=1 cargo test -p raft-tests --test main determinism::`.
+//! `fixtures/determinism.json` holds scenarios with their final fingerprints, and `fixtures/swarm.json` the
+//! fingerprints of random runs. These tests check them natively, and raft-wasm's tests check them in Chrome. After a
+//! change that is meant to alter runs, regenerate them with `RAFT_BLESS=1 cargo test -p raft-tests --test main
+//! determinism::`.
 
 use std::path::Path;
 
@@ -88,7 +88,7 @@ fn another_seed_gives_another_run() {
 
 const SWARM: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/fixtures/swarm.json");
 
-/// How many runs with all faults and features are compared between here and the browser, and how long each is.
+/// The number of random runs, with all faults and features, whose fingerprints are compared with the fixture.
 const SWARM_RUNS: u64 = 200;
 const SWARM_US: u64 = 60_000_000;
 

@@ -28,7 +28,7 @@ const SIM_LAYERS: [(&str, &[&str]); 4] = [
     ),
 ];
 
-/// The modules of raft-core, in the same order.
+/// The layers of raft-core's modules. A module imports only from its own layer and the layers after it.
 const CORE_LAYERS: &[&str] = &[
     // Rules.
     "step election replication durability membership catch_up snapshots tail reads forwarded_reads transfer \
@@ -40,7 +40,7 @@ const CORE_LAYERS: &[&str] = &[
 ];
 
 const LINES_MAX: usize = 600;
-/// An edit compiles its whole crate again.
+/// The maximum size of a crate, because every edit recompiles the whole crate.
 const CRATE_LINES_MAX: usize = 35_000;
 
 fn root() -> &'static Path {
@@ -113,7 +113,7 @@ fn first_segments<'a>(path: &[&'a str]) -> Vec<&'a str> {
     names
 }
 
-/// The names that a module, `depth` levels below the crate root, takes from the root through `crate` or `super`.
+/// The names that a module imports from the crate root through `crate` or `super`. It is `depth` levels below the root.
 fn names_from_root(source: &str, depth: usize) -> Vec<&str> {
     let mut names = Vec::new();
     // In formatted source an inline module ends at the next unindented brace.
@@ -182,7 +182,7 @@ fn dependents(name: &str) -> Vec<String> {
     packages.map(|package| package.split('"').nth(1).unwrap().to_owned()).collect()
 }
 
-/// An edit in `teaching` or `hosted` then compiles no other part of the simulator.
+/// With two branches, an edit in `teaching` or `hosted` recompiles no other part of the simulator.
 #[test]
 fn the_crates_of_the_simulator_form_two_branches() {
     assert_eq!(dependents("raft-sim-teaching"), ["raft-sim"]);
@@ -233,7 +233,7 @@ fn the_architecture_lists_the_folders_in_the_order_of_their_layers() {
     assert_eq!(listed, SIM_LAYERS.map(|(_, folders)| folders).concat());
 }
 
-/// The page translates only the reasons that `unchanged` lists.
+/// The page can translate only the reasons that are constants in the module `unchanged`.
 #[test]
 fn the_world_takes_each_reason_why_nothing_changes_from_the_list() {
     for path in sources(&root().join("raft-sim/world/src/world")) {

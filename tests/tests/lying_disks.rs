@@ -1,4 +1,4 @@
-//! In the simulator, a leader repairs a disk that lost acknowledged entries, and the checks report what the loss broke.
+//! A leader repairs a follower whose disk lost acknowledged entries, and the checks report any violation that results.
 
 use raft_core::{Event, Index};
 use raft_sim::{EventKind, Property, Scenario, World};

@@ -1,6 +1,6 @@
-//! The integration tests of several crates together. Those of raft-core alone are in `tests/core/`.
+//! The integration tests that span several crates. The tests of raft-core alone are in `tests/core/`.
 //!
-//! They are one program, so that generic code is compiled once and slow tests run beside each other.
+//! They form one program, so that generic code is compiled once and slow tests run in parallel.
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
 mod checks_table;

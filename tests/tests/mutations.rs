@@ -4,7 +4,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-/// The optimised machine code of raft-core from a folder of sources, as assembler.
+/// Compiles the raft-core sources in a folder with optimisation, and returns the assembly.
 fn machine_code(sources: &Path, with: &[&str]) -> String {
     let assembler = sources.join("raft_core.s");
     let rustc = std::env::var_os("RUSTC").unwrap_or_else(|| "rustc".into());
@@ -20,7 +20,7 @@ fn machine_code(sources: &Path, with: &[&str]) -> String {
     fs::read_to_string(assembler).unwrap()
 }
 
-/// A copy of raft-core's sources, each changed by a function.
+/// Copies raft-core's sources to a temporary folder, passing each file through `change`.
 fn copy(name: &str, change: impl Fn(String) -> String) -> PathBuf {
     let to = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
     fs::create_dir_all(&to).unwrap();
@@ -31,8 +31,8 @@ fn copy(name: &str, change: impl Fn(String) -> String) -> PathBuf {
     to
 }
 
-/// Every question whether a rule is followed, answered with `true`. All else stays in its line and column, which panics
-/// name.
+/// Replaces each `follows(Rule::...)` call by `true`. Padding keeps all other code at its line and column, because
+/// panic locations are part of the machine code.
 fn always_followed(source: String) -> String {
     let mut answered = String::new();
     let mut rest = source.as_str();
@@ -53,7 +53,7 @@ fn without_mutations_the_machine_code_is_that_of_a_server_that_never_asks_for_a_
     let asks_nothing = copy("mutations-asks-nothing", always_followed);
     assert!(!fs::read_to_string(asks_nothing.join("replication.rs")).unwrap().contains("follows(Rule"));
     let code = machine_code(&as_it_is, &[]);
-    // Not assert_eq: nobody wants to read them.
+    // `assert_eq` would print the whole assembly on failure.
     assert!(code == machine_code(&asks_nothing, &[]), "something of the rules is left");
     assert!(code != machine_code(&as_it_is, &["--cfg=feature=\"rule-switches\""]), "with the feature they are there");
 }

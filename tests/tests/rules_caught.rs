@@ -12,14 +12,13 @@ fn root() -> &'static Path {
     Path::new(env!("CARGO_MANIFEST_DIR")).parent().unwrap()
 }
 
-/// What one search came to.
 struct Search {
     first_seed: u64,
     runs: u64,
     caught_by: Option<String>,
 }
 
-/// What the searches for a rule came to, those that caught it first, and the quicker ones before the slower.
+/// The searches for one rule. Successful searches come first, ordered by their number of runs.
 struct Searched {
     rule: Rule,
     duration_us: u64,
@@ -53,8 +52,8 @@ fn every_rule_has_stored_searches() {
     assert_eq!(rules, Rule::ALL, "a line for each rule, in order");
 }
 
-/// A rule that showed at once must go on showing at once: in as few runs as its median search took, four times over. The events
-/// of a run may differ from those of the day on which it was measured, so the very seed may not.
+/// A rule whose median search needed at most five runs must still be detected within twenty. The margin is needed
+/// because a seed may give a different run than when the fixture was recorded.
 #[test]
 fn rules_that_showed_within_five_runs_still_do() {
     let mut looked_at = 0;

@@ -12,7 +12,6 @@ fn root() -> &'static Path {
     Path::new(env!("CARGO_MANIFEST_DIR")).parent().unwrap()
 }
 
-/// What one search came to.
 struct Search {
     /// The property that was violated.
     found: Option<String>,
@@ -38,7 +37,7 @@ impl Explored {
         self.searches.iter().filter(|search| search.found.is_some()).count()
     }
 
-    /// What was violated, the most frequent first.
+    /// The violated properties, the most frequent first.
     fn properties(&self) -> String {
         let mut all: Vec<(usize, &str)> = Vec::new();
         for property in self.searches.iter().filter_map(|search| search.found.as_ref()) {
@@ -61,7 +60,7 @@ fn all(name: &str) -> Vec<Explored> {
     all
 }
 
-/// Why a search for a violated property does not find that a rule is switched off.
+/// For rules whose absence the search for violations cannot detect, the reason.
 const fn why_not(rule: Rule) -> Option<&'static str> {
     Some(match rule {
         Rule::CandidateYieldsToLeader | Rule::TimerResetOnlyByLeaderOrVote | Rule::PreVoteIsNoContact => {
@@ -76,7 +75,7 @@ const fn why_not(rule: Rule) -> Option<&'static str> {
     })
 }
 
-/// For each of `Rule::ALL`, the properties that the searches saw violated, or why they saw none.
+/// For each of `Rule::ALL`, the properties that the searches found violated, or the reason why they found none.
 pub(crate) fn violated_properties() -> Vec<String> {
     let describe = |explored: &Explored| {
         why_not(explored.rule).map_or_else(|| explored.properties(), |why| format!("none found: {why}"))
@@ -94,7 +93,7 @@ fn every_rule_is_found_by_a_search_or_cannot_be() {
         if why_not(rule).is_some() {
             assert_eq!(explored.found(), 0, "{rule}");
         } else {
-            // In a browser one may take longer than it was given.
+            // In Chromium, one search per rule may run out of time.
             assert!(
                 searches >= 20 && explored.found() + in_vain >= searches,
                 "{rule}: {} of {searches}",
@@ -104,7 +103,7 @@ fn every_rule_is_found_by_a_search_or_cannot_be() {
     }
 }
 
-/// The bytes of a link's text: base64url without padding.
+/// Decodes the unpadded base64url of a page link.
 pub(crate) fn bytes_of(text: &str) -> Vec<u8> {
     let six = |letter: u8| match letter {
         b'A'..=b'Z' => letter - b'A',
@@ -122,7 +121,7 @@ pub(crate) fn bytes_of(text: &str) -> Vec<u8> {
     text.as_bytes().chunks(4).flat_map(bytes).collect()
 }
 
-/// The stored counterexamples still break what they say, and end well once the rule is followed.
+/// Each stored counterexample still violates a recorded property, and violates none once the rule is enabled.
 #[test]
 fn the_linked_stories_are_violations_and_end_well_with_the_rule() {
     let mut played = 0;

@@ -10,7 +10,7 @@ use serde::Deserialize;
 
 use crate::rules_explored::bytes_of;
 
-/// Longer than any story.
+/// A duration that is longer than any stored story.
 const DURATION_US: u64 = 20_000_000;
 
 #[derive(Deserialize)]
@@ -36,7 +36,7 @@ impl Explored {
     }
 }
 
-/// The harm of a scenario: that with which its text ends, or else the worst.
+/// Runs a scenario until the harm that its text ends with occurs. Returns that harm, or else the worst harm of the run.
 fn harm_of(scenario: Scenario) -> Option<Harm> {
     let text = scenario.text.clone().unwrap();
     let mut world = World::new(scenario).unwrap();

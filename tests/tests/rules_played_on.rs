@@ -1,18 +1,18 @@
-//! A history that plays on after a violation, with each rule off in turn.
+//! A `History` continues past a violation (`play_on`), with each rule disabled in turn.
 
 use raft_core::{Index, ServerId};
 use raft_sim::{Harm, History, Input, Moment, RequestMessage, RequestStatus, Scenario, World};
 
 use crate::rules_harm::stories;
 
-/// The time after a story's last input in which its harm happens.
+/// A story's harm occurs within this time after its last input.
 const AFTER_US: u64 = 1_000_000;
 
 fn end_us(scenario: &Scenario) -> u64 {
     scenario.inputs.last().unwrap().at_us + AFTER_US
 }
 
-/// The harm and the fingerprint of a world that has played on from its start.
+/// The final harm and fingerprint of a plain `World` that is set to continue after a violation.
 fn expected(scenario: &Scenario) -> (Option<Harm>, u64) {
     let mut world = World::new(scenario.clone()).unwrap();
     world.judge_harm();

@@ -18,13 +18,13 @@ use serde_json::{Value, json};
 const PAGE_FILE: &str = "web/src/views/story/stories.json";
 const STEPS_MAX: usize = 11;
 
-/// The page says why these rules have no story, or opens that of a changed Raft.
+/// Rules without a story. For these, the page explains why, or opens the story of a modified Raft.
 const WITHOUT_STORY: [Rule; 3] = [Rule::TermAndVoteInOneWrite, Rule::AckBoundedByLog, Rule::SnapshotEdgeChecked];
 
 #[derive(Deserialize)]
 #[serde(untagged, deny_unknown_fields)]
 enum Script {
-    /// Steps that end in harm, on the first configuration of the rule's search.
+    /// Steps that end in harm. They run on the first of the rule's search configurations.
     Harm {
         steps: Vec<String>,
         servers: Option<u32>,
@@ -33,7 +33,7 @@ enum Script {
         entries_per_append_max: Option<u32>,
         version: Option<u32>,
     },
-    /// An ordinary scenario whose last write waits, and the ends of its steps.
+    /// A scenario in which the last write is delayed or stalls, and the time at which each step of its story ends.
     Progress { scenario: Value, steps_ms: Vec<u64> },
 }
 
@@ -77,7 +77,7 @@ impl Script {
     }
 }
 
-/// A search's timers last for hundreds of steps. A user who takes over needs them to expire soon after the story.
+/// Shortens the search's very long timers, so that they expire soon after the story for a user who continues the run.
 fn with_short_timers(mut run: NarratedRun) -> NarratedRun {
     if !run.steps.iter().any(|step| matches!(step.opening, Some(Opening::Wait { .. }))) {
         let (end_us, options) = (run.steps.last().unwrap().at.0, &mut run.scenario.options);
@@ -97,7 +97,7 @@ fn last_wait(run: &NarratedRun) -> (u64, bool) {
     waits.next_back().unwrap()
 }
 
-/// The stored scenario at the end of its last step.
+/// Replays a run from its encoded scenario up to the end of its last step.
 fn replayed(run: &NarratedRun) -> World {
     replayed_until(run, run.steps.last().unwrap().at)
 }
@@ -132,7 +132,7 @@ fn each_story_hurts_without_its_rule_and_not_with_it() {
     }
 }
 
-/// The values that reads have returned after a time.
+/// The values that reads returned after the time `after`.
 fn answers(world: &World, after: Time) -> impl Iterator<Item = Option<String>> {
     world.events_since(0).filter_map(move |record| match &record.happening {
         EventKind::ReadAnswered { value, .. } if record.at > after => Some(value.clone()),
@@ -140,7 +140,7 @@ fn answers(world: &World, after: Time) -> impl Iterator<Item = Option<String>> {
     })
 }
 
-/// The value that the latest read has returned. Panics unless it was answered in the last step.
+/// The value of the first read that is answered in the last step. Panics if there is none.
 fn closing_read(rule: Rule, run: &NarratedRun) -> Option<String> {
     let begins = run.steps[run.steps.len() - 2].at;
     let answer = answers(&replayed(run), begins).next();
@@ -219,7 +219,7 @@ fn a_stall_outlasts_its_story() {
     assert_eq!(stalls, [Rule::TimerResetOnlyByLeaderOrVote, Rule::PromotedLearnerVotes]);
 }
 
-/// The text of bytes in a link: Base64 for URLs, without padding.
+/// Encodes bytes as unpadded base64url, as in a page link.
 fn link_text(bytes: &[u8]) -> String {
     const LETTERS: &[u8] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
     let letters = |three: &[u8]| {
@@ -229,7 +229,7 @@ fn link_text(bytes: &[u8]) -> String {
     bytes.chunks(3).flat_map(letters).collect()
 }
 
-/// The variables of a running server, each with whether it is the value on the disk.
+/// The variables of a running server. The flag is true for a value on the disk, and false for one in memory.
 fn variables(node: &Node) -> Vec<(bool, Variable)> {
     let (Some(server), disk) = (node.server(), node.durable()) else { return Vec::new() };
     let (role, followers) = match server.role() {
@@ -253,7 +253,7 @@ fn variables(node: &Node) -> Vec<(bool, Variable)> {
     all
 }
 
-/// Returns the first step after which the servers or the answers to reads differ, and adds that difference to it.
+/// Returns the first step after which the two runs differ, and adds a differing variable, if any, to that step.
 fn mark_difference(off: &mut NarratedRun, on: &mut NarratedRun) -> usize {
     for step in 0..off.steps.len() {
         let [broken, whole] = [&*off, &*on].map(|run| replayed_until(run, run.steps[step].at));
@@ -273,7 +273,7 @@ fn mark_difference(off: &mut NarratedRun, on: &mut NarratedRun) -> usize {
     panic!("nothing differs without {:?}", off.scenario.options.rules_off)
 }
 
-/// A world reports only its first violation. The check of its trace goes on, and finds those of the paper's properties.
+/// Adds later violations of the paper's properties to the steps. A world reports only its first, so check its trace.
 fn add_later_violations(run: &mut NarratedRun) {
     let (mut world, header) = World::traced(run.scenario.clone()).unwrap();
     world.continue_after_violation();
@@ -282,7 +282,7 @@ fn add_later_violations(run: &mut NarratedRun) {
     // After a line that contradicts the earlier ones, further findings would be unreliable.
     let _ = world.take_trace().iter().try_for_each(|line| check.push_line(line.to_json().as_bytes()).map(drop));
     let violations = check.findings().iter().map(|finding| &finding.violation);
-    // The check's State Machine Safety also forbids going back to an earlier state. The paper's does not.
+    // Skip state rollbacks: the checker's State Machine Safety forbids them, but the paper's does not.
     let goes_back = |it: &Violation| matches!(it.kind(), Some(ViolationKind::StateRolledBack { .. }));
     for violation in violations.filter(|it| it.property <= Property::StateMachineSafety && !goes_back(it)) {
         run.steps.iter_mut().find(|step| step.at >= violation.at).unwrap().add_violation(violation.property);

@@ -2,8 +2,8 @@
 //!
 //! `RAFT_BLESS=1 cargo test -p raft-tests --test main rules_table::` writes both again.
 //!
-//! Each rule also has a test in this folder, which runs the same steps with and without it. Search for its Rust name,
-//! such as `Rule::OneVotePerTerm`.
+//! Each rule also has a test in tests/core or in this folder, which runs the same steps with and without the rule.
+//! Search for its Rust name, such as `Rule::OneVotePerTerm`.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
@@ -21,7 +21,7 @@ pub(crate) fn read(path: impl AsRef<Path>) -> String {
     std::fs::read_to_string(root().join(path)).unwrap()
 }
 
-/// The variants of `Rule` that the body of a top-level test in this folder or in tests/core names.
+/// The `Rule` variants that appear in the body of a top-level test, in this folder or in tests/core.
 fn tested_variants() -> BTreeSet<String> {
     let folders = ["tests/core/tests", "tests/tests"].map(|folder| root().join(folder).read_dir().unwrap());
     let paths = folders.into_iter().flatten().map(|file| file.unwrap().path());
@@ -31,7 +31,7 @@ fn tested_variants() -> BTreeSet<String> {
     mentions.map(|rest| rest.chars().take_while(char::is_ascii_alphanumeric).collect()).collect()
 }
 
-/// What a rule says: the first line of its documentation.
+/// Maps each `Rule` variant to the last line of its doc comment, which states the rule.
 pub(super) fn mechanisms() -> BTreeMap<String, String> {
     let text = read("raft-core/src/rule.rs");
     let mut said = String::new();
@@ -46,7 +46,7 @@ pub(super) fn mechanisms() -> BTreeMap<String, String> {
     mechanisms
 }
 
-/// Compares the rows of the table whose header starts with `header`. The rest of the page is written manually.
+/// Asserts that the table whose header starts with `header` has these rows. With `RAFT_BLESS`, writes the rows instead.
 pub(crate) fn assert_rows(path: &str, header: &str, rows: &[String]) {
     let page = read(path);
     let mut lines: Vec<&str> = page.lines().collect();

@@ -1,4 +1,4 @@
-//! Random runs: nothing that can go wrong in the world breaks a property of Raft, and without its rules the same runs do.
+//! Random runs: no fault violates a property of Raft, but with a rule disabled, some run does.
 
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
@@ -13,8 +13,8 @@ const SECOND_US: u64 = 1_000_000;
 
 /// A run of five servers with loss, duplication, delay, partitions, crashes and clients, all drawn from the seed.
 ///
-/// Without a rule entries travel one by one and a new leader adds none of its own: that is when an old entry can reach a
-/// majority alone, as in Figure 8.
+/// With a rule disabled, entries are sent one at a time and a new leader appends no no-op. Only then can an entry of an
+/// old term reach a majority by itself, as in Figure 8.
 fn scenario(seed: u64, seconds: u64, rules_off: &[Rule]) -> Scenario {
     Scenario {
         seed,
@@ -25,7 +25,7 @@ fn scenario(seed: u64, seconds: u64, rules_off: &[Rule]) -> Scenario {
             delay_us_min: 1_000,
             delay_us_max: 40_000,
             noop_on_election: rules_off.is_empty(),
-            // Every mixture of the two comes up.
+            // Four consecutive seeds cover every combination of Pre-Vote and CheckQuorum.
             pre_vote: rules_off.is_empty() && seed.is_multiple_of(2),
             check_quorum: rules_off.is_empty() && seed % 4 < 2,
             entries_per_append_max: if rules_off.is_empty() { 64 } else { 1 },
@@ -37,7 +37,6 @@ fn scenario(seed: u64, seconds: u64, rules_off: &[Rule]) -> Scenario {
     }
 }
 
-/// What one run came to.
 struct Outcome {
     events: u64,
     committed: u64,
@@ -58,7 +57,7 @@ fn live(scenario: Scenario, seconds: u64) -> Outcome {
     }
 }
 
-/// Lives the runs of these seeds on two threads; in the order of the seeds.
+/// Runs the seeds on two threads, and returns the outcomes by seed.
 fn live_all(seeds: RangeInclusive<u64>, seconds: u64, rules_off: &[Rule]) -> BTreeMap<u64, Outcome> {
     let (next, outcomes) = (AtomicU64::new(*seeds.start()), Mutex::new(BTreeMap::new()));
     std::thread::scope(|threads| {
@@ -78,7 +77,7 @@ fn live_all(seeds: RangeInclusive<u64>, seconds: u64, rules_off: &[Rule]) -> BTr
     outcomes.into_inner().unwrap()
 }
 
-/// The lowest seed up to `seeds` whose run breaks a property without this rule.
+/// The lowest seed up to `seeds` whose run violates a property with `rule` disabled, and that violation.
 fn found_without(rule: Rule, seeds: u64) -> Option<(u64, String)> {
     const AT_A_TIME: u64 = 20;
     (1..=seeds).step_by(AT_A_TIME as usize).find_map(|first| {

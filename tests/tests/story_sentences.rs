@@ -1,7 +1,7 @@
-//! The lines `data` and `rust` of tests/fixtures/story-sentences.txt, which shows each kind of sentence in each wording.
+//! Checks the `data` and `rust` lines of tests/fixtures/story-sentences.txt, which lists each kind of story sentence.
 //!
-//! web/test/story-sentences.test.ts checks the page's lines, and that no kind is missing. `RAFT_BLESS=1` makes each test
-//! write its own lines again.
+//! web/test/story-sentences.test.ts checks the lines with the page's wording, and that no kind is missing.
+//! `RAFT_BLESS=1` makes each test regenerate its own lines.
 
 use raft_core::{EntryId, Index, RoleName, ServerId, Term, VoteRefusal};
 use raft_sim::explore::{Consequence, EntryName, LateMessage, NarratedRun, Opening, SearchConfig, StoryStep, Variable};
@@ -125,7 +125,7 @@ fn refused_votes() -> [Consequence; 6] {
     reasons.map(|reason| Consequence::RefusesVote { server: S1, candidate: S2, reason })
 }
 
-/// Whole steps: a lost message, a refusal that is delayed, a commit that a no-op decides, and a later loss.
+/// Samples of whole steps: a lost message, a delayed refusal, a commit through a no-op, and a later loss.
 fn steps() -> Vec<StoryStep> {
     let script = [
         "S1 elect to S2,S3",

@@ -1,7 +1,7 @@
 //! Generates the TypeScript types of the engine's data from the Rust declarations, and checks that they are up to date.
 //!
-//! `RAFT_BLESS=1 cargo test -p raft-tests --test main typescript::` renews them. The generator reads source files, because
-//! a derive such as ts-rs would add a dependency to raft-core, and raft-wasm's types compile only for WebAssembly.
+//! `RAFT_BLESS=1 cargo test -p raft-tests --test main typescript::` renews them. The generator reads source files: a
+//! derive such as ts-rs would add a dependency to raft-core, and raft-wasm's types compile only for WebAssembly.
 
 mod bindings;
 mod declarations;
@@ -17,7 +17,7 @@ use std::path::Path;
 use generator::{Generator, Part, Target};
 use sources::Sources;
 
-/// The element's API.
+/// The types of the public API of the page's custom element.
 const PUBLIC: Target = Target { file: "web/src/raft-playground.d.ts", types: PUBLIC_TYPES, fields: PUBLIC_FIELDS };
 /// Data that any part of the page may import.
 const SHARED: Target = Target { file: "web/src/engine-data.d.ts", types: SHARED_TYPES, fields: SHARED_FIELDS };
@@ -137,7 +137,7 @@ const SHARED_TYPES: &[(&str, Part, &str)] = &[
     ("raft-sim/teaching/src/lesson/laboratory/mod.rs", Part::Internal, "TimeoutRange Summary=DowntimeSummary"),
 ];
 
-/// Types whose serialized form does not follow from a declaration.
+/// The TypeScript types for Rust types whose serialized form cannot be derived from a declaration.
 const KNOWN: &[(&str, &str)] = &[
     ("u8 u32 u64 i32 i64 usize f64 ServerId Term Index Time ReadId Round SaveNumber", "number"),
     ("bool", "boolean"),
@@ -150,23 +150,23 @@ const KNOWN: &[(&str, &str)] = &[
 ];
 
 const PUBLIC_FIELDS: &[(&str, &str)] = &[
-    // The parsers have defaults for these.
+    // These fields are optional, because the Rust parsers have defaults for them.
     ("Scenario.version", "?1 | 2 | 3 | 4"),
     ("Scenario.seed", "?"),
     ("Scenario.servers", "?"),
     ("Scenario.options", "?Partial<WorldOptions>"),
     ("Scenario.inputs", "?"),
     ("Input.key", "?"),
-    // The released type accepts any string.
+    // The TypeScript type of earlier releases accepts any string here.
     ("WorldOptions.rules_off", "readonly string[]"),
     ("ServerView.next_index", "Record<string, number> | null"),
     ("ServerView.match_index", "Record<string, number> | null"),
     ("ServerView.flow", "Record<string, 'probe' | 'replicate' | 'snapshot'> | null"),
     ("ServerView.store", "Record<string, string>"),
-    // The released type lacks this field. It is null in the views without logs.
+    // Optional, because earlier releases lack this field. It is null in the views without logs.
     ("MessageView.fields", "?Record<string, unknown> | null"),
     ("CutView.by", "'hand' | 'wall'"),
-    // The released type lacks this field, so a user's own `Violation` may too.
+    // Optional, because earlier releases lack this field, so a `Violation` that user code builds may lack it too.
     ("ViolationView.details", "?{ kind: string; [field: string]: string | number } | null"),
 ];
 

@@ -3,7 +3,7 @@
 use raft_core::{CommitReason, EntryId, Event, Role, VoteRefusal};
 use raft_tests_core::Cluster;
 
-/// A line for each server.
+/// One line for each server, with its role, term, commit index and log.
 pub(crate) fn state(cluster: &Cluster) -> Vec<String> {
     let line = |id: u32| {
         let disk = cluster.disk(id)?;
@@ -36,7 +36,7 @@ fn entry(id: EntryId) -> String {
     format!("index {} (term {})", id.index, id.term)
 }
 
-/// `None` for routine events, whose result `state` shows.
+/// Describes an event. Returns `None` for routine events, whose result the command `state` shows.
 fn decision(event: Event) -> Option<String> {
     Some(match event {
         Event::BecameCandidate { term, .. } => format!("starts an election in term {term}"),

@@ -1,34 +1,34 @@
-//! What all contenders have in common: a few servers in one thread, and a network that hands over what it is given.
+//! The interface for every compared library: a few servers in one thread, on a network without losses or delays.
 
 use std::collections::VecDeque;
 use std::hint::black_box;
 use std::ops::Range;
 
-/// A few servers of one library with its storage in memory. The first one leads.
+/// A few servers of one library, with storage in memory. The first server is the leader.
 ///
-/// Everything that a library's own driver would do for each entry is done here too: its messages are taken and handed
-/// over, what it wants stored goes to its own storage in memory, and every server applies what it learns is committed.
+/// An implementation does all per-entry work of a real driver: it delivers messages, writes to the library's in-memory
+/// storage, and applies committed entries on every server.
 pub trait Cluster {
-    /// Makes these commands ready to be proposed, as shared handles where the library takes such. Not measured.
+    /// Converts the commands to the library's type, as shared handles if it supports them. This is not measured.
     fn prepare(&mut self, commands: &[Vec<u8>]);
 
-    /// Hands the leader these of the prepared commands before anything of it is delivered, and puts on the network what
-    /// the leader sends.
+    /// Proposes a range of the prepared commands to the leader, and queues the leader's messages without delivering
+    /// them.
     fn propose(&mut self, which: Range<usize>);
 
-    /// A server takes all that has come for it, in order, then carries out what it wants done.
+    /// Delivers all queued messages to server `at` in order, then performs the work that the server requests.
     fn turn(&mut self, at: usize);
 
-    /// The leader shows that it is alive, whereby followers learn what is committed if they do not know yet.
+    /// Makes the leader send heartbeats, from which followers learn the commit index.
     fn heartbeat(&mut self);
 
-    /// Whether a message has come for this server.
+    /// Whether a message is queued for server `at`.
     fn waiting(&self, at: usize) -> bool;
 
-    /// What was counted.
+    /// The cluster's counters.
     fn tally(&mut self) -> &mut Tally;
 
-    /// Servers take turns until no message is on its way.
+    /// Lets the servers take turns until no message is in flight.
     fn settle(&mut self) {
         let servers = self.tally().applied.len();
         let (mut at, mut quiet) = (0, 0);
@@ -44,14 +44,14 @@ pub trait Cluster {
     }
 }
 
-/// What a cluster counts while it runs.
+/// The counters of a running cluster.
 #[derive(Debug)]
 pub struct Tally {
-    /// Messages handed from one server to another.
+    /// The number of messages sent between servers.
     pub messages: u64,
-    /// How many commands each server has applied.
+    /// The number of commands that each server has applied.
     pub applied: Vec<usize>,
-    /// What each server has applied, when someone wants to know.
+    /// The commands that each server has applied, if [`Self::record`] was called.
     pub record: Option<Vec<Vec<Vec<u8>>>>,
 }
 
@@ -60,12 +60,12 @@ impl Tally {
         Self { messages: 0, applied: vec![0; servers], record: None }
     }
 
-    /// From now on all that is applied is also written down.
+    /// Starts recording the applied commands.
     pub fn record(&mut self) {
         self.record = Some(vec![Vec::new(); self.applied.len()]);
     }
 
-    /// A server applies a command: the state machine looks at it and forgets it.
+    /// Applies a command on server `at`. The state machine only counts the command, and records it on request.
     pub(crate) fn apply(&mut self, at: usize, command: &[u8]) {
         self.applied[at] += 1;
         black_box(command);
@@ -75,7 +75,7 @@ impl Tally {
     }
 }
 
-/// Messages that have left their sender, in a queue for each receiver.
+/// The messages in flight, in one queue per receiver.
 #[derive(Debug)]
 pub(crate) struct Network<M> {
     inboxes: Vec<VecDeque<M>>,

@@ -1,4 +1,4 @@
-//! Who is compared.
+//! The libraries and settings that are compared.
 
 use crate::cluster::Cluster;
 use crate::no_raft::NoRaft;
@@ -9,32 +9,32 @@ use crate::raft_rs::{RaftRs, Settings};
 /// A library with its settings.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Contender {
-    /// raft-core.
+    /// raft-core, with saves that complete immediately and need no report.
     Ours,
-    /// raft-core, told of each save that is done.
+    /// raft-core, with each completed save reported as an input.
     OursReported,
-    /// raft-core, whose followers are told at once of what is committed.
+    /// raft-core with `eager_commit`, which notifies followers of each commit immediately.
     OursEager,
-    /// raft-rs as it comes.
+    /// raft-rs with its default settings.
     Raft,
     /// raft-rs, whose followers learn of a commit with the next append.
     RaftLazy,
     /// raft-rs with `batch_append`.
     RaftBatch,
-    /// raft-rs with both.
+    /// raft-rs with `batch_append` and lazy commits.
     RaftBatchLazy,
-    /// raft-rs with both, and all commands at hand in one proposal and in one append.
+    /// Like `RaftBatchLazy`, and each batch of commands is one proposal and one append.
     RaftTogether,
-    /// OmniPaxos as it comes.
+    /// OmniPaxos with its default settings.
     Omni,
     /// OmniPaxos with a `batch_size` of 64.
     OmniBatch,
-    /// noraft as it comes.
+    /// noraft with its default settings.
     NoRaft,
 }
 
 impl Contender {
-    /// All of them, in the order of the tables.
+    /// All contenders, in the order of the tables.
     pub const ALL: [Self; 11] = [
         Self::Ours,
         Self::OursReported,
@@ -49,7 +49,7 @@ impl Contender {
         Self::NoRaft,
     ];
 
-    /// Its name on the command line.
+    /// The contender's name on the command line.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -67,7 +67,7 @@ impl Contender {
         }
     }
 
-    /// Its row's name in a table: crate, version, settings.
+    /// The title of the contender's row in a table: crate, version and settings.
     #[must_use]
     pub fn title(self) -> String {
         let (name, settings) = match self {
@@ -86,13 +86,13 @@ impl Contender {
         format!("{name} {}{settings}", locked_version(name))
     }
 
-    /// Whether its entries carry commands.
+    /// Whether the library's log entries contain the commands. noraft leaves storing them to the caller.
     #[must_use]
     pub fn carries_commands(self) -> bool {
         self != Self::NoRaft
     }
 
-    /// A cluster whose first server leads, with nothing on its way.
+    /// Starts a cluster in which the first server is the leader and no message is in flight.
     #[must_use]
     pub fn start(self, servers: usize) -> Box<dyn Cluster> {
         let raft = |batch_append, lazy_commit, propose_together| {
@@ -115,7 +115,7 @@ impl Contender {
     }
 }
 
-/// The version of a package in this workspace's lock file: what was measured, not what was asked for.
+/// The version of a package in this workspace's lock file, which is the version that is measured.
 fn locked_version(name: &str) -> &'static str {
     let mut lines = include_str!("../Cargo.lock").lines();
     let named = format!("name = \"{name}\"");

@@ -1,4 +1,4 @@
-//! The allocator, which counts.
+//! A global allocator that counts allocations and bytes.
 
 use std::alloc::{GlobalAlloc, Layout, System};
 use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
@@ -6,38 +6,38 @@ use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
 static ALLOCATIONS: AtomicU64 = AtomicU64::new(0);
 static LIVE: AtomicU64 = AtomicU64::new(0);
 
-/// The system's allocator with two counters. They are exact while one thread allocates, and cost it next to nothing.
+/// The system allocator with two cheap counters. The counters are exact as long as only one thread allocates.
 #[derive(Debug)]
 pub struct Counting;
 
-/// What was counted up to a moment.
+/// A snapshot of the allocator's counters.
 #[derive(Clone, Copy, Debug)]
 pub struct Heap {
-    /// Allocations, growing ones included.
+    /// The number of allocations, including reallocations.
     pub allocations: u64,
     /// Bytes that are allocated and not freed.
     pub live: u64,
 }
 
 impl Heap {
-    /// What was counted until now.
+    /// Reads the counters.
     #[must_use]
     pub fn now() -> Self {
         Self { allocations: ALLOCATIONS.load(Relaxed), live: LIVE.load(Relaxed) }
     }
 }
 
-/// A load and a store, where an addition in one step would make all contenders' allocations dearer than they are.
+/// Updates a counter with a separate load and store. An atomic addition would make every allocation look slower.
 fn count(counter: &AtomicU64, by: usize, less: usize) {
     counter.store(counter.load(Relaxed).wrapping_add(by as u64).wrapping_sub(less as u64), Relaxed);
 }
 
-// SAFETY: every call is handed on unchanged to the system's allocator.
+// SAFETY: every call is forwarded unchanged to the system allocator.
 unsafe impl GlobalAlloc for Counting {
     unsafe fn alloc(&self, layout: Layout) -> *mut u8 {
         count(&ALLOCATIONS, 1, 0);
         count(&LIVE, layout.size(), 0);
-        // SAFETY: the caller's promises are the system allocator's conditions.
+        // SAFETY: the caller meets the same conditions that the system allocator requires.
         unsafe { System.alloc(layout) }
     }
 

@@ -1,24 +1,24 @@
-//! Instructions per entry, counted by valgrind: unlike time, the same on a busy machine and on an idle one.
+//! Counts instructions per entry with valgrind. Unlike time, the count does not depend on the machine's load.
 
 use std::process::Command;
 
 use crate::measure::Case;
 
-/// The entries of the two runs whose difference is taken, so that starting and dropping a cluster cancel out. Vectors that
-/// grow by doubling grow once between them.
+/// The entry counts of two runs. Subtracting their results cancels the cost of starting and dropping a cluster. `MANY`
+/// is twice `FEW`, so each vector that grows by doubling grows once in between.
 const FEW: u64 = 3_000;
 const MANY: u64 = 6_000;
 
-/// Instructions per entry.
+/// Measures the number of instructions per entry.
 ///
 /// # Errors
-/// When valgrind cannot be run or does not count.
+/// If valgrind cannot be run or reports no count.
 pub fn per_entry(case: Case) -> Result<f64, String> {
     let (few, many) = (run(case, FEW)?, run(case, MANY)?);
     Ok((many.saturating_sub(few)) as f64 / (MANY - FEW) as f64)
 }
 
-/// Runs this program under valgrind, with only this case.
+/// Runs this program under valgrind for one case, and returns the instruction count.
 fn run(case: Case, entries: u64) -> Result<u64, String> {
     let program = std::env::current_exe().map_err(|error| format!("this program cannot find itself: {error}"))?;
     let output = Command::new("valgrind")

@@ -1,4 +1,4 @@
-//! raft-core beside other consensus libraries. README.md says what is measured and what can be compared.
+//! Benchmarks raft-core against other consensus libraries. README.md says what is measured and what can be compared.
 
 mod clock;
 mod cluster;

@@ -1,4 +1,4 @@
-//! The command line: runs what is asked for and prints it as Markdown.
+//! The command line: runs the requested benchmarks and prints the results as Markdown.
 
 use std::process::ExitCode;
 
@@ -105,7 +105,7 @@ fn number(text: &str) -> Result<usize, String> {
 }
 
 impl Arguments {
-    /// What is run, table by table.
+    /// The cases to run, in the order of the tables.
     fn cases(&self) -> Vec<Case> {
         let mut cases = Vec::new();
         for &scenario in &self.scenarios {
@@ -164,7 +164,7 @@ fn reads(repetitions: usize) {
     }
 }
 
-/// One value for each case: a row for each contender, a column for each scenario and number of servers.
+/// Prints one value per case, with a row per contender and a column per scenario and number of servers.
 fn table(
     arguments: &Arguments,
     about: &str,
@@ -188,7 +188,7 @@ fn table(
     Ok(())
 }
 
-/// What `instructions` runs under valgrind.
+/// Runs each case once without output. `instructions` runs this command under valgrind.
 fn once(arguments: &Arguments) -> Result<(), String> {
     for case in arguments.cases() {
         let _ = case.run(arguments.entries.unwrap_or(1_000));

@@ -1,4 +1,4 @@
-//! One measurement, and many of them taken turn about.
+//! Measures one run of a case, and summarises interleaved runs of many cases.
 
 use std::fmt;
 
@@ -7,7 +7,7 @@ use crate::contender::Contender;
 use crate::heap::Heap;
 use crate::scenario::Scenario;
 
-/// What a run in one scenario with a number of servers cost, per entry.
+/// The cost of one run, per entry.
 #[derive(Clone, Copy, Debug)]
 pub struct Cost {
     /// CPU time in nanoseconds.
@@ -18,19 +18,19 @@ pub struct Cost {
     pub messages: f64,
 }
 
-/// What is run.
+/// One benchmark case.
 #[derive(Clone, Copy, Debug)]
 pub struct Case {
-    /// How the commands come.
+    /// Whether commands are proposed singly or in batches.
     pub scenario: Scenario,
-    /// How many servers there are.
+    /// The number of servers.
     pub servers: usize,
-    /// Which library.
+    /// The library and its settings.
     pub contender: Contender,
 }
 
 impl Case {
-    /// Runs it once in a fresh cluster. Starting and dropping the cluster are not counted.
+    /// Runs the case once in a fresh cluster. Starting and dropping the cluster are not measured.
     #[must_use]
     pub fn run(self, entries: usize) -> Cost {
         let mut cluster = self.contender.start(self.servers);
@@ -48,14 +48,14 @@ impl Case {
     }
 }
 
-/// What several runs of a case cost.
+/// The cost per entry over several runs of a case.
 #[derive(Clone, Debug)]
 pub struct Summary {
     /// The CPU times in nanoseconds, in the order of the runs.
     runs: Vec<f64>,
-    /// The last run's allocations; they hardly differ.
+    /// The allocations of the last run. They barely vary between runs.
     pub allocations: f64,
-    /// The last run's messages; they do not differ.
+    /// The messages of the last run. They are the same in every run.
     pub messages: f64,
 }
 
@@ -66,23 +66,23 @@ impl Summary {
         Self { runs, allocations: last.allocations, messages: last.messages }
     }
 
-    /// The CPU times.
+    /// The distribution of the CPU times.
     #[must_use]
     pub fn ns(&self) -> Spread {
         Spread::of(self.runs.clone())
     }
 
-    /// How many times the CPU time of another case: round by round, in which both met the same machine, then the median.
+    /// The median ratio of this case's CPU time to `other`'s. Dividing within each round cancels the machine's drift.
     #[must_use]
     pub fn times(&self, other: &Self) -> f64 {
         Spread::of(self.runs.iter().zip(&other.runs).map(|(own, others)| own / others).collect()).median
     }
 }
 
-/// How values lie.
+/// The distribution of a set of values.
 #[derive(Clone, Copy, Debug)]
 pub struct Spread {
-    /// The least.
+    /// The minimum.
     pub least: f64,
     /// The lower quartile.
     pub q1: f64,
@@ -106,10 +106,10 @@ impl fmt::Display for Spread {
     }
 }
 
-/// CPU time that is used before the first measurement: an idle processor takes a while to come to its full speed.
+/// The CPU time spent before the first measurement, because an idle processor takes a while to reach full speed.
 const WARM_UP_NS: u64 = 500_000_000;
 
-/// Runs all cases turn about, so that a disturbance of the machine hits all of them, and sums each up.
+/// Runs the cases in interleaved rounds, so that a disturbance of the machine affects all alike, and summarises each.
 #[must_use]
 pub fn interleaved(cases: &[Case], entries: usize, repetitions: usize) -> Vec<Summary> {
     let mut runs: Vec<Vec<Cost>> = vec![Vec::new(); cases.len()];
@@ -121,7 +121,7 @@ pub fn interleaved(cases: &[Case], entries: usize, repetitions: usize) -> Vec<Su
     }
     for repetition in 0..repetitions {
         for turn in 0..cases.len() {
-            // Each round begins with another case: nobody always follows the same one.
+            // Each round starts with a different case, so that no case always runs first.
             let at = (turn + repetition) % cases.len();
             runs[at].push(cases[at].run(entries));
         }

@@ -1,12 +1,11 @@
-//! How much memory an entry keeps in the log of each server.
+//! Measures the memory that an entry occupies in each server's log.
 
 use crate::heap::Heap;
 use crate::measure::Case;
 use crate::scenario::BATCH;
 
-/// Bytes per entry and server that stay allocated after a run, without the command itself: it is one empty command,
-/// shared by all entries where handles are shared, and nothing at all elsewhere. The free space at the end of vectors
-/// that grow by doubling is counted as what it is.
+/// The bytes per entry and server that stay allocated after a run. The commands are empty, so their content is not
+/// counted. The spare capacity of vectors is counted.
 #[must_use]
 pub fn bytes_per_entry(case: Case, entries: usize) -> f64 {
     let mut cluster = case.contender.start(case.servers);

@@ -1,4 +1,4 @@
-//! noraft. It keeps the order of entries only: what they carry, and storing it, is the caller's own business.
+//! The driver for noraft. That library only orders entries, and leaves their content and storage to the caller.
 
 use std::ops::Range;
 
@@ -6,10 +6,10 @@ use noraft::{Action, LogIndex, Message, Node, NodeId};
 
 use crate::cluster::{Cluster, Network, Tally};
 
-/// Nodes of noraft. Nothing is stored and no command is carried, as the library asks neither.
+/// A cluster of noraft nodes. It stores nothing and carries no commands, because the library requires neither.
 pub(crate) struct NoRaft {
     nodes: Vec<Node>,
-    /// Up to where each node has applied.
+    /// The last index that each node has applied.
     applied: Vec<LogIndex>,
     network: Network<Message>,
     tally: Tally,
@@ -30,7 +30,7 @@ impl NoRaft {
         cluster.heartbeat();
         cluster.settle();
         assert!(cluster.nodes[0].role().is_leader());
-        // The cluster's members and the leader's term are entries too, but no commands.
+        // Reset the counters, because the configuration and term entries so far were counted as commands.
         cluster.tally = Tally::new(servers);
         cluster
     }

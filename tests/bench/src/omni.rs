@@ -1,4 +1,4 @@
-//! OmniPaxos, the crate `omnipaxos`, with the storage in memory of `omnipaxos_storage`.
+//! The driver for OmniPaxos (the crate `omnipaxos`), with the in-memory storage of `omnipaxos_storage`.
 
 use std::ops::Range;
 use std::sync::Arc;
@@ -12,7 +12,7 @@ use omnipaxos_storage::memory_storage::MemoryStorage;
 use crate::cluster::{Cluster, Network, Tally};
 use crate::scenario::BATCH;
 
-/// The library leaves the type of a command to its user: one whose clones share the bytes.
+/// The command type, which OmniPaxos leaves to its user. Clones share the bytes.
 #[derive(Clone, Debug)]
 struct Shared(Arc<[u8]>);
 
@@ -20,7 +20,7 @@ impl Entry for Shared {
     type Snapshot = NoSnapshot;
 }
 
-/// Servers of OmniPaxos.
+/// A cluster of OmniPaxos servers.
 pub(crate) struct Omni {
     nodes: Vec<Node>,
     network: Network<Message<Shared>>,
@@ -32,7 +32,7 @@ struct Node {
     paxos: OmniPaxos<Shared, MemoryStorage<Shared>>,
     outgoing: Vec<Message<Shared>>,
     applied: usize,
-    /// Whether entries wait for others (`batch_size`) until the server's turn is over.
+    /// Whether entries are collected into a batch (`batch_size`) until the end of the server's turn.
     batches: bool,
 }
 
@@ -43,7 +43,7 @@ impl Omni {
             let cluster = ClusterConfig { configuration_id: 1, nodes: ids.clone(), flexible_quorum: None };
             let mut server = ServerConfig { pid, ..ServerConfig::default() };
             if batches {
-                // A tick ends the waiting, and does nothing else: no heartbeats, no repeated messages.
+                // Make a tick only flush the batch, without sending heartbeats or resending messages.
                 server.batch_size = BATCH;
                 server.flush_batch_tick_timeout = 1;
                 server.election_tick_timeout = u64::MAX;
@@ -109,7 +109,7 @@ impl Cluster for Omni {
         self.carry_out(at);
     }
 
-    /// Followers are told of every decision, and need no heartbeat for it.
+    /// Does nothing, because OmniPaxos sends every decision to the followers immediately.
     fn heartbeat(&mut self) {}
 
     fn waiting(&self, at: usize) -> bool {

@@ -1,7 +1,6 @@
-//! raft-core.
+//! The driver for raft-core.
 //!
-//! Everything that knows its interface is in this file. One command goes in with [`Input::Propose`], several with
-//! [`Input::ProposeBatch`].
+//! A single command is proposed with [`Input::Propose`], and several with [`Input::ProposeBatch`].
 
 use std::ops::Range;
 
@@ -11,14 +10,14 @@ use raft_core::{
 
 use crate::cluster::{Cluster, Network, Tally};
 
-/// Servers of raft-core.
+/// A cluster of raft-core servers.
 ///
-/// A save is done as soon as it is asked for: the server's own log is the only copy, as it is for the other contenders. The
-/// servers are told so once, or of each save.
+/// Saves complete immediately, and the server's own log is the only copy, as for the other contenders. With
+/// `reports_saves`, the servers get `Input::Saved`. Otherwise they use `Effects::saved_at_once`.
 #[derive(Debug)]
 pub(crate) struct Ours {
     servers: Vec<Server>,
-    /// One list for all of them, reused, in which nobody observes.
+    /// One reused effect buffer for all servers, with events disabled.
     effects: Effects,
     reports_saves: bool,
     now: Time,
@@ -55,7 +54,7 @@ impl Ours {
         self.servers[at].step(self.now, input, &mut self.effects).expect("nothing is wrong with the input");
     }
 
-    /// Does what the steps since the last time have asked for.
+    /// Performs the effects of the steps since the last call.
     fn carry_out(&mut self, at: usize) {
         if self.reports_saves {
             return self.carry_out_and_report(at);
@@ -70,19 +69,19 @@ impl Ours {
         }
     }
 
-    /// The same, and reports the saves. As one loop for both, whoever reports nothing would pay for looking at them: a hundred
-    /// instructions an entry.
+    /// Like `carry_out`, but also reports completed saves. A shared loop would add about 100 instructions per entry to
+    /// the variant without reports.
     fn carry_out_and_report(&mut self, at: usize) {
         while !self.effects.as_slice().is_empty() {
             let mut saved = None;
             for effect in self.effects.drain() {
                 match &effect {
-                    // Several saves may be reported at once, by the last one's number.
+                    // Reporting the last save's number covers all earlier saves.
                     Effect::Save(save) => saved = Some(save.number),
                     Effect::Apply { entries, .. } => self.tally.apply_all(at, entries),
                     _ => {}
                 }
-                // Nobody takes a turn before the save that the message waits for is reported below.
+                // Queueing before the save is safe, because no server takes a turn until the save is reported below.
                 if let Effect::Send { message, .. } = effect {
                     self.network.send(message.to.0 as usize - 1, message, &mut self.tally);
                 }
@@ -95,7 +94,7 @@ impl Ours {
 }
 
 impl Tally {
-    /// A server applies entries.
+    /// Applies the commands among `entries` on server `at`.
     #[inline]
     fn apply_all(&mut self, at: usize, entries: &Entries) {
         for payload in entries.payloads() {

@@ -1,4 +1,4 @@
-//! raft-rs, the crate `raft`, driven as its own example of a node does.
+//! The driver for raft-rs (the crate `raft`). It follows that crate's example of a node.
 
 use std::ops::Range;
 
@@ -8,24 +8,24 @@ use raft::{Config, RawNode, StateRole};
 
 use crate::cluster::{Cluster, Network, Tally};
 
-/// How its servers are set.
+/// The raft-rs settings that the benchmark varies.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Settings {
-    /// Entries join an append that has not left yet (`batch_append`).
+    /// New entries are added to an append that has not been sent yet (`batch_append`).
     pub(crate) batch_append: bool,
     /// Followers learn of a commit with the next append (`skip_bcast_commit`).
     pub(crate) lazy_commit: bool,
-    /// All commands that are there are proposed in one message, as shared handles, and travel in one append.
+    /// A whole batch of commands is proposed in one message, as shared handles, and is sent in one append.
     pub(crate) propose_together: bool,
 }
 
-/// Servers of raft-rs with its own storage in memory.
+/// A cluster of raft-rs servers, with that crate's in-memory storage.
 pub(crate) struct RaftRs {
     nodes: Vec<RawNode<MemStorage>>,
     settings: Settings,
     network: Network<Message>,
     tally: Tally,
-    /// Entries that hold the command and nothing else: a proposal as it would go into a message.
+    /// The prepared commands, each wrapped in an `Entry` as a proposal message needs it.
     commands: Vec<Entry>,
 }
 
@@ -38,7 +38,7 @@ impl RaftRs {
             config.batch_append = settings.batch_append;
             config.skip_bcast_commit = settings.lazy_commit;
             if settings.propose_together {
-                // By default an append carries one entry at most, whatever was proposed together.
+                // By default, an append carries at most one entry, even if several were proposed together.
                 config.max_size_per_msg = 1 << 20;
             }
             let storage = MemStorage::new_with_conf_state((ids.clone(), vec![]));
@@ -89,7 +89,7 @@ impl RaftRs {
     }
 
     fn apply(&mut self, at: usize, entries: Vec<Entry>) {
-        // Before the first proposal is prepared, what comes is the new leader's empty entry.
+        // Before `prepare`, the only entry is the new leader's no-op, which is not counted.
         if self.commands.is_empty() {
             return;
         }
@@ -114,7 +114,7 @@ impl Cluster for RaftRs {
             self.nodes[0].step(message).expect("the leader takes proposals");
         } else {
             for command in which {
-                // `propose` wants bytes of its own.
+                // `propose` takes an owned `Vec`, so the bytes must be copied.
                 let command = self.commands[command].data.to_vec();
                 self.nodes[0].propose(vec![], command).expect("the leader takes proposals");
             }

@@ -1,24 +1,24 @@
-//! What is measured: entries that are proposed, delivered, committed and applied.
+//! The measured workload: entries are proposed, replicated, committed and applied.
 
 use crate::cluster::Cluster;
 
-/// How the commands come.
+/// How commands are proposed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Scenario {
-    /// One is proposed, and everything is delivered before the next.
+    /// One command is proposed, and all messages are delivered before the next proposal.
     One,
-    /// 64 are proposed at once, and everything is delivered before the next 64.
+    /// 64 commands are proposed at once, and all messages are delivered before the next batch.
     Batch,
 }
 
-/// How many commands come at once in [`Scenario::Batch`].
+/// The number of commands per batch in [`Scenario::Batch`].
 pub const BATCH: usize = 64;
 
 impl Scenario {
-    /// Both.
+    /// All scenarios.
     pub const ALL: [Self; 2] = [Self::One, Self::Batch];
 
-    /// Its name on the command line.
+    /// The scenario's name on the command line.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -27,7 +27,7 @@ impl Scenario {
         }
     }
 
-    /// Its name in a heading.
+    /// The scenario's name in a heading.
     #[must_use]
     pub const fn title(self) -> &'static str {
         match self {
@@ -43,13 +43,13 @@ impl Scenario {
         }
     }
 
-    /// Commands of 16 bytes that differ from each other.
+    /// One batch of distinct commands, each 16 bytes long.
     #[must_use]
     pub fn commands() -> Vec<Vec<u8>> {
         (0..BATCH).map(|number| format!("command {number:08}").into_bytes()).collect()
     }
 
-    /// Runs a cluster, whose commands are prepared, by this many entries. This is what is measured.
+    /// Commits `entries` entries in a cluster whose commands are prepared. This is the measured code.
     #[inline(never)]
     pub fn run(self, cluster: &mut dyn Cluster, entries: usize) {
         let mut done = 0;

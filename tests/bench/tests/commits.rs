@@ -1,10 +1,10 @@
-//! Every contender does what it is measured for: what was proposed is committed and applied, once and in order.
+//! Every contender really does the measured work: each proposal is committed and applied, once and in order.
 
 use raft_bench::{BATCH, Case, Contender, Scenario, Tally};
 
 const ENTRIES: usize = 5 * BATCH;
 
-/// Runs a case, and what each of its servers has applied: before the followers were told of the last commit, and after.
+/// Runs a case, and returns the commands that each server has applied, before and after a final heartbeat.
 fn applied(case: Case) -> [Vec<Vec<Vec<u8>>>; 2] {
     let mut cluster = case.contender.start(case.servers);
     cluster.prepare(&Scenario::commands());

@@ -1,7 +1,7 @@
 //! The types in the signatures of raft-wasm's `Playground`.
 //!
-//! wasm-bindgen embeds them in its declarations, which cannot import the page's files. So this file repeats the element's data
-//! types, and adds those that only the bindings return.
+//! wasm-bindgen embeds them in its declarations, which cannot import the page's files. The generated file therefore
+//! repeats the data types of the public API, and adds the types that only the bindings return.
 
 use super::generator::Part::Internal;
 use super::generator::{Generator, Target};
@@ -33,15 +33,15 @@ pub(super) const TARGET: Target = Target {
     ],
 };
 
-/// wasm-bindgen gives each class `[Symbol.dispose]`, which only this library declares.
+/// The start of the file. wasm-bindgen gives each class `[Symbol.dispose]`, which needs `esnext.disposable`.
 const HEAD: &str = r#"/// <reference lib="esnext.disposable" />
 // The data types of `Playground`. This is one long file because tests/tests/typescript.rs generates it.
 "#;
 
-/// In the element's declarations, the data types follow this line.
+/// In raft-playground.d.ts, the data types follow this line.
 const DATA_TYPES_START: &str = "// The types from here on also describe the data of the engine, raft-engine.js.\n";
 
-/// The whole file. `public_types` is the text of the element's declarations.
+/// Generates the whole file. `public_types` is the text of raft-playground.d.ts.
 pub(super) fn declarations(sources: &Sources, public_types: &str) -> String {
     let (_, data_types) = public_types.split_once(DATA_TYPES_START).unwrap();
     let own_types = Generator::new(sources, &TARGET, &[&PUBLIC, &TARGET], KNOWN).generate();

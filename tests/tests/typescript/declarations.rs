@@ -24,7 +24,7 @@ pub(super) struct Declaration {
     pub(super) name: String,
     pub(super) attributes: Vec<Attribute>,
     pub(super) shape: Shape,
-    /// False for a type that Rust only reads.
+    /// Whether the type derives `Serialize`. If not, Rust only reads it.
     pub(super) is_written: bool,
 }
 
@@ -49,7 +49,7 @@ impl Declaration {
     }
 }
 
-/// Replaces a macro that declares an enum by that enum.
+/// Expands a macro call that declares an enum into that enum. Other items are returned unchanged.
 fn expand(item: Item) -> Option<Item> {
     let Item::Macro(item) = item else { return Some(item) };
     let name = match item.mac.path.get_ident()?.to_string().as_str() {
@@ -57,7 +57,7 @@ fn expand(item: Item) -> Option<Item> {
         "properties" => "Property",
         _ => return syn::parse2(item.mac.tokens).ok(),
     };
-    // Their rows have the form `Variant = ...;`.
+    // In `rules!` and `properties!`, each variant has the form `Variant = ...;`.
     let tokens: Vec<String> = item.mac.tokens.into_iter().map(|token| token.to_string()).collect();
     let variants: Vec<&str> = tokens.windows(2).filter(|pair| pair[1] == "=").map(|pair| pair[0].as_str()).collect();
     let attributes = r#"#[derive(Serialize)] #[serde(rename_all = "snake_case")]"#;

@@ -1,4 +1,4 @@
-//! The generated types of single features. Each feature has a file of its own, so its names may equal those of another.
+//! The generated types of the page's optional features. Each feature has its own file, so type names may repeat.
 
 use super::generator::Part::{Internal, Output};
 use super::generator::Target;
@@ -9,7 +9,7 @@ const HOSTED: Target = Target {
     file: "web/src/programs/hosted/types.ts",
     types: &[
         ("raft-sim/hosted/src/hosted/program.rs", Internal, "Command"),
-        // The page fills these in step by step.
+        // These types are mutable (`Output`), because the page builds their values step by step.
         ("raft-sim/hosted/src/hosted/program.rs", Output, "Report Outgoing"),
         ("raft-sim/hosted/src/hosted/search.rs", Internal, "Search=SearchSettings"),
         ("raft-sim/hosted/src/hosted/schedule.rs", Internal, "Schedule TimedAction Action"),
@@ -20,16 +20,16 @@ const HOSTED: Target = Target {
         ("raft-wasm/src/hosted.rs", Internal, "OutcomeView=Outcome WiringView"),
     ],
     fields: &[
-        // Rust passes on any JSON. The page's programs send texts.
+        // Rust accepts any JSON here, but the page's programs send only strings.
         ("Command.data", "string"),
         ("Outgoing.data", "string"),
         ("Symptom.detail", "{ readonly kind: string; readonly pattern?: Pattern }"),
         // The page shares these entries with its own records.
         ("LogChange.entries", "readonly Entry[]"),
-        // These have the shape of the element's API.
+        // These fields have the same types as in the public API.
         ("WiringView.walls", "Standing['walls']"),
         ("WiringView.links_cut", "Standing['links_cut']"),
-        // The parser has a default.
+        // Optional, because the Rust parser has a default.
         ("Schedule.lost_call_us_max", "?"),
     ],
 };
@@ -56,11 +56,11 @@ const WHATIF: Target = Target {
         ("raft-sim/hosted/src/hosted/whatif/mod.rs", Internal, "Comparison Side Difference RanLine Findings Doubt"),
     ],
     fields: &[
-        // Rust holds these as JSON values.
+        // In Rust, these fields are untyped JSON values.
         ("Ending.detail", "ErrorDetail | null"),
         ("Difference.note", "StepNote | null"),
         ("Findings.problem", "CodeProblem"),
-        // The page starts with findings of its own, before the code is measured.
+        // Optional, because the page creates initial findings before the code is measured.
         ("Findings.assumes_five", "?"),
     ],
 };
@@ -82,7 +82,7 @@ const FIGURE: Target = Target {
     ],
     fields: &[
         ("Mistake.expected", "Expected"),
-        // The page's own mistakes have none.
+        // Optional, because the mistakes that the page itself creates have no names.
         ("Mistake.names", "?"),
         ("Controls.rule", "Switch | null"),
         ("Moment.pictures", "readonly [Picture, ...Picture[]]"),

@@ -1,4 +1,4 @@
-//! Writes the TypeScript type of what serde makes of a Rust declaration. It panics on anything that it does not support.
+//! Generates the TypeScript type for the serde form of a Rust declaration. It panics on anything unsupported.
 
 use std::cell::RefCell;
 use std::collections::BTreeSet;
@@ -11,23 +11,23 @@ use super::sources::Sources;
 
 type Table = &'static [(&'static str, &'static str)];
 
-/// A group of types with one style.
+/// The style in which a type is generated.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Part {
-    /// Arguments of the element's API: documented, with read-only arrays.
+    /// Arguments of the public API: documented, with read-only arrays.
     Input,
-    /// Results of the element's API: documented and mutable.
+    /// Results of the public API: documented and mutable.
     Output,
     /// Data that only the page uses: read-only, with one line per variant.
     Internal,
 }
 
-/// A TypeScript file whose end is generated. Its beginning imports the types of other files.
+/// A TypeScript file whose end is generated. Its handwritten beginning imports the types of other files.
 pub(super) struct Target {
     pub(super) file: &'static str,
-    /// Rust files, and their types that get a name (`Rust=TypeScript`). All other types are inlined.
+    /// Rust files, each with the types to export by name. `Rust=TypeScript` renames a type. Other types are inlined.
     pub(super) types: &'static [(&'static str, Part, &'static str)],
-    /// Fields that differ from their declaration. `?` makes a field optional, and `...` moves its fields up one level.
+    /// Overrides for the types of fields. `?` makes a field optional, and `...` flattens it into its parent.
     pub(super) fields: Table,
 }
 
@@ -45,7 +45,7 @@ pub(super) struct Generator<'a> {
     target: &'a Target,
     named: Vec<Named>,
     known: Table,
-    /// Every field so far, as `Type.field` with its Rust file.
+    /// Every field generated so far, as `Type.field` with its Rust file.
     written_fields: RefCell<BTreeSet<(String, String)>>,
 }
 
@@ -160,7 +160,7 @@ impl<'a> Generator<'a> {
         if is_skipped.is_some_and(|condition| condition == "Option::is_none") {
             value = value.trim_end_matches(" | null").to_owned();
         }
-        // The page may leave out what Rust's parser does not need.
+        // If Rust only reads a type, the page may omit its `Option` fields.
         let is_unneeded_option = !of.is_written && value.ends_with(" | null");
         if is_unneeded_option {
             value = format!("{} | undefined", value.trim_end_matches(" | null"));
@@ -208,7 +208,7 @@ impl<'a> Generator<'a> {
         }
     }
 
-    /// The TypeScript name of a type, or else its whole definition.
+    /// The TypeScript name of a type, or its inlined definition if it has no name.
     fn reference(&self, of: &Rc<Declaration>, part: Part) -> String {
         if let Some(named) = self.name_of(of) {
             let is_shadowed = named.is_imported && self.own_types().any(|own| own.name == named.name);
@@ -224,7 +224,7 @@ impl<'a> Generator<'a> {
     }
 }
 
-/// With an indentation, the object has one documented field per line.
+/// Formats an object type: on one line, or with `indent` as one documented field per line.
 fn object(members: Vec<Member>, indent: Option<&str>) -> String {
     let (mut fields, mut parts) = (Vec::new(), Vec::new());
     for member in members {
@@ -243,7 +243,7 @@ fn object(members: Vec<Member>, indent: Option<&str>) -> String {
     parts.join(" & ")
 }
 
-/// Leaves out a comment of two words, such as "The server.", which only repeats the name.
+/// A field's doc comment. A comment of up to two words, such as "The server.", only repeats the name and is dropped.
 fn field_comment(attributes: &[Attribute]) -> Vec<String> {
     let lines = documentation(attributes);
     if lines.concat().split(' ').count() > 2 { lines } else { Vec::new() }
@@ -262,7 +262,7 @@ fn readonly(part: Part) -> &'static str {
     if part == Part::Internal { "readonly " } else { "" }
 }
 
-/// `Vec<T>` gives `Vec` and `T`.
+/// Splits a type into its name and its first type argument: `Vec<T>` gives `Vec` and `T`.
 pub(super) fn name_and_argument(rust: &Type) -> (String, Option<&Type>) {
     let Type::Path(path) = rust else { panic!("the generator supports only paths, references, arrays and tuples") };
     let last = path.path.segments.last().unwrap();
@@ -275,7 +275,7 @@ pub(super) fn name_and_argument(rust: &Type) -> (String, Option<&Type>) {
     (last.ident.to_string(), argument)
 }
 
-/// serde's rule: an underscore before every capital letter but the first.
+/// Converts a name as serde does, with an underscore before every capital letter but the first.
 pub(super) fn snake_case(name: &str) -> String {
     let letters = name.chars().flat_map(|letter| letter.is_uppercase().then_some('_').into_iter().chain([letter]));
     letters.skip(1).collect::<String>().to_lowercase()

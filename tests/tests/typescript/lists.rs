@@ -1,4 +1,4 @@
-//! The engine's lists, and samples of its sentences, as web/test/engine-samples.ts reads them.
+//! Generates lists of the engine's rules, properties and goals, and sample sentences, for web/test/engine-samples.ts.
 
 use std::collections::BTreeSet;
 use std::fmt::Display;
@@ -37,7 +37,7 @@ pub(super) fn rule_texts() -> String {
     )
 }
 
-/// A JSON object of lists, with one item per line.
+/// The fixture's content: a JSON object of lists, with one item per line.
 pub(super) fn fixture(sources: &Sources) -> String {
     let list = |(name, items): (&str, Vec<Value>)| {
         let lines: Vec<String> = items.iter().map(Value::to_string).collect();
@@ -69,7 +69,7 @@ fn lists(sources: &Sources) -> Vec<(&'static str, Vec<Value>)> {
     ]
 }
 
-/// The sentences of which the engine sends only the data, so that the page has its own English.
+/// Sample data with Rust's sentence for each. The page receives only the data, and has its own copy of the wording.
 fn sentences(sources: &Sources) -> Vec<(&'static str, Vec<Value>)> {
     let worded = |name, file, numberings, english: fn(&Value) -> String| {
         let all = samples(sources, name, file, numberings);
@@ -109,7 +109,7 @@ fn samples(sources: &Sources, name: &str, file: &str, numberings: &[Numbering]) 
     all.filter(|sample| seen.insert(sample.to_string())).collect()
 }
 
-/// The text is leaked, because some types have static strings.
+/// Deserializes a sample. The JSON text is leaked, because some types borrow `&'static str`.
 fn read<T: Deserialize<'static>>(data: &Value) -> T {
     serde_json::from_str(data.to_string().leak()).unwrap()
 }
@@ -124,23 +124,23 @@ fn harm(data: &Value) -> String {
     shown::<Harm>(&timed)
 }
 
-/// The risk of a fault whose rule is unknown.
+/// The sentence for the risk of a fault whose rule is unknown.
 fn risk(damage: &Value) -> String {
     shown::<Risk>(&json!({ "damage": damage, "has_story": false }))
 }
 
-/// A line of S2 that names no peer.
+/// The sentence for a log line of S2 that names no peer.
 fn log_line(kind: &Value) -> String {
     read::<ReasonKind>(kind).sentence(ServerId(2), None)
 }
 
-/// Its servers are S2, S3 and S4.
+/// The sentence for a violation that involves S2, S3 and S4.
 fn violation(data: &Value) -> String {
     let (kind, servers) = (read::<ViolationKind>(data), [2, 3, 4].map(ServerId));
     Violation::new(Property::ElectionSafety, raft_core::Time::ZERO, kind, &servers, &[], &[]).unwrap_err().sentence()
 }
 
-/// `InputError` derives nothing, so its samples are listed, and checked for completeness.
+/// A sample of each `InputError`. The type has no serde derive, so the list is manual and is checked for completeness.
 fn refusals(sources: &Sources) -> Vec<InputError> {
     let (server, from, to, at_most) = (ServerId(11), ServerId(12), ServerId(13), 14);
     let mut all = vec![

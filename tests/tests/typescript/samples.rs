@@ -1,4 +1,4 @@
-//! Makes values of every variant of an enum from its declaration, so that no kind can lack a sample.
+//! Builds sample values for every variant of an enum from its declaration, so that no variant can lack a sample.
 
 use serde_json::{Map, Value, json};
 use syn::{Fields, Type, Variant};
@@ -7,14 +7,14 @@ use super::declarations::{Shape, serde_attributes};
 use super::generator::{name_and_argument, snake_case};
 use super::sources::Sources;
 
-/// How the fields of a sample are numbered. Together, these reach both sides of each comparison in a sentence.
+/// How the numbers in a sample's fields are chosen. Together, the variants cover each comparison that picks a wording.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Numbering {
     Rising,
     Falling,
     /// Each number is [`EQUAL`], and a list has one item.
     Equal,
-    /// Also false, null and empty lists.
+    /// Each number is 0, each flag is false, each option is null, and each list is empty.
     Zero,
 }
 
@@ -42,14 +42,14 @@ impl<'a> Sampler<'a> {
         let of_variant = |variant: &Variant| {
             let name = json!(snake_case(&variant.ident.to_string()));
             let Some(tag) = attributes.get("tag") else { return vec![name] };
-            // A new variant leaves the samples of the others unchanged.
+            // Number each variant from the start, so that adding a variant does not change the other samples.
             let kind = Map::from_iter([(tag.clone(), name)]);
             Self::new(self.sources, self.numbering).of_fields(kind, &variant.fields, &declaration.file)
         };
         variants.iter().flat_map(of_variant).collect()
     }
 
-    /// Every combination of the fields' values. The fields of an unnamed one are merged, as serde does.
+    /// Every combination of the fields' values. The fields inside an unnamed field are merged in, as serde does.
     fn of_fields(&mut self, start: Map<String, Value>, fields: &Fields, file: &str) -> Vec<Value> {
         let mut objects = vec![start];
         for field in fields {
@@ -76,7 +76,7 @@ impl<'a> Sampler<'a> {
         let (name, argument) = name_and_argument(rust);
         vec![match name.as_str() {
             "u32" | "u64" | "usize" | "ServerId" | "Term" | "Index" | "SaveNumber" => json!(self.number()),
-            // Some sentences take a text apart as a command.
+            // Use the form `key=value`, because some sentences parse a string as a command.
             "str" | "String" => json!(format!("x={}", self.number())),
             "bool" => json!(self.numbering != Numbering::Zero),
             "ServerList" => json!([self.number(), self.number()]),

@@ -1,4 +1,4 @@
-//! Finds the declaration that a name means in a Rust file. It follows `use` as the compiler does, so equal names are no problem.
+//! Resolves a type name in a Rust file to its declaration. It follows `use` items, so two types may share a name.
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -27,7 +27,7 @@ impl Sources {
         Self { root, parsed: RefCell::default() }
     }
 
-    /// The type that `path`, such as `Step` or `super::Step`, means in `file`.
+    /// The declaration that `path`, such as `Step` or `super::Step`, refers to in `file`.
     pub(super) fn find(&self, path: &[String], file: &str) -> Rc<Declaration> {
         let (name, modules) = path.split_last().unwrap();
         let file = modules.iter().fold(file.to_owned(), |file, module| self.module_file(module, &file));
@@ -49,9 +49,9 @@ impl Sources {
         enums.flatten().map(|variant| variant.ident.to_string()).collect()
     }
 
-    /// The file of the module that `name` means in `file`.
+    /// The file of the module that `name` refers to in `file`.
     fn module_file(&self, name: &str, file: &str) -> String {
-        // The facade re-exports the modules of the other crates, and those some of their inner modules.
+        // Follow re-exports in lib.rs, such as those with which raft-sim exposes the modules of its crates.
         if file.ends_with("/lib.rs")
             && let Some(path) = self.source(file).imports.get(name)
         {

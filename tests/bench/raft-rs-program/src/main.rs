@@ -15,7 +15,7 @@ const TICK_US: u64 = 25_000;
 const HEARTBEAT_TICKS: usize = 2;
 const ELECTION_TICKS: usize = 6;
 
-/// raft-rs's `MemStorage` forgets the term of a compacted entry, and makes up its snapshots.
+/// A server's stable storage. raft-rs's `MemStorage` would discard the term of a compacted entry, and fake snapshots.
 #[derive(Default)]
 struct Saved {
     hard_state: HardState,
@@ -122,11 +122,11 @@ impl RaftRs {
             self.applied.extend(light.take_committed_entries());
             self.node.advance_apply();
         }
-        // The transport reports that a snapshot has left. raft-rs sends that follower nothing until then.
+        // Report each snapshot as sent, as a transport would. Until then, raft-rs sends that follower nothing.
         for message in self.sent.iter().filter(|message| message.msg_type == MessageType::MsgSnapshot) {
             self.node.report_snapshot(message.to, SnapshotStatus::Finish);
         }
-        // raft-rs draws its timeouts from the system. Pre-Vote keeps the term, so the draw also changes with time.
+        // Replace raft-rs's random timeout by a seeded one. Time is part of the key, because Pre-Vote keeps the term.
         let address = [self.seed, self.node.raft.term, self.timer_us / 1_000_000];
         let ticks = ELECTION_TICKS + draw_between(0, ELECTION_TICKS as u64 - 1, &address) as usize;
         self.node.raft.set_randomized_election_timeout(ticks);
@@ -186,7 +186,7 @@ impl Node for RaftRs {
                 self.timer_us = now_us + TICK_US;
                 self.node.tick();
             }
-            // Both fail only for requests that a server may ignore.
+            // `step` and `propose` fail only for requests that a server may ignore.
             Command::Receive(message) => drop(self.node.step(message)),
             Command::Propose(text) => drop(self.node.propose(Vec::new(), text.into())),
             Command::Compact(index) => self.compact(index),

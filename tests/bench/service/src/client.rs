@@ -1,4 +1,4 @@
-//! One client interface for both systems.
+//! One client interface for raft-node and etcd.
 
 use std::net::SocketAddr;
 
@@ -23,7 +23,7 @@ impl System {
     }
 }
 
-/// A member's own id, and that of the leader it knows.
+/// A member's own id, and the id of its known leader.
 pub(crate) struct Status {
     pub(crate) id: u64,
     pub(crate) leader: Option<u64>,

@@ -1,4 +1,4 @@
-//! Three processes on 127.0.0.1 with a temporary folder. Dropping the cluster ends them and removes the folder.
+//! Three server processes on 127.0.0.1 with a temporary folder. Dropping the cluster kills them and removes the folder.
 
 use std::fs::{self, File};
 use std::net::{Ipv4Addr, SocketAddr, TcpListener};
@@ -43,7 +43,7 @@ impl Drop for Member {
 pub(crate) struct Cluster {
     pub(crate) system: System,
     pub(crate) members: Vec<Member>,
-    /// Dropped after the members.
+    /// Declared last, so that the folder is removed after the members are killed.
     _folder: TempDir,
 }
 
@@ -71,7 +71,7 @@ impl Cluster {
         Client::connect(self.system, self.members[member].address).await
     }
 
-    /// Waits until all members name the same leader, and returns its place in `members`.
+    /// Waits until all members name the same leader, and returns its index in `members`.
     pub(crate) async fn leader(&mut self) -> Result<usize> {
         let start = Instant::now();
         loop {

@@ -1,4 +1,4 @@
-//! Measures both systems in turn, and prints the results as Markdown. Progress goes to standard error.
+//! Measures raft-node and etcd in turn, and prints the results as Markdown. Progress goes to standard error.
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -139,14 +139,14 @@ fn print_row(label: &str, spread: impl Fn(usize) -> Spread) {
     println!("| {label} | {} |", cells.join(" | "));
 }
 
-/// Divides within each round, which cancels slow changes of the machine's speed.
+/// Prints the ratios of raft-node to etcd. Dividing within each round cancels slow drift in the machine's speed.
 fn print_ratios(label: &str, node: &Case<'_>, etcd: &Case<'_>) {
     let ratios = |column: usize| node.rounds.iter().zip(&etcd.rounds).map(move |(a, b)| a[column] / b[column]);
     let cells: Vec<String> = (0..COLUMNS.len()).map(|column| Spread::of(ratios(column)).text(2)).collect();
     println!("| {label} | {} |", cells.join(" | "));
 }
 
-/// Returns each system's times in milliseconds.
+/// Returns each system's failover times in milliseconds.
 async fn measure_failover(settings: &Settings) -> Result<Vec<(System, Spread)>> {
     let mut cases: Vec<_> = settings.programs().map(|(system, program)| (system, program, Vec::new())).collect();
     for kill in 0..settings.kills {

@@ -82,7 +82,7 @@ struct ResponseHeader {
     revision: i64,
 }
 
-/// A clone uses the same connection.
+/// A gRPC client for etcd. Clones share the connection.
 #[derive(Clone)]
 pub(crate) struct Client {
     sender: SendRequest<Bytes>,
@@ -132,7 +132,7 @@ impl Client {
             body.flow_control().release_capacity(chunk.len())?;
             bytes.put(chunk);
         }
-        // An error without a message has its status in the head.
+        // A gRPC error response without a body has its status in the headers instead of the trailers.
         let trailers = body.trailers().await?.unwrap_or(head.headers);
         let is_ok = trailers.get("grpc-status").is_some_and(|status| status == "0");
         ensure!(is_ok, "{method}: expected grpc-status 0, found {trailers:?}");

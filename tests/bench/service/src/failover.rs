@@ -31,8 +31,8 @@ pub(crate) async fn measure(mut cluster: Cluster) -> Result<Duration> {
     Ok(elapsed)
 }
 
-/// Starts writes at every member at a fixed rate, until one succeeds. Attempts overlap, because etcd holds a write that
-/// it has forwarded to the dead leader for seconds.
+/// Starts writes at every member at a fixed rate, until one succeeds. Attempts overlap, because etcd waits for seconds
+/// on a write that it has forwarded to the dead leader.
 pub(crate) async fn first_write(cluster: &Cluster) {
     let mut attempts = JoinSet::new();
     let mut ticks = interval(ATTEMPT_INTERVAL);

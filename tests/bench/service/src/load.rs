@@ -23,7 +23,7 @@ pub(crate) fn value(key: &str, number: usize) -> Bytes {
     value.into()
 }
 
-/// The only client that writes its keys, so that their last values are known.
+/// A client with its own set of keys. No other client writes them, so their last values are known.
 struct Writer {
     client: Client,
     /// Each key with its last acknowledged value.
@@ -66,7 +66,7 @@ impl Load {
         Ok(Self(writers))
     }
 
-    /// Calls `more` before each write, and returns the latency of each write.
+    /// Lets each client write while `more` returns true, and returns the latency of each write.
     pub(crate) async fn write_while(
         &mut self,
         more: impl Fn() -> bool + Clone + Send + 'static,

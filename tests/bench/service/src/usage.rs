@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use anyhow::{Context, Result};
 
-/// The unit of /proc/PID/stat.
+/// The unit of the times in /proc/PID/stat.
 const TICK: Duration = Duration::from_millis(10);
 
 /// User and system time of all threads.
@@ -32,7 +32,7 @@ pub(crate) fn folder_bytes(folder: &Path) -> Result<u64> {
         bytes += match path.metadata() {
             Ok(metadata) if metadata.is_dir() => folder_bytes(&path)?,
             Ok(metadata) => metadata.len(),
-            // The server has replaced the file meanwhile.
+            // The server has removed or renamed the file since the folder was listed.
             Err(error) if error.kind() == ErrorKind::NotFound => 0,
             Err(error) => return Err(error.into()),
         };

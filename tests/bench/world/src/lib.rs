@@ -1,4 +1,4 @@
-//! The worlds that are measured, for a native program and for a browser alike.
+//! The simulated clusters that are benchmarked, both natively and in a browser.
 
 #[path = "../../../../raft-sim/benches/scenes/mod.rs"]
 mod scenes;
@@ -7,21 +7,21 @@ use std::cell::RefCell;
 
 use raft_sim::{Scenario, World};
 
-/// What a cluster does.
+/// The workload of a cluster.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Scene {
     /// Nothing but heartbeats, every 50 ms.
     Idle,
-    /// A thousand writes a second, of ten clients that do not wait for each other; 1 % of all messages is lost, and a snapshot
-    /// is taken every thousand entries.
+    /// Ten independent clients make a thousand writes per second. 1 % of all messages are lost, and a snapshot is taken
+    /// every thousand entries.
     Busy,
 }
 
 impl Scene {
-    /// All of them.
+    /// All workloads.
     pub const ALL: [Self; 2] = [Self::Idle, Self::Busy];
 
-    /// Its name.
+    /// The workload's name.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -30,11 +30,11 @@ impl Scene {
         }
     }
 
-    /// A world in which this has gone on for two seconds: a leader is there, and all that grows at first has grown. All
-    /// checks are on; nobody observes.
+    /// A world that has run this workload for two seconds, so that it has a leader and its buffers have grown. All
+    /// checks are on, and event records are off.
     ///
     /// # Panics
-    /// When the options cannot be: never.
+    /// If the options are invalid, which they never are.
     #[must_use]
     #[allow(clippy::expect_used)]
     pub fn world(self, servers: u32) -> World {
@@ -54,13 +54,13 @@ thread_local! {
     static WORLD: RefCell<Option<World>> = const { RefCell::new(None) };
 }
 
-/// For a browser: makes a world ready, of the scene with this number.
+/// For the browser: creates the world for the workload with index `scene`.
 #[unsafe(no_mangle)]
 pub extern "C" fn begin(scene: u32, servers: u32) {
     WORLD.set(Some(Scene::ALL[scene as usize % Scene::ALL.len()].world(servers)));
 }
 
-/// For a browser: lets it live for so many seconds, and says how many events that were.
+/// For the browser: simulates `seconds` seconds, and returns the number of events.
 #[unsafe(no_mangle)]
 pub extern "C" fn live(seconds: u32) -> u32 {
     WORLD.with_borrow_mut(|world| {

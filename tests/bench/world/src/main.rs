@@ -1,7 +1,7 @@
-//! How fast the simulated world lives: CPU time of one thread, allocations, and whether either grows.
+//! Measures the simulator's CPU time and allocations per event, and whether the time grows during a long run.
 //!
-//! `world-bench` prints tables; `world-bench SCENE SERVERS SECONDS` prints the nanoseconds and the events of one run, for
-//! `tests/browser/bench-world.mjs`, which lives the same in a browser in turn.
+//! `world-bench` prints tables. `world-bench SCENE SERVERS SECONDS` prints the nanoseconds and the events of one run,
+//! for `tests/browser/bench-world.mjs`, which alternates it with the same run in a browser.
 #![allow(clippy::expect_used)]
 
 use std::alloc::{GlobalAlloc, Layout, System};
@@ -11,14 +11,14 @@ use world_bench::Scene;
 
 static ALLOCATIONS: AtomicU64 = AtomicU64::new(0);
 
-/// The system's allocator, which counts.
+/// The system allocator, with a counter of allocations.
 struct Counting;
 
-// SAFETY: every call is handed on unchanged to the system's allocator.
+// SAFETY: every call is forwarded unchanged to the system allocator.
 unsafe impl GlobalAlloc for Counting {
     unsafe fn alloc(&self, layout: Layout) -> *mut u8 {
         ALLOCATIONS.store(ALLOCATIONS.load(Relaxed) + 1, Relaxed);
-        // SAFETY: the caller's promises are the system allocator's conditions.
+        // SAFETY: the caller meets the same conditions that the system allocator requires.
         unsafe { System.alloc(layout) }
     }
 
@@ -40,7 +40,7 @@ static COUNTING: Counting = Counting;
 /// Nanoseconds of CPU time that this thread has used.
 fn cpu_ns() -> u64 {
     let mut time = libc::timespec { tv_sec: 0, tv_nsec: 0 };
-    // SAFETY: the pointer is to a timespec of this function.
+    // SAFETY: the pointer refers to a local, writable timespec.
     let failed = unsafe { libc::clock_gettime(libc::CLOCK_THREAD_CPUTIME_ID, &raw mut time) };
     assert_eq!(failed, 0, "this system has no CPU clock for a thread");
     time.tv_sec as u64 * 1_000_000_000 + time.tv_nsec as u64
@@ -71,7 +71,7 @@ impl Cost {
     }
 }
 
-/// The median of some, and the least and the most.
+/// The median, the minimum and the maximum, by time per event.
 fn spread(mut costs: Vec<Cost>) -> [Cost; 3] {
     costs.sort_by(|one, other| one.ns_an_event().total_cmp(&other.ns_an_event()));
     [costs[costs.len() / 2], costs[0], costs[costs.len() - 1]]
@@ -79,7 +79,7 @@ fn spread(mut costs: Vec<Cost>) -> [Cost; 3] {
 
 const ROUNDS: usize = 9;
 
-/// So long that a round takes about a quarter of a second.
+/// The simulated seconds per round, chosen so that a round takes about a quarter of a second.
 const fn seconds(scene: Scene, servers: u32) -> u64 {
     match scene {
         Scene::Idle => 40_000 / servers as u64,
