@@ -11,14 +11,14 @@ pub(crate) fn last_committed(server: &Server) -> EntryId {
     EntryId { index, term: server.log().term_at(index).unwrap_or_default() }
 }
 
-/// Asserts that a step kept what was committed before it.
+/// Asserts that `entry`, which was committed before a step, is still committed after it.
 pub(crate) fn assert_still_committed(server: &Server, entry: EntryId) {
     let (id, log) = (server.id(), server.log());
     assert!(server.commit_index() >= entry.index, "the commit index of {id} fell below {}", entry.index);
     assert!(entry.index < log.base().index || log.has(entry), "{id} replaced the committed {entry}");
 }
 
-/// Asserts that a vote or an acknowledgement is on disk when it leaves, which is once the save `after` is done.
+/// Asserts that a vote or an acknowledgement is on disk when its message is sent, which is after the save `after`.
 pub(crate) fn assert_durable_when_sent(message: &Message, after: Option<SaveNumber>, disk: &Durable, pending: &[Save]) {
     let (vote, acknowledged) = match message.body {
         Body::RequestVote { .. } => (Some(message.from), Index::ZERO),
@@ -38,10 +38,10 @@ pub(crate) fn assert_durable_when_sent(message: &Message, after: Option<SaveNumb
     assert!(acknowledged <= disk.log.last_index(), "the entries of {message:?} are not on disk");
 }
 
-/// What must hold of a server whatever it was sent.
+/// Asserts the invariants that a server must keep, whatever inputs it has received.
 ///
 /// # Panics
-/// When it does not.
+/// If an invariant is violated.
 pub fn assert_sound(server: &Server) {
     let (log, commit_index) = (server.log(), server.commit_index());
     assert!((log.base().index..=log.last_index()).contains(&commit_index), "commit index {commit_index} of {log:?}");

@@ -1,5 +1,5 @@
-//! Small worlds moved at random: who times out, which message arrives and what is asked for is drawn from the seed and
-//! the step, so that a seed says all there is to say of a run.
+//! Random runs of a small cluster. Each timeout, delivery and request is drawn from the seed and the step number, so a
+//! seed determines the whole run.
 
 use std::cmp::Ordering;
 use std::ops::Range;
@@ -11,23 +11,23 @@ use raft_core::{
 
 use crate::{Cluster, without};
 
-/// A world and for how long it is moved.
+/// The settings of a random run.
 #[derive(Clone, Debug)]
 pub struct Journey {
-    /// How many servers vote from the beginning: S1 to Sn.
+    /// The number of initial voters, which are S1 to Sn.
     pub voters: u32,
-    /// How many servers more there are that know nobody yet; with some, members change.
+    /// The number of further servers, which start without a configuration. If there are any, the membership changes.
     pub newcomers: u32,
-    /// How many actions.
+    /// The number of random actions.
     pub steps: u64,
-    /// Whether time passes, and servers time out by their own clocks only. These run apart by no more than the options
-    /// allow for. Without it any server may time out at any moment.
+    /// Whether time passes, so that servers time out only by their own clocks, which drift within the options' bound.
+    /// Otherwise any server may time out at any step.
     pub timed: bool,
     /// The servers' options.
     pub options: Options,
 }
 
-/// What may happen, and how often: the weights are varied with each seed, so that each run leans to something else.
+/// The actions and their base weights. Each seed scales the weights differently, so that runs differ in character.
 const ACTIONS: [(Action, u64); 16] = [
     (Action::Deliver, 48),
     (Action::Settle, 5),
@@ -50,29 +50,29 @@ const ACTIONS: [(Action, u64); 16] = [
 #[derive(Clone, Copy, Debug)]
 enum Action {
     Deliver,
-    /// Messages are delivered among some servers until they are quiet.
+    /// Delivers messages within a random group of servers until none is left.
     Settle,
     Propose,
     Read,
     WakeUp,
     TimeOut,
-    /// A server times out, and some answer.
+    /// A server times out, and exchanges messages with a random group.
     Elect,
     Compact,
     Save,
     Duplicate,
     Drop,
-    /// Some servers do not reach the others until the next cut.
+    /// Starts a partition, or ends the current one.
     Cut,
     Crash,
     Restart,
-    /// The members change, or the leader.
+    /// Changes the membership, or transfers leadership.
     Change,
-    /// One server misses what the others do, and is brought up to date.
+    /// Isolates one server while the others write and compact, so that it has to catch up.
     LeaveBehind,
 }
 
-/// Draws for one step of one run.
+/// The random numbers for one step of one run.
 struct Draws {
     seed: u64,
     step: u64,
@@ -90,7 +90,7 @@ impl Draws {
         list.get(at).copied()
     }
 
-    /// Some of the servers 1 to n, as bits from bit 1 on.
+    /// A random subset of the servers, as a bit set in which bit `i` is server `i`.
     fn some(&mut self, servers: u32) -> u64 {
         self.below(1 << servers) << 1
     }
@@ -99,22 +99,22 @@ impl Draws {
 impl Journey {
     fn world(&self, seed: u64) -> Result<Cluster, InvalidStart> {
         let options = Options { seed, ..self.options.clone() };
-        // There is at least one voter, and each has a number of its own.
+        // This cannot fail, because there is at least one voter and the ids are distinct.
         let all = Configuration::of_voters((1..=self.voters).map(ServerId)).unwrap_or_default();
         let beginning = |id| if id <= self.voters { all.clone() } else { Configuration::unknown() };
         let server = |id| (ServerId(id), beginning(id), Durable::default());
         Cluster::with_members((1..=self.voters + self.newcomers).map(server).collect(), &options)
     }
 
-    /// Moves the world of a seed until a property breaks or the steps are done.
+    /// Runs one seed until a property is violated or all steps are done.
     ///
     /// # Errors
-    /// When a server cannot start again from what its disk holds.
+    /// If a server cannot restart from its disk.
     pub fn run(&self, seed: u64) -> Result<Cluster, InvalidStart> {
         self.run_prepared(seed, |_| {})
     }
 
-    /// The same, after `prepare` has changed the new cluster.
+    /// Like [`Self::run`], but first lets `prepare` change the new cluster.
     ///
     /// # Errors
     /// As [`Self::run`].
@@ -124,7 +124,7 @@ impl Journey {
         self.go(cluster, seed, None)
     }
 
-    /// The same in a world whose disks are instant, and whose servers are told of each save (`reported`) or need not be.
+    /// Like [`Self::run`], with instant saves. They are `reported` by `Input::Saved`, or else use `saved_at_once`.
     ///
     /// # Errors
     /// As [`Self::run`].
@@ -140,7 +140,7 @@ impl Journey {
         cluster.saved_at_once = reported == Some(false);
         let weights = ACTIONS.map(|(action, weight)| match action {
             Action::Deliver | Action::Settle | Action::Save | Action::WakeUp => weight * (1 + draws.below(3)),
-            // Some runs do without.
+            // The weight can be 0, so some runs omit the action entirely.
             _ => weight * draws.below(4).pow(2) / 2,
         });
         let rates: Vec<u64> = (0..=servers).map(|_| draws.below(2) * self.options.clock_drift_ppm_max).collect();
@@ -152,7 +152,7 @@ impl Journey {
                 for id in 1..=servers {
                     let rate = 1_000_000 + rates[id as usize];
                     cluster.pass(id, Time(real_us * rate / 1_000_000));
-                    // Whoever has something to do is called soon, not at once.
+                    // Wake servers only now and then, so that timers fire a little late.
                     if draws.below(4) == 0 {
                         let _ = cluster.step(id, Input::WakeUp);
                     }
@@ -195,10 +195,10 @@ impl Journey {
         Ok(cluster)
     }
 
-    /// The first of these seeds whose world breaks a property without a rule, with what broke.
+    /// The first of `seeds` whose run violates a property with `rule` disabled, and that violation.
     ///
     /// # Errors
-    /// When a server cannot start again from what its disk holds.
+    /// If a server cannot restart from its disk.
     pub fn broken_without(&self, rule: Rule, seeds: Range<u64>) -> Result<Option<(u64, String)>, InvalidStart> {
         let journey = Self { options: without(rule, self.options.clone()), ..self.clone() };
         for seed in seeds {
@@ -213,7 +213,7 @@ impl Journey {
         let servers = self.voters + self.newcomers;
         let running = cluster.running();
         let Some(id) = draws.one_of(&running) else { return };
-        // Most of what is asked of a server is for a leader.
+        // Most requests need a leader, so prefer a leader as their target.
         let leads: Vec<u32> = running.iter().copied().filter(|&id| cluster.server(id).is_leader()).collect();
         let leader = if draws.below(8) == 0 { id } else { draws.one_of(&leads).unwrap_or(id) };
         match action {
@@ -230,7 +230,7 @@ impl Journey {
                     cluster.network.remove(at);
                 }
                 if !matches!(action, Action::Drop) {
-                    // A refusal has been noted.
+                    // `step` records any rejection in `cluster.refused`.
                     let _ = cluster.step(message.to.0, Input::Receive(message));
                 }
             }
@@ -255,7 +255,7 @@ impl Journey {
             Action::Compact => {
                 let (base, applied) = (cluster.server(id).log().base().index, cluster.server(id).last_applied());
                 if cluster.compact(id, base.0 + 1 + draws.below(applied.since(base))).is_err() {
-                    // Not a message.
+                    // Discard this rejection, so that it is not taken for a rejected message.
                     cluster.refused.pop();
                 }
             }
@@ -271,11 +271,11 @@ impl Journey {
             Action::LeaveBehind => {
                 let others = !(1 << id);
                 for at in 0..draws.below(4) {
-                    // If it leads, these are entries of which nobody hears.
+                    // If the server is a leader, it appends entries that will not be replicated.
                     let _ = cluster.propose(id, &format!("c{numbered}.{at}"));
                 }
                 if draws.below(2) == 0 {
-                    // Or one other.
+                    // Sometimes a few other servers do receive those entries.
                     let mate = draws.some(servers) & draws.some(servers);
                     settle(cluster, mate | 1 << id);
                 }
@@ -308,14 +308,14 @@ impl Journey {
         let some = draws.some(servers) | draws.some(servers);
         let voters = (1..=servers).filter(|id| some >> id & 1 == 1).map(ServerId);
         let change = Change { catch_up: draws.below(4) == 0, ..Change::to_voters(voters) };
-        // A change to nobody is refused, and that is not a message's refusal.
+        // Skip an empty set of voters, whose rejection would be taken for a rejected message.
         if some > 0 {
             let _ = cluster.step(leader, Input::Reconfigure(change));
         }
     }
 }
 
-/// Delivers what is on its way among a group, and what comes of it; what crosses its border waits.
+/// Delivers up to 40 messages within the bit set `group`, including replies. Other messages stay in flight.
 fn settle(cluster: &mut Cluster, group: u64) {
     for _ in 0..40 {
         let within = |message: &raft_core::Message| group >> message.from.0 & group >> message.to.0 & 1 == 1;
@@ -325,8 +325,8 @@ fn settle(cluster: &mut Cluster, group: u64) {
     }
 }
 
-/// The messages of these servers to each other that were refused: between correct servers there is none. Whether the
-/// sender counts is another question while members change.
+/// The rejections of messages, which must not occur between correct servers. Rejected client requests are left out, and
+/// so is `UnknownSender`, which is normal while the membership changes.
 #[must_use]
 pub fn refused_messages(cluster: &Cluster) -> Vec<(u32, Rejected)> {
     let of_inputs = |rejected: &Rejected| {
@@ -347,25 +347,25 @@ pub fn refused_messages(cluster: &Cluster) -> Vec<(u32, Rejected)> {
     cluster.refused.iter().filter(|(_, rejected)| !of_inputs(rejected)).copied().collect()
 }
 
-/// What happened in some runs, so that a test can show that it tested something.
+/// Event counts over several runs, with which a test shows that its runs exercised a feature.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Happened {
-    /// How many leaders were elected.
+    /// The number of elected leaders.
     pub elected: usize,
-    /// How many snapshots took the place of a follower's log.
+    /// The number of snapshots that followers installed.
     pub installed: usize,
-    /// How many snapshots were passed over.
+    /// The number of snapshots that followers ignored as outdated.
     pub passed_over: usize,
-    /// How many reads were answered.
+    /// The number of answered reads.
     pub reads: usize,
-    /// How many of them by lease.
+    /// The number of reads that were answered under a lease.
     pub by_lease: usize,
-    /// How many configurations came into force.
+    /// The number of times that a configuration took effect on a server.
     pub configurations: usize,
 }
 
 impl Happened {
-    /// Counts one run in.
+    /// Adds the events of one run.
     pub fn count(&mut self, cluster: &Cluster) {
         for (_, event) in &cluster.events {
             match event {

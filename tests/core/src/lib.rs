@@ -1,7 +1,7 @@
-//! A cluster moved by hand: nothing happens unless a test says so, message by message.
+//! A manually driven cluster for testing raft-core: nothing happens until the test asks for it.
 //!
-//! The simulated world of raft-sim decides by time and chance; a rule of the paper is easier to show where the test alone
-//! decides which server times out and which message arrives.
+//! In raft-sim, time and chance decide what happens. A rule of the paper is easier to show if the test alone decides
+//! which server times out and which message arrives.
 
 mod builders;
 mod invariants;
@@ -18,55 +18,55 @@ use raft_core::{
     Time,
 };
 
-/// What a test can ask of a cluster that it takes apart.
+/// Servers with their disks and a network, which a test drives step by step.
 #[derive(Clone, Debug)]
 pub struct Cluster {
     options: Options,
     limits: Limits,
-    /// Every effect of every server, if a test sets this to a list.
+    /// If a test sets this to `Some`, it collects every effect of every server.
     pub effects: Option<Vec<(u32, Effect)>>,
     nodes: BTreeMap<u32, Node>,
-    /// Messages on their way, oldest first.
+    /// The messages in flight, oldest first.
     pub network: Vec<Message>,
-    /// What was decided, in order.
+    /// The events of all servers in order, each with its server's id.
     pub events: Vec<(u32, Event)>,
-    /// The inputs that were refused.
+    /// The rejected inputs, each with its server's id.
     pub refused: Vec<(u32, Rejected)>,
-    /// Whether saves are done as soon as they are asked for, and reported.
+    /// Whether each save completes, and is reported to its server, right after the step that requests it.
     pub disks_are_instant: bool,
-    /// Whether they are done then without a report, which servers do not wait for.
+    /// Whether servers use `Effects::saved_at_once`, so that saves complete immediately and need no report.
     pub saved_at_once: bool,
-    /// What servers said besides: reads answered and failed, leaderships lost, changes abandoned. In order.
+    /// The effects for the application, in order: answered and failed reads, lost leadership and abandoned changes.
     pub told: Vec<(u32, Effect)>,
     leaders: BTreeMap<Term, u32>,
     applied: BTreeMap<Index, Entry>,
-    /// What each read has to see: the highest index applied anywhere when it was asked for.
+    /// For each server and read id, the index that the read must see: the highest applied anywhere at its request.
     asked: BTreeMap<(u32, u64), Index>,
-    /// The properties of Figure 3 that were seen broken, in words, and reads that saw too little.
+    /// Descriptions of the violated properties of Figure 3, and of stale reads.
     pub violations: Vec<String>,
 }
 
 #[derive(Clone, Debug)]
 struct Node {
-    /// What its log began with.
+    /// The initial configuration, which applies before the first log entry.
     beginning: Configuration,
     disk: Durable,
     /// `None` while crashed.
     server: Option<Server>,
     now: Time,
-    /// How often it was started again: each life has a seed of its own.
+    /// The number of restarts. It is added to the seed, so that each start draws different numbers.
     lives: u64,
-    /// Its state machine: what was applied at each index from 1, as [`Cluster::applied`] shows it.
+    /// The state machine: the command applied at each index from 1, as [`Cluster::applied`] returns it.
     machine: Vec<String>,
     saves: Vec<raft_core::Save>,
     waiting: Vec<(SaveNumber, Message)>,
 }
 
 impl Cluster {
-    /// Servers 1 to n with these logs, by term, all in `term` and without a vote.
+    /// Starts S1 to Sn in `term`, without a vote. Each log is given as the terms of its entries.
     ///
     /// # Errors
-    /// When a log is one that no server can have.
+    /// If a log is invalid.
     pub fn with_logs(term: u64, logs: &[&[u64]], options: &Options) -> Result<Self, InvalidStart> {
         let ids: Vec<ServerId> = (1..).zip(logs).map(|(id, _)| ServerId(id)).collect();
         let log = |terms: &[u64]| entries(terms).into_iter().collect();
@@ -74,22 +74,22 @@ impl Cluster {
         Self::with_disks(ids.into_iter().zip(logs.iter().map(|log| disk(log))).collect(), options)
     }
 
-    /// Servers that start from these disks.
+    /// Starts servers from these disks. All servers are voters.
     ///
     /// # Errors
-    /// When a disk holds what no server can have.
+    /// If a disk's content is invalid.
     pub fn with_disks(disks: Vec<(ServerId, Durable)>, options: &Options) -> Result<Self, InvalidStart> {
-        // The ids are given once each by the two callers above and by tests, whose mistake would show at once.
+        // Only a mistake in a test can give no ids or duplicate ids, so an arbitrary error is good enough.
         let Ok(configuration) = Configuration::of_voters(disks.iter().map(|(id, _)| *id)) else {
             return Err(InvalidStart::TermOutOfRange(Term::LIMIT));
         };
         Self::with_members(disks.into_iter().map(|(id, disk)| (id, configuration.clone(), disk)).collect(), options)
     }
 
-    /// Servers that start from these disks, each with the configuration that its log begins with.
+    /// Starts servers from these disks, each with its own initial configuration.
     ///
     /// # Errors
-    /// When a disk holds what no server can have.
+    /// If a disk's content is invalid.
     pub fn with_members(
         servers: Vec<(ServerId, Configuration, Durable)>,
         options: &Options,
@@ -116,11 +116,10 @@ impl Cluster {
         Ok(cluster)
     }
 
-    /// A server starts, for the first time or in another's place: one that is to join begins with
-    /// [`Configuration::unknown`].
+    /// Starts a server, replacing any server with the same id. A joining server starts with [`Configuration::unknown`].
     ///
     /// # Errors
-    /// When the disk holds what no server can have.
+    /// If the disk's content is invalid.
     pub fn start(&mut self, id: u32, beginning: Configuration, disk: Durable) -> Result<(), InvalidStart> {
         let (now, lives) = self.nodes.get(&id).map_or((Time::ZERO, 0), |node| (node.now, node.lives + 1));
         let options = Options { seed: self.options.seed.wrapping_add(lives), ..self.options.clone() };
@@ -132,10 +131,10 @@ impl Cluster {
         Ok(())
     }
 
-    /// Servers 1 to `voters`, and `joining` more that know nobody. S1 leads term 1, and its first entry is committed.
+    /// Starts `voters` voters and `joining` servers without a configuration. S1 leads term 1 and has committed entry 1.
     ///
     /// # Errors
-    /// When the options are out of range.
+    /// If the options are out of range.
     pub fn led(voters: u32, joining: u32, options: &Options) -> Result<Self, InvalidStart> {
         let logs: Vec<&[u64]> = (0..voters).map(|_| &[] as &[u64]).collect();
         let mut cluster = Self::with_logs(0, &logs, options)?;
@@ -145,7 +144,7 @@ impl Cluster {
         cluster.time_out(1);
         cluster.deliver(|_| true);
         if !options.noop_on_election {
-            // A refusal has been noted.
+            // `step` records any rejection in `cluster.refused`.
             let _ = cluster.propose(1, "x");
         }
         cluster.deliver(|_| true);
@@ -161,10 +160,10 @@ impl Cluster {
         }
     }
 
-    /// A running server.
+    /// Returns a running server.
     ///
     /// # Panics
-    /// When it is crashed or unknown: the test is wrong then.
+    /// If the server is crashed or unknown.
     #[must_use]
     #[allow(clippy::panic)]
     pub fn server(&self, id: u32) -> &Server {
@@ -180,28 +179,28 @@ impl Cluster {
         self.nodes.iter().filter(|(_, node)| node.server.is_some()).map(|(&id, _)| id).collect()
     }
 
-    /// Whether a server is there and not crashed.
+    /// Whether a server exists and is not crashed.
     #[must_use]
     pub fn is_running(&self, id: u32) -> bool {
         self.nodes.get(&id).is_some_and(|node| node.server.is_some())
     }
 
-    /// What a server's disk holds.
+    /// The content of a server's disk.
     #[must_use]
     pub fn disk(&self, id: u32) -> Option<&Durable> {
         self.nodes.get(&id).map(|node| &node.disk)
     }
 
-    /// A server's log, by terms.
+    /// The terms of a server's log entries, after its snapshot.
     #[must_use]
     pub fn log(&self, id: u32) -> Vec<u64> {
         self.server(id).log().from(Index(1)).map(|entry| entry.term.0).collect()
     }
 
-    /// Hands a server an input.
+    /// Passes an input to a server, performs its effects and checks the properties. A crashed server ignores the input.
     ///
     /// # Errors
-    /// What the server refuses.
+    /// If the server rejects the input.
     pub fn step(&mut self, id: u32, input: Input) -> Result<Option<EntryId>, Rejected> {
         let applied_before = self.applied.last_key_value().map_or(Index::ZERO, |(&index, _)| index);
         let Some(node) = self.nodes.get_mut(&id) else { return Ok(None) };
@@ -295,14 +294,14 @@ impl Cluster {
         answer
     }
 
-    /// All saves of this server are done now, and what waited for them leaves.
+    /// Completes all pending saves of a server, and sends the messages that waited for them.
     pub fn finish_saves(&mut self, id: u32) {
         while self.nodes.get(&id).is_some_and(|node| !node.saves.is_empty()) {
             self.finish_oldest_saves(id, usize::MAX);
         }
     }
 
-    /// So many of the oldest saves of this server are done now, and what waited for them leaves.
+    /// Completes a server's `count` oldest pending saves, and sends the messages that waited for them.
     pub fn finish_oldest_saves(&mut self, id: u32, count: usize) {
         if let Some(node) = self.nodes.get_mut(&id) {
             let count = count.min(node.saves.len());
@@ -315,12 +314,12 @@ impl Cluster {
             node.waiting = wait;
             let leave: Vec<(SaveNumber, Message)> = leave;
             self.network.extend(leave.into_iter().map(|(_, message)| message));
-            // A refusal has been noted; saves that were asked for are never refused.
+            // A server never rejects the report of a save that it requested.
             let _ = self.step(id, Input::Saved(last));
         }
     }
 
-    /// The oldest save of this server is done now, and what waited for no later one leaves. False when none is under way.
+    /// Completes a server's oldest save, and sends the messages that waited for it. Returns false if none is pending.
     pub fn finish_one_save(&mut self, id: u32) -> bool {
         let Some(node) = self.nodes.get_mut(&id).filter(|node| !node.saves.is_empty()) else { return false };
         let save = node.saves.remove(0);
@@ -329,24 +328,24 @@ impl Cluster {
         node.waiting = wait;
         let leave: Vec<(SaveNumber, Message)> = leave;
         self.network.extend(leave.into_iter().map(|(_, message)| message));
-        // A refusal has been noted; saves that were asked for are never refused.
+        // A server never rejects the report of a save that it requested.
         let _ = self.step(id, Input::Saved(save.number));
         true
     }
 
-    /// The server's election timer runs out.
+    /// Forces an election timeout on a server.
     pub fn time_out(&mut self, id: u32) {
         let _ = self.step(id, Input::TimeOut);
     }
 
-    /// Time passes on one server, and nothing else happens.
+    /// Advances one server's clock to `to`, without waking the server.
     pub fn pass(&mut self, id: u32, to: Time) {
         if let Some(node) = self.nodes.get_mut(&id) {
             node.now = node.now.max(to);
         }
     }
 
-    /// Time passes on one server until it has something to do.
+    /// Advances one server's clock to its next deadline, and wakes the server.
     pub fn wake(&mut self, id: u32) {
         let due = self.server(id).next_wake_up();
         if let Some(node) = self.nodes.get_mut(&id) {
@@ -355,15 +354,15 @@ impl Cluster {
         let _ = self.step(id, Input::WakeUp);
     }
 
-    /// A client hands the server a command.
+    /// Proposes a command to a server.
     ///
     /// # Errors
-    /// When it does not lead.
+    /// If the server rejects the proposal, as a follower does.
     pub fn propose(&mut self, id: u32, command: &str) -> Result<Option<EntryId>, Rejected> {
         self.step(id, Input::Propose(Command::from(command)))
     }
 
-    /// The server loses everything but its disk. Messages that had not left are gone.
+    /// Crashes a server. Only its disk remains: pending saves and unsent messages are lost.
     pub fn crash(&mut self, id: u32) {
         if let Some(node) = self.nodes.get_mut(&id) {
             node.server = None;
@@ -372,10 +371,10 @@ impl Cluster {
         }
     }
 
-    /// The server starts again from its disk.
+    /// Restarts a server from its disk.
     ///
     /// # Errors
-    /// When the disk holds what no server can have.
+    /// If the disk's content is invalid.
     pub fn restart(&mut self, id: u32) -> Result<(), InvalidStart> {
         if let Some(node) = self.nodes.get(&id) {
             let (beginning, disk) = (node.beginning.clone(), node.disk.clone());
@@ -384,12 +383,12 @@ impl Cluster {
         Ok(())
     }
 
-    /// The network forgets everything.
+    /// Drops all messages in flight.
     pub fn lose_all(&mut self) {
         self.network.clear();
     }
 
-    /// Delivers the oldest message that fits, if there is one.
+    /// Delivers and returns the oldest message for which `fits` is true, if any.
     pub fn deliver_one(&mut self, mut fits: impl FnMut(&Message) -> bool) -> Option<Message> {
         let at = self.network.iter().position(&mut fits)?;
         let message = self.network.remove(at);
@@ -397,12 +396,12 @@ impl Cluster {
         Some(message)
     }
 
-    /// Delivers messages that fit, and those that come of them, until none is left.
+    /// Delivers messages for which `fits` is true, including newly sent ones, until none is left.
     pub fn deliver(&mut self, mut fits: impl FnMut(&Message) -> bool) {
         while self.deliver_one(&mut fits).is_some() {}
     }
 
-    /// Delivers everything among these servers, and loses what would leave the group.
+    /// Delivers all messages within `group` until none is left, and drops all other messages.
     pub fn deliver_among(&mut self, group: &[u32]) {
         self.network.retain(|message| group.contains(&message.from.0) && group.contains(&message.to.0));
         while self.deliver_one(|message| group.contains(&message.to.0) && group.contains(&message.from.0)).is_some() {
@@ -410,14 +409,14 @@ impl Cluster {
         }
     }
 
-    /// The server times out and everyone in the group answers; whether it leads then.
+    /// Makes a server time out, delivers all messages within `group`, and returns whether the server is then leader.
     pub fn elect(&mut self, id: u32, group: &[u32]) -> bool {
         self.time_out(id);
         self.deliver_among(group);
         self.server(id).is_leader()
     }
 
-    /// What a leader believes of a follower: (nextIndex, matchIndex).
+    /// A leader's nextIndex and matchIndex for a follower.
     #[must_use]
     pub fn progress(&self, leader: u32, follower: u32) -> Option<(u64, u64)> {
         let Role::Leader(leading) = self.server(leader).role() else { return None };
@@ -425,7 +424,7 @@ impl Cluster {
         Some((found.next_index.0, found.match_index.0))
     }
 
-    /// The members that a leader keeps progress of.
+    /// The servers whose progress a leader tracks.
     #[must_use]
     pub fn followers(&self, leader: u32) -> Vec<u32> {
         match self.server(leader).role() {
@@ -434,7 +433,7 @@ impl Cluster {
         }
     }
 
-    /// Why a server ceased to lead or to stand, the last time it did.
+    /// The reason why a server last became a follower.
     #[must_use]
     pub fn stepped_down(&self, id: u32) -> Option<StepDown> {
         self.events.iter().rev().find_map(|(who, event)| match *event {
@@ -443,47 +442,47 @@ impl Cluster {
         })
     }
 
-    /// The commands a server's state machine has been handed, from index 1, with `-` for an entry that carries none.
+    /// The commands that a server has applied, from index 1. `-` marks an entry without a command.
     #[must_use]
     pub fn applied(&self, id: u32) -> Vec<String> {
         self.nodes.get(&id).map_or_else(Vec::new, |node| node.machine.clone())
     }
 
-    /// A client hands the server several commands at once.
+    /// Proposes several commands to a server as one batch.
     ///
     /// # Errors
-    /// When it does not lead.
+    /// If the server rejects the proposal, as a follower does.
     pub fn propose_all(&mut self, id: u32, commands: &[&str]) -> Result<Option<EntryId>, Rejected> {
         self.step(id, Input::ProposeBatch(commands.iter().map(|&command| Command::from(command)).collect()))
     }
 
-    /// Asks a server to change the voters, without catching up.
+    /// Asks a server to change the voters, without a catch-up phase.
     ///
     /// # Errors
-    /// When it refuses.
+    /// If the server rejects the change.
     pub fn change_voters(&mut self, id: u32, voters: &[u32]) -> Result<Option<EntryId>, Rejected> {
         let voters = voters.iter().copied().map(ServerId);
         self.step(id, Input::Reconfigure(Change { catch_up: false, ..Change::to_voters(voters) }))
     }
 
-    /// Asks a server for a change of members.
+    /// Asks a server to change the membership.
     ///
     /// # Errors
-    /// When it refuses.
+    /// If the server rejects the change.
     pub fn change(&mut self, id: u32, change: Change) -> Result<Option<EntryId>, Rejected> {
         self.step(id, Input::Reconfigure(change))
     }
 
-    /// A server starts with an empty disk, that is to join a cluster and knows nobody.
+    /// Starts a server with an empty disk and no configuration, so that it can join the cluster.
     ///
     /// # Errors
-    /// When the options are out of range.
+    /// If the options are out of range.
     pub fn join(&mut self, id: u32) -> Result<(), InvalidStart> {
         self.start(id, Configuration::unknown(), Durable::default())
     }
 
-    /// The configuration in force on a server: `1 2 3`, with `+ 4` for a learner, and `1 2 3 > 3 4 5` while the majorities of
-    /// both count.
+    /// A server's current configuration as text: `1 2 3`, with `+ 4` for a learner, and `1 2 3 > 3 4 5` (old and new
+    /// voters) in joint consensus.
     #[must_use]
     pub fn configuration(&self, id: u32) -> String {
         let list = |ids: &[ServerId]| ids.iter().map(|id| id.0.to_string()).collect::<Vec<_>>().join(" ");
@@ -494,19 +493,19 @@ impl Cluster {
         format!("{old}{}{learners}", list(configuration.voters()))
     }
 
-    /// A leader's next wake-up comes, and everything is delivered.
+    /// Wakes a leader at its next deadline, usually for a heartbeat, and delivers all messages.
     pub fn beat(&mut self, leader: u32) {
         self.wake(leader);
         self.deliver(|_| true);
     }
 
-    /// A leader's next wake-up comes, and everything among these servers is delivered.
+    /// Like [`Self::beat`], but delivers only the messages within `group`, and drops the others.
     pub fn beat_among(&mut self, leader: u32, group: &[u32]) {
         self.wake(leader);
         self.deliver_among(group);
     }
 
-    /// Notes where two servers' logs have an entry in common and differ before it.
+    /// Records a Log Matching violation if two logs share an entry but differ before it.
     pub fn check_log_matching(&mut self) {
         let servers: Vec<(u32, &Server)> =
             self.nodes.iter().filter_map(|(&id, node)| node.server.as_ref().map(|server| (id, server))).collect();
@@ -526,15 +525,15 @@ impl Cluster {
         self.violations.extend(broken);
     }
 
-    /// Asks a server for a read.
+    /// Asks a server for a read with the id `read`.
     ///
     /// # Errors
-    /// When it refuses.
+    /// If the server rejects the read.
     pub fn read(&mut self, id: u32, read: u64) -> Result<(), Rejected> {
         self.step(id, Input::Read(ReadId(read))).map(drop)
     }
 
-    /// The reads that were answered, in order: where, which, and the index that it had to see.
+    /// The answered reads in order, each as (server, read id, read index).
     #[must_use]
     pub fn reads_ready(&self) -> Vec<(u32, u64, u64)> {
         let ready = self.told.iter().filter_map(|(id, told)| match told {
@@ -544,10 +543,10 @@ impl Cluster {
         ready.collect()
     }
 
-    /// The server's state machine takes a snapshot, which stands for the log up to an index from now on.
+    /// Takes a snapshot of a server's state machine, and compacts its log up to the index `upto`.
     ///
     /// # Errors
-    /// When the server refuses it.
+    /// If the server rejects the snapshot.
     pub fn compact(&mut self, id: u32, upto: u64) -> Result<(), Rejected> {
         let machine = self.applied(id);
         let upto_here = usize::try_from(upto).unwrap_or(usize::MAX).min(machine.len());
@@ -556,7 +555,7 @@ impl Cluster {
     }
 }
 
-/// An entry as a state machine shows it.
+/// An entry's representation in the test state machine.
 fn line(entry: &Entry) -> String {
     match &entry.payload {
         Payload::Command(command) => String::from_utf8_lossy(command.bytes()).into_owned(),
@@ -564,16 +563,16 @@ fn line(entry: &Entry) -> String {
     }
 }
 
-/// A state machine's snapshot, read back.
+/// Decodes a snapshot of the test state machine.
 fn lines(data: &[u8]) -> Vec<String> {
     let text = String::from_utf8_lossy(data);
     text.split('\n').filter(|line| !line.is_empty()).map(str::to_owned).collect()
 }
 
-/// Servers 1 to `voters`, and `joining` more that know nobody. S1 leads term 1, and its first entry is committed.
+/// Like [`Cluster::led`], and asserts that S1 is the leader and has committed entry 1.
 ///
 /// # Panics
-/// When the options are out of range, or that is not so: the test is wrong then.
+/// If the options are out of range, or the assertion fails.
 #[must_use]
 #[allow(clippy::unwrap_used)]
 pub fn led(voters: u32, joining: u32, options: &Options) -> Cluster {
@@ -582,7 +581,7 @@ pub fn led(voters: u32, joining: u32, options: &Options) -> Cluster {
     cluster
 }
 
-/// Whether a message is a request for a vote or its answer.
+/// Whether a message is a RequestVote or its reply.
 #[must_use]
 pub const fn is_vote(message: &Message) -> bool {
     matches!(message.body, Body::RequestVote { .. } | Body::RequestVoteReply { .. })

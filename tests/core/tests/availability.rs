@@ -1,9 +1,9 @@
-//! Changes of members keep the cluster available. Where `Limits::legacy` keeps a fault, its test shows that too.
+//! Membership changes keep the cluster available. Where `Limits::legacy` preserves an old bug, the test shows that too.
 
 use raft_core::{Body, Change, Effect, Input, Limits, Message, Options, Rejected, ServerId, Term, Time};
 use raft_tests_core::{Cluster, ids, led, to};
 
-/// The time of the leader's clock after `led`.
+/// The leader's clock after `led` returns.
 const START: Time = Time(75_000);
 
 pub(crate) fn legacy() -> Limits {
@@ -93,7 +93,7 @@ fn a_learner_is_not_abandoned_while_its_snapshot_or_log_advances() {
             cluster.compact(1, 61).unwrap();
         }
         cluster.change(1, promoting(&[1, 2, 3, 4])).unwrap();
-        // One round trip per heartbeat makes the first round take 4.5 s, where a stalled one ends after 3 s.
+        // With one round trip per heartbeat, the first catch-up round takes 4.5 s. A stalled round ends after 3 s.
         for _ in 0..80 {
             cluster.wake(1);
             cluster.deliver(|message| message.from.0 != 4);
@@ -163,7 +163,7 @@ fn an_eager_commit_reaches_a_follower_that_answers_its_probe_late() {
     assert_eq!([Limits::PAPER, legacy()].map(commit_indexes), [[1, 1, 1], [1, 1, 0]]);
 }
 
-/// A service of this many voters, led by S1.
+/// A cluster with the options of a service (Pre-Vote and CheckQuorum), led by S1.
 fn service(voters: u32, options: Options) -> Cluster {
     let options = Options { pre_vote: true, check_quorum: true, ..options };
     let mut cluster = Cluster::with_logs(0, &vec![&[][..]; voters as usize], &options).unwrap();

@@ -1,4 +1,4 @@
-//! Section 5.4.2 of the paper: committing entries from previous terms. Figure 8, from its exact states.
+//! Committing entries from previous terms (P§5.4.2), tested on the exact states of Figure 8.
 
 use raft_core::{Event, Index, Options, Rule, Term};
 use raft_tests_core::{Cluster, as_in_the_figures, without};
@@ -17,7 +17,7 @@ fn up_to_c(options: &Options) -> Cluster {
     cluster.lose_all();
     cluster.propose(5, "three").unwrap();
     cluster.lose_all();
-    // (c) S5 crashes; S1 restarts. S3 and S4 have voted in term 3, so it takes term 4. It appends, and sends entry 2 to S3.
+    // (c) S5 crashes and S1 restarts. S1 loses term 3, in which the others have already voted, and wins term 4.
     cluster.crash(5);
     cluster.restart(1).unwrap();
     assert!(!cluster.elect(1, &[1, 2, 3, 4]));
@@ -25,7 +25,7 @@ fn up_to_c(options: &Options) -> Cluster {
     cluster.deliver(raft_tests_core::is_vote);
     assert!(cluster.server(1).is_leader());
     assert_eq!(cluster.server(1).current_term(), Term(4));
-    // Its first appends carry nothing new. They find where S2 and S3 agree, and bring entry 2 to S3.
+    // S1's first appends find where the logs of S2 and S3 match its own, and bring entry 2 to S3.
     cluster.deliver_among(&[1, 2, 3]);
     assert_eq!((cluster.progress(1, 2), cluster.progress(1, 3)), (Some((3, 2)), Some((3, 2))));
     cluster.propose(1, "four").unwrap();
@@ -35,7 +35,7 @@ fn up_to_c(options: &Options) -> Cluster {
     cluster
 }
 
-/// (d): S1 crashes, S5 comes back, wins term 5 and replaces entry 2 everywhere.
+/// Figure 8 (d): S1 crashes. S5 restarts, wins term 5, and replaces entry 2 on all running servers.
 fn d(cluster: &mut Cluster) {
     cluster.crash(1);
     cluster.restart(5).unwrap();
@@ -106,7 +106,7 @@ fn figure_8_c_a_leader_counts_only_the_entry_of_its_own_term() {
 
 #[test]
 fn a_deposed_leader_completes_a_commitment_safely() {
-    // S1 leads term 1 behind a wall with S2 and S3's acknowledgements on their way; S4 wins term 2 meanwhile.
+    // S1 leads term 1. While the acknowledgements of its entry are still in flight, S4 wins term 2.
     let mut cluster = Cluster::with_logs(0, &[&[], &[], &[], &[], &[]], &as_in_the_figures()).unwrap();
     assert!(cluster.elect(1, &[1, 2, 3, 4, 5]));
     cluster.propose(1, "x").unwrap();

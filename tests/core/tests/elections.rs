@@ -1,4 +1,4 @@
-//! Sections 5.1, 5.2 and 5.4.1 of the paper: terms, elections, and who may win one.
+//! Terms, elections and the election restriction (P§5.1, P§5.2 and P§5.4.1).
 
 use raft_core::{
     Body, Durable, Entry, Event, Input, Message, Options, Rejected, Role, Rule, SaveNumber, ServerId, StepDown, Term,
@@ -32,7 +32,7 @@ fn election_timeouts_are_spread_over_the_whole_range() {
     let low = waits.iter().filter(|&&wait| wait < 187_500).count();
     let high = waits.iter().filter(|&&wait| wait > 262_500).count();
     assert!(waits.iter().all(|wait| (150_000..=300_000).contains(wait)));
-    // A quarter of the draws each: 100, with a standard deviation under 9.
+    // Each outer quarter of the range should get about 100 draws, with a standard deviation under 9.
     assert!((60..=140).contains(&low) && (60..=140).contains(&high), "{low} low and {high} high of 400");
 }
 
@@ -51,7 +51,7 @@ fn a_candidate_with_a_majority_of_votes_leads_its_term_and_tells_the_others() {
     cluster.time_out(1);
     assert_eq!(cluster.server(1).current_term(), Term(1));
     assert_eq!(cluster.server(1).voted_for(), Some(ServerId(1)));
-    // Its own vote and one more are not enough; the third is.
+    // S1's own vote and S2's vote are not a majority of five. S3's vote completes it.
     cluster.deliver_one(|message| message.to.0 == 2);
     cluster.deliver_one(|message| message.from.0 == 2);
     assert!(!cluster.server(1).is_leader());
@@ -145,7 +145,7 @@ fn asking_in_an_older_term_is_refused_and_answered_with_the_newer() {
 
 #[test]
 fn only_a_granted_vote_or_the_leaders_word_sets_the_timer_anew() {
-    // S1's log is newer, so it refuses S2 again and again; its own timer must go on running meanwhile.
+    // S1's log is newer, so it refuses S2's requests. Those requests must not reset S1's election timer.
     let mut cluster = Cluster::with_logs(1, &[&[1, 1], &[1], &[1]], &as_in_the_figures()).unwrap();
     let before = cluster.server(1).election_timer();
     for _ in 0..3 {
@@ -186,13 +186,13 @@ fn a_vote_leaves_only_when_it_is_durable_and_survives_a_crash() {
     cluster.disks_are_instant = false;
     cluster.deliver_one(|message| message.to.0 == 3);
     assert!(!cluster.network.iter().any(|message| message.from.0 == 3), "the vote is not durable yet");
-    // A crash before that, and the vote was never given.
+    // If S3 crashes before the save, the vote is neither stored nor sent.
     let mut forgetful = cluster.clone();
     forgetful.crash(3);
     forgetful.restart(3).unwrap();
     assert_eq!(forgetful.server(3).voted_for(), None);
     assert!(!forgetful.network.iter().any(|message| message.from.0 == 3));
-    // A crash after that, and it is remembered.
+    // If S3 crashes after the save, it still has the vote.
     cluster.finish_saves(3);
     assert!(cluster.network.iter().any(|message| message.from.0 == 3));
     cluster.crash(3);
@@ -252,7 +252,7 @@ fn figure_9_a_log_that_lacks_committed_entries_cannot_win() {
     cluster.deliver(|_| true);
     assert_eq!(cluster.log(1), [5, 8, 10], "6 and 7 were never on a majority");
 
-    // Without the rule it wins and erases what the others hold.
+    // Without the rule, S1 wins and overwrites committed entries.
     let mut broken = start(&without(Rule::VoteOnlyForUpToDateLog, as_in_the_figures()));
     assert!(broken.elect(2, &[2, 3]));
     broken.propose(2, "new").unwrap();
@@ -365,8 +365,8 @@ fn the_last_term_starts_no_election_instead_of_overflowing() {
 
 #[test]
 fn a_deposed_leader_gets_a_timer_and_a_candidate_that_yields_keeps_its_own() {
-    // S1 leads term 2 with S3. S2's log stays older than S1's: its request of term 3 deposes S1 and is refused, so that no
-    // vote given sets the timer.
+    // S1 leads term 2. S2's request of term 3 deposes S1, which refuses the vote because its own log is newer. So only
+    // stepping down can have started S1's timer.
     let mut cluster = Cluster::with_logs(1, &[&[1, 1], &[1], &[1]], &as_in_the_figures()).unwrap();
     assert!(cluster.elect(1, &[1, 3]));
     assert_eq!(cluster.server(1).election_timer(), None);

@@ -1,4 +1,4 @@
-//! A follower's open reads end as those of a plain list do, whatever the order of the replies.
+//! A follower's queue of pending reads behaves like a plain list, whatever the order of the replies.
 
 use raft_core::random::draw_between;
 use raft_core::{
@@ -49,7 +49,7 @@ fn assert_matches_list(seed: u64, limits: Limits) {
             contexts.push(context);
             open.push(OpenRead { read, read_index: None, deadline: now.plus(TIMEOUT_US) });
         } else {
-            // One of the latest reads gets a reply, even if it has one already or has ended.
+            // Reply to one of the latest reads, even if it has had a reply already or has ended.
             let read = ReadId((contexts.len() as u64 - 1).saturating_sub(draw(1, 0, 8)));
             let read_index = (draw(2, 0, 9) > 0).then(|| Index(applied + draw(3, 0, 7)));
             receive(&mut cluster, Body::ReadIndexReply { context: contexts[read.0 as usize], read_index });

@@ -1,5 +1,5 @@
-//! The dissertation's additions to elections: Pre-Vote (9.6), leaders that let go and followers that hold on (6.2, 4.2.3),
-//! and handing the leadership over (3.10).
+//! The dissertation's additions to elections: Pre-Vote (D§9.6), CheckQuorum (D§6.2), ignoring candidates while the
+//! leader is alive (D§4.2.3), and leadership transfer (D§3.10).
 
 use raft_core::{Body, Event, Index, Input, Options, Rejected, Role, ServerId, StepDown, Term, VoteRefusal};
 use raft_tests_core::{Cluster, as_in_the_figures};
@@ -11,7 +11,7 @@ fn five(pre_vote: bool, check_quorum: bool) -> Cluster {
     Cluster::with_logs(0, &[&[], &[], &[], &[], &[]], &options).unwrap()
 }
 
-/// S1 leads term 1, and everyone has just heard from it.
+/// Five servers that have just heard from S1, the leader of term 1.
 fn led_by_s1(pre_vote: bool, check_quorum: bool) -> Cluster {
     let mut cluster = five(pre_vote, check_quorum);
     assert!(cluster.elect(1, &ALL));
@@ -82,7 +82,7 @@ fn a_pre_vote_is_refused_to_an_older_log_and_to_an_older_term() {
     cluster.deliver(|_| true);
     assert!(matches!(refused(&cluster, 2)[..], [VoteRefusal::OwnLogNewer { .. }]));
     assert!(matches!(cluster.server(1).role(), Role::PreCandidate));
-    // S2 has gone on to term 2 meanwhile; its answer brings S1 there, as any newer term does.
+    // S2 and S3 move to term 2. S3 refuses S1's next Pre-Vote as outdated, and S1 adopts term 2 from the reply.
     assert!(cluster.elect(2, &[2, 3]));
     cluster.time_out(1);
     cluster.deliver_one(|message| message.to.0 == 3);
@@ -97,7 +97,7 @@ fn a_pre_vote_for_an_earlier_term_does_not_count() {
     cluster.time_out(1);
     cluster.deliver(|message| matches!(message.body, Body::PreVote { .. }));
     let old: Vec<_> = cluster.network.drain(..).collect();
-    // Meanwhile S2 was elected in term 1 and is gone; S1 asks for term 2.
+    // While those replies are delayed, S2 wins term 1 and crashes. S1 then starts a Pre-Vote for term 2.
     cluster.time_out(2);
     cluster.deliver(|_| true);
     assert_eq!(cluster.server(1).current_term(), Term(1));
@@ -123,7 +123,7 @@ fn a_single_server_needs_nobodys_pre_vote() {
 fn with_check_quorum_a_leader_that_hears_from_no_quorum_steps_down() {
     let run = |answering: &[u32]| {
         let mut cluster = led_by_s1(false, true);
-        // The first look covers the election itself; the second one only what follows.
+        // The first quorum check still counts the replies from the election, so several rounds are needed.
         let mut group = vec![1];
         group.extend(answering);
         for _ in 0..10 {
@@ -157,7 +157,7 @@ fn with_check_quorum_servers_hold_on_to_a_leader_they_hear_from() {
     assert!(matches!(refused(&cluster, 1)[..], [VoteRefusal::LeaderAlive { .. }, VoteRefusal::LeaderAlive { .. }]));
     assert!(cluster.network.is_empty(), "nor answered");
 
-    // A server that has not heard from its leader for the shortest timeout lets go.
+    // A server grants votes again once it has not heard from its leader for the minimum election timeout.
     let mut cluster = led_by_s1(false, true);
     let due = cluster.server(2).election_timer().unwrap().deadline;
     cluster.time_out(5);
@@ -168,15 +168,15 @@ fn with_check_quorum_servers_hold_on_to_a_leader_they_hear_from() {
     assert_eq!(cluster.server(2).voted_for(), Some(ServerId(5)));
 }
 
-/// Links of the partial partition of 2020-11-02 (Howard; Cloudflare): S1, S2 and S3 reach each other, S4 reaches only S2,
-/// S5 is dead, and S4 leads.
+/// Runs the partial partition of Cloudflare's outage of 2020-11-02, as Howard analysed it. S1, S2 and S3 reach each
+/// other, the leader S4 reaches only S2, and S5 is down.
 fn partial_partition(check_quorum: bool) -> Cluster {
     let mut cluster = five(true, check_quorum);
     assert!(cluster.elect(4, &ALL));
     cluster.crash(5);
     cluster.lose_all();
     for _ in 0..40 {
-        // Whoever is due acts; messages cross the links that are left.
+        // Wake the server with the earliest deadline, and deliver messages over the remaining links.
         let next = (1..=4).min_by_key(|&id| (cluster.server(id).next_wake_up(), id)).unwrap();
         let now = cluster.server(next).next_wake_up();
         (1..=4).for_each(|id| cluster.pass(id, now));
@@ -212,7 +212,7 @@ fn a_leadership_is_handed_over_within_a_round_trip() {
         let mut cluster = led_by_s1(pre_vote, check_quorum);
         cluster.propose(1, "x").unwrap();
         cluster.lose_all();
-        // S3 lacks an entry; it is brought up to date first.
+        // S3 lacks an entry, so the leader must replicate it before the transfer.
         cluster.step(1, Input::Transfer(ServerId(3))).unwrap();
         assert_eq!(cluster.propose(1, "y"), Err(Rejected::TransferUnderWay { to: ServerId(3) }));
         cluster.wake(1);

@@ -1,4 +1,4 @@
-//! `Limits`: the bound on uncommitted commands, the tail after a compaction, and snapshot chunks in flight.
+//! `Limits`: the bound on uncommitted commands, the log tail that a compaction keeps, and snapshot chunks in flight.
 
 use raft_core::random::draw_between;
 use raft_core::{Body, Event, Input, Limits, Message, Options, Rejected};
@@ -104,7 +104,7 @@ fn after_slow_snapshot(adaptive_tail: bool, tail_bytes_max: Option<usize>) -> Cl
     cluster
 }
 
-/// Lets S3 catch up, and returns the number of snapshots since the start.
+/// Lets S3 catch up, and returns the number of snapshots that it has needed since the start.
 fn catch_up(cluster: &mut Cluster) -> usize {
     cluster.beat(1);
     assert_eq!(cluster.applied(3), cluster.applied(1));

@@ -19,7 +19,7 @@ const fn is_refusal(message: &Message) -> bool {
     matches!(message.body, Body::AppendEntriesReply { outcome: AppendOutcome::Conflict { .. }, .. })
 }
 
-/// Three servers that have committed entries of the terms 1, 1, 3, 3. S1 leads.
+/// Three servers that have committed entries with the terms 1, 1, 3, 3. S1 is the leader.
 fn four_committed() -> Cluster {
     let options = Options { snapshot_chunk_bytes: 4, ..Options::default() };
     let mut cluster = Cluster::with_logs(2, &[&[1, 1], &[1, 1], &[1, 1]], &options).unwrap();
@@ -35,7 +35,7 @@ fn restart_s2_with_log(cluster: &mut Cluster, terms: &[u64]) {
     cluster.start(2, cluster.server(1).configuration().clone(), disk).unwrap();
 }
 
-/// One heartbeat repairs S2, and S1 can then commit with S2 alone.
+/// Asserts that one heartbeat repairs S2, and that S1 can then commit with S2 alone.
 #[track_caller]
 fn assert_repaired(cluster: &mut Cluster) {
     cluster.beat_among(1, &[1, 2]);

@@ -1,4 +1,4 @@
-//! Changing who counts: section 6 of the paper, 4.1 of the dissertation. Joint consensus is in `membership_joint.rs`.
+//! Membership changes (P§6 and D§4.1). Joint consensus is tested in `membership_joint.rs`.
 
 use raft_core::{
     Body, Change, CommitReason, Configuration, Durable, Entries, EntryId, Event, Index, Input, InvalidConfiguration,
@@ -10,7 +10,7 @@ fn staying_joint(voters: &[u32]) -> Change {
     Change { stays_joint: true, ..to(voters, &[]) }
 }
 
-/// What a leader committed by counting: up to where, and who held it.
+/// A leader's commits, each as the new commit index and the tally of servers that stored the entry.
 fn counted(cluster: &Cluster, leader: u32) -> Vec<(u64, Tally)> {
     let counted = cluster.events.iter().filter_map(|(id, event)| match *event {
         Event::Committed { to, reason: CommitReason::QuorumHolds { holders }, .. } if *id == leader => {
@@ -21,7 +21,7 @@ fn counted(cluster: &Cluster, leader: u32) -> Vec<(u64, Tally)> {
     counted.collect()
 }
 
-// When a configuration counts.
+// Tests of when a configuration takes effect.
 
 #[test]
 fn a_configuration_counts_from_when_it_is_appended() {
@@ -33,7 +33,7 @@ fn a_configuration_counts_from_when_it_is_appended() {
     let members = Members { voters: 4, old: None, learners: 0 };
     let in_force = Event::ConfigurationInForce { index: Index(2), members, reason: NewConfiguration::Appended };
     assert!(cluster.events.contains(&(1, in_force)) && cluster.events.contains(&(2, in_force)));
-    // Two of three hold it, which was enough until now; three of four are needed to commit it.
+    // Two of the three old voters have the entry, but committing it needs three of the four new voters.
     assert_eq!(cluster.server(1).commit_index(), Index(1));
     cluster.deliver(|message| message.to.0 == 4 || message.from.0 == 4);
     assert_eq!(cluster.server(1).commit_index(), Index(2));
@@ -48,11 +48,11 @@ fn a_configuration_that_is_truncated_counts_no_longer_on_leader_and_follower_and
     cluster.deliver_among(&[1, 2]);
     assert_eq!([1, 2].map(|id| cluster.configuration(id)), ["1 2 3 4"; 2]);
     assert_eq!(cluster.followers(1), [2, 3, 4]);
-    // It is in the log, committed or not, so a restart changes nothing.
+    // The uncommitted configuration is in S2's log, so it stays in effect after a restart.
     cluster.crash(2);
     cluster.restart(2).unwrap();
     assert_eq!((cluster.configuration(2).as_str(), cluster.server(2).configuration_index()), ("1 2 3 4", Index(2)));
-    // S3 wins with the three who never heard of it, and its own entry takes the place.
+    // S3 wins with S4 and S5, none of which has the configuration entry. S3's no-op then overwrites that entry.
     assert!(cluster.elect(3, &[3, 4, 5]));
     cluster.beat(3);
     assert_eq!([1, 2, 3, 5].map(|id| cluster.configuration(id)), ["1 2 3 4 5"; 4]);
@@ -81,13 +81,13 @@ fn a_leader_keeps_progress_of_members_and_of_nobody_else() {
     cluster.change(1, to(&[1, 2], &[4])).unwrap();
     assert_eq!(cluster.followers(1), [2, 4]);
     cluster.deliver(|_| true);
-    // Who is no member any more is sent nothing.
+    // The leader sends nothing to the removed servers S3 and S5.
     cluster.wake(1);
     let sent: Vec<u32> = cluster.network.iter().map(|message| message.to.0).collect();
     assert_eq!(sent, [2, 4]);
 }
 
-// One at a time, and after a commit of the own term.
+// Tests that changes happen one at a time, and only after the leader has committed an entry of its term.
 
 #[test]
 fn members_change_only_once_the_change_before_is_committed() {
@@ -130,8 +130,8 @@ fn members_change_only_after_an_entry_of_the_leaders_own_term_is_committed() {
     assert_eq!(cluster.change_voters(2, &[1, 2, 3, 4]), Ok(Some(EntryId::new(3, 2))));
 }
 
-/// L25, D§4.1: S1 adds S5 in term 1, S2 removes S4 in term 2, and S1 comes back in term 3. Each step overlaps with where it
-/// began, and the two do not overlap with each other.
+/// The bug in single-server changes that was found in 2015 (D§4.1). S1 adds S5 in term 1, S2 removes S4 in term 2, and
+/// S1 returns in term 3. Each new majority overlaps the original majorities, but the two need not overlap each other.
 fn the_bug_of_2015(options: &Options) -> (Vec<Rejected>, Vec<String>) {
     let mut cluster = Cluster::with_logs(0, &[&[], &[], &[], &[]], options).unwrap();
     cluster.join(5).unwrap();
@@ -159,7 +159,7 @@ fn two_leaders_changes_from_the_same_members_need_not_overlap() {
     assert_eq!((refused, violations), (vec![of_term(1), of_term(2)], vec![]));
     let (refused, violations) = the_bug_of_2015(&without(Rule::OwnTermCommitBeforeChange, as_in_the_figures()));
     assert_eq!(refused, vec![]);
-    // What S2 and S3 committed under S2's members is replaced under S1's.
+    // S1's majority overwrites the entry that S2 and S3 committed under S2's configuration.
     assert_eq!(violations, ["State Machine Safety: two entries applied at 1"]);
 }
 
@@ -180,7 +180,7 @@ fn an_invalid_request_is_refused_with_the_reason_and_changes_nothing() {
         assert_eq!(cluster.change(id, change), Err(reason));
         assert_eq!((cluster.server(id), cluster.events.len(), cluster.network.len()), (&before, events, 0));
     }
-    // S3 stands, and knows of no leader.
+    // S3 becomes a candidate, so it knows no leader.
     cluster.time_out(3);
     let unknown = Err(Rejected::NotLeader { leader: None });
     assert_eq!((cluster.change_voters(3, &[3]), cluster.step(3, Input::LeaveJoint)), (unknown, unknown));
@@ -209,7 +209,7 @@ fn a_cluster_of_one_grows_to_three_and_shrinks_back_to_one() {
     assert!(cluster.events.iter().all(|(_, event)| {
         !matches!(event, Event::ConfigurationInForce { members: Members { old: Some(_), .. }, .. })
     }));
-    // The others are gone, and nobody asks them.
+    // S1 is the only voter again, so it wins an election without the crashed S2 and S3.
     cluster.crash(2);
     cluster.crash(3);
     cluster.crash(1);
@@ -232,7 +232,7 @@ fn of_an_even_number_more_than_half_are_needed() {
     }
 }
 
-// Servers that do not know each other.
+// Tests with servers that are not in each other's configurations.
 
 #[test]
 fn a_candidate_that_is_not_in_the_voters_configuration_gets_its_vote() {
@@ -241,7 +241,7 @@ fn a_candidate_that_is_not_in_the_voters_configuration_gets_its_vote() {
     cluster.deliver_among(&[1, 2, 4]);
     cluster.crash(1);
     assert_eq!(cluster.configuration(3), "1 2 3");
-    // S4 needs three of four, so it takes S3, which has never heard of it.
+    // S4 needs three of four votes, so it needs S3, whose configuration does not contain S4.
     assert!(cluster.elect(4, &[2, 3, 4]));
     assert!(
         cluster
@@ -249,7 +249,7 @@ fn a_candidate_that_is_not_in_the_voters_configuration_gets_its_vote() {
             .iter()
             .any(|(id, event)| { *id == 3 && matches!(event, Event::VoteGranted { candidate: ServerId(4), .. }) })
     );
-    // It follows it, too; only then does it learn who it is.
+    // S3 also accepts S4 as leader, and only then receives the configuration that contains S4.
     assert_eq!(cluster.server(3).leader(), Some(ServerId(4)));
     assert_eq!(cluster.configuration(3), "1 2 3 4");
 }
@@ -269,7 +269,7 @@ fn a_server_that_knows_nobody_waits_for_the_log_and_never_stands() {
         cluster.deliver(|_| true);
         cluster.beat(1);
         assert_eq!((cluster.configuration(4).as_str(), cluster.log(4)), ("1 2 3 + 4", vec![1, 1]));
-        // And again after a restart, from what its log says.
+        // After a restart, S4 reads from its log that it is a learner, and still starts no election.
         cluster.crash(4);
         cluster.restart(4).unwrap();
         assert_eq!(cluster.configuration(4), "1 2 3 + 4");
@@ -280,7 +280,7 @@ fn a_server_that_knows_nobody_waits_for_the_log_and_never_stands() {
 
 #[test]
 fn a_snapshot_that_would_know_nobody_is_not_taken() {
-    // S4 is sent what comes before the entry that adds it, applies it, and is asked for a snapshot.
+    // S4 receives and applies only the entry before the one that adds it, and is then asked for a snapshot.
     let options = Options { entries_per_append_max: 1, entries_in_flight_max: 1, ..Options::default() };
     let mut cluster = led(3, 1, &options);
     cluster.change_voters(1, &[1, 2, 3, 4]).unwrap();
@@ -308,7 +308,7 @@ fn the_leadership_goes_only_to_a_voter() {
         let refused = Err(Rejected::NoTransferTo { to: ServerId(id) });
         assert_eq!(cluster.step(1, Input::Transfer(ServerId(id))), refused);
     }
-    // Nor to one that is on its way out.
+    // A voter that the joint configuration is removing cannot be the target either.
     cluster.change(1, staying_joint(&[1, 2, 4])).unwrap();
     cluster.deliver(|_| true);
     let refused = Err(Rejected::NoTransferTo { to: ServerId(3) });

@@ -1,4 +1,4 @@
-//! Joint consensus: section 6 of the paper, 4.3 of the dissertation.
+//! Joint consensus (P§6 and D§4.3).
 
 use raft_core::random::draw_between;
 use raft_core::{
@@ -15,7 +15,7 @@ fn from_three_to_five_takes_two_of_the_three_and_three_of_the_five_and_is_left_b
     let mut cluster = led(3, 2, &Options::default());
     assert_eq!(cluster.change_voters(1, &[1, 2, 3, 4, 5]), Ok(Some(EntryId::new(2, 1))));
     assert_eq!(cluster.configuration(1), "1 2 3 > 1 2 3 4 5");
-    // Three of five and one of three, then two of three.
+    // S4 and S5 complete a majority of the five new voters, but the commit also needs S2 for the three old voters.
     cluster.deliver(|message| message.to.0 >= 4 || message.from.0 >= 4);
     assert_eq!(cluster.server(1).commit_index(), Index(1));
     cluster.deliver(|message| message.to.0 == 2 || message.from.0 == 2);
@@ -55,14 +55,14 @@ fn voters_become_learners_and_learners_voters_in_one_change() {
     cluster.change(1, Change { stays_joint: true, ..to(&[1, 2, 6], &[4, 5, 7]) }).unwrap();
     assert_eq!(cluster.configuration(1), "1 2 3 4 5 > 1 2 6 + 4 5 7");
     assert_eq!(cluster.followers(1), [2, 3, 4, 5, 6, 7]);
-    // On their way out, S4 and S5 count among the old.
+    // In the joint configuration, S4 and S5 still count as old voters.
     cluster.deliver_among(&[1, 4, 5, 6]);
     assert_eq!(cluster.server(1).commit_index(), Index(3));
     assert_eq!(cluster.step(1, Input::LeaveJoint), Ok(Some(EntryId::new(4, 1))));
     cluster.deliver(|_| true);
     cluster.beat(1);
     assert_eq!(cluster.configuration(1), "1 2 6 + 4 5 7");
-    // And from then on they are sent the log and do not count.
+    // As learners, S4 and S5 receive the log but do not count towards a commit.
     cluster.propose(1, "y").unwrap();
     cluster.deliver_among(&[1, 4, 5, 7]);
     assert_eq!(cluster.server(1).commit_index(), Index(4));
@@ -88,7 +88,7 @@ fn a_joint_configuration_that_stays_is_left_when_that_is_asked_for() {
     cluster.beat(1);
     assert_eq!((cluster.configuration(1).as_str(), cluster.server(1).commit_index()), ("1 2 3 > 1 4 5", Index(2)));
     assert_eq!(cluster.step(2, Input::LeaveJoint), Err(Rejected::NotLeader { leader: Some(ServerId(1)) }));
-    // The next leader finds it committed, and it stays.
+    // The next leader inherits the committed joint configuration, and also stays in it.
     cluster.time_out(2);
     cluster.deliver(raft_tests_core::is_vote);
     assert_eq!(cluster.step(2, Input::LeaveJoint), Err(Rejected::NothingCommittedInTerm { term: Term(2) }));
@@ -133,7 +133,7 @@ fn a_next_leader_that_does_not_hold_the_joint_configuration_undoes_it() {
     assert_eq!(cluster.violations, Vec::<String>::new());
 }
 
-/// Figure 10: S1 has the new members, S3 still the old ones; can both be elected in the next term?
+/// Figure 10: S1 has the new configuration and S3 the old. Both start an election in term 2. Returns the violations.
 fn two_majorities_in_one_term(mut cluster: Cluster) -> Vec<String> {
     cluster.deliver(|message| message.to.0 >= 4 || message.from.0 >= 4);
     cluster.crash(1);
@@ -146,7 +146,7 @@ fn two_majorities_in_one_term(mut cluster: Cluster) -> Vec<String> {
 
 #[test]
 fn figure_10_two_disjoint_majorities_elect_two_leaders_of_one_term() {
-    // All at once, and only the new majority counts.
+    // Add two voters in one change. Without the rule, only the new majority counts.
     let at_once = |options: &Options| {
         let mut cluster = led(3, 2, options);
         cluster.change_voters(1, &[1, 2, 3, 4, 5]).unwrap();
@@ -155,7 +155,7 @@ fn figure_10_two_disjoint_majorities_elect_two_leaders_of_one_term() {
     assert_eq!(at_once(&Options::default()), Vec::<String>::new());
     let violations = at_once(&without(Rule::JointNeedsBothMajorities, Options::default()));
     assert_eq!(violations[0], "Election Safety: S1 and S3 lead term 2");
-    // In two steps, of which the first is not done.
+    // Add the voters in two changes, and request the second before the first is committed.
     let in_two_steps = |options: &Options| {
         let mut cluster = led(3, 2, options);
         cluster.change_voters(1, &[1, 2, 3, 4]).unwrap();
@@ -169,7 +169,7 @@ fn figure_10_two_disjoint_majorities_elect_two_leaders_of_one_term() {
     assert_eq!(violations[0], "Election Safety: S1 and S3 lead term 2");
 }
 
-/// Whether these servers alone can elect one of them, whoever stands and however often.
+/// Whether `group` alone could elect one of its servers. This works on copies of the cluster.
 fn can_elect(cluster: &Cluster, group: &[u32]) -> bool {
     group.iter().any(|&candidate| {
         let mut cluster = cluster.clone();
@@ -178,13 +178,13 @@ fn can_elect(cluster: &Cluster, group: &[u32]) -> bool {
             cluster.crash(id);
             cluster.restart(id).unwrap();
         }
-        // It may have to come up to the others' term first.
+        // Try three times, because the candidate may first have to catch up with the others' term.
         (0..3).any(|_| cluster.elect(candidate, group))
     })
 }
 
-/// Which of the old and the new voters could decide alone, at every instant of a change from S1-S3 to S4-S6 whose messages
-/// arrive in some order.
+/// Changes the voters from S1-S3 to S4-S6, with a random delivery order. Returns the successive values of (the old
+/// voters alone can elect a leader, the new voters alone can).
 fn who_decides_alone(options: &Options, seed: u64) -> Vec<(bool, bool)> {
     let mut cluster = led(3, 3, options);
     let mut seen = Vec::new();
@@ -207,7 +207,7 @@ fn who_decides_alone(options: &Options, seed: u64) -> Vec<(bool, bool)> {
 
 #[test]
 fn figure_11_at_no_instant_can_old_and_new_voters_both_decide_alone() {
-    // The old until C_old,new is on a majority of them; from then on neither; the new once C_new is on a majority of them.
+    // The old voters can decide until most of them have C_old,new. Then neither side can, until the new have C_new.
     let (old, neither, new, both) = ((true, false), (false, false), (false, true), (true, true));
     for seed in 0..worlds(40) {
         assert_eq!(who_decides_alone(&Options::default(), seed), [old, neither, new], "seed {seed}");
@@ -219,7 +219,7 @@ fn figure_11_at_no_instant_can_old_and_new_voters_both_decide_alone() {
 #[test]
 fn figure_11_the_old_majority_counts_then_both_then_the_new_one() {
     let mut cluster = led(3, 3, &Options::default());
-    // What counted for each entry on the leader: (old or only voters needed, new ones besides).
+    // For each commit, record the phase, the indexes, and the required numbers of voters and of old voters.
     cluster.change_voters(1, &[3, 4, 5, 6]).unwrap();
     cluster.propose(1, "y").unwrap();
     let created_joint = cluster.events.iter().position(|(_, event)| is_in_force(event, 2)).unwrap();
@@ -243,7 +243,7 @@ fn figure_11_the_old_majority_counts_then_both_then_the_new_one() {
     }
     let expected = [("C_old", 1..=1, 2, None), ("C_old,new", 2..=3, 3, Some(2)), ("C_new", 4..=4, 3, None)];
     assert_eq!(phases, expected);
-    // C_new is created only when C_old,new is committed, and S1 goes only when C_new is.
+    // S1 is not in C_new, and steps down only when C_new (index 4) is committed.
     assert_eq!(cluster.stepped_down(1), Some(StepDown::Removed { index: Index(4) }));
     assert_eq!(cluster.violations, Vec::<String>::new());
 }
@@ -252,7 +252,7 @@ fn is_in_force(event: &Event, at: u64) -> bool {
     matches!(event, Event::ConfigurationInForce { index, .. } if index.0 == at)
 }
 
-/// S1 leads `1 2 3 > 1 4 5`, which stays.
+/// S1 leads the joint configuration `1 2 3 > 1 4 5`, which stays until `LeaveJoint`.
 fn joint_that_stays(options: Options) -> Cluster {
     let mut cluster = led(3, 2, &options);
     cluster.change(1, staying_joint(&[1, 4, 5])).unwrap();
@@ -291,7 +291,7 @@ fn a_pre_vote_and_a_vote_need_both_halves() {
             let mut cluster = joint_that_stays(Options { pre_vote, ..Options::default() });
             cluster.crash(1);
             cluster.restart(1).unwrap();
-            // Nobody has heard from a leader for a while.
+            // Let time pass, so that no server refuses a vote because it heard from the leader recently.
             for id in 1..=5 {
                 cluster.pass(id, raft_core::Time(10_000_000));
             }

@@ -1,4 +1,4 @@
-//! Learners, and servers that go: section 4.2 of the dissertation.
+//! Learners, and the removal of servers (D§4.2).
 
 use raft_core::{
     Body, Change, CommitReason, Effect, EntryId, Event, Index, Input, Message, Options, Rejected, Role, Rule, ServerId,
@@ -6,20 +6,20 @@ use raft_core::{
 };
 use raft_tests_core::{Cluster, as_in_the_figures, ids, led, to, without};
 
-/// A change to these voters, of whom the new ones catch up first.
+/// A change to these voters in which new voters first catch up as learners.
 fn promoting(voters: &[u32]) -> Change {
     Change::to_voters(ids(voters))
 }
 
 fn now(cluster: &Cluster, id: u32) -> Time {
-    // A leader's next heartbeat is due a fixed time after the last one.
+    // Derive the leader's clock from its next heartbeat, which is due one interval after the last.
     match cluster.server(id).role() {
         Role::Leader(leading) => Time(leading.heartbeat_due.0 - cluster.server(id).options().heartbeat_us),
         _ => panic!("S{id} does not lead"),
     }
 }
 
-/// The rounds that a learner went through: which, how long it took, and whether that was short enough.
+/// A learner's catch-up rounds, each as (number, duration in microseconds, whether it was short enough).
 fn rounds(cluster: &Cluster, learner: u32) -> Vec<(u32, u64, bool)> {
     let rounds = cluster.events.iter().filter_map(|(_, event)| match *event {
         Event::CatchUpRound { learner: who, round, took_us, caught_up } if who.0 == learner => {
@@ -54,7 +54,7 @@ fn a_learner_is_sent_the_log_and_counts_neither_for_commits_nor_for_elections() 
     cluster.restart(1).unwrap();
     cluster.restart(3).unwrap();
     assert!(!cluster.elect(1, &[1, 4]));
-    // Nobody asks S4 for its vote. It does not know whether it is a voter by now, and would give it; it would not count.
+    // No candidate asks the learner S4 for a vote. If asked, S4 grants it, as it may have been promoted. S1 ignores it.
     cluster.time_out(1);
     let mut request = cluster.network.iter().find(|message| message.to.0 == 2).unwrap().clone();
     cluster.lose_all();
@@ -125,7 +125,7 @@ fn a_learner_that_is_up_to_date_is_promoted_after_one_reply() {
     assert_eq!(rounds(&cluster, 4), [(1, 0, true)]);
 }
 
-/// S4 learns, and is about to become a voter; one entry is on its way to it.
+/// S4 is a learner whose promotion has been requested. One entry is in flight to it.
 fn promoting_a_busy_learner() -> Cluster {
     let mut cluster = led(3, 1, &Options::default());
     cluster.change(1, to(&[1, 2, 3], &[4])).unwrap();
@@ -136,7 +136,7 @@ fn promoting_a_busy_learner() -> Cluster {
     cluster
 }
 
-/// A round takes S4 so long, and meanwhile a client writes.
+/// Completes a catch-up round of S4 that takes `took_us`, during which a client writes.
 fn round_of(cluster: &mut Cluster, took_us: u64) {
     cluster.deliver(|message| message.to.0 == 4);
     cluster.propose(1, "more").unwrap();
@@ -169,7 +169,7 @@ fn a_learner_that_is_slow_for_ten_rounds_is_given_up_and_stays_a_learner() {
     assert_eq!((abandoned(&cluster), rounds(&cluster, 4).len()), (vec![4], 10));
     assert!(cluster.events.contains(&(1, Event::CatchUpAbandoned { learner: ServerId(4), round: 10 })));
     assert_eq!(cluster.configuration(1), "1 2 3 + 4");
-    // Another change may follow, or this one be asked for again.
+    // The abandoned change does not block later changes, so it can be requested again.
     cluster.deliver(|_| true);
     cluster.change(1, promoting(&[1, 2, 3, 4])).unwrap();
     cluster.deliver(|_| true);
@@ -202,7 +202,7 @@ fn a_learner_that_never_answers_is_given_up_after_a_time() {
         cluster.beat(1);
         assert!(now(&cluster, 1).since(began) < 4_000_000, "it waits for ever");
     }
-    // Ten of the longest election timeouts.
+    // The leader waits for ten maximum election timeouts.
     assert!(now(&cluster, 1).since(began) >= 3_000_000);
     assert_eq!(abandoned(&cluster), [4]);
     assert_eq!(cluster.configuration(1), "1 2 3 + 4");
@@ -221,7 +221,7 @@ fn a_learner_catches_up_by_a_snapshot() {
     assert!(cluster.events.iter().any(|(id, event)| *id == 4 && matches!(event, Event::SnapshotInstalled { .. })));
     assert_eq!((cluster.configuration(4).as_str(), cluster.log(4).len()), ("1 2 3 4", 2));
     assert_eq!(cluster.applied(4), ["-", "x", "y", "-", "-"]);
-    // With a snapshot of its own it knows the members, however it starts.
+    // After a restart, S4 takes the configuration from its own snapshot.
     cluster.compact(4, 5).unwrap();
     cluster.crash(4);
     cluster.restart(4).unwrap();
@@ -268,7 +268,7 @@ fn a_new_leader_knows_nothing_of_a_change_that_waited_for_learners() {
     assert_eq!((cluster.configuration(2).as_str(), cluster.server(2).log().last()), ("1 2 3 4", EntryId::new(4, 2)));
 }
 
-/// etcd issue 10998: S3 is promoted and does not know it yet, and S1 fails. Whether S2 can be elected.
+/// S3 is promoted without learning of it, and S1 crashes (etcd issue 10998). Returns whether S2 can be elected.
 fn promoted_unknowingly(options: &Options) -> bool {
     let mut cluster = led(2, 1, options);
     cluster.change(1, to(&[1, 2], &[3])).unwrap();
@@ -288,7 +288,7 @@ fn a_learner_that_was_promoted_and_does_not_know_it_votes() {
     assert!(!promoted_unknowingly(&without(Rule::PromotedLearnerVotes, Options::default())), "two of three are alive");
 }
 
-// Servers that go.
+// Removing servers.
 
 #[test]
 fn a_removed_leader_does_not_count_itself_and_leads_until_it_is_committed() {
@@ -313,12 +313,12 @@ fn a_removed_leader_does_not_count_itself_and_leads_until_it_is_committed() {
     });
     assert_eq!(counted.map(|voters| (voters.have, voters.needed)), Some((2, 2)));
     assert_eq!(cluster.stepped_down(1), Some(StepDown::Removed { index: Index(3) }));
-    // The proposal behind it may still be committed, by the others.
+    // The remaining servers may still commit the proposal that follows the removal.
     let lost = Effect::LeadershipLost { uncertain_from: Index(4), last: EntryId::new(4, 1) };
     assert!(cluster.told.contains(&(1, lost)));
     assert!(cluster.elect(2, &[2, 3]));
     assert_eq!(cluster.applied(2), ["-", "x", "-", "y", "-"]);
-    // And S1 stands no more.
+    // The removed S1 can no longer start an election.
     assert_eq!(cluster.step(1, Input::TimeOut), Err(Rejected::NotAVoter));
 }
 
@@ -340,7 +340,7 @@ fn a_removed_leader_is_none_of_those_that_check_quorum_hears_from() {
     assert!(!stays(true), "S2 is one of two");
 }
 
-/// Figure 4.6: S1, the leader of two, is to go. S1 has x, y and C_new, S2 has x and y.
+/// Figure 4.6: S1, the leader of two servers, removes itself. S1 has x, y and C_new, and S2 has only x and y.
 fn figure_4_6() -> Cluster {
     let mut cluster = led(2, 0, &as_in_the_figures());
     cluster.propose(1, "y").unwrap();
@@ -355,7 +355,7 @@ fn figure_4_6() -> Cluster {
 #[test]
 fn figure_4_6_a_removed_leader_stays_until_the_others_have_its_removal() {
     let mut cluster = figure_4_6();
-    // S2 needs S1's vote, and S1's log is newer.
+    // If S1 stopped leading now, S2 could not win: it needs S1's vote, and S1's log is newer.
     assert!(cluster.server(1).is_leader());
     let mut without_leader = cluster.clone();
     without_leader.crash(1);
@@ -373,7 +373,7 @@ fn figure_4_6_a_removed_leader_that_restarts_can_lead_again_until_its_removal_is
     let mut cluster = figure_4_6();
     cluster.crash(1);
     cluster.restart(1).unwrap();
-    // It does not count its own vote.
+    // S1 is not in C_new, so it does not count its own vote.
     cluster.time_out(1);
     assert!(!cluster.server(1).is_leader());
     cluster.deliver_among(&[1, 2]);
@@ -397,9 +397,9 @@ fn a_voter_that_becomes_a_learner_and_alone_holds_the_newest_log_can_lead() {
     cluster.deliver_among(&[1, 4]);
     cluster.crash(1);
     assert_eq!([2, 3, 4].map(|id| cluster.configuration(id)), ["1 2 3 4", "1 2 3 4", "1 2 3 + 4"]);
-    // S2 and S3 need three of four, and S4's log is newer.
+    // Neither S2 nor S3 can win: each needs three of four votes, and S4 refuses because its log is newer.
     assert!(![2, 3].iter().any(|&id| (0..5).any(|_| cluster.elect(id, &[2, 3, 4]))));
-    // S4 does not count its own vote, leads, and goes when its removal is committed.
+    // S4 wins without counting its own vote, and steps down once its demotion is committed.
     let led = |cluster: &Cluster| {
         cluster.events.iter().any(|(id, event)| *id == 4 && matches!(event, Event::BecameLeader { .. }))
     };
@@ -415,8 +415,8 @@ fn a_voter_that_becomes_a_learner_and_alone_holds_the_newest_log_can_lead() {
     assert_eq!(cluster.violations, Vec::<String>::new());
 }
 
-/// Figure 4.7: S4 leads, and has appended an entry and the removal of S1 that nobody else has yet. S1 is as up-to-date as S2
-/// and S3, and does not know.
+/// Figure 4.7: the leader S4 has appended an entry and the removal of S1, and has replicated neither. S1's log is
+/// therefore as up to date as the logs of S2 and S3.
 fn figure_4_7(pre_vote: bool, check_quorum: bool) -> Cluster {
     let options = Options { pre_vote, check_quorum, ..as_in_the_figures() };
     let mut cluster = Cluster::with_logs(0, &[&[], &[], &[], &[]], &options).unwrap();
@@ -440,7 +440,7 @@ fn figure_4_7_a_removed_server_asks_again_and_again_while_the_leader_is_heard() 
             cluster.time_out(1);
             cluster.deliver(|message| message.from.0 == 1 || message.to.0 == 1);
         }
-        // Its log would do: what keeps S2 and S3 from voting for it is that they hear from S4.
+        // S1's log is good enough. S2 and S3 refuse it only because they have heard from S4.
         let refusals = cluster.events.iter().filter_map(|(id, event)| match *event {
             Event::VoteRefused { reason, .. } | Event::PreVoteRefused { reason, .. } if *id != 4 => Some(reason),
             _ => None,
@@ -458,7 +458,7 @@ fn figure_4_7_a_removed_server_asks_again_and_again_while_the_leader_is_heard() 
 fn figure_4_7_with_pre_vote_alone_a_removed_server_disrupts_and_with_check_quorum_it_does_not() {
     let deposed = ALL_FOUR.map(|(pre_vote, check_quorum)| {
         let mut cluster = figure_4_7(pre_vote, check_quorum);
-        // S4's heartbeats are late for once, and S2 and S3 would vote for S1.
+        // S4's heartbeats are late, so S2 and S3 grant S1's Pre-Vote.
         for id in [2, 3] {
             let due = cluster.server(id).election_timer().unwrap().deadline;
             cluster.pass(id, due);
@@ -469,7 +469,7 @@ fn figure_4_7_with_pre_vote_alone_a_removed_server_disrupts_and_with_check_quoru
             asks && [message.from.0, message.to.0].iter().all(|id| *id != 4)
         });
         assert!(matches!(cluster.server(1).role(), Role::Candidate { .. }), "a majority of the old four");
-        // They come before the election does.
+        // S4's heartbeats then arrive before S1's vote requests.
         let votes: Vec<Message> = cluster.network.drain(..).collect();
         cluster.wake(4);
         cluster.deliver_one(|message| message.to.0 == 2);
@@ -483,7 +483,7 @@ fn figure_4_7_with_pre_vote_alone_a_removed_server_disrupts_and_with_check_quoru
 
 #[test]
 fn a_server_that_was_removed_and_is_added_again_starts_with_nothing_known_of_it() {
-    // S3 goes, its disk is wiped, and it comes back.
+    // S3 is removed, its disk is wiped, and it is added again.
     let come_back = |options: &Options| {
         let mut cluster = led(3, 0, options);
         cluster.propose(1, "y").unwrap();

@@ -1,13 +1,13 @@
-//! Small worlds that are moved at random while their members change. Nothing of Figure 3 may break; and without a rule,
-//! some world breaks.
+//! Random runs of small clusters with membership changes. No property of Figure 3 may be violated, but with a rule
+//! disabled, some run must violate one.
 //!
-//! A world is its seed: every draw is addressed, so one that broke can be seen again.
+//! The seed determines every random draw, so a failed run can be repeated.
 
 use raft_core::random::{draw, draw_between};
 use raft_core::{Change, Event, Input, Message, Options, Rejected, Role, Rule, ServerId, Time};
 use raft_tests_core::{Cluster, without, worlds};
 
-/// One world: its cluster, and where its draws come from.
+/// One random run: its cluster and its source of random numbers.
 struct World {
     cluster: Cluster,
     seed: u64,
@@ -21,7 +21,7 @@ impl World {
         let servers = 4 + u32::try_from(draw_between(0, 1, &[seed, 0])).unwrap();
         let voters = u32::try_from(draw_between(1, 4, &[seed, 1])).unwrap();
         let logs = vec![&[] as &[u64]; voters as usize];
-        // What a world is like, each by a draw of its own.
+        // Each option is chosen by its own random draw.
         let one_in = |count: u64, what: u64| draw(&[seed, what]).is_multiple_of(count);
         let options = Options {
             noop_on_election: !one_in(4, 2),
@@ -41,7 +41,7 @@ impl World {
         Self { cluster, seed, drawn: 10, servers, now: Time::ZERO }
     }
 
-    /// A number below `count`.
+    /// A random number below `count`.
     fn below(&mut self, count: u64) -> u64 {
         self.drawn += 1;
         draw_between(0, count - 1, &[self.seed, self.drawn])
@@ -55,7 +55,7 @@ impl World {
         self.cluster.is_running(id)
     }
 
-    /// A server that leads, as far as it knows.
+    /// A random server among those in the leader role, which may include a deposed leader.
     fn leader(&mut self) -> Option<u32> {
         let leaders: Vec<u32> =
             (1..=self.servers).filter(|&id| self.runs(id) && self.cluster.server(id).is_leader()).collect();
@@ -63,13 +63,13 @@ impl World {
         leaders.get(usize::try_from(at).unwrap()).copied()
     }
 
-    /// Some of the servers, this one among them.
+    /// A random group of servers that includes `id`.
     fn group_of(&mut self, id: u32) -> Vec<u32> {
         let bits = self.below(1 << self.servers);
         (1..=self.servers).filter(|&other| other == id || bits >> (other - 1) & 1 == 1).collect()
     }
 
-    /// The members as they are with one come, gone, promoted or demoted, or others altogether.
+    /// A random membership change: one server is added, removed, promoted or demoted, or all members are drawn anew.
     fn change(&mut self, leader: u32) -> Change {
         let configuration = self.cluster.server(leader).configuration();
         let (mut voters, mut learners) = (configuration.voters().to_vec(), configuration.learners().to_vec());
@@ -107,7 +107,7 @@ impl World {
         if self.below(3) == 0 {
             self.cluster.finish_saves(id);
         }
-        // Refusals are answers like others here: the server must only stay as it was.
+        // Many random inputs are invalid in the current state, so rejections are ignored.
         match self.below(100) {
             0..=39 if !self.cluster.network.is_empty() => {
                 let count = self.cluster.network.len() as u64;
@@ -128,13 +128,13 @@ impl World {
                 let _ = self.cluster.compact(id, upto);
             }
             42..=43 => self.cluster.lose_all(),
-            // An election as a whole, or a part of one.
+            // Run an election within a random group. It may remain incomplete.
             44..=51 if self.runs(id) => {
                 let group = self.group_of(id);
                 self.cluster.time_out(id);
                 self.deliver(&group, 12);
             }
-            // A leader and some others are well connected for a while.
+            // Let a leader exchange messages with a random group for a while.
             52..=69 => {
                 if let Some(leader) = self.leader() {
                     let group = self.group_of(leader);
@@ -181,7 +181,7 @@ impl World {
         }
     }
 
-    /// So many messages among these servers arrive, oldest first, and their disks keep up.
+    /// Delivers up to `count` messages within `group`, oldest first, and completes the group's saves in between.
     fn deliver(&mut self, group: &[u32], count: usize) {
         for _ in 0..count {
             let among = |message: &Message| group.contains(&message.from.0) && group.contains(&message.to.0);
@@ -195,7 +195,7 @@ impl World {
     }
 }
 
-/// Refusals of what no server can have sent that follows the rules.
+/// Whether a rejection means that the message cannot have come from a correct server.
 const fn cannot_be(rejected: Rejected) -> bool {
     matches!(
         rejected,
@@ -213,8 +213,8 @@ const fn cannot_be(rejected: Rejected) -> bool {
 }
 
 impl World {
-    /// Everything works from now on. How often a server has to wake up until one leads, its own entry is committed and all
-    /// members have its log; none when that takes too long.
+    /// Ends all faults, and wakes servers until a leader has committed an entry of its term and all members have its
+    /// log. Returns the number of wake-ups, or `None` if 400 are not enough.
     fn comes_to_rest(&mut self) -> Option<u32> {
         self.cluster.disks_are_instant = true;
         self.restart_all(1);
@@ -242,7 +242,7 @@ impl World {
 
 const ACTIONS: u64 = 150;
 
-/// What broke in a world, and after how many actions.
+/// Runs one seed, and returns its first violation with the number of actions up to it.
 fn run(seed: u64, options: &Options) -> Option<(u64, String)> {
     let mut world = World::new(seed, options);
     (1..=ACTIONS).find_map(|action| {
@@ -268,7 +268,7 @@ fn every_random_run_keeps_the_properties_and_converges() {
         assert!(took.is_some(), "seed {seed} does not come to rest");
         longest = longest.max(took.unwrap());
         assert_eq!(world.cluster.violations, Vec::<String>::new(), "seed {seed}, at rest");
-        // What a run is worth: how often members changed, by one and by way of both majorities, and what was committed.
+        // Count simple and joint configurations, leaders and commits, to show that the runs exercise them.
         for (_, event) in &world.cluster.events {
             match event {
                 Event::ConfigurationInForce { members, .. } if members.old.is_some() => done[1] += 1,
@@ -286,9 +286,9 @@ fn every_random_run_keeps_the_properties_and_converges() {
 
 const WORLDS: u64 = worlds(10_000);
 
-/// Worlds that broke without a rule, to begin the search with: when what a world does has changed, the search goes on from
-/// there. What [`Rule::ProgressFreshOnReAdding`] guards against breaks nothing of Figure 3 by itself, and
-/// [`Rule::PromotedLearnerVotes`] is about having a leader at all.
+/// For each rule, a seed whose run violated a property without it. If the runs change, the search continues from there.
+/// Two rules are absent: [`Rule::ProgressFreshOnReAdding`] alone protects no property of Figure 3, and
+/// [`Rule::PromotedLearnerVotes`] protects only liveness.
 const BROKE: [(Rule, u64); 6] = [
     (Rule::JointNeedsBothMajorities, 57),
     (Rule::ConfigurationInForceWhenAppended, 2),

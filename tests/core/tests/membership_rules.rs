@@ -1,11 +1,11 @@
-//! What each rule of changing members guards against: the same story with the rule and without it.
+//! The failure that each membership rule prevents. Each test runs the same steps with and without the rule.
 //!
-//! The stories of Figures 10 and 11 and of the bug of 2015 are in `membership.rs`.
+//! Figures 10 and 11 are in `membership_joint.rs`, and the bug of 2015 is in `membership.rs`.
 
 use raft_core::{CommitReason, EntryId, Event, Index, Options, Rule};
 use raft_tests_core::{Cluster, as_in_the_figures, led, without};
 
-/// The properties that the story breaks with the rule and without it.
+/// The violations of `story` with the rule enabled, and with it disabled.
 fn told(rule: Rule, options: &Options, story: impl Fn(&Options) -> Vec<String>) -> [Vec<String>; 2] {
     [story(options), story(&without(rule, options.clone()))]
 }
@@ -28,7 +28,7 @@ fn without_the_old_majority_the_new_one_commits_what_the_old_one_replaces() {
         let mut cluster = led(3, 2, options);
         cluster.change_voters(1, &[1, 2, 3, 4, 5]).unwrap();
         cluster.deliver_among(&[1, 4, 5]);
-        // S1 is cut off with the new ones. S2 and S3 know nothing of them.
+        // S1 is cut off together with the new voters S4 and S5. S2 and S3 still have the old configuration.
         assert!(cluster.elect(3, &[2, 3]));
         cluster.propose(3, "y").unwrap();
         cluster.deliver_among(&[2, 3]);
@@ -39,7 +39,7 @@ fn without_the_old_majority_the_new_one_commits_what_the_old_one_replaces() {
 
 #[test]
 fn a_configuration_that_waits_for_its_commit_is_forgotten_in_a_restart() {
-    // S1 was alone and now is one of three. What is committed it does not know when it starts; what its log says it does.
+    // S1 grows from a single voter to one of three, and restarts. A restart keeps its log, but not its commit index.
     let story = |options: &Options| {
         let mut cluster = led(1, 2, options);
         cluster.change_voters(1, &[1, 2]).unwrap();
@@ -61,13 +61,13 @@ fn a_configuration_that_waits_for_its_commit_is_forgotten_in_a_restart() {
 fn a_truncated_configuration_that_counts_elects_a_second_leader() {
     let story = |options: &Options| {
         let mut cluster = led(4, 1, options);
-        // S1 alone has the removal of S4, and S2's first entry takes its place.
+        // Only S1 has the entry that removes S4, and S2's no-op overwrites it.
         cluster.change_voters(1, &[1, 2, 3]).unwrap();
         cluster.lose_all();
         assert!(cluster.elect(2, &[2, 3, 4]));
         cluster.beat(2);
         assert_eq!(cluster.log(1), [1, 2]);
-        // S2 adds S5 with the votes of S4 and S5. S1 and S3, two of three in what never happened, are two of four.
+        // S2 adds S5, and commits that with S4 and S5. S1 and S3 are a majority only of the overwritten configuration.
         cluster.change_voters(2, &[1, 2, 3, 4, 5]).unwrap();
         cluster.beat_among(2, &[2, 4, 5]);
         assert_eq!(cluster.server(2).commit_index(), Index(3));
@@ -96,7 +96,7 @@ fn two_changes_at_once_commit_what_the_members_of_before_replace() {
 
 #[test]
 fn a_change_before_a_commit_in_the_own_term_parts_two_leaders_majorities() {
-    // As the bug of 2015, but S2 removes S1 instead of S4.
+    // Like `the_bug_of_2015` in membership.rs, but S2 removes S1 instead of S4.
     let story = |options: &Options| {
         let mut cluster = Cluster::with_logs(0, &[&[], &[], &[], &[]], options).unwrap();
         cluster.join(5).unwrap();
@@ -122,7 +122,7 @@ fn a_change_before_a_commit_in_the_own_term_parts_two_leaders_majorities() {
 fn a_removed_leader_that_counts_itself_commits_what_a_minority_holds() {
     let story = |options: &Options| {
         let mut cluster = led(4, 0, options);
-        // S3 and S4 are sent S1's removal. S2 is sent that and one entry more: S1 and S2 are two of the three that count.
+        // S3 and S4 get S1's removal. S2 also gets the next entry, which commits only if S1 wrongly counts itself.
         cluster.change_voters(1, &[2, 3, 4]).unwrap();
         cluster.deliver(|message| message.to.0 >= 3);
         cluster.propose(1, "y").unwrap();
@@ -135,15 +135,15 @@ fn a_removed_leader_that_counts_itself_commits_what_a_minority_holds() {
     assert_guards("State Machine Safety", told(Rule::RemovedLeaderCountsNot, &Options::default(), story));
 }
 
-/// S5 acknowledges five entries that are replaced later; it is removed, its disk is wiped, and it is added again. How many
-/// held that last change when it was committed: as the leader counted, and on disk.
+/// S5 acknowledges five entries that are later overwritten. It is then removed, wiped and added again. Returns the
+/// number of copies of that last change at its commit: as the leader counted them, and as they are on disk.
 fn holders_of_a_re_adding(options: &Options) -> (usize, usize) {
     let mut cluster = led(5, 0, options);
     cluster.propose_all(1, &["a", "b", "c", "d", "e"]).unwrap();
     cluster.deliver_among(&[1, 5]);
     cluster.change_voters(1, &[1, 2, 3, 4]).unwrap();
     cluster.lose_all();
-    // S2 leads term 2 and replaces them, S1 leads term 3, and neither was restarted.
+    // S2 wins term 2 and overwrites those entries. S1 then wins term 3, without a restart in between.
     assert!(cluster.elect(2, &[1, 2, 3, 4]));
     assert!(cluster.elect(1, &[1, 2, 3, 4]));
     cluster.change_voters(1, &[1, 2, 3, 4]).unwrap();
@@ -173,7 +173,7 @@ fn stale_progress_of_a_removed_server_counts_as_a_copy() {
 
 #[test]
 fn a_new_voter_that_waits_to_hear_of_it_leaves_the_cluster_without_a_leader() {
-    // Four of which S4 has just been added, and S3 is down: S4's vote is needed, and it has an empty log.
+    // S4 has just become the fourth voter, but its log is empty. With S3 down, an election needs S4's vote.
     let elected = |options: &Options| {
         let mut cluster = led(3, 1, options);
         cluster.change_voters(1, &[1, 2, 3, 4]).unwrap();

@@ -1,19 +1,19 @@
-//! What a server does with each kind of message, in each role and for each relation of terms: state, message, state.
+//! Tables of what a server does with each kind of message, in each role, and for a lower, equal and higher term.
 //!
-//! S1 is one of three voters. A state is written `role term vote log commit`: `follower/S2` follows S2 and `follower`
-//! nobody, `-` is no vote, a log is written by its terms, and `c2` is a commit index of 2. Under each state stand rows
+//! S1 is one of three voters. A state is written `role term vote log commit`. `follower/S2` follows S2, and `follower`
+//! knows no leader. `-` is no vote, a log is a list of terms, and `c2` is a commit index of 2. Each state has rows:
 //!
-//! `sender term message > state < answers, each to whom and in which term < events`
+//! `sender term message > new state < sent messages, each with its receiver and term < events`
 //!
-//! where `=` is the state as it was; a long row goes on below. An entry is `index.term`. A message is the RPC's name with what it holds:
+//! `=` is an unchanged state. A long row continues on the next line. An entry is `index.term`. The messages are:
 //!
-//! - `RequestVote 2.2`: the candidate's last entry; `PreVote 4: 2.2`: the term it would enter as well;
-//! - `AppendEntries 2.2 [3 3] c1`: the entry before the new ones, their terms, and the leader's commit index;
-//! - `AppendEntriesReply ok 2`, or `no 2: term 1 from 2`, or `no 2: from 2` for a log that is too short, or `stale`;
-//! - `InstallSnapshot 2.2 part` (or `done`), `InstallSnapshotReply 2 installed` (or `wants 1`);
-//! - `ReadIndex 7`, `ReadIndexReply 7 at 2` (or `7 none`).
+//! - `RequestVote 2.2`: the candidate's last entry. `PreVote 4: 2.2` also has the term that the candidate would enter.
+//! - `AppendEntries 2.2 [3 3] c1`: the previous entry, the terms of the new entries, and the leader's commit index.
+//! - `AppendEntriesReply ok 2`, or `no 2: term 1 from 2`, or `no 2: from 2` for a log that is too short, or `stale`.
+//! - `InstallSnapshot 2.2 part` (or `done`), and `InstallSnapshotReply 2 installed` (or `wants 1`).
+//! - `ReadIndex 7`, and `ReadIndexReply 7 at 2` (or `7 none`).
 //!
-//! An input that is refused as absurd has no event but its reason.
+//! A rejected message has no events, and shows `refused(reason)` instead.
 
 mod elections;
 mod replication;
@@ -44,7 +44,7 @@ fn entry(text: &str) -> EntryId {
     EntryId::new(number(index), number(term))
 }
 
-/// The terms between brackets, and what stands before and behind them.
+/// Splits a text into the part before the brackets, the terms inside them, and the part after them.
 fn bracketed(text: &str) -> (&str, Vec<u64>, &str) {
     let (before, rest) = text.split_once('[').unwrap();
     let (terms, behind) = rest.split_once(']').unwrap();
@@ -56,7 +56,7 @@ fn log(terms: &[u64]) -> String {
     format!("[{}]", terms.join(" "))
 }
 
-/// A message, written as above.
+/// Parses a message to S1 in the notation of the tables.
 fn message(text: &str) -> Message {
     let words: Vec<&str> = text.split_whitespace().collect();
     let at = |place: usize| Index(number(words[place]));
@@ -126,7 +126,7 @@ fn message(text: &str) -> Message {
     Message { from: server_id(words[0]).unwrap(), to: S1, term: Term(number(words[1])), body }
 }
 
-/// An answer, as it is written in a row: to whom, and as above.
+/// Formats a sent message in the notation of the tables, starting with its receiver.
 fn written(Message { to, term, body, .. }: &Message) -> String {
     let yes = |granted: &bool| if *granted { "yes" } else { "no" };
     let body = match body {
@@ -170,7 +170,7 @@ fn written(Message { to, term, body, .. }: &Message) -> String {
     format!("{to} {term} {body}")
 }
 
-/// An event by its name, with its reason where it has one.
+/// Formats an event as its name, followed by its reason if it has one.
 fn kind(event: &Event) -> String {
     let name = |debug: String| debug.split(|c: char| !c.is_alphanumeric()).next().unwrap_or_default().to_owned();
     let reason = match event {
@@ -199,7 +199,7 @@ fn state(server: &Server, log_terms: &[u64]) -> String {
     text
 }
 
-/// Brings S1 to the state that a row begins with. Its log's entries of a leader's own term are proposed.
+/// Builds a cluster in which S1 has the state `text`. A leader gets the entries of its own term by proposals.
 fn start(text: &str) -> Cluster {
     let (before, terms, commit) = bracketed(text);
     let words: Vec<&str> = before.split_whitespace().collect();
@@ -238,7 +238,7 @@ fn start(text: &str) -> Cluster {
     cluster
 }
 
-/// What a row should read, given the state that it begins with and its message.
+/// Delivers the message `arrives` to S1 in the state `begin`, and formats the result as a row.
 fn played(begin: &str, arrives: &str) -> String {
     let mut cluster = start(begin);
     let outcome = cluster.step(1, Input::Receive(message(arrives)));
@@ -257,12 +257,12 @@ fn in_one_line(text: &str) -> String {
     text.split_whitespace().collect::<Vec<&str>>().join(" ")
 }
 
-/// Plays each row, and asserts that every role and every relation of terms is there.
+/// Asserts that each row is right, and that the table covers every role with a lower, equal and higher term.
 fn check(table: &str) {
     let mut begin = String::new();
     let mut there = BTreeSet::new();
     let mut wrong = String::new();
-    // A row that is too long goes on below.
+    // Join rows that continue on the next line.
     let table = table.lines().map(in_one_line).collect::<Vec<String>>().join("\n").replace("\n< ", " < ");
     for line in table.lines().filter(|line| !line.is_empty()) {
         let Some((arrives, _)) = line.split_once(" > ") else {
@@ -356,8 +356,8 @@ fn an_answer_about_a_read_index() {
 
 #[test]
 fn a_vote_depends_on_the_term_then_on_the_vote_given_and_then_on_the_log_in_all_combinations() {
-    // The candidate's term, against the voter's; the vote given so far; and what comes of it when the candidate's log is
-    // older than the voter's, the same, or newer.
+    // Each row has the candidate's term (the voter's is 3), the voter's earlier vote, and the results for a candidate
+    // log that is older than, equal to and newer than the voter's.
     let table = [
         ("2", "-", ["OlderTerm", "OlderTerm", "OlderTerm"]),
         ("2", "S3", ["OlderTerm", "OlderTerm", "OlderTerm"]),

@@ -1,5 +1,5 @@
-//! What is said and written down: the sections that decisions rest on, the names of rules and messages, the reasons of
-//! refusals, and the form in which messages and disks are kept.
+//! Names, texts and formats: the paper sections that events cite, the names of rules and messages, the texts of
+//! rejections, and the JSON of messages and disks.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -107,7 +107,7 @@ fn every_decision_names_the_section_that_it_rests_on() {
     ];
     for (section, event) in table {
         assert_eq!(event.section(), Section(section), "{event:?}");
-        // As a reader of a recorded run finds it: by its kind.
+        // Readers of a recorded run identify an event by `kind`, which must be in snake case.
         let kind = serde_json::to_value(event).unwrap()["kind"].as_str().unwrap().to_owned();
         assert!(kind.chars().all(|c| c.is_ascii_lowercase() || c == '_'), "{kind}");
     }

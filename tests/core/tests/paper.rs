@@ -1,20 +1,20 @@
-//! The paper section by section, as far as its rules have no test of their own elsewhere.
+//! The paper section by section. This file tests the rules that have no test elsewhere.
 //!
-//! | section | what | where |
+//! | section | topic | tests |
 //! | --- | --- | --- |
 //! | 5.1 | terms, Figure 5 | here, `elections.rs`, `message_tables.rs` |
 //! | 5.2 | elections | `elections.rs`, here: Figure 4, timeouts, crashed candidates |
-//! | 5.3 | replication, Figure 7 | `replication.rs`, here: Figure 6, legal logs, what is sent again |
-//! | 5.4.1 | who may win, Figure 9 | `elections.rs`, `rules.rs`, here: up-to-date is not longer |
+//! | 5.3 | replication, Figure 7 | `replication.rs`, here: Figure 6, legal logs, retransmission |
+//! | 5.4.1 | election restriction, Figure 9 | `elections.rs`, `rules.rs`, here: up-to-date is not longer |
 //! | 5.4.2 | entries of older terms, Figure 8 | `commitment.rs` |
-//! | 5.4.3 | Leader Completeness | here, `sequences.rs` |
-//! | 5.5 | crashes of followers and candidates | here, `sequences.rs` |
+//! | 5.4.3 | Leader Completeness | here, `tests/slow/sequences.rs` |
+//! | 5.5 | crashes of followers and candidates | here, `tests/slow/sequences.rs` |
 //! | 5.6 | timing and availability | here, `elections.rs` |
-//! | 6 | members, Figures 10 and 11 | `membership.rs` |
+//! | 6 | membership, Figures 10 and 11 | `membership.rs`, `membership_joint.rs` |
 //! | 7 | snapshots, Figures 12 and 13 | `snapshots.rs` |
-//! | 8 | clients | `reads.rs`, `replication.rs`, here: what a new leader knows |
+//! | 8 | clients | `reads.rs`, `replication.rs`, here: a new leader's commit index |
 //!
-//! Each rule with what happens without it is in `rules.rs`; the dissertation's additions to elections in `leadership.rs`.
+//! `rules.rs` shows what happens without each rule. `leadership.rs` tests the dissertation's additions to elections.
 
 use raft_core::{
     AppendOutcome, Body, Durable, Event, Index, Input, Message, Options, Rejected, Role, RoleName, Round, ServerId,
@@ -41,7 +41,7 @@ fn answer(from: u32, term: u64, outcome: AppendOutcome) -> Input {
 fn section_5_1_figure_5_a_split_vote_leaves_its_term_without_a_leader() {
     let mut cluster = five();
     assert!(cluster.elect(1, &ALL));
-    // S1 crashes. S2 and S3 stand at once in term 2, and get two of the four votes that are left each.
+    // S1 crashes. S2 and S3 both start an election in term 2, and each gets two of the four remaining votes.
     cluster.crash(1);
     cluster.time_out(2);
     cluster.time_out(3);
@@ -61,7 +61,7 @@ fn section_5_1_figure_5_a_split_vote_leaves_its_term_without_a_leader() {
 
 #[test]
 fn section_5_1_a_higher_term_is_adopted_before_the_request_is_decided() {
-    // S3 has voted in term 2; the vote of term 3 is another.
+    // S3 has already voted in term 2. Adopting term 3 must clear that vote before the request is decided.
     let voted = Durable { voted_for: Some(ServerId(1)), ..disk(2, &[]) };
     let disks = vec![(ServerId(1), disk(2, &[])), (ServerId(2), disk(2, &[])), (ServerId(3), voted)];
     let mut cluster = Cluster::with_disks(disks, &as_in_the_figures()).unwrap();
@@ -105,7 +105,7 @@ fn section_5_2_figure_4_roles_change_only_as_its_arrows_say() {
 #[test]
 fn section_5_3_figure_6_an_entry_is_committed_when_a_majority_holds_it() {
     let log: [u64; 8] = [1, 1, 1, 2, 3, 3, 3, 3];
-    // Entries 5 to 8 are the leader's own, of term 3.
+    // The servers start with at most four entries. S1 appends entries 5 to 8 as the leader of term 3.
     let disks = [4, 4, 4, 2, 4].into_iter().zip(1..).map(|(held, id)| (ServerId(id), disk(2, &log[..held])));
     let mut cluster = Cluster::with_disks(disks.collect(), &as_in_the_figures()).unwrap();
     assert!(cluster.elect(1, &[1, 2, 3, 5]));
@@ -125,7 +125,7 @@ fn section_5_3_figure_6_an_entry_is_committed_when_a_majority_holds_it() {
     assert_eq!(cluster.applied(1)[4..], ["x←2", "x←0", "y←7"]);
 }
 
-/// Whether two logs that have an entry in common agree up to it: Log Matching.
+/// Whether two logs satisfy Log Matching: if they share an entry, they agree up to that entry.
 fn match_each_other(one: &[u64], other: &[u64]) -> bool {
     let shared = one.iter().zip(other).rposition(|(a, b)| a == b);
     shared.is_none_or(|at| one[..=at] == other[..=at])
@@ -134,7 +134,7 @@ fn match_each_other(one: &[u64], other: &[u64]) -> bool {
 #[test]
 fn section_5_3_logs_that_can_and_cannot_stand_beside_the_leaders() {
     let leader = [1, 1, 3, 3, 3, 5];
-    // (log, whether a server can start from it, whether it can stand beside the leader's)
+    // (log, whether a server can start from it, whether it satisfies Log Matching with the leader's log)
     let table: [(&[u64], bool, bool); 5] = [
         (&[1, 1, 2, 2, 3], true, false),
         (&[1, 1, 2, 2, 4, 5], true, false),
@@ -146,7 +146,7 @@ fn section_5_3_logs_that_can_and_cannot_stand_beside_the_leaders() {
         let started = Cluster::with_disks(vec![(ServerId(1), disk(7, log))], &Options::default());
         assert_eq!((started.is_ok(), match_each_other(&leader, log)), (starts, matches), "{log:?}");
         if starts && matches {
-            // Whatever differs is brought into line.
+            // The leader overwrites every entry that differs from its own log.
             let disks =
                 [&leader[..], &leader[..], log].into_iter().zip(1..).map(|(log, id)| (ServerId(id), disk(7, log)));
             let mut cluster = Cluster::with_disks(disks.collect(), &as_in_the_figures()).unwrap();
@@ -161,7 +161,7 @@ fn section_5_3_logs_that_can_and_cannot_stand_beside_the_leaders() {
 
 #[test]
 fn section_5_3_a_longer_log_than_the_leaders_is_cut_to_it() {
-    // Follower (f) of Figure 7: eleven entries become the leader's ten, once the leader has something to put there.
+    // Follower (f) of Figure 7 has eleven entries. After the leader's next append, it has exactly the leader's ten.
     let logs: [&[u64]; 2] = [&[1, 1, 1, 4, 4, 5, 5, 6, 6], &[1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3]];
     let mut cluster = Cluster::with_logs(7, &logs, &as_in_the_figures()).unwrap();
     assert!(cluster.elect(1, &[1, 2]));
@@ -172,7 +172,7 @@ fn section_5_3_a_longer_log_than_the_leaders_is_cut_to_it() {
 
 #[test]
 fn section_5_3_a_heartbeat_is_checked_like_any_append() {
-    // Follower (f) of Figure 7 has eleven entries, and none that the leader's tenth could follow.
+    // Follower (f) of Figure 7 has eleven entries, but its tenth differs from the leader's, so the check fails.
     let logs: [&[u64]; 2] = [&[1, 1, 1, 4, 4, 5, 5, 6, 6, 6], &[1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3]];
     let mut cluster = Cluster::with_logs(7, &logs, &as_in_the_figures()).unwrap();
     cluster.time_out(1);
@@ -205,7 +205,7 @@ fn section_5_3_wherever_a_leader_looks_first_the_logs_end_up_the_same() {
         cluster.time_out(1);
         cluster.deliver(is_vote);
         if let Some(hint) = hint {
-            // As if S2's log differed from the third entry on, or ended before.
+            // Forge a conflict reply from S2 that sends the leader back to the index `hint`.
             let (prev_log_index, conflict_index) = (Index(3), Index(hint));
             let conflict = AppendOutcome::Conflict { prev_log_index, conflict_term: None, conflict_index };
             let refused = cluster.step(1, answer(2, 2, conflict)).is_err();
@@ -251,7 +251,7 @@ fn section_5_3_a_leader_never_removes_or_replaces_its_own_entries() {
 
 #[test]
 fn section_5_3_the_place_of_a_command_is_its_index_and_term_for_an_index_is_given_out_again() {
-    // Every leader before S5 gave index 1 to its client, and none of them committed it.
+    // S1, S2 and S3 lead in turn, and each assigns index 1 to a different command. Only S3's is committed.
     let mut cluster = five();
     let mut places = Vec::new();
     for leader in [1, 2, 3] {
@@ -285,7 +285,7 @@ fn section_5_4_1_up_to_date_is_not_longer() {
     assert!(cluster.elect(2, &[1, 2, 3]));
 }
 
-/// An entry is committed by every majority of five, and after that every candidate asks every majority: whoever wins has it.
+/// Commits an entry on each majority of five, then tries each candidate with each majority. Every winner has the entry.
 #[test]
 fn section_5_4_3_whoever_wins_after_a_commitment_has_what_was_committed() {
     let majorities = || (0..32_u32).filter(|set| set.count_ones() == 3);
@@ -314,7 +314,7 @@ fn section_5_4_3_whoever_wins_after_a_commitment_has_what_was_committed() {
             }
         }
     }
-    // Of 10 × 10 × 3 attempts, those of the three holders succeed, each in six majorities.
+    // There are 10 × 10 × 3 attempts. For each of the 10 commits, the 3 holders win in each of their 6 majorities.
     assert_eq!((won, lost), (180, 120));
 }
 
@@ -363,7 +363,7 @@ fn section_5_5_a_follower_that_crashed_is_brought_up_to_date_when_it_is_back() {
 
 #[test]
 fn section_5_6_timeouts_that_are_too_short_cost_progress_and_nothing_else() {
-    // Everyone times out before any answer arrives, which then comes too late.
+    // Every server times out again before any message of the previous election arrives.
     let mut cluster = five();
     for round in 0..30_u32 {
         let late: Vec<Message> = cluster.network.drain(..).collect();
@@ -386,7 +386,7 @@ fn section_8_a_new_leader_does_not_know_what_is_committed_until_an_entry_of_its_
     let run = |noop_on_election| {
         let options = Options { noop_on_election, ..as_in_the_figures() };
         let mut cluster = Cluster::with_logs(1, &[&[1], &[1], &[1], &[1], &[1]], &options).unwrap();
-        // Figure 8 (b): S1 led term 2 and brought its entry to S2; here to S3 too, so that it is committed.
+        // As in Figure 8, S1 leads term 2 and replicates its entry to S2. Here S3 gets it too, so it is committed.
         assert!(cluster.elect(1, &ALL));
         cluster.propose(1, "two").unwrap();
         for _ in 0..3 {
@@ -394,7 +394,7 @@ fn section_8_a_new_leader_does_not_know_what_is_committed_until_an_entry_of_its_
             cluster.wake(1);
         }
         assert!(cluster.server(1).commit_index() >= Index(2));
-        // S2 leads next. It has the entry and cannot tell that it is committed, however often it is told who holds it.
+        // S2 leads next. It has the entry, but acknowledgements of an older term's entry do not let it commit.
         cluster.crash(1);
         cluster.crash(2);
         cluster.restart(2).unwrap();

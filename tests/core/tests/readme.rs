@@ -1,4 +1,4 @@
-//! The README's story on raft-core. `raft-wasm/src/tests_readme.rs` and `tests/browser/specs/readme.spec.ts` play it too.
+//! The README's example. `raft-wasm/src/tests_readme.rs` and `tests/browser/specs/readme.spec.ts` run it too.
 
 use raft_core::{Index, Options};
 use raft_tests_core::{Cluster, led};
@@ -6,7 +6,7 @@ use raft_tests_core::{Cluster, led};
 const MINORITY: [u32; 2] = [1, 2];
 const MAJORITY: [u32; 3] = [3, 4, 5];
 
-/// Replicates a value within a group. The heartbeat then passes the leader's commit index on.
+/// Replicates a value within a group, and sends a heartbeat so that the followers learn the commit index.
 fn write(cluster: &mut Cluster, leader: u32, group: &[u32], value: &str) {
     cluster.propose(leader, value).unwrap();
     cluster.deliver_among(group);
@@ -30,7 +30,7 @@ fn only_the_majority_commits_and_a_heal_makes_the_logs_equal() {
         assert_eq!(cluster.applied(id), ["-", "-", "x=2"], "S{id}");
     }
 
-    // The heal: the next heartbeats reach all servers.
+    // The partition heals: the next heartbeats reach all servers.
     cluster.beat(3);
     cluster.beat(3);
     assert!(!cluster.server(1).is_leader());

@@ -1,4 +1,4 @@
-//! Section 6.4 of the dissertation: reads without an entry in the log, by a round of heartbeats or by lease.
+//! Reads without a log entry, confirmed by a round of heartbeats or by a lease (D§6.4).
 
 mod read_index;
 
@@ -11,7 +11,7 @@ use raft_tests_core::{Cluster, as_in_the_figures, without, worlds};
 
 const ALL: [u32; 3] = [1, 2, 3];
 
-/// S1 leads term 1 of three servers and has committed "a", which all have applied; nothing is on its way.
+/// Three servers that have applied "a". S1 leads term 1, and no message is in flight.
 fn led_by_s1(options: &Options) -> Cluster {
     led(3, options)
 }
@@ -20,7 +20,7 @@ fn led(servers: usize, options: &Options) -> Cluster {
     let mut cluster = Cluster::with_logs(0, &vec![&[][..]; servers], options).unwrap();
     let all: Vec<u32> = (1..).take(servers).collect();
     if options.lease_reads {
-        // Whoever has just started votes for nobody yet.
+        // With leases, a server grants no vote for one election timeout after it starts.
         all.iter().for_each(|&id| cluster.pass(id, Time(150_000)));
     }
     assert!(cluster.elect(1, &all));
@@ -51,7 +51,7 @@ fn round(cluster: &Cluster, leader: u32) -> Round {
     }
 }
 
-/// The options of leases, with an election timeout of 150 ms to the microsecond.
+/// Options for lease reads, with an election timeout of exactly 150 ms.
 fn leases() -> Options {
     Options {
         check_quorum: true,
@@ -80,7 +80,7 @@ fn leases_need_servers_that_hold_on_to_their_leader() {
     assert_eq!(too_far.check().unwrap_err().option, "clock_drift_ppm_max");
 }
 
-/// A cluster whose S1 holds a lease since this moment of all clocks: the last round that was answered.
+/// A cluster in which S1 holds a lease, and the time on all clocks at which that lease began.
 fn with_lease(options: &Options) -> (Cluster, u64) {
     let mut cluster = led_by_s1(options);
     let now = cluster.server(1).next_wake_up().0;
@@ -92,7 +92,7 @@ fn with_lease(options: &Options) -> (Cluster, u64) {
 
 #[test]
 fn within_its_lease_a_leader_answers_without_a_message_and_after_it_by_a_round() {
-    // 150 ms, and a tenth less for clocks that run apart.
+    // The lease lasts 150 ms divided by 1.1, which allows for 10 % clock drift.
     const LASTS: u64 = 136_363;
     let (mut cluster, began) = with_lease(&leases());
     cluster.read(1, 1).unwrap();
@@ -110,7 +110,7 @@ fn within_its_lease_a_leader_answers_without_a_message_and_after_it_by_a_round()
     assert_eq!(cluster.reads_ready().len(), 3);
     cluster.read(1, 4).unwrap();
     assert_eq!(cluster.network, [], "and that round is a new lease");
-    // A follower's read costs a question and an answer.
+    // Under the lease, a follower's read needs only a ReadIndex and its reply, and no heartbeats.
     cluster.read(2, 5).unwrap();
     cluster.deliver_one(|_| true);
     assert!(matches!(cluster.network[..], [Message { body: Body::ReadIndexReply { .. }, .. }]));
@@ -124,7 +124,7 @@ fn a_lease_begins_with_the_first_round_that_a_quorum_answers_and_counts_from_its
     cluster.deliver(raft_tests_core::is_vote);
     assert!(cluster.server(1).is_leader());
     cluster.propose(1, "a").unwrap();
-    // Votes are no answers to a round. S2's comes 100 ms after that began.
+    // Votes do not start a lease. S2 answers the first round of heartbeats only 100 ms after the round began.
     cluster.pass(1, Time(250_000));
     cluster.deliver_one(|message| message.to.0 == 2);
     cluster.read(1, 1).unwrap();
@@ -140,7 +140,7 @@ fn a_lease_begins_with_the_first_round_that_a_quorum_answers_and_counts_from_its
     };
     assert!(!until.is_empty() && until.iter().all(|&until| until <= 250_000 + 136_363), "{until:?}");
 
-    // Without the later rounds: the lease runs from when the round began, not from when it was answered.
+    // Check the exact end: the lease runs from the start of the round, not from its replies 40 ms later.
     let (mut cluster, _) = with_lease(&leases());
     let began = cluster.server(1).next_wake_up().0;
     to_all(&mut cluster, began);
@@ -168,7 +168,7 @@ fn a_minority_renews_no_lease() {
     assert_eq!(cluster.reads_ready(), []);
 }
 
-/// S1 hands over to S2, which is elected with S3; S1 hears nothing of it. What S1 reads then.
+/// S1 transfers leadership to S2, which wins with S3's vote and writes. S1 hears nothing of that, and gets a read.
 fn handed_over(options: &Options) -> Cluster {
     let (mut cluster, _) = with_lease(options);
     cluster.step(1, Input::Transfer(ServerId(2))).unwrap();
@@ -208,7 +208,7 @@ fn a_lease_that_ended_with_a_hand_over_does_not_come_back_when_that_is_given_up(
     assert_eq!(cluster.reads_ready(), [], "the request to time out may still arrive");
     cluster.deliver(|_| true);
     assert_eq!(cluster.reads_ready(), [(1, 1, 1)], "by a round");
-    // As it does.
+    // The delayed TimeoutNow does arrive, and S2 takes over without S1 noticing.
     cluster.step(2, Input::Receive(late)).unwrap();
     cluster.deliver(|message| message.to.0 != 1 && message.from.0 != 1);
     cluster.propose(2, "b").unwrap();
@@ -219,8 +219,8 @@ fn a_lease_that_ended_with_a_hand_over_does_not_come_back_when_that_is_given_up(
     assert_eq!(cluster.violations, Vec::<String>::new());
 }
 
-/// S1's clock runs slow: while the others' show an election timeout since S1's last round, it shows `on_s1`. They elect
-/// S3 then, and write; S1 reads.
+/// Simulates a slow clock on S1. Since S1's last round, the other clocks advance by an election timeout, and S1's by
+/// only `on_s1`. The others elect S3 and write, and then S1 gets a read.
 fn on_a_slow_clock(options: &Options, on_s1: u64) -> Cluster {
     let (mut cluster, began) = with_lease(options);
     for id in [2, 3] {
@@ -238,7 +238,7 @@ fn on_a_slow_clock(options: &Options, on_s1: u64) -> Cluster {
     cluster
 }
 
-/// A read was answered with less than what was written before it was asked for, and nothing else went wrong.
+/// Asserts that there was a stale read, and no other violation.
 #[track_caller]
 fn assert_stale(cluster: &Cluster) {
     assert!(!cluster.violations.is_empty(), "no stale read");
@@ -247,13 +247,13 @@ fn assert_stale(cluster: &Cluster) {
 
 #[test]
 fn a_leaders_clock_that_runs_slow_by_the_bound_reads_nothing_stale() {
-    // A tenth slower: 150 ms of the others are 136.364 ms.
+    // With the maximum drift of 10 %, 150 ms on the other clocks are 136.364 ms on S1's clock.
     let with = on_a_slow_clock(&leases(), 136_364);
     assert_eq!((with.reads_ready(), with.violations), (vec![], vec![]));
     let broken = on_a_slow_clock(&without(Rule::LeaseRespectsDrift, leases()), 136_364);
     assert_eq!(broken.reads_ready(), [(1, 1, 1)]);
     assert_stale(&broken);
-    // The bound is what the options say.
+    // The tolerated drift follows `clock_drift_ppm_max`.
     let none = Options { clock_drift_ppm_max: 0, ..leases() };
     assert_stale(&on_a_slow_clock(&none, 149_999));
     assert_eq!(on_a_slow_clock(&none, 150_000).violations, Vec::<String>::new());
@@ -267,7 +267,7 @@ fn a_leaders_clock_that_runs_slower_than_the_bound_reads_stale_and_the_logs_stay
     let mut cluster = on_a_slow_clock(&leases(), 75_000);
     assert_eq!(cluster.reads_ready(), [(1, 1, 1)]);
     assert_stale(&cluster);
-    // Linearizability is lost, and nothing else.
+    // Only linearizability is violated. After the heal, all logs agree.
     cluster.wake(3);
     cluster.deliver(|_| true);
     cluster.wake(3);
@@ -285,12 +285,12 @@ fn no_timer_is_made_to_run_out_while_a_lease_may_rest_on_its_server() {
     cluster.step(1, Input::WakeUp).unwrap();
     cluster.deliver(|message| message.to.0 != 2);
     cluster.lose_all();
-    // S3 would give itself the vote that it refuses anyone else.
+    // By timing out, S3 would vote for itself while the lease still obliges it to refuse all votes.
     assert_eq!(cluster.step(3, Input::TimeOut), Err(Rejected::LeaseMayRun { us_ago: 0 }));
     cluster.deliver_among(&[2, 3]);
     cluster.read(1, 1).unwrap();
     assert_eq!((cluster.reads_ready(), cluster.violations.len()), (vec![(1, 1, 1)], 0));
-    // Once the shortest timeout has passed it may, and the lease, shorter by the drift of clocks, is over.
+    // After the minimum election timeout, S3 may time out. The lease is shorter than that, so it has ended.
     to_all(&mut cluster, began + 300_000);
     cluster.step(3, Input::TimeOut).unwrap();
     cluster.deliver_among(&[2, 3]);
@@ -315,7 +315,7 @@ fn a_server_that_restarts_or_hears_of_a_newer_term_respects_the_lease_that_it_ma
     };
     let may_run = |us_ago| VoteRefusal::LeaseMayRun { us_ago };
     for lease_reads in [true, false] {
-        // It restarts, and does not know whom it heard from.
+        // S2 restarts, so it no longer knows when it last heard from the leader.
         let (mut cluster, now) = with_lease(&Options { lease_reads, ..leases() });
         cluster.crash(2);
         cluster.restart(2).unwrap();
@@ -327,7 +327,7 @@ fn a_server_that_restarts_or_hears_of_a_newer_term_respects_the_lease_that_it_ma
             cluster.pass(2, Time(now + 150_000));
             assert!(ask(&mut cluster, 2));
         }
-        // It hears of a newer term, in which nobody leads yet.
+        // S2 learns of a newer term that has no leader yet.
         let (mut cluster, now) = with_lease(&Options { lease_reads, ..leases() });
         let newer = Body::RequestVoteReply { vote_granted: false };
         cluster.step(2, Input::Receive(message(3, 2, 2, newer))).unwrap();
@@ -346,7 +346,7 @@ fn a_server_that_restarts_or_hears_of_a_newer_term_respects_the_lease_that_it_ma
 
 #[test]
 fn a_leader_in_a_minority_answers_no_read_and_one_that_does_not_ask_reads_stale() {
-    // S1 and S2 are cut off from S3, S4 and S5, who elect S3; both sides are written to.
+    // S1 and S2 are cut off from S3, S4 and S5, which elect S3. Both leaders get a write.
     let read_at_s1 = |options: &Options| {
         let mut cluster = led(5, options);
         cluster.propose(1, "minority").unwrap();
@@ -362,7 +362,7 @@ fn a_leader_in_a_minority_answers_no_read_and_one_that_does_not_ask_reads_stale(
     };
     let mut cluster = read_at_s1(&as_in_the_figures());
     assert_eq!((cluster.reads_ready(), cluster.server(1).commit_index()), (vec![], Index(1)));
-    // The network heals: S1 hears of S3, and its reads fail rather than being answered.
+    // The network heals. S1 learns of the new leader S3, and the pending reads fail.
     cluster.wake(3);
     cluster.deliver(|_| true);
     cluster.wake(3);
@@ -383,7 +383,7 @@ fn a_leader_in_a_minority_answers_no_read_and_one_that_does_not_ask_reads_stale(
 fn a_fresh_leader_that_does_not_wait_for_its_own_term_reads_stale() {
     let story = |options: &Options| {
         let mut cluster = led_by_s1(options);
-        // "b" is committed by S1 with S2, and S2 has not been told when S1 crashes.
+        // S1 commits "b" with S2, and crashes before S2 learns of the commit.
         cluster.propose(1, "b").unwrap();
         cluster.deliver_among(&[1, 2]);
         assert_eq!((cluster.applied(1).len(), cluster.applied(2).len()), (2, 1));
@@ -404,7 +404,7 @@ fn a_fresh_leader_that_does_not_wait_for_its_own_term_reads_stale() {
 fn an_answer_to_an_older_round_that_counts_reads_stale() {
     let story = |options: &Options| {
         let mut cluster = led_by_s1(options);
-        // S2 answers a heartbeat, and the answer is slow.
+        // S2 replies to a heartbeat, and the reply is delayed.
         cluster.wake(1);
         cluster.deliver_one(|message| message.to.0 == 2);
         let late = cluster.network.iter().find(|message| message.from.0 == 2).unwrap().clone();
@@ -446,8 +446,8 @@ fn an_answer_to_another_of_a_followers_reads_that_counts_reads_stale() {
     assert_stale(&broken);
 }
 
-/// Worlds in which reads are asked for anywhere. The last two have leases, on clocks of which one may run twice as fast as
-/// another.
+/// Settings for random runs with reads. The last two use leases, with clocks that may differ in speed by a factor of
+/// two.
 fn journeys() -> [Journey; 4] {
     let options = Options { snapshot_chunk_bytes: 5, noop_on_election: false, ..Options::default() };
     let three = Journey { voters: 3, newcomers: 0, steps: 400, timed: false, options };
@@ -481,7 +481,7 @@ fn in_worlds_moved_at_random_no_read_is_stale() {
     }
 }
 
-/// A seed by which chance breaks each rule; if draws or servers change, one of the next will.
+/// Each rule has a seed whose run violates a property without it. If the runs change, the following seeds are tried.
 #[test]
 #[ignore = "slow"]
 fn worlds_moved_at_random_show_what_each_rule_guards_against() {

@@ -1,4 +1,4 @@
-//! A leader sends data again only if it is missing. Reads repeat nothing, and are confirmed by followers that lag.
+//! A leader resends data only if it is missing. Reads cause no resending, and lagging followers can confirm them.
 
 use raft_core::{Body, Flow, Input, Limits, Message, Options, Role, Time};
 use raft_tests_core::{Cluster, led};
@@ -46,12 +46,12 @@ fn lagging(needs_snapshot: bool, mut limits: Limits) -> Cluster {
     cluster
 }
 
-/// Both kinds of lag, with one chunk and with many chunks in flight.
+/// A follower that needs entries, and followers that need a snapshot with one chunk and with many chunks in flight.
 fn lagging_clusters() -> [Cluster; 3] {
     [lagging(false, Limits::PAPER), lagging(true, Limits::PAPER), lagging(true, Limits::RECOMMENDED)]
 }
 
-/// One read, which S2 confirms. Messages to and from S3 stay in flight.
+/// Performs one read, which S2 confirms. Messages to and from S3 stay in flight.
 fn read_without_s3(cluster: &mut Cluster, read: u64) {
     cluster.read(1, read).unwrap();
     cluster.deliver(|message| message.to.0 != 3 && message.from.0 != 3);

@@ -1,4 +1,4 @@
-//! Section 5.3 of the paper: the log, the consistency check, and how followers are brought into line.
+//! Log replication, the consistency check, and the repair of follower logs (P§5.3).
 
 use raft_core::{
     AppendOutcome, Body, Durable, Entries, Event, Index, Input, Majority, Message, Options, Rejected, Round, Rule,
@@ -54,7 +54,7 @@ fn only_the_leader_takes_commands_and_others_say_who_leads() {
     assert_eq!(cluster.propose(2, "x=1"), Err(Rejected::NotLeader { leader: Some(ServerId(1)) }));
 }
 
-/// How many entries each append on its way carries.
+/// The number of entries in each append in flight.
 fn carried(cluster: &Cluster) -> Vec<usize> {
     let carried = cluster.network.iter().filter_map(|message| match &message.body {
         Body::AppendEntries { entries, .. } => Some(entries.len()),
@@ -122,7 +122,7 @@ fn an_append_lost_in_the_middle_is_found_missing_by_the_next_and_sent_again() {
     cluster.deliver(|_| true);
     assert_eq!(cluster.server(1).commit_index(), Index(3), "without a heartbeat");
     assert_eq!(cluster.log(2), [1, 1, 1]);
-    // The last one lost is found by the heartbeat behind it.
+    // If the last append is lost, the next heartbeat reveals the gap.
     cluster.propose(1, "d").unwrap();
     cluster.lose_all();
     cluster.wake(1);
@@ -144,7 +144,7 @@ fn appends_that_overtake_each_other_do_not_bring_forth_ever_more_of_them() {
         if cluster.network.is_empty() {
             cluster.wake(1);
         }
-        // Any of those on their way arrives next.
+        // Deliver a random message among those in flight.
         seed = seed.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
         let next = (seed >> 33) as usize % cluster.network.len();
         let message = cluster.network.swap_remove(next);
@@ -155,8 +155,8 @@ fn appends_that_overtake_each_other_do_not_bring_forth_ever_more_of_them() {
     assert_eq!(cluster.log(2).len() as u64, commands);
 }
 
-/// How many round trips a follower that lacks all entries takes to get them, an append each, where of so many messages one
-/// is overtaken by the next.
+/// The number of round trips needed to replicate `commands` entries, one per append, if every `overtaken_every`-th
+/// message overtakes its predecessor.
 fn round_trips(commands: u64, overtaken_every: usize) -> u64 {
     let options = Options { noop_on_election: false, entries_per_append_max: 1, ..Options::default() };
     let mut cluster = Cluster::with_logs(0, &[&[], &[]], &options).unwrap();
@@ -169,7 +169,7 @@ fn round_trips(commands: u64, overtaken_every: usize) -> u64 {
         if cluster.network.is_empty() {
             cluster.wake(1);
         }
-        // All that is on its way arrives; it is answered next.
+        // Deliver everything in flight. The replies are delivered in the next iteration.
         let mut arriving = std::mem::take(&mut cluster.network);
         for at in 1..arriving.len() {
             messages += 1;
@@ -269,7 +269,7 @@ fn figure_7_a_leader_brings_every_kind_of_follower_into_line() {
     assert_eq!(cluster.server(1).current_term(), Term(8));
     let mut rejections = [0; 6];
     let mut found = [0; 6];
-    // Only empty appends travel until each follower's log is found to agree: the leader has nothing new yet.
+    // Deliver to each follower until an append succeeds, and record the number of rejections and nextIndex.
     for (at, follower) in (2..=7).enumerate() {
         let of_follower = |message: &Message| message.to.0 == follower || message.from.0 == follower;
         while let Some(message) = cluster.deliver_one(of_follower) {
@@ -304,7 +304,7 @@ fn an_append_is_answered_as_the_consistency_check_has_it() {
         conflict_index: Index(index),
     };
     let success = |index| Success { match_index: Index(index) };
-    // (own log, term, prev, new entries; expected log, answer)
+    // (follower's log, term, previous entry, new entries, expected log, expected reply)
     type Row = (&'static [u64], u64, (u64, u64), &'static [u64], &'static [u64], AppendOutcome);
     let table: &[Row] = &[
         (&[], 3, (0, 0), &[], &[], success(0)),
@@ -340,7 +340,7 @@ fn a_delayed_append_does_not_cut_off_what_came_after_it() {
         assert_eq!(cluster.server(1).commit_index(), Index(3));
         cluster.step(2, Input::Receive(late)).unwrap();
         cluster.lose_all();
-        // S1 goes; what is left of the committed entries is what S2 kept.
+        // S1 crashes, so the committed entries survive only if S2 has kept them.
         cluster.crash(1);
         assert!(cluster.elect(2, &[2, 3]));
         cluster.propose(2, "c").unwrap();
@@ -356,7 +356,7 @@ fn a_delayed_append_does_not_cut_off_what_came_after_it() {
 
 #[test]
 fn a_follower_commits_only_what_the_append_verified() {
-    // S2's third entry is a deposed leader's. The empty append verifies two entries and says that three are committed.
+    // S2's third entry is from a deposed leader. The empty append verifies two entries, but has a commit index of 3.
     let run = |options: &Options| {
         let mut cluster = Cluster::with_logs(3, &[&[1, 1, 3], &[1, 1, 2]], options).unwrap();
         cluster.step(2, Input::Receive(append(3, (2, 1), &[], 3))).unwrap();
@@ -454,7 +454,7 @@ fn events_tell_what_was_new_and_who_holds_it() {
     let reason = raft_core::CommitReason::QuorumHolds { holders };
     assert_eq!(told(Event::Committed { from: Index(0), to: Index(2), reason }), 1);
 
-    // An append that repeats one entry and brings another.
+    // This append has one entry that S2 already holds, and one new entry.
     let mut cluster = Cluster::with_logs(1, &[&[1], &[1, 1]], &as_in_the_figures()).unwrap();
     cluster.step(2, Input::Receive(append(2, (1, 1), &[1, 1], 0))).unwrap();
     let accepted = cluster.events.iter().find_map(|(_, event)| match *event {

@@ -1,9 +1,9 @@
-//! When the requests to a leader that is cut off end, as the crate's documentation states it.
+//! Checks that the requests to an isolated leader end when raft-core's documentation says they do.
 
 use raft_core::{Effect, Options};
 use raft_tests_core::{Cluster, led};
 
-/// A leader gets a proposal and a read, and then hears nothing for this number of the longest election timeouts.
+/// A leader gets a proposal and a read, and then receives nothing for `timeouts` maximum election timeouts.
 fn cut_off(check_quorum: bool, timeouts: u64) -> Cluster {
     let options = Options { check_quorum, ..Options::default() };
     let mut cluster = led(3, 0, &options);

@@ -1,13 +1,13 @@
-//! What each rule guards against: the same story with the rule and without it.
+//! The failure that each rule prevents. Each test runs the same steps with and without the rule.
 //!
-//! The rules of elections and of Figures 8 and 9 have their stories in `elections.rs`, `replication.rs` and
-//! `commitment.rs`, those of members, snapshots and reads in the files named after them; here are the others, and a check
-//! that none was forgotten.
+//! Some rules of elections and replication are tested in `elections.rs`, `replication.rs` and `commitment.rs`. The
+//! rules of membership, snapshots and reads have their own files. tests/tests/rules_table.rs checks that every rule has
+//! a test.
 
 use raft_core::{AppendOutcome, Body, Index, Input, Message, Options, Role, Round, Rule, SaveNumber, ServerId, Term};
 use raft_tests_core::{Cluster, as_in_the_figures, entries_of, is_vote, without};
 
-/// The properties that the story breaks with the rule and without it.
+/// The violations of `story` with the rule enabled, and with it disabled.
 fn told(rule: Rule, story: impl Fn(&Options) -> Vec<String>) -> [Vec<String>; 2] {
     [story(&as_in_the_figures()), story(&without(rule, as_in_the_figures()))]
 }
@@ -22,7 +22,7 @@ fn three(term: u64, logs: [&[u64]; 3], options: &Options) -> Cluster {
     Cluster::with_logs(term, &logs, options).unwrap()
 }
 
-/// S3 votes for S1, restarts, and is asked by S2 in the same term.
+/// S3 votes for S1, restarts, and gets S2's vote request for the same term. Returns the violations.
 fn votes_twice_over_a_restart(options: &Options) -> Vec<String> {
     let mut cluster = three(0, [&[], &[], &[]], options);
     cluster.time_out(1);
@@ -65,7 +65,7 @@ fn a_vote_of_an_older_term_that_counts_elects_two_leaders() {
         cluster.deliver_one(|message| message.to.0 == 3);
         let late = cluster.network.iter().find(|message| message.from.0 == 3).unwrap().clone();
         cluster.lose_all();
-        // S1 stands again in term 2, S2 wins term 2 with S3, and then S3's vote of term 1 arrives.
+        // S1 starts an election in term 2, S2 wins term 2 with S3, and then S3's vote of term 1 reaches S1.
         cluster.time_out(1);
         cluster.lose_all();
         cluster.time_out(2);
@@ -97,7 +97,7 @@ fn an_acknowledgement_before_the_disk_loses_a_committed_entry() {
         cluster.propose(1, "x").unwrap();
         cluster.finish_saves(1);
         cluster.deliver(|message| message.to.0 == 2 || message.from.0 == 2);
-        // S2's write is lost with its power; S1 crashes, and S2 and S3 go on without the entry.
+        // S2 crashes before its save completes. S1 crashes too, and S2 and S3 continue without the entry.
         cluster.crash(2);
         cluster.restart(2).unwrap();
         cluster.disks_are_instant = true;
@@ -113,12 +113,12 @@ fn an_acknowledgement_before_the_disk_loses_a_committed_entry() {
 #[test]
 fn an_acknowledgement_of_the_own_length_counts_another_leaders_entries() {
     let story = |options: &Options| {
-        // S2's second entry is a deposed leader's. S1 leads term 3.
+        // S2's second entry is from a deposed leader. S1 wins term 3.
         let mut cluster = three(2, [&[1], &[1, 2], &[1]], options);
         cluster.time_out(1);
         cluster.deliver(|message| is_vote(message) && (message.to.0 == 3 || message.from.0 == 3));
         assert!(cluster.server(1).is_leader());
-        // Its first append reaches up to entry 1, which both have. The answer comes after S1 has appended entry 2.
+        // S1's first append verifies only entry 1. S2's reply arrives after S1 has appended its own entry 2.
         cluster.deliver_one(|message| message.to.0 == 2 && !is_vote(message));
         cluster.propose(1, "x").unwrap();
         cluster.deliver_one(|message| message.from.0 == 2 && !is_vote(message));
@@ -135,7 +135,7 @@ fn an_acknowledgement_of_the_own_length_counts_another_leaders_entries() {
 
 #[test]
 fn a_hint_that_counts_as_a_match_commits_what_nobody_else_holds() {
-    // S1 leads term 3 with entries 2 and 3 of that term; S2 holds one entry of term 2 in the place of entry 2.
+    // S1 wins term 4 with the log [1 3 3]. S2's entry 2 has term 2, so it conflicts with S1's.
     let matched = |options: &Options| {
         let mut cluster = three(3, [&[1, 3, 3], &[1, 2], &[1]], options);
         cluster.time_out(1);
@@ -151,7 +151,7 @@ fn a_hint_that_counts_as_a_match_commits_what_nobody_else_holds() {
 
 #[test]
 fn an_acknowledgement_from_an_older_leadership_counts_entries_that_are_gone() {
-    // What the acknowledgement of term 1 moves in the leadership of term 2.
+    // Returns the matchIndex of S2 after S1, the leader of term 2, gets an acknowledgement from term 1.
     let matched = |options: &Options| {
         let mut cluster = three(1, [&[1, 1], &[1], &[1]], options);
         assert!(cluster.elect(1, &[1, 3]));
@@ -179,13 +179,13 @@ fn a_deposed_leader_whose_appends_are_accepted_replaces_committed_entries() {
         cluster.propose(1, "old").unwrap();
         let late = cluster.network.iter().find(|message| message.to.0 == 2).unwrap().clone();
         cluster.lose_all();
-        // S3 wins term 2, and its entry is committed with S2; then the append of term 1 arrives there.
+        // S3 wins term 2, and commits its entry with S2. Then S1's append of term 1 reaches S2.
         assert!(cluster.elect(3, &[2, 3]));
         cluster.propose(3, "new").unwrap();
         cluster.deliver_among(&[2, 3]);
         cluster.step(2, Input::Receive(late)).unwrap();
         cluster.lose_all();
-        // S3 crashes, and S1, restarted, stands with what it has.
+        // S3 crashes. S1 restarts with its old log, and starts elections.
         cluster.crash(3);
         cluster.crash(1);
         cluster.restart(1).unwrap();
@@ -228,7 +228,7 @@ fn an_overwritten_write_that_counts_vouches_for_other_entries() {
 #[test]
 fn a_timer_that_every_request_sets_anew_keeps_the_right_one_from_standing() {
     let stood = |options: &Options| {
-        // S2's log is older: it asks in vain. S1, whose log is newer, must time out in spite of it.
+        // S2's log is older, so its request is refused. S1, whose log is newer, must still time out.
         let mut cluster = three(1, [&[1, 1], &[1], &[1]], options);
         let due = cluster.server(1).election_timer().unwrap().deadline;
         cluster.pass(1, due);
@@ -248,7 +248,7 @@ fn a_pre_vote_that_counts_as_contact_keeps_a_dead_leader_alive() {
         let mut cluster = three(0, [&[], &[], &[]], &options);
         assert!(cluster.elect(1, &[1, 2, 3]));
         cluster.crash(1);
-        // S2's leader is silent for long enough. S2 grants S3 a Pre-Vote, which gets lost, and S3 asks again.
+        // The leader has been silent for a timeout. S2 grants S3 a Pre-Vote, the reply is lost, and S3 asks again.
         let due = cluster.server(2).election_timer().unwrap().deadline;
         cluster.pass(2, due);
         cluster.pass(3, due);
@@ -264,7 +264,7 @@ fn a_pre_vote_that_counts_as_contact_keeps_a_dead_leader_alive() {
     assert!(!granted(without(Rule::PreVoteIsNoContact, as_in_the_figures())));
 }
 
-/// S1 and S2 begin with these logs; S2 leads, and what it appends is committed with S3's copy. Then S1 stands.
+/// S2 wins and commits an entry with S3, then crashes. S1, whose log is older, tries to win. Returns the violations.
 fn an_older_log_stands(logs: [&[u64]; 3], options: &Options) -> Vec<String> {
     let mut cluster = three(8, logs, options);
     assert!(cluster.elect(2, &[2, 3]));
@@ -288,7 +288,7 @@ fn a_longer_log_of_older_terms_that_wins_erases_committed_entries() {
 #[test]
 fn a_shorter_log_of_the_same_term_that_wins_erases_committed_entries() {
     let story = |options: &Options| {
-        // S2 leads term 1. All have its first entry; the second is committed with S3's copy.
+        // S2 leads term 1. All servers have its first entry, and only S2 and S3 have the committed second entry.
         let mut cluster = three(0, [&[], &[], &[]], options);
         assert!(cluster.elect(2, &[1, 2, 3]));
         cluster.propose(2, "a").unwrap();
@@ -312,7 +312,7 @@ fn a_vote_forgotten_at_the_sight_of_the_leader_is_given_again() {
         let mut cluster = three(0, [&[], &[], &[]], options);
         cluster.time_out(1);
         cluster.time_out(2);
-        // S1 wins with S3's vote and shows itself there; then S2's request of the same term arrives.
+        // S1 wins with S3's vote, and its heartbeat reaches S3. Then S2's vote request of the same term reaches S3.
         cluster
             .deliver(|message| [message.from.0, message.to.0] != [2, 3] && [message.from.0, message.to.0].contains(&3));
         assert!(cluster.server(1).is_leader());
@@ -323,7 +323,7 @@ fn a_vote_forgotten_at_the_sight_of_the_leader_is_given_again() {
     assert_guards("Election Safety", told(Rule::VoteKeptWithinItsTerm, story));
 }
 
-/// No two servers lead by it in this story, because S2 has gone on; but S3 has voted twice, which is how it begins.
+/// Without the rule, S3 votes twice in term 1. That elects no second leader here only because S2 has moved to term 2.
 #[test]
 fn a_crash_between_writing_the_vote_and_the_term_leaves_a_vote_that_was_never_given() {
     let votes_of_term_1 = |options: &Options| {
@@ -334,7 +334,7 @@ fn a_crash_between_writing_the_vote_and_the_term_leaves_a_vote_that_was_never_gi
         let late = cluster.network.iter().find(|message| message.from.0 == 2 && message.to.0 == 3).unwrap().clone();
         cluster.deliver_one(|message| message.from.0 == 1 && message.to.0 == 3);
         given.extend(cluster.network.drain(..).filter(|message| message.from.0 == 3));
-        // S2 asks again in term 2. S3's disk fails after the first write that comes of it, if it comes to one at all.
+        // S2 asks again in term 2. If S3 needs two saves for the term and the vote, it crashes between them.
         cluster.time_out(2);
         cluster.disks_are_instant = false;
         cluster.deliver_one(|message| message.term == Term(2) && message.to.0 == 3);
@@ -391,7 +391,7 @@ fn an_acknowledgement_in_advance_counts_for_what_is_appended_later() {
         let forged = Message { from: ServerId(2), to: ServerId(1), term: Term(1), body };
         let refused = cluster.step(1, Input::Receive(forged)).is_err();
         assert_eq!(refused, *options == as_in_the_figures());
-        // Nobody but S1 ever holds its entry; S2 and S3 go on without it.
+        // Only S1 ever holds its entry. S2 and S3 continue without it.
         cluster.propose(1, "x").unwrap();
         cluster.lose_all();
         cluster.crash(1);
@@ -413,18 +413,18 @@ fn a_match_index_of_an_earlier_leadership_commits_an_entry_that_the_follower_lac
         cluster.propose(1, "b").unwrap();
         cluster.deliver_among(&[1, 2]);
         assert_eq!(cluster.progress(1, 2), Some((3, 2)));
-        // S5 leads term 2; its one entry takes the place of both.
+        // S5 leads term 2, and its one entry overwrites both.
         assert!(cluster.elect(5, &[3, 4, 5]));
         cluster.propose(5, "c").unwrap();
         cluster.wake(5);
         cluster.deliver_among(&[1, 2, 3, 4, 5]);
         assert!((1..=5).all(|id| cluster.log(id) == [2]));
-        // S1 leads term 3, and appends another second entry, which reaches S3.
+        // S1 leads term 3, and appends a new entry 2, which reaches only S3.
         assert!(cluster.elect(1, &[1, 3, 4]));
         cluster.propose(1, "d").unwrap();
         cluster.deliver_among(&[1, 3]);
         assert_eq!((cluster.log(1), cluster.log(2), cluster.log(3)), (vec![2, 3], vec![2], vec![2, 3]));
-        // S1 crashes. S2 leads term 4 with S4 and S5, who have not heard of that entry either.
+        // S1 crashes. S2 wins term 4 with S4 and S5, and none of the three has that entry.
         cluster.crash(1);
         assert!((0..3).any(|_| cluster.elect(2, &[2, 4, 5])));
         cluster.propose(2, "e").unwrap();

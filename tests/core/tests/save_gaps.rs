@@ -1,4 +1,4 @@
-//! A replay that skips or reorders saves gives an error, and never a log that no leader had.
+//! Replaying saves with a gap or out of order gives an error, and never a log that no leader had.
 
 use raft_core::{Configuration, Durable, Effect, Options, Save, SaveNumber, Server, ServerId, Time};
 use raft_tests_core::{Cluster, ids};

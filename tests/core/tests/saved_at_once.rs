@@ -1,5 +1,5 @@
-//! A caller whose disk is done before anything else is need not report it ([`Effects::saved_at_once`]). What it spares itself is
-//! the report, and nothing else.
+//! If saves complete before anything else happens, a caller need not report them ([`Effects::saved_at_once`]). The
+//! server then behaves exactly as if each save were reported immediately.
 
 use raft_core::{
     Body, Configuration, Durable, Effect, Effects, Index, Input, Message, Options, Server, ServerId, Term, Time,
@@ -7,7 +7,7 @@ use raft_core::{
 use raft_tests_core::journey::Journey;
 use raft_tests_core::{Cluster, worlds};
 
-/// Worlds of one server to five, in which members change, snapshots travel and reads are asked for.
+/// Settings for random runs of one to five servers, with membership changes, snapshots and reads.
 fn journeys() -> Vec<Journey> {
     let plain = Options { snapshot_chunk_bytes: 5, ..Options::default() };
     let careful = Options { pre_vote: true, check_quorum: true, eager_commit: true, ..plain.clone() };
@@ -52,7 +52,7 @@ fn whatever_happens_is_the_same_as_when_each_save_is_reported_at_once() {
     }
 }
 
-/// A leader alone commits in the step in which it appends, and a vote counts in the step in which it is cast.
+/// A single server wins in the step in which it votes for itself, and commits in the step in which it appends.
 #[test]
 fn one_server_leads_and_commits_within_a_step() {
     let mut alone = Cluster::with_logs(0, &[&[]], &Options::default()).unwrap();
@@ -63,7 +63,7 @@ fn one_server_leads_and_commits_within_a_step() {
     assert_eq!((alone.server(1).commit_index(), alone.server(1).durable_index()), (Index(2), Index(2)));
 }
 
-/// No message waits: what it promises stands before it in the list.
+/// No message waits for a save, because the save precedes the message in the list of effects.
 #[test]
 fn a_save_precedes_the_message_that_needs_it_and_nothing_waits() {
     let mut effects = Effects::new().saved_at_once();

@@ -1,4 +1,4 @@
-//! Section 7 of the paper and chapter 5 of the dissertation: snapshots in place of the log, and sending them.
+//! Log compaction and snapshot transfer (P§7 and D§5).
 
 mod installing;
 mod sending;
@@ -13,7 +13,7 @@ use raft_core::{
 use raft_tests_core::journey::{Happened, Journey, refused_messages};
 use raft_tests_core::{Cluster, as_in_the_figures, entries, entries_of, without, worlds};
 
-/// Entries travel in one append, and a snapshot in parts of ten bytes.
+/// Options with which a snapshot is sent in chunks of ten bytes, and a new leader appends no no-op.
 fn in_parts() -> Options {
     Options { noop_on_election: false, snapshot_chunk_bytes: 10, ..Options::default() }
 }
@@ -26,7 +26,7 @@ const fn message(from: u32, to: u32, term: u64, body: Body) -> Message {
     Message { from: ServerId(from), to: ServerId(to), term: Term(term), body }
 }
 
-/// A whole snapshot in one message, of a machine that shows these commands.
+/// An InstallSnapshot with a whole snapshot of a state machine that has applied `commands`.
 fn install(last_included: (u64, u64), commands: &[&str]) -> Body {
     Body::InstallSnapshot {
         last_included_index: Index(last_included.0),
@@ -49,7 +49,7 @@ fn append(prev: (u64, u64), entries: Entries, leader_commit: u64) -> Body {
     }
 }
 
-/// What a server has just answered to an append.
+/// The outcome in the newest message, which must be an AppendEntries reply.
 fn outcome(cluster: &Cluster) -> AppendOutcome {
     match cluster.network.last().map(|message| &message.body) {
         Some(Body::AppendEntriesReply { outcome, .. }) => *outcome,
@@ -70,7 +70,7 @@ const fn is_part_reply(message: &Message) -> bool {
     matches!(message.body, Body::InstallSnapshotReply { .. })
 }
 
-/// Where the parts on their way begin, and whether each is the last.
+/// The snapshot chunks in flight, each as its offset and whether it is the last.
 fn parts(cluster: &Cluster) -> Vec<(u64, bool)> {
     let part = |message: &Message| match message.body {
         Body::InstallSnapshot { offset, done, .. } => Some((offset, done)),
@@ -79,7 +79,7 @@ fn parts(cluster: &Cluster) -> Vec<(u64, bool)> {
     cluster.network.iter().filter_map(part).collect()
 }
 
-/// The offsets of the parts that a server was sent so far.
+/// The offsets of all snapshot chunks sent so far.
 fn offsets_sent(cluster: &Cluster) -> Vec<u64> {
     let sent = cluster.events.iter().filter_map(|(_, event)| match event {
         Event::SnapshotSent { offset, .. } => Some(*offset),
@@ -96,7 +96,7 @@ fn installed(cluster: &Cluster, id: u32) -> Vec<EntryId> {
     installed.collect()
 }
 
-/// A write of which nothing reaches S3, applied on S1.
+/// Commits and applies commands on S1, without any message reaching S3.
 fn write_without_s3(cluster: &mut Cluster, commands: &[&str]) {
     cluster.propose_all(1, commands).unwrap();
     cluster.deliver(|message| message.from.0 != 3 && message.to.0 != 3);
@@ -105,14 +105,14 @@ fn write_without_s3(cluster: &mut Cluster, commands: &[&str]) {
 
 const COMMANDS: [&str; 5] = ["alpha", "beta", "gamma", "delta", "epsilon"];
 
-/// S1 leads term 1; S3 has nothing of five entries, of which S1 has only the snapshot: 30 bytes, three parts.
+/// S1 leads term 1, and has compacted five entries that S3 lacks. The snapshot has 30 bytes, which is three chunks.
 fn behind(options: &Options) -> Cluster {
     let mut cluster = Cluster::with_logs(0, &[&[], &[], &[]], options).unwrap();
     assert!(cluster.elect(1, &[1, 2, 3]));
     write_without_s3(&mut cluster, &COMMANDS);
     cluster.compact(1, 5).unwrap();
     assert_eq!(cluster.server(1).snapshot().unwrap().data.len(), 30);
-    // The append with the first entries is on its way still, as far as S1 knows; the heartbeat finds S3 without them.
+    // S1 assumes that its append to S3 is still in flight. The heartbeat's reply shows that S3 lacks the entries.
     cluster.wake(1);
     cluster.deliver_one(|message| message.to.0 == 3);
     cluster.deliver_one(|message| message.from.0 == 3);
@@ -120,7 +120,7 @@ fn behind(options: &Options) -> Cluster {
     cluster
 }
 
-/// Delivers the part that is on its way to S3, and the answer.
+/// Delivers one snapshot chunk and its reply.
 fn one_part(cluster: &mut Cluster) {
     cluster.deliver_one(is_part).expect("no part is on its way");
     cluster.deliver_one(is_part_reply).expect("no answer is on its way");
@@ -150,7 +150,7 @@ fn figure_12_a_snapshot_takes_the_place_of_the_first_five_entries() {
     assert_eq!((server.commit_index(), server.last_applied()), (Index(7), Index(7)));
     let compacted = Event::LogCompacted { last_included: EntryId::new(5, 3), bytes: 7, entries: 5 };
     assert!(cluster.events.contains(&(2, compacted)));
-    // The term of the last entry is kept for the consistency check of the one behind it.
+    // The term of the snapshot's last entry is kept for the consistency check of the next entry.
     let at = |index| server.log().term_at(Index(index));
     assert_eq!((at(4), at(5), at(6), at(8)), (None, Some(Term(3)), Some(Term(3)), None));
     assert_eq!(cluster.disk(2).unwrap().log, *cluster.server(2).log());
@@ -186,7 +186,7 @@ fn a_snapshot_stands_only_for_what_is_applied_and_for_more_than_the_one_before()
 
 #[test]
 fn a_server_that_does_not_know_its_members_takes_no_snapshot() {
-    // S2 has been sent the entry before the one that names it, and nothing more.
+    // S2 has received one entry, but not yet the configuration entry that adds it.
     let servers = vec![
         (ServerId(1), (*voters(&[1])).clone(), Durable::default()),
         (ServerId(2), Configuration::unknown(), Durable::default()),
@@ -215,7 +215,7 @@ fn a_server_restarts_from_its_snapshot_and_the_log_behind_it() {
     assert_eq!((server.commit_index(), server.last_applied()), (Index(2), Index(2)), "what it stands for is committed");
     assert_eq!(server.durable_index(), Index(4));
     assert_eq!(cluster.applied(1), ["a", "b"]);
-    // It goes on from there: the tail is applied behind the snapshot.
+    // Once they are committed, the entries after the snapshot are applied on top of it.
     assert!(cluster.elect(1, &[1, 2, 3]));
     cluster.propose(1, "e").unwrap();
     cluster.deliver(|_| true);
@@ -279,7 +279,7 @@ fn the_configuration_travels_with_the_snapshot_and_over_restarts() {
     cluster.restart(1).unwrap();
     assert_eq!(*cluster.server(1).configuration(), *voters(&[1, 2, 3, 4]), "no entry of the log says so any more");
 
-    // S3 has never heard of S4. Its log is empty, and all that it missed is gone.
+    // S3 has the old configuration and an empty log, and S1 has compacted all entries that S3 missed.
     assert_eq!(*cluster.server(3).configuration(), *voters(&[1, 2, 3]));
     assert!(cluster.elect(1, &[1, 2, 4]));
     cluster.wake(1);
@@ -320,7 +320,7 @@ fn write_then_compact(cluster: &mut Cluster) {
     cluster.compact(1, 7).unwrap();
 }
 
-/// The properties that the story breaks with the rule and without it.
+/// Asserts that `story` violates nothing with the rule, and violates `property` without it.
 #[track_caller]
 fn assert_guards(property: &str, rule: Rule, story: impl Fn(&Options) -> Vec<String>) {
     assert_eq!(story(&in_parts()), Vec::<String>::new(), "the rule is followed, and something broke");
@@ -335,7 +335,7 @@ fn a_snapshot_without_the_configuration_elects_two_leaders() {
         let newcomers = (4..=5).map(|id| (ServerId(id), Configuration::unknown(), Durable::default()));
         let mut cluster = Cluster::with_members(servers.chain(newcomers).collect(), options).unwrap();
         assert!(cluster.elect(1, &[1, 2, 3]));
-        // Two servers are added while S3 hears nothing, and the snapshot stands for all of that.
+        // Two servers are added while S3 receives nothing, and the snapshot covers both changes.
         cluster.propose(1, "a").unwrap();
         cluster.deliver_among(&[1, 2]);
         for all in [&[1, 2, 3, 4][..], &[1, 2, 3, 4, 5]] {
@@ -349,7 +349,7 @@ fn a_snapshot_without_the_configuration_elects_two_leaders() {
         cluster.wake(1);
         cluster.deliver_among(&[1, 2, 3, 4, 5]);
         assert_eq!(cluster.server(3).commit_index(), Index(3));
-        // S3 stands with S1, and S2 with S4 and S5, in the same term.
+        // In the same term, S3 asks S1 for its vote, and S2 asks S4 and S5.
         cluster.time_out(3);
         cluster.deliver_among(&[1, 3]);
         cluster.time_out(2);
@@ -364,7 +364,7 @@ fn a_snapshot_without_the_configuration_elects_two_leaders() {
 fn a_late_snapshot_that_is_installed_takes_the_state_machine_back() {
     let story = |options: &Options| {
         let mut cluster = behind(&Options { snapshot_chunk_bytes: 100, ..options.clone() });
-        // The snapshot of the first five entries is slow. That of seven arrives first.
+        // The snapshot of five entries is delayed, so the snapshot of seven entries arrives first.
         let late = cluster.network.iter().find(|message| is_part(message)).unwrap().clone();
         cluster.lose_all();
         write_then_compact(&mut cluster);
@@ -378,8 +378,8 @@ fn a_late_snapshot_that_is_installed_takes_the_state_machine_back() {
     assert_guards("State Machine Safety", Rule::OlderSnapshotIgnored, story);
 }
 
-/// S3 led term 1, and its last entries are its own alone but for those that S4 has: one would make S3 leave the cluster.
-/// S1 leads term 2 and sends S3 a snapshot that ends with another second entry than S3's.
+/// S3 led term 1, and replicated its last two entries only to S4. The second of them removes S3 from the cluster.
+/// S1 leads term 2, and sends S3 a snapshot whose last entry conflicts with S3's entry 2.
 fn behind_another_entry(options: &Options) -> Cluster {
     let mut cluster = Cluster::with_logs(0, &[&[], &[], &[], &[], &[]], options).unwrap();
     assert!(cluster.elect(3, &[1, 2, 3, 4, 5]));
@@ -408,11 +408,11 @@ fn entries_kept_behind_a_snapshot_that_they_do_not_follow_break_log_matching_and
     };
     assert_guards("Log Matching", Rule::SnapshotEdgeChecked, story);
 
-    // The change of members that was never committed is in force on S3: it believes that it has left.
+    // With the rule, S3 discards the uncommitted configuration that removes it. Without the rule (below), S3 keeps it.
     let mut with = behind_another_entry(&in_parts());
     assert_eq!(*with.server(3).configuration(), *voters(&[1, 2, 3, 4, 5]));
     assert_eq!(with.server(3).configuration_index(), Index(0));
-    // Nor does it come into force when the log is as long again.
+    // The discarded configuration does not return when the log grows past its old index.
     with.propose_all(1, &["c", "d"]).unwrap();
     with.deliver_among(&[1, 2, 3, 5]);
     assert_eq!(with.log(3), [2, 2]);
@@ -422,7 +422,7 @@ fn entries_kept_behind_a_snapshot_that_they_do_not_follow_break_log_matching_and
     assert_eq!(*broken.server(3).configuration(), *voters(&[1, 2, 4, 5]));
 }
 
-/// Worlds in which servers are left behind and members change; parts are of five bytes.
+/// Settings for random runs with lagging servers and membership changes. Snapshot chunks have five bytes.
 fn journeys() -> [Journey; 3] {
     let options = Options { snapshot_chunk_bytes: 5, noop_on_election: false, ..Options::default() };
     let three = Journey { voters: 3, newcomers: 0, steps: 400, timed: false, options };
@@ -455,7 +455,7 @@ fn worlds_moved_at_random_break_nothing() {
     }
 }
 
-/// A seed by which chance breaks each rule, with what it breaks; if draws or servers change, one of the next will.
+/// Each rule has a seed whose run violates the named property without it. If the runs change, later seeds are tried.
 #[test]
 #[ignore = "slow"]
 fn worlds_moved_at_random_show_what_each_rule_guards_against() {

@@ -1,4 +1,4 @@
-//! Servers that start in the middle of their lives.
+//! `Server::start_as`: servers that start with a given role and commit index.
 
 use raft_core::{
     Body, Configuration, Durable, Effect, Effects, Entry, EntryId, Index, Input, Message, Options, Server, ServerId,
@@ -123,6 +123,6 @@ fn an_impossible_start_state_is_refused_with_the_expected_value() {
     for (durable, commit_index, role, expected) in table {
         assert_eq!(stand(durable, commit_index, role).map(drop), Err(expected.to_owned()));
     }
-    // It leads until its own removal is committed (D§4.2.2).
+    // A removed leader may start as leader while its removal is uncommitted (D§4.2.2).
     assert!(stand(out_of_cluster(disk(3, Some(1), &[])), 0, StartRole::Leader).unwrap().is_leader());
 }

@@ -1,4 +1,4 @@
-//! Messages that no correct server could have sent: refused with the reason, and without a trace.
+//! Messages that no correct server could have sent are rejected with a reason, and change nothing.
 
 mod random_messages;
 
@@ -36,7 +36,7 @@ const fn conflict(prev: u64, term: Option<u64>, index: u64) -> Body {
     answer(AppendOutcome::Conflict { prev_log_index: Index(prev), conflict_term, conflict_index: Index(index) })
 }
 
-/// S1 leads term 3 with three entries, of which all are committed; S2 follows it.
+/// S1 leads term 3 and has committed all its three entries. S2 follows S1.
 fn cluster() -> Cluster {
     let mut cluster = Cluster::with_logs(2, &[&[1, 2], &[1, 2], &[1]], &as_in_the_figures()).unwrap();
     assert!(cluster.elect(1, &[1, 2, 3]));
@@ -48,7 +48,7 @@ fn cluster() -> Cluster {
     cluster
 }
 
-/// The same, with a snapshot of two entries on each, and on the way from S1, S2 and S3 to S3, S4 and S5.
+/// Like `cluster`, but each server has compacted two entries, and a joint change to S3, S4 and S5 is uncommitted.
 fn cluster_with_snapshots_on_its_way_elsewhere() -> Cluster {
     let mut cluster = cluster();
     for id in 1..=3 {
@@ -163,7 +163,7 @@ fn absurd_messages_about_pre_votes_snapshots_and_reads_are_refused_too() {
         (2, message(1, 2, 3, read_reply(HUGE, 3)), out("context", HUGE, MOST)),
         (2, message(1, 2, 3, read_reply(7, HUGE)), out("read_index", HUGE, MOST)),
         (2, message(9, 2, 3, read_reply(7, 3)), stranger),
-        // Old and new members are all known, and so are learners; a server that is none of them is not.
+        // S7 is neither an old voter, a new voter nor a learner, so it is an unknown sender.
         (
             2,
             message(7, 2, 3, Body::RequestVoteReply { vote_granted: true }),
@@ -317,7 +317,7 @@ fn a_late_message_of_a_correct_server_is_valid() {
     if let Body::AppendEntries { entries, .. } = &mut once_more {
         *entries = raft_tests_core::entries_of(1, 1..=1);
     }
-    // (to, message): each answered or ignored, none refused.
+    // (description, receiver, message). Each message is answered or ignored, and none is rejected.
     let table = [
         (
             "an append of an older term that would replace committed entries",
@@ -356,7 +356,7 @@ fn a_log_that_is_full_takes_nothing_more_and_its_server_may_still_lead() {
 
 #[test]
 fn a_change_of_members_that_goes_on_by_itself_stops_where_the_log_is_full() {
-    // One entry is left, and the new leader's own takes it.
+    // The log has room for one more entry, which the new leader's no-op takes. C_new no longer fits.
     let joint: Configuration = serde_json::from_str(r#"{"voters":[1,2],"old":[1,2,3]}"#).unwrap();
     let last_included = EntryId { index: Index::LIMIT.previous(), term: Term(1) };
     let snapshot = Snapshot { last_included, configuration: Arc::new(joint), data: Arc::from(*b"state") };

@@ -6,7 +6,7 @@ use super::*;
 fn a_read_must_see_what_is_committed_when_it_is_asked_for() {
     let mut cluster = led_by_s1(&as_in_the_figures());
     cluster.read(1, 7).unwrap();
-    // What is committed later need not be seen, and may be.
+    // The read need not see an entry that is committed after its request.
     cluster.propose(1, "b").unwrap();
     let waits = Event::ReadWaits { asked_by: ServerId(1), read_index: Some(Index(1)), round: round(&cluster, 1) };
     assert!(cluster.events.contains(&(1, waits)));
@@ -23,7 +23,7 @@ fn a_read_must_see_what_is_committed_when_it_is_asked_for() {
 #[test]
 fn a_read_is_answered_only_when_a_quorum_has_answered_a_round_that_began_later() {
     let mut cluster = led(5, &as_in_the_figures());
-    // A round is under way when the read is asked for: its answers came too early to say anything.
+    // A round of heartbeats began before the read, so its replies cannot confirm the read.
     cluster.wake(1);
     let earlier = round(&cluster, 1);
     cluster.read(1, 1).unwrap();
@@ -44,7 +44,7 @@ fn a_read_is_answered_only_when_a_quorum_has_answered_a_round_that_began_later()
 
 #[test]
 fn a_refused_append_of_a_later_round_confirms_a_read_as_well() {
-    // S2's log differs, so it refuses: that it still follows is all that matters.
+    // S2's log differs, so it refuses the append. Its reply still shows that it accepts S1 as leader.
     let mut cluster = Cluster::with_logs(2, &[&[1, 2], &[1, 1], &[1, 2]], &as_in_the_figures()).unwrap();
     assert!(cluster.elect(1, &[1, 3]));
     cluster.propose(1, "x").unwrap();
@@ -111,7 +111,7 @@ fn a_fresh_leader_answers_reads_once_an_entry_of_its_own_term_is_committed() {
     cluster.deliver(|_| true);
     assert_eq!(cluster.reads_ready(), [(1, 1, 2)], "it sees the inherited entry and the empty one");
 
-    // Without an empty entry it waits for a client's.
+    // Without a no-op, the read waits until a client's entry is committed.
     let mut cluster = fresh_leader(false);
     cluster.read(1, 1).unwrap();
     cluster.deliver(|_| true);
@@ -122,7 +122,7 @@ fn a_fresh_leader_answers_reads_once_an_entry_of_its_own_term_is_committed() {
     cluster.deliver(|_| true);
     assert_eq!(cluster.reads_ready(), [(1, 1, 2)]);
 
-    // And not for ever.
+    // If no entry is proposed, the read times out.
     let mut cluster = fresh_leader(false);
     cluster.read(1, 1).unwrap();
     for _ in 0..20 {
@@ -134,7 +134,7 @@ fn a_fresh_leader_answers_reads_once_an_entry_of_its_own_term_is_committed() {
 
 #[test]
 fn a_commit_alone_answers_no_read_of_a_fresh_leader() {
-    // The answers that commit its first entry are to a round from before; a later one must still be answered.
+    // The replies that commit the leader's first entry belong to an earlier round. The read needs a later round.
     let mut cluster = fresh_leader(true);
     cluster.read(1, 1).unwrap();
     cluster.deliver_one(|message| message.to.0 == 2);
@@ -161,7 +161,7 @@ fn a_delayed_answer_to_an_older_round_releases_nothing() {
         cluster.step(1, Input::Receive(answer)).unwrap();
     }
     assert_eq!(cluster.reads_ready(), []);
-    // An answer of an earlier leadership does not either, whatever its round.
+    // A reply from an earlier term does not confirm the read either, whatever its round.
     let old = Body::AppendEntriesReply { outcome: AppendOutcome::Success { match_index: Index(1) }, round: Round(99) };
     cluster.step(1, Input::Receive(message(2, 1, 0, old.clone()))).unwrap();
     assert_eq!(cluster.reads_ready(), []);
@@ -206,7 +206,7 @@ fn a_deposed_leaders_reads_fail_with_the_reason() {
 
 #[test]
 fn an_isolated_leaders_reads_time_out_after_an_election_timeout() {
-    // No heartbeat falls on the end of the read.
+    // With this interval, no heartbeat coincides with the read's deadline.
     let mut cluster = led_by_s1(&Options { heartbeat_us: 70_000, ..as_in_the_figures() });
     let asked = Time(cluster.server(1).next_wake_up().0 - 10_000);
     cluster.pass(1, asked);
@@ -291,7 +291,7 @@ fn a_followers_read_is_answered_when_the_log_is_applied_as_far_as_the_leader_say
     assert!(cluster.events.contains(&(2, forwarded)));
     cluster.deliver_one(|message| matches!(message.body, Body::ReadIndex { .. }));
     assert!(!cluster.network.iter().any(|message| matches!(message.body, Body::ReadIndexReply { .. })));
-    // The leader confirms its leadership with S3; S2 learns the index before it has the entry committed.
+    // The leader confirms its leadership with S3. S2 gets the read index before it knows that the entry is committed.
     cluster.deliver(|message| message.to.0 == 3 || message.from.0 == 3);
     cluster.deliver_one(|message| matches!(message.body, Body::ReadIndexReply { .. })).unwrap();
     let learned = Event::ReadIndexLearned { read: ReadId(5), read_index: Index(2), last_applied: Index(1) };
@@ -328,12 +328,12 @@ fn a_followers_read_fails_when_its_leader_is_gone_refuses_or_does_not_answer() {
     cluster.lose_all();
     assert!(cluster.elect(3, &[2, 3]));
     assert_eq!(failed(&cluster), [(2, 1, ReadFailure::LeadershipLost)]);
-    // The follower itself stands for election.
+    // The follower itself starts an election.
     let mut cluster = led_by_s1(&as_in_the_figures());
     cluster.read(2, 1).unwrap();
     cluster.time_out(2);
     assert_eq!(failed(&cluster), [(2, 1, ReadFailure::LeadershipLost)]);
-    // The leader has been deposed, and says so in time.
+    // The leader has been deposed, and refuses the read before it times out.
     let mut cluster = led_by_s1(&as_in_the_figures());
     let asks = |message: &Message| matches!(message.body, Body::ReadIndex { .. });
     cluster.time_out(3);
@@ -343,10 +343,10 @@ fn a_followers_read_fails_when_its_leader_is_gone_refuses_or_does_not_answer() {
     cluster.deliver_one(asks).unwrap();
     let refusal = cluster.network.pop().unwrap();
     assert!(matches!(refusal.body, Body::ReadIndexReply { read_index: None, .. }), "{refusal:?}");
-    // The new term alone ends the read; with the term as it was, the refusal does.
+    // Reset the reply's term to 1, because the higher term alone would already end the read.
     cluster.step(2, Input::Receive(Message { term: Term(1), ..refusal })).unwrap();
     assert_eq!(failed(&cluster), [(2, 1, ReadFailure::NotLeader)]);
-    // Nobody answers.
+    // No reply arrives.
     let mut cluster = led_by_s1(&as_in_the_figures());
     cluster.read(2, 1).unwrap();
     cluster.lose_all();
@@ -356,7 +356,7 @@ fn a_followers_read_fails_when_its_leader_is_gone_refuses_or_does_not_answer() {
     assert_eq!(cluster.server(2).next_wake_up(), Time(300_000), "it is not its election timer that is due");
     cluster.wake(2);
     assert_eq!(failed(&cluster), [(2, 1, ReadFailure::TimedOut)]);
-    // The leader answers late that it could not be sure.
+    // The leader cannot confirm its leadership in time, and then refuses the read.
     let mut cluster = led_by_s1(&as_in_the_figures());
     cluster.read(2, 1).unwrap();
     cluster.deliver_one(asks).unwrap();
@@ -377,14 +377,14 @@ fn a_late_answer_to_another_read_or_to_another_life_releases_nothing() {
     let late = cluster.network.iter().find(|message| answers(message)).unwrap().clone();
     cluster.deliver_one(answers);
     assert_eq!(cluster.reads_ready(), [(2, 1, 1)]);
-    // Twice the same.
+    // A duplicate of the first read's reply does not answer the second read.
     cluster.read(2, 2).unwrap();
     cluster.step(2, Input::Receive(late.clone())).unwrap();
     let ignored = |(id, event): &(u32, Event)| {
         *id == 2 && matches!(event, Event::ReplyIgnored { reason: raft_core::Ignored::NotAsked, .. })
     };
     assert_eq!(cluster.events.iter().filter(|event| ignored(event)).count(), 1);
-    // The number of the first read of a life is another in the next life.
+    // After a restart, S2 uses different read contexts, so the old reply matches no new read.
     cluster.crash(2);
     cluster.restart(2).unwrap();
     cluster.lose_all();
@@ -414,7 +414,7 @@ fn a_learner_reads_as_a_follower_does_and_confirms_nothing() {
     assert_eq!(cluster.reads_ready(), [], "the leader and a learner are no quorum of three");
     cluster.deliver(|_| true);
     assert_eq!(cluster.reads_ready(), [(4, 1, 2)]);
-    // Whoever is no member is not answered.
+    // A ReadIndex from a non-member is rejected.
     let stranger = message(9, 1, 1, Body::ReadIndex { context: 5 });
     assert_eq!(cluster.step(1, Input::Receive(stranger)), Err(Rejected::UnknownSender { from: ServerId(9) }));
 }
@@ -448,7 +448,7 @@ fn in_joint_consensus_a_read_takes_both_majorities() {
 
 #[test]
 fn nobody_speaks_in_a_term_before_it_is_on_disk() {
-    // S2 has just heard of term 2 and is asked about a read; S1, who led term 1, owes an answer to one.
+    // S1 and S2 learn of term 2 while their disks are slow. Their replies to a ReadIndex must wait for the save.
     let mut cluster = led_by_s1(&as_in_the_figures());
     cluster.read(3, 1).unwrap();
     cluster.deliver_one(|message| matches!(message.body, Body::ReadIndex { .. }));

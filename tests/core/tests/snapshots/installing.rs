@@ -2,7 +2,7 @@
 
 use super::*;
 
-/// S2 follows S1 in term 3 with this log, and has committed up to an index.
+/// S2 follows S1 in term 3, with the log `terms` and the commit index `committed`.
 fn follower(terms: &[u64], committed: u64) -> Cluster {
     let mut cluster = Cluster::with_logs(3, &[&[], terms, &[]], &in_parts()).unwrap();
     let term = terms.last().copied().unwrap_or(0);
@@ -19,7 +19,7 @@ fn figure_13_step_6_entries_behind_the_last_included_one_stay() {
     assert_eq!(cluster.server(2).log().base(), EntryId::new(3, 2));
     let kept = Event::SnapshotInstalled { leader: ServerId(1), last_included: EntryId::new(3, 2), kept: 2 };
     assert!(cluster.events.contains(&(2, kept)));
-    // They are as good as before: the next append commits them.
+    // The kept entries are still valid: the next append commits them.
     cluster.step(2, Input::Receive(message(1, 2, 3, append((5, 3), Entries::NONE, 5)))).unwrap();
     assert_eq!(cluster.applied(2), ["1.1", "2.1", "3.2", "4.2", "5.3"]);
     assert_eq!(cluster.disk(2).unwrap().log, *cluster.server(2).log());
@@ -89,7 +89,7 @@ fn an_append_whose_previous_entry_lies_inside_the_snapshot_is_taken_up_behind_it
         cluster.lose_all();
         cluster
     };
-    // (prev, entries, what is acknowledged, the log behind the snapshot afterwards)
+    // (previous entry, new entries, acknowledged index, expected log after the snapshot)
     let table = [
         ((0, 0), entries_of(1, 1..=2), 2, vec![3]),
         ((2, 1), entries_of(2, 3..=4), 4, vec![3]),
@@ -104,14 +104,14 @@ fn an_append_whose_previous_entry_lies_inside_the_snapshot_is_taken_up_behind_it
         assert_eq!(cluster.log(2), log, "{prev:?} {new:?}");
         assert_eq!(cluster.server(2).log().base(), EntryId::new(4, 2));
     }
-    // One that reaches from inside the snapshot to behind the end; its entries are of one term.
+    // An append that starts inside the snapshot and extends past the end of the log.
     let mut cluster = Cluster::with_logs(3, &[&[], &[3, 3, 3], &[]], &in_parts()).unwrap();
     cluster.step(2, Input::Receive(message(1, 2, 3, append((3, 3), Entries::NONE, 2)))).unwrap();
     cluster.compact(2, 2).unwrap();
     cluster.step(2, Input::Receive(message(1, 2, 3, append((1, 3), entries_of(3, 2..=5), 5)))).unwrap();
     assert_eq!(outcome(&cluster), AppendOutcome::Success { match_index: Index(5) });
     assert_eq!(cluster.applied(2), ["1.3", "2.3", "3.3", "4.3", "5.3"]);
-    // One whose end behind the snapshot differs: that end is another leader's, and not committed.
+    // An append that conflicts just after the snapshot replaces the uncommitted entries of the older leader.
     let mut cluster = follower(&[1, 1, 1, 1], 2);
     cluster.compact(2, 2).unwrap();
     cluster.step(2, Input::Receive(message(3, 2, 4, append((2, 1), entries_of(4, 3..=3), 3)))).unwrap();
@@ -121,7 +121,7 @@ fn an_append_whose_previous_entry_lies_inside_the_snapshot_is_taken_up_behind_it
 
 #[test]
 fn a_conflicts_hint_goes_back_to_the_snapshots_edge_and_no_further() {
-    // The log is [1 1 | 1 1 1], with the snapshot up to 2: the conflicting term began before it.
+    // The log is [1 1 | 1 1 1], with the snapshot up to index 2, so the conflicting term starts inside the snapshot.
     let mut cluster = follower(&[1, 1, 1, 1, 1], 2);
     cluster.compact(2, 2).unwrap();
     let conflict = |cluster: &mut Cluster, prev: (u64, u64)| {
@@ -135,7 +135,7 @@ fn a_conflicts_hint_goes_back_to_the_snapshots_edge_and_no_further() {
     };
     assert_eq!(conflict(&mut cluster, (5, 3)), (Some(1), 2));
     assert_eq!(conflict(&mut cluster, (9, 3)), (None, 6));
-    // With a term that begins behind the edge, and with nothing behind it.
+    // Two more cases: the conflicting term starts after the snapshot, and the log has no entries after the snapshot.
     let mut cluster = follower(&[1, 1, 2, 2], 2);
     cluster.compact(2, 2).unwrap();
     assert_eq!(conflict(&mut cluster, (4, 3)), (Some(2), 3));
@@ -146,7 +146,7 @@ fn a_conflicts_hint_goes_back_to_the_snapshots_edge_and_no_further() {
 
 #[test]
 fn a_leader_finds_the_place_behind_its_own_snapshot_by_the_followers_hint_or_sends_the_snapshot() {
-    // S1's log is [1 1 | 2 4 4]: what S3's hint names is there, is the edge, or is gone.
+    // S1's log is [1 1 | 2 4 4]. S3's hint points into S1's log, at the end of the snapshot, or into the snapshot.
     for (log, by_snapshot) in [(&[1, 1, 2, 3, 3][..], false), (&[1, 1, 1, 1], false), (&[1, 1], false), (&[1], true)] {
         let mut cluster = Cluster::with_logs(4, &[&[1, 1, 2, 4, 4], &[1, 1, 2, 4, 4], log], &in_parts()).unwrap();
         assert!(cluster.elect(1, &[1, 2]));
@@ -198,7 +198,7 @@ fn nothing_is_acknowledged_before_the_snapshot_is_on_disk() {
     assert_eq!(cluster.applied(3), COMMANDS, "it is applied");
     assert!(!cluster.network.iter().any(|message| message.from.0 == 3), "and not acknowledged");
     assert_eq!(cluster.server(3).durable_index(), Index(0));
-    // The same snapshot once more: the acknowledgement of that waits, too.
+    // The leader resends the snapshot, and the acknowledgement of that copy waits for the save too.
     cluster.wake(1);
     cluster.deliver_one(is_part);
     assert!(!cluster.network.iter().any(|message| message.from.0 == 3));
@@ -207,7 +207,7 @@ fn nothing_is_acknowledged_before_the_snapshot_is_on_disk() {
     assert_eq!(cluster.server(3).durable_index(), Index(5));
     assert!(cluster.network.iter().any(is_part_reply));
     assert_eq!(cluster.disk(3).unwrap().snapshot.as_ref(), cluster.server(3).snapshot());
-    // With its power gone before, S3 has nothing, and nobody counts on it.
+    // If S3 crashes before the save, it has nothing, and the leader's matchIndex for it is still 0.
     lost.crash(3);
     lost.restart(3).unwrap();
     assert_eq!((lost.server(3).last_applied(), lost.progress(1, 3)), (Index(0), Some((6, 0))));
@@ -217,7 +217,7 @@ fn nothing_is_acknowledged_before_the_snapshot_is_on_disk() {
 fn a_write_from_before_the_snapshot_vouches_for_nothing_when_it_is_done_after_it() {
     let mut cluster = Cluster::with_logs(1, &[&[], &[], &[]], &in_parts()).unwrap();
     cluster.disks_are_instant = false;
-    // Entries of a deposed leader are being written when the snapshot of the next one replaces them.
+    // A deposed leader's entries are still being saved when the next leader's snapshot replaces them.
     cluster.step(2, Input::Receive(message(3, 2, 1, append((0, 0), entries_of(1, 1..=9), 0)))).unwrap();
     cluster.step(2, Input::Receive(message(1, 2, 2, install((5, 2), &["a"])))).unwrap();
     cluster.step(2, Input::Receive(message(1, 2, 2, append((5, 2), entries_of(2, 6..=9), 9)))).unwrap();
@@ -336,7 +336,7 @@ fn absurd_snapshots_and_answers_are_refused_by_name_and_change_nothing() {
         assert_eq!((cluster.events.len(), cluster.network.len()), (events, sent), "{message:?}");
         assert!(!expected.to_string().is_empty());
     }
-    // What may come late is passed over.
+    // Messages that a correct server could have sent earlier are accepted, and change nothing.
     let late = [
         (2, message(3, 2, 2, at(3, 2))),
         (1, message(2, 1, 2, answer(9, SnapshotOutcome::Installed, 99))),

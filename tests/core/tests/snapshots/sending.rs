@@ -2,7 +2,7 @@
 
 use super::*;
 
-/// Like [`behind`], with the heartbeats of scenarios of version 1. `repeated_data.rs` tests empty heartbeats.
+/// Like [`behind`], but heartbeats repeat the data, as in version 1 scenarios. `repeated_data.rs` tests empty ones.
 fn behind_with_repeating_heartbeats() -> Cluster {
     let (mut cluster, mut limits) = (behind(&in_parts()), raft_core::Limits::PAPER);
     limits.heartbeats_repeat_data = true;
@@ -53,18 +53,18 @@ fn an_empty_snapshot_travels_in_one_part() {
 fn a_lost_part_or_a_lost_answer_is_made_up_for_by_the_next_heartbeat() {
     let mut cluster = behind_with_repeating_heartbeats();
     one_part(&mut cluster);
-    // The second part is lost, and sent again.
+    // The second chunk is lost, and the next heartbeat resends it.
     cluster.lose_all();
     cluster.wake(1);
     assert_eq!(parts(&cluster), [(10, false)]);
-    // It arrives, and its answer is lost: the part comes twice, and the follower says what it wants next.
+    // The chunk arrives, but its reply is lost. The follower answers the resent chunk with the next offset it needs.
     cluster.deliver_one(is_part);
     cluster.lose_all();
     cluster.wake(1);
     assert_eq!(parts(&cluster), [(10, false)]);
     one_part(&mut cluster);
     assert_eq!(parts(&cluster), [(20, true)]);
-    // The last answer is lost: the snapshot is known by then.
+    // The reply to the last chunk is lost. The follower acknowledges the resent chunk without installing again.
     cluster.deliver_one(is_part);
     cluster.lose_all();
     cluster.wake(1);
@@ -88,7 +88,7 @@ fn between_heartbeats_one_message_is_on_its_way_to_a_follower_that_is_sent_a_sna
     cluster.lose_all();
     cluster.wake(1);
     assert_eq!(to_s3(&cluster), 1, "the part is the heartbeat");
-    // An answer that comes twice sends the next part once.
+    // A duplicated reply does not cause a second copy of the next chunk.
     cluster.deliver_one(is_part);
     let answer = cluster.network.iter().find(|message| is_part_reply(message)).unwrap().clone();
     cluster.deliver_one(is_part_reply);
@@ -104,7 +104,7 @@ fn parts_that_come_twice_or_out_of_order_do_no_harm() {
         let part = cluster.network.iter().find(|message| is_part(message)).unwrap().clone();
         seen.push(part);
         cluster.deliver_one(is_part);
-        // All that came before comes again, the newest first.
+        // Deliver all chunks so far again, the newest first.
         for old in seen.iter().rev() {
             cluster.step(3, Input::Receive(old.clone())).unwrap();
         }
@@ -115,7 +115,7 @@ fn parts_that_come_twice_or_out_of_order_do_no_harm() {
     assert_eq!(installed(&cluster, 3).len(), 1);
     assert_eq!(flow(&cluster, 1, 3), Flow::Replicate);
 
-    // A part that comes before the one it belongs behind is not put anywhere else.
+    // A chunk that arrives before its predecessor is discarded, not stored at a wrong offset.
     let mut cluster = behind(&in_parts());
     cluster.step(3, Input::Receive(seen[2].clone())).unwrap();
     assert_eq!(installed(&cluster, 3), []);
@@ -134,7 +134,7 @@ fn parts_of_an_older_snapshot_cost_a_follower_nothing_of_the_newer_one() {
     let mut older = cluster.network.iter().find(|message| is_part(message)).unwrap().clone();
     write_without_s3(&mut cluster, &["zeta"]);
     cluster.compact(1, 6).unwrap();
-    // A leader ends what it has begun; in its next term it begins with what it then has.
+    // A leader finishes a running transfer first. So restart S1: in its next term, it sends the newer snapshot.
     cluster.crash(1);
     cluster.restart(1).unwrap();
     assert!(cluster.elect(1, &[1, 2]));
@@ -145,7 +145,7 @@ fn parts_of_an_older_snapshot_cost_a_follower_nothing_of_the_newer_one() {
     older.term = Term(2);
     one_part(&mut cluster);
     assert_eq!(parts(&cluster), [(10, false)]);
-    // One that would begin the older one again, and one that stands for nothing new.
+    // The first chunk of the older snapshot arrives late, and must not discard the partly received newer snapshot.
     cluster.step(3, Input::Receive(older)).unwrap();
     cluster.deliver(is_part_reply);
     one_part(&mut cluster);
@@ -153,7 +153,7 @@ fn parts_of_an_older_snapshot_cost_a_follower_nothing_of_the_newer_one() {
     cluster.deliver(|_| true);
     assert_eq!(installed(&cluster, 3), [EntryId::new(6, 1)]);
 
-    // The same with one that is passed over because all that it stands for is committed.
+    // The same holds for an old snapshot that is ignored because all its entries are already committed.
     write_without_s3(&mut cluster, &["eta"]);
     cluster.compact(1, 7).unwrap();
     cluster.crash(1);
@@ -193,7 +193,7 @@ fn a_leader_that_compacts_again_in_the_middle_ends_what_it_has_begun_and_the_new
     cluster.propose(1, "zeta").unwrap();
     cluster.deliver(|message| message.from.0 != 3 && message.to.0 != 3);
     cluster.compact(1, 6).unwrap();
-    // Were it to begin again each time, none would arrive where snapshots are taken faster than they travel.
+    // Restarting the transfer at each compaction could keep every snapshot from arriving.
     one_part(&mut cluster);
     assert_eq!(parts(&cluster), [(20, true)]);
     assert_eq!(flow(&cluster, 1, 3), Flow::Snapshot { last_included_index: Index(5), offset: 20 });
@@ -207,7 +207,7 @@ fn a_leader_that_compacts_again_in_the_middle_ends_what_it_has_begun_and_the_new
 fn an_older_snapshot_that_is_installed_while_a_newer_one_stands_is_followed_by_the_newer_one() {
     let mut cluster = behind(&Options { snapshot_chunk_bytes: 100, ..in_parts() });
     write_then_compact(&mut cluster);
-    // The whole older snapshot was on its way. What follows it is gone, too.
+    // The whole older snapshot was already in flight. The entries after it are compacted, so a second snapshot follows.
     cluster.deliver(|_| true);
     assert_eq!(installed(&cluster, 3), [EntryId::new(5, 1), EntryId::new(7, 1)]);
     assert_eq!(flow(&cluster, 1, 3), Flow::Replicate);
@@ -221,7 +221,7 @@ fn a_new_leader_in_the_middle_begins_with_its_own_snapshot() {
     one_part(&mut cluster);
     let late = cluster.network.iter().find(|message| is_part(message)).unwrap().clone();
     cluster.lose_all();
-    // S2 has the same five entries, and a snapshot of other bytes: what matters is what they stand for.
+    // S2 compacts the same five entries into different bytes. Its chunks must not be mixed with S1's chunks.
     cluster.wake(1);
     cluster.deliver_among(&[1, 2]);
     assert_eq!(cluster.server(2).commit_index(), Index(5));
@@ -233,7 +233,7 @@ fn a_new_leader_in_the_middle_begins_with_its_own_snapshot() {
     cluster.deliver_among(&[2, 3]);
     assert_eq!(installed(&cluster, 3), [EntryId::new(5, 1)]);
     assert_eq!(cluster.server(3).snapshot().unwrap().data, other, "and not a mixture");
-    // The old leader's last part comes too late.
+    // The old leader's last chunk arrives late, and is refused.
     cluster.step(3, Input::Receive(late)).unwrap();
     assert_eq!(outcome(&cluster), AppendOutcome::StaleTerm);
     assert_eq!(cluster.server(3).snapshot().unwrap().data, other);
@@ -249,7 +249,7 @@ fn a_follower_that_crashes_with_the_snapshot_installed_has_it_afterwards() {
     assert_eq!(cluster.server(3).log().base(), EntryId::new(5, 1));
     assert_eq!(cluster.server(3).commit_index(), Index(5));
     assert_eq!(cluster.applied(3), COMMANDS);
-    // And it can lead with it.
+    // S3 can also win an election and commit on top of the snapshot.
     assert!(cluster.elect(3, &[2, 3]));
     cluster.propose(3, "zeta").unwrap();
     cluster.deliver_among(&[2, 3]);

@@ -2,7 +2,7 @@
 
 use super::*;
 
-/// A small stream of numbers for making messages, from a seed that a failure prints.
+/// A generator of random inputs. A failed test prints its seed.
 struct Numbers {
     seed: u64,
     drawn: u64,
@@ -14,7 +14,7 @@ impl Numbers {
         raft_core::random::draw_between(0, limit - 1, &[self.seed, self.drawn])
     }
 
-    /// Mostly a number that fits, now and then one at an edge.
+    /// Usually a number below `usual`, and sometimes a large or boundary value.
     fn number(&mut self, usual: u64) -> u64 {
         match self.below(40) {
             0 => u64::MAX,
@@ -29,7 +29,7 @@ impl Numbers {
         Index(self.number(6))
     }
 
-    /// Mostly the server's own term or one next to it, so that its leaderships are not all over at once.
+    /// Usually the server's own term or an adjacent one, so that a leader is not deposed immediately.
     fn term(&mut self, own: Term) -> Term {
         match self.below(8) {
             0 => Term(self.number(6)),
@@ -56,7 +56,7 @@ impl Numbers {
         }
     }
 
-    /// Any kind of message, from anyone.
+    /// A random message of any kind, from any sender.
     fn message(&mut self, own: Term) -> Message {
         let round = Round(self.number(4));
         let granted = self.below(4) > 0;
@@ -125,7 +125,7 @@ impl Numbers {
         Message { from: ServerId(from), to: ServerId(to), term: self.term(own), body }
     }
 
-    /// Any input, with what it takes to make sense now and then.
+    /// A random input. It uses the server's state, so that it is valid at least sometimes.
     fn input(&mut self, server: &Server, issued: SaveNumber) -> Input {
         match self.below(30) {
             0 | 1 => Input::WakeUp,
@@ -167,7 +167,7 @@ impl Numbers {
         }
     }
 
-    /// An empty disk, or one with a log, or one with a snapshot as well.
+    /// A random disk: empty, with a log, or with a snapshot and a log.
     fn disk(&mut self) -> Durable {
         let voters = of_three();
         match self.below(3) {
@@ -187,7 +187,7 @@ impl Numbers {
     }
 }
 
-/// What has come of a stream so far: how many of each kind of state it has been through.
+/// Counts of interesting states and outcomes, which show that the random inputs reach them.
 #[derive(Debug, Default)]
 struct Been {
     leading: u32,
@@ -255,7 +255,7 @@ fn no_stream_of_messages_makes_a_server_panic_or_lose_its_invariants() {
             }
             let news = server.log().from(first.next().plus(committed.len() as u64));
             let news = news.take(server.commit_index().since(first) as usize - committed.len());
-            // A snapshot that jumps ahead leaves a gap in what is known, and what is behind it is left out.
+            // If a snapshot skips entries that `committed` never saw, stop extending the list, which must have no gap.
             if server.log().base().index <= first.plus(committed.len() as u64) {
                 committed.extend(news);
             }
@@ -266,7 +266,7 @@ fn no_stream_of_messages_makes_a_server_panic_or_lose_its_invariants() {
                 assert!(leading.followers.iter().all(|follower| follower.id != ServerId(1)), "seed {seed}");
             }
         }
-        // Whatever it has written, it can start again from.
+        // The server must be able to restart from whatever it has saved.
         let again = start(&disk).unwrap();
         assert_eq!(
             (again.current_term(), again.voted_for()),
