@@ -56,7 +56,7 @@ fn the_block_of_a_figure_is_a_scenario_if_it_has_a_run() {
 }
 
 #[test]
-fn a_run_says_how_it_ends_and_the_same_run_ends_the_same() {
+fn a_run_prints_its_result_and_is_repeatable() {
     let words = ["run", "-", "--until", "5s", "--json"];
     let first = raft_sim_reading(&words, CRASH);
     assert_eq!(first.status.code(), Some(0), "{}", err(&first));
@@ -70,7 +70,7 @@ fn a_run_says_how_it_ends_and_the_same_run_ends_the_same() {
 }
 
 #[test]
-fn the_schema_is_printed_as_it_stands_in_docs() {
+fn the_printed_schema_equals_the_one_in_docs() {
     let printed = raft_sim(&["schema"]);
     assert_eq!(printed.status.code(), Some(0), "{}", err(&printed));
     assert_eq!(out(&printed), include_str!("../../docs/scenario.schema.json"));
@@ -99,7 +99,7 @@ fn an_unreadable_input_is_named_and_has_no_verdict() {
 }
 
 #[test]
-fn servers_that_break_a_rule_are_found_out_and_the_exit_code_says_so() {
+fn a_soak_detects_a_disabled_rule_and_exits_with_1() {
     let soak = ["soak", "--seeds", "0..20", "--duration", "12s", "--faults", "storm"];
     let correct = raft_sim(&soak);
     assert_eq!(correct.status.code(), Some(0), "{}", err(&correct));
@@ -139,7 +139,7 @@ fn a_soak_without_a_version_keeps_its_runs_and_names_the_version_of_raft_node() 
 }
 
 #[test]
-fn rules_are_switched_off_one_after_another_until_a_run_shows_it() {
+fn rules_searches_each_disabled_rule_until_a_run_fails() {
     // No simulated server acknowledges entries that it lacks, so the search for `ack_bounded_by_log` finds nothing.
     let words = ["rules", "one_vote_per_term", "ack_bounded_by_log", "--searches", "2", "--runs-max", "3"];
     let output = raft_sim(&words);
@@ -167,7 +167,7 @@ fn rules_are_switched_off_one_after_another_until_a_run_shows_it() {
 }
 
 #[test]
-fn shards_together_are_the_whole_and_a_soak_that_was_stopped_goes_on() {
+fn merged_shards_equal_the_whole_soak_and_a_stopped_soak_resumes() {
     let soak = ["soak", "--seeds", "0..12", "--duration", "10s", "--faults", "swarm", "--scenario-version", "1"];
     let whole = raft_sim(&soak);
     let paths: Vec<PathBuf> = (0..3).map(|at| file(&format!("shard-{at}.jsonl"))).collect();
@@ -292,7 +292,7 @@ fn a_run_is_drawn_as_a_sequence_diagram() {
 }
 
 #[test]
-fn a_search_tells_a_story_that_can_be_run_and_made_no_shorter() {
+fn explore_writes_a_counterexample_that_run_and_shrink_accept() {
     let story = file("story.json");
     let story = story.to_str().unwrap();
     let words = ["explore", "--rules-off", "vote_only_for_up_to_date_log", "--jobs", "2", "--story", story];
@@ -312,7 +312,7 @@ fn a_search_tells_a_story_that_can_be_run_and_made_no_shorter() {
 }
 
 #[test]
-fn a_search_for_a_scene_says_whether_it_is_reached() {
+fn a_search_for_a_goal_reports_whether_it_is_reached() {
     let story = file("scene.json");
     let story = story.to_str().unwrap();
     let found = raft_sim(&["explore", "--goal", "two_leaders", "--story", story]);
@@ -374,7 +374,7 @@ fn exhaust_prints_the_shortest_counterexample() {
 }
 
 #[test]
-fn shards_of_a_search_are_taken_up_again_and_merged() {
+fn shards_of_a_search_are_resumed_and_merged() {
     let paths = [file("even.jsonl"), file("odd.jsonl")];
     let names: Vec<&str> = paths.iter().map(|path| path.to_str().unwrap()).collect();
     let of = |shard: &'static str, file: &str, epochs: &'static str| {

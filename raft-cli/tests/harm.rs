@@ -39,7 +39,7 @@ fn correct_raft_does_no_harm() {
 }
 
 #[test]
-fn unfit_options_are_refused() {
+fn invalid_options_for_the_harm_search_are_refused() {
     assert_contains(&raft_sim("explore --goal hurt", "").err, "harm, violation, a property's name");
     let refused = raft_sim("explore --goal harm --actions 5", "");
     assert_eq!(refused.code, Some(2));

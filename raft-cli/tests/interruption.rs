@@ -32,7 +32,7 @@ fn interrupt(folder: &Folder, code: i32, arguments: &str, awaited: &str) -> Stri
 }
 
 #[test]
-fn an_interrupted_search_tells_and_saves_its_finding() {
+fn an_interrupted_search_prints_and_saves_its_finding() {
     let folder = Folder::new("interrupted-finding");
     let search = "explore --all --jobs 1 --epochs 0..1000000 --rules-off one_vote_per_term --story s.json";
     assert_contains(&interrupt(&folder, 1, search, " findings)"), "1. S1 times out");

@@ -164,7 +164,7 @@ fn each_entry_into_prospective_is_a_pre_vote() {
 }
 
 #[test]
-fn the_end_of_a_process_without_a_time_is_a_cause_but_no_start_of_an_outage() {
+fn an_undated_process_exit_gives_the_cause_of_an_outage_but_not_its_start() {
     let next = "9006 b timeout a; 9006 b candidate 3; 9006.2 b leader";
     let vault =
         hashicorp(&format!("{A_LEADS}; - a ==> Vault shutdown triggered; 9000 a core: marked as sealed; {next}"));
@@ -250,7 +250,7 @@ fn lines_without_times_have_numbers_and_no_lengths() {
 }
 
 #[test]
-fn lines_a_minute_apart_that_state_that_there_is_no_leader_prove_only_their_moments() {
+fn no_leader_errors_a_minute_apart_do_not_prove_one_long_outage() {
     let errors = each([0, 60, 120, 180], |at| {
         format!("{at} a [ERROR] agent: Coordinate update error: error=\"No cluster leader\"")
     });

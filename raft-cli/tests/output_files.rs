@@ -101,7 +101,7 @@ fn own_outputs_and_empty_files_are_replaced() {
 }
 
 #[test]
-fn an_old_file_that_stays_is_named() {
+fn a_skipped_output_reports_that_the_old_file_is_unchanged() {
     let folder = Folder::new("stays");
     folder.run(0, &format!("{SOLVE} s.json"));
     let before = folder.read("s.json");

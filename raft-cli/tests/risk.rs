@@ -54,7 +54,7 @@ fn general_rule(rule: &str) -> &str {
 
 #[test]
 #[ignore = "slow"]
-fn the_first_violation_of_each_story_foretells_its_ending_and_names_no_other_rule() {
+fn the_first_violation_of_each_story_predicts_its_ending_and_names_no_other_rule() {
     let (mut named, mut wrong) = (0, Vec::new());
     for (rule, story) in stories() {
         let result: Value = serde_json::from_str(&raft_sim("check - --json", &trace_of(&story)).out).unwrap();

@@ -118,7 +118,7 @@ fn line_of(source: &str, text: &str) -> usize {
 
 #[test]
 #[ignore = "slow"]
-fn a_false_answer_is_the_cause_of_the_commit_that_counts_it_and_that_has_its_calls() {
+fn a_false_acknowledgement_is_named_as_the_cause_with_the_calls_of_the_commit() {
     let source = reference_with("self.log.append(entry)", "pass");
     let finished = test_class("false-answer", "--stage 5 --schedules 1", Some(&source));
     let cause = finished.out.lines().find(|line| line.starts_with("Likely cause")).expect(&finished.out);

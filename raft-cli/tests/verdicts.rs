@@ -183,7 +183,7 @@ fn a_skipped_event_makes_the_verdict_undecided_but_other_output_does_not() {
 }
 
 #[test]
-fn a_soak_that_is_too_short_neither_holds_nor_accuses() {
+fn a_soak_that_is_too_short_is_undecided() {
     let folder = Folder::new("short-soak");
     for (arguments, state) in [("0s --seeds 0..1", "nothing has happened"), ("1s --seeds 8..9", "there is no leader")] {
         let soak = folder.run(2, &format!("soak --duration {arguments}"));

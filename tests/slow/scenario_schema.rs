@@ -27,7 +27,7 @@ fn read(json: &Value) -> Result<Scenario, String> {
 }
 
 #[test]
-fn the_schema_in_docs_is_that_of_the_types() {
+fn the_schema_in_docs_is_up_to_date() {
     let schema = format!("{:#}\n", Scenario::schema());
     let path = root().join("docs/scenario.schema.json");
     if std::env::var_os("RAFT_BLESS").is_some() {
@@ -94,7 +94,7 @@ fn inputs() -> Vec<Value> {
 }
 
 /// Scenarios that together use every field of every type.
-fn whole() -> Vec<Value> {
+fn complete_scenarios() -> Vec<Value> {
     let mut all: Vec<Value> = inputs()
         .into_iter()
         .map(|input| json!({"inputs": [{"at_us": 7, "after_events": 2, "input": input}]}))
@@ -156,12 +156,12 @@ fn kinds(scenarios: &[Value]) -> BTreeSet<&str> {
 }
 
 #[test]
-fn every_field_and_every_kind_of_input_is_documented_and_described_and_stands_in_an_example() {
+fn every_field_has_a_description_and_every_kind_of_input_has_an_example() {
     let schema = Scenario::schema();
     let forms = schema["$defs"]["Input"]["oneOf"].as_array().unwrap();
     let all: BTreeSet<&str> = forms.iter().map(|form| form["properties"]["kind"]["const"].as_str().unwrap()).collect();
     assert_eq!(kinds(&examples()), all);
-    assert_eq!(kinds(&whole()), all);
+    assert_eq!(kinds(&complete_scenarios()), all);
     let mut fields = BTreeSet::new();
     names(&schema, &mut fields);
     assert!(fields.len() > 80, "{fields:?}");
@@ -183,7 +183,7 @@ fn every_field_and_every_kind_of_input_is_documented_and_described_and_stands_in
 fn omitted_fields_have_the_defaults_of_the_schema() {
     let of = Scenario::schema();
     let mut tried = BTreeSet::new();
-    for json in whole() {
+    for json in complete_scenarios() {
         let mut all = Vec::new();
         places("", &json, &of, &of, &mut all);
         for (pointer, of) in all {
@@ -267,7 +267,7 @@ fn the_schema_accepts_all_that_the_parser_accepts() {
         scenario.inputs.truncate(60);
         accepted(&format!("seed {seed}"), &serde_json::to_value(scenario).unwrap());
     }
-    for json in whole() {
+    for json in complete_scenarios() {
         accepted(&json.to_string(), &json);
     }
     assert!(tried > 230, "{tried}");
@@ -370,10 +370,10 @@ fn others(value: &Value, schema: &Value) -> Vec<Value> {
 }
 
 #[test]
-fn the_schema_and_the_reader_refuse_the_same_but_for_rules_between_fields() {
+fn the_schema_and_the_parser_agree_except_for_rules_between_fields() {
     let (of, schema) = (Scenario::schema(), validator());
     let (mut both, mut neither, mut met) = (0, 0, BTreeSet::new());
-    for json in whole() {
+    for json in complete_scenarios() {
         let mut all = Vec::new();
         places("", &json, &of, &of, &mut all);
         for (pointer, of) in all {

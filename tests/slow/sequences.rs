@@ -147,7 +147,7 @@ impl World {
         }
     }
 
-    fn on_its_way(&self, choice: u8) -> Option<usize> {
+    fn in_flight(&self, choice: u8) -> Option<usize> {
         let count = self.cluster.network.len();
         // Squaring favours old messages, so that some exchanges complete.
         (count > 0).then(|| usize::from(choice) * usize::from(choice) * count / (256 * 256))
@@ -165,16 +165,16 @@ impl World {
     fn act(&mut self, action: Action) {
         match action {
             Action::Deliver(choice) => {
-                let Some(at) = self.on_its_way(choice) else { return };
+                let Some(at) = self.in_flight(choice) else { return };
                 let message = self.cluster.network.remove(at);
                 self.receive(message);
             }
             Action::Lose(choice) => {
-                let Some(at) = self.on_its_way(choice) else { return };
+                let Some(at) = self.in_flight(choice) else { return };
                 self.cluster.network.remove(at);
             }
             Action::Duplicate(choice) => {
-                let Some(at) = self.on_its_way(choice) else { return };
+                let Some(at) = self.in_flight(choice) else { return };
                 self.cluster.network.push(self.cluster.network[at].clone());
             }
             Action::Exchange(one, other) => {
@@ -188,7 +188,7 @@ impl World {
                     let Some(at) = self.cluster.network.iter().position(between) else { break };
                     let message = self.cluster.network.remove(at);
                     self.receive(message);
-                    self.look();
+                    self.check_properties();
                 }
             }
             Action::Elect(choice, bits) => {
@@ -280,7 +280,7 @@ impl World {
     }
 
     /// Asserts all safety properties, and records newly acknowledged commands.
-    fn look(&mut self) {
+    fn check_properties(&mut self) {
         assert_eq!(self.cluster.violations, Vec::<String>::new());
         for message in &self.cluster.network {
             if message.body == (Body::RequestVoteReply { vote_granted: true }) {
@@ -341,7 +341,7 @@ impl World {
                 let message = self.cluster.network.remove(0);
                 self.receive(message);
             }
-            self.look();
+            self.check_properties();
             let leads = |id: &u32| self.cluster.server(*id).is_leader();
             // If there are two leaders, the one with the older term is deposed but has not noticed yet.
             let leader = self.up.iter().copied().filter(leads).max_by_key(|&id| self.cluster.server(id).current_term());
@@ -355,7 +355,7 @@ impl World {
                     continue;
                 }
                 let _ = self.cluster.step(leader, Input::LeaveJoint);
-                self.switch_off_who_was_removed(leader);
+                self.crash_removed_servers(leader);
             }
             let next = self.up.iter().copied().min_by_key(|&id| (self.cluster.server(id).next_wake_up(), id)).unwrap();
             let now = self.cluster.server(next).next_wake_up();
@@ -366,7 +366,7 @@ impl World {
         panic!("no agreement: {:#?}", self.up.iter().map(seen).collect::<Vec<_>>());
     }
 
-    fn switch_off_who_was_removed(&mut self, leader: u32) {
+    fn crash_removed_servers(&mut self, leader: u32) {
         let server = self.cluster.server(leader);
         let configuration = server.configuration().clone();
         if configuration.is_joint() || server.configuration_index() > server.commit_index() {
@@ -398,7 +398,7 @@ fn play(count: u32, members_change: bool, options: &Options, actions: &[Action])
     let mut world = World::new(count, members_change, options);
     for &action in actions {
         world.act(action);
-        world.look();
+        world.check_properties();
     }
     world.heal();
     let applied = world.cluster.applied(*world.up.first().unwrap());

@@ -9,21 +9,21 @@ use raft_sim::Property;
 use crate::rules_table::{assert_rows, read};
 
 /// Maps each `Property` variant to its doc comment.
-fn says() -> BTreeMap<String, String> {
+fn descriptions() -> BTreeMap<String, String> {
     let text = read("raft-sim/world/src/checkers/property.rs");
     let mut said = Vec::new();
-    let mut says = BTreeMap::new();
+    let mut descriptions = BTreeMap::new();
     for line in text.lines().map(str::trim) {
         if let Some(doc) = line.strip_prefix("/// ") {
             said.push(doc);
         } else {
             if let Some((name, _)) = line.split_once(" = \"") {
-                says.insert(name.to_owned(), said.join(" "));
+                descriptions.insert(name.to_owned(), said.join(" "));
             }
             said.clear();
         }
     }
-    says
+    descriptions
 }
 
 const fn checked_when(property: Property) -> &'static str {
@@ -50,9 +50,9 @@ const fn checked_when(property: Property) -> &'static str {
 
 #[test]
 fn every_property_has_its_row() {
-    let says = says();
+    let descriptions = descriptions();
     let row = |&property: &Property| {
-        let said = says.get(&format!("{property:?}")).unwrap_or_else(|| panic!("{property:?} says nothing"));
+        let said = descriptions.get(&format!("{property:?}")).unwrap_or_else(|| panic!("{property:?} says nothing"));
         format!("| {property} | {} | {said} | {} |", property.section(), checked_when(property))
     };
     let rows: Vec<String> = Property::ALL.iter().map(row).collect();

@@ -29,7 +29,7 @@ fn scenarios() -> Vec<(u64, Scenario)> {
     vec![(10 * second, quiet), (10 * second, busy), (20 * second, faulty(3, 5)), (20 * second, faulty(4, 9))]
 }
 
-fn lived(scenario: &Scenario) -> World {
+fn new_world(scenario: &Scenario) -> World {
     World::new(scenario.clone()).unwrap_or_else(|error| panic!("seed {}: {error}", scenario.seed))
 }
 
@@ -37,26 +37,26 @@ fn lived(scenario: &Scenario) -> World {
 fn fingerprints_are_those_of_the_fixture_in_steps_of_any_size() {
     let mut runs = Vec::new();
     for (until_us, scenario) in scenarios() {
-        let mut whole = lived(&scenario);
+        let mut whole = new_world(&scenario);
         assert!(whole.advance(until_us, u64::MAX).reached);
         assert!(whole.events() > 1000, "seed {} hardly ran", scenario.seed);
         let fingerprint = whole.fingerprint();
         for rate in [60, 144, 1000] {
-            let mut world = lived(&scenario);
+            let mut world = new_world(&scenario);
             while world.now().0 < until_us {
                 let step = (1_000_000 / rate).min(until_us - world.now().0);
                 world.advance(step, u64::MAX);
             }
             assert_eq!(world.fingerprint(), fingerprint, "seed {} in steps of 1/{rate} s", scenario.seed);
         }
-        let mut single = lived(&scenario);
+        let mut single = new_world(&scenario);
         while single.next_event_at().is_some_and(|at| at.0 <= until_us) {
             assert!(single.step_event());
         }
         single.advance(until_us - single.now().0, u64::MAX);
         assert_eq!(single.fingerprint(), fingerprint, "seed {} event by event", scenario.seed);
 
-        let mut unseen = lived(&scenario);
+        let mut unseen = new_world(&scenario);
         unseen.observe(false);
         unseen.advance(until_us, u64::MAX);
         assert_eq!(unseen.fingerprint(), fingerprint, "seed {}: observing changed the run", scenario.seed);
@@ -78,7 +78,7 @@ fn fingerprints_are_those_of_the_fixture_in_steps_of_any_size() {
 #[test]
 fn another_seed_gives_another_run() {
     let ends = |seed| {
-        let mut world = lived(&Scenario { seed, ..Scenario::default() });
+        let mut world = new_world(&Scenario { seed, ..Scenario::default() });
         world.advance(1_000_000, u64::MAX);
         world.fingerprint()
     };
@@ -95,7 +95,7 @@ const SWARM_US: u64 = 60_000_000;
 #[test]
 fn runs_with_every_fault_and_feature_end_with_the_fingerprints_of_the_fixture() {
     let fingerprint = |seed| {
-        let mut world = lived(&Plan::Swarm.run(seed, SWARM_US, &[]).scenario);
+        let mut world = new_world(&Plan::Swarm.run(seed, SWARM_US, &[]).scenario);
         world.observe(false);
         world.advance(SWARM_US, u64::MAX);
         assert_eq!(world.violation(), None, "seed {seed}");

@@ -235,7 +235,7 @@ fn the_architecture_lists_the_folders_in_the_order_of_their_layers() {
 
 /// The page can translate only the reasons that are constants in the module `unchanged`.
 #[test]
-fn the_world_takes_each_reason_why_nothing_changes_from_the_list() {
+fn the_world_builds_nothing_to_change_errors_only_from_the_listed_reasons() {
     for path in sources(&root().join("raft-sim/world/src/world")) {
         let source = read_to_string(&path).unwrap();
         assert!(

@@ -48,7 +48,7 @@ fn always_followed(source: String) -> String {
 
 #[test]
 #[ignore = "slow"]
-fn without_mutations_the_machine_code_is_that_of_a_server_that_never_asks_for_a_rule() {
+fn without_rule_switches_the_rule_checks_leave_no_machine_code() {
     let as_it_is = copy("mutations-as-it-is", |source| source);
     let asks_nothing = copy("mutations-asks-nothing", always_followed);
     assert!(!fs::read_to_string(asks_nothing.join("replication.rs")).unwrap().contains("follows(Rule"));

@@ -55,7 +55,7 @@ fn every_rule_has_stored_searches() {
 /// A rule whose median search needed at most five runs must still be detected within twenty. The margin is needed
 /// because a seed may give a different run than when the fixture was recorded.
 #[test]
-fn rules_that_showed_within_five_runs_still_do() {
+fn rules_detected_within_five_runs_are_still_detected_quickly() {
     let mut looked_at = 0;
     for Searched { rule, duration_us, searches } in &all() {
         let Some(median) = searches.get(searches.len() / 2).filter(|search| search.caught_by.is_some()) else {

@@ -61,7 +61,7 @@ fn all(name: &str) -> Vec<Explored> {
 }
 
 /// For rules whose absence the search for violations cannot detect, the reason.
-const fn why_not(rule: Rule) -> Option<&'static str> {
+const fn why_undetectable(rule: Rule) -> Option<&'static str> {
     Some(match rule {
         Rule::CandidateYieldsToLeader | Rule::TimerResetOnlyByLeaderOrVote | Rule::PreVoteIsNoContact => {
             "it only affects progress"
@@ -78,7 +78,7 @@ const fn why_not(rule: Rule) -> Option<&'static str> {
 /// For each of `Rule::ALL`, the properties that the searches found violated, or the reason why they found none.
 pub(crate) fn violated_properties() -> Vec<String> {
     let describe = |explored: &Explored| {
-        why_not(explored.rule).map_or_else(|| explored.properties(), |why| format!("none found: {why}"))
+        why_undetectable(explored.rule).map_or_else(|| explored.properties(), |why| format!("none found: {why}"))
     };
     all("rules-explored.jsonl").iter().map(describe).collect()
 }
@@ -86,16 +86,16 @@ pub(crate) fn violated_properties() -> Vec<String> {
 #[test]
 fn every_rule_is_found_by_a_search_or_cannot_be() {
     let (native, chromium) = (all("rules-explored.jsonl"), all("rules-explored-chromium.jsonl"));
-    for (explored, in_vain) in
+    for (explored, misses_allowed) in
         native.iter().map(|explored| (explored, 0)).chain(chromium.iter().map(|explored| (explored, 1)))
     {
         let (rule, searches) = (explored.rule, explored.searches.len());
-        if why_not(rule).is_some() {
+        if why_undetectable(rule).is_some() {
             assert_eq!(explored.found(), 0, "{rule}");
         } else {
             // In Chromium, one search per rule may run out of time.
             assert!(
-                searches >= 20 && explored.found() + in_vain >= searches,
+                searches >= 20 && explored.found() + misses_allowed >= searches,
                 "{rule}: {} of {searches}",
                 explored.found()
             );
@@ -123,7 +123,7 @@ pub(crate) fn bytes_of(text: &str) -> Vec<u8> {
 
 /// Each stored counterexample still violates a recorded property, and violates none once the rule is enabled.
 #[test]
-fn the_linked_stories_are_violations_and_end_well_with_the_rule() {
+fn the_stored_counterexamples_violate_a_property_only_without_their_rule() {
     let mut played = 0;
     for Explored { rule, searches, story } in &all("rules-explored.jsonl") {
         let Some(story) = story else { continue };

@@ -113,7 +113,7 @@ fn replayed_until(run: &NarratedRun, end: Time) -> World {
 }
 
 #[test]
-fn each_story_hurts_without_its_rule_and_not_with_it() {
+fn each_story_does_harm_without_its_rule_and_none_with_it() {
     for (rule, script) in scripts() {
         let (off, on) = (script.run(rule, &[rule]), script.run(rule, &[]));
         let (broken, whole) = (replayed(&off), replayed(&on));
@@ -186,7 +186,7 @@ fn the_search_finds_an_unverified_commit() {
 }
 
 #[test]
-fn a_fork_that_remains_is_told() {
+fn a_story_reports_logs_that_stay_diverged() {
     let script = [
         "S1 elect to S2 rounds 1",
         "S3 elect to S2 rounds 1",

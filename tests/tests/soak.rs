@@ -44,7 +44,7 @@ struct Outcome {
     violation: Option<String>,
 }
 
-fn live(scenario: Scenario, seconds: u64) -> Outcome {
+fn run(scenario: Scenario, seconds: u64) -> Outcome {
     let seed = scenario.seed;
     let mut world = World::new(scenario).unwrap_or_else(|error| panic!("seed {seed}: {error}"));
     world.observe(false);
@@ -58,7 +58,7 @@ fn live(scenario: Scenario, seconds: u64) -> Outcome {
 }
 
 /// Runs the seeds on two threads, and returns the outcomes by seed.
-fn live_all(seeds: RangeInclusive<u64>, seconds: u64, rules_off: &[Rule]) -> BTreeMap<u64, Outcome> {
+fn run_all(seeds: RangeInclusive<u64>, seconds: u64, rules_off: &[Rule]) -> BTreeMap<u64, Outcome> {
     let (next, outcomes) = (AtomicU64::new(*seeds.start()), Mutex::new(BTreeMap::new()));
     std::thread::scope(|threads| {
         for _ in 0..2 {
@@ -68,7 +68,7 @@ fn live_all(seeds: RangeInclusive<u64>, seconds: u64, rules_off: &[Rule]) -> BTr
                     if !seeds.contains(&seed) {
                         break;
                     }
-                    let outcome = live(scenario(seed, seconds, rules_off), seconds);
+                    let outcome = run(scenario(seed, seconds, rules_off), seconds);
                     outcomes.lock().unwrap().insert(seed, outcome);
                 }
             });
@@ -81,7 +81,7 @@ fn live_all(seeds: RangeInclusive<u64>, seconds: u64, rules_off: &[Rule]) -> BTr
 fn found_without(rule: Rule, seeds: u64) -> Option<(u64, String)> {
     const AT_A_TIME: u64 = 20;
     (1..=seeds).step_by(AT_A_TIME as usize).find_map(|first| {
-        let outcomes = live_all(first..=first + AT_A_TIME - 1, 60, &[rule]);
+        let outcomes = run_all(first..=first + AT_A_TIME - 1, 60, &[rule]);
         outcomes.into_iter().find_map(|(seed, outcome)| Some((seed, outcome.violation?)))
     })
 }
@@ -111,7 +111,7 @@ fn manual_a_thousand_random_minutes_break_no_property() {
 }
 
 fn check_random_minutes(runs: u64) {
-    let outcomes = live_all(1..=runs, 60, &[]);
+    let outcomes = run_all(1..=runs, 60, &[]);
     let sum = |of: fn(&Outcome) -> u64| outcomes.values().map(of).sum::<u64>();
     println!(
         "seeds 1 to {runs}, 60 virtual seconds each: {} events, {} entries committed, {} leaders",

@@ -56,7 +56,7 @@ mod tests {
     }
 
     #[test]
-    fn spans_may_have_a_fraction() {
+    fn durations_may_have_a_fraction() {
         for (text, us) in [("1.5s", 1_500_000), ("0.001ms", 1), ("1.05 min", 63_000_000)] {
             assert_eq!(duration_us(text), Ok(us));
         }
@@ -66,7 +66,7 @@ mod tests {
     }
 
     #[test]
-    fn spans_have_units() {
+    fn durations_have_units() {
         for (text, us) in
             [("7us", 7), ("250ms", 250_000), ("90s", 90_000_000), ("10 min", 600_000_000), ("2h", 7_200_000_000)]
         {

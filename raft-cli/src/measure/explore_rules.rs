@@ -80,7 +80,7 @@ struct Searched {
     /// The CPU time until the end of the last epoch, in milliseconds.
     cpu_ms: u64,
     #[serde(flatten, skip_serializing_if = "Option::is_none")]
-    found: Option<Told>,
+    found: Option<Shortest>,
 }
 
 impl Detection for Searched {
@@ -91,7 +91,7 @@ impl Detection for Searched {
 
 /// The shortest counterexample among an epoch's findings.
 #[derive(Clone, Serialize, Debug)]
-struct Told {
+struct Shortest {
     #[serde(skip_serializing_if = "Option::is_none")]
     property: Option<&'static str>,
     /// The number of steps in the counterexample.
@@ -107,10 +107,10 @@ struct Told {
 pub(crate) fn explore_rules(args: &ExploreRules, out: &mut impl Write) -> Result<Verdict, Error> {
     let search = |rule, seed| search(args, rule, seed).map_err(|why| Error::Scenario(why.to_string()));
     search_each(&args.rules, args.seeds.clone(), args.jobs, search, |rule, searches| {
-        let told = searches.iter().filter_map(|searched| searched.found.as_ref());
-        let shortest = told.min_by_key(|told| told.steps);
-        let story = shortest.map(|told| told.story.clone());
-        let sentences = shortest.map(|told| told.sentences.clone()).unwrap_or_default();
+        let finding = searches.iter().filter_map(|searched| searched.found.as_ref());
+        let shortest = finding.min_by_key(|finding| finding.steps);
+        let story = shortest.map(|finding| finding.story.clone());
+        let sentences = shortest.map(|finding| finding.sentences.clone()).unwrap_or_default();
         write_line(out, &Explored { rule, searches, story, sentences })?;
         Ok(out.flush()?)
     })
@@ -132,11 +132,11 @@ fn search(args: &ExploreRules, rule: Rule, seed: u64) -> Result<Searched, Scenar
         searched.found = if args.harm {
             let epoch = search.harm_epoch(number)?;
             count(epoch.runs, epoch.moves);
-            tell_harm(&epoch.found)?
+            shortest_harm(&epoch.found)?
         } else {
             let epoch = search.epoch(number)?;
             count(epoch.runs, epoch.actions);
-            tell(&search, &epoch.found)?
+            shortest_violation(&search, &epoch.found)?
         };
         if searched.found.is_some() || begun.passed().as_micros() >= args.cpu_max.into() || interrupted() {
             break;
@@ -146,24 +146,24 @@ fn search(args: &ExploreRules, rule: Rule, seed: u64) -> Result<Searched, Scenar
 }
 
 /// Shrinks the findings, and returns the shortest that can be replayed as a timed scenario.
-fn tell(search: &Search, found: &[Found]) -> Result<Option<Told>, ScenarioError> {
+fn shortest_violation(search: &Search, found: &[Found]) -> Result<Option<Shortest>, ScenarioError> {
     let begun = CpuTime::now();
     let Some(Counterexample { scenario, property, steps, .. }) = shortest_story(search, found)? else {
         return Ok(None);
     };
-    Ok(property.map(|property| Told::new(&scenario, Some(property.name()), steps.len(), &begun)))
+    Ok(property.map(|property| Shortest::new(&scenario, Some(property.name()), steps.len(), &begun)))
 }
 
 /// Returns the shortest harmful run. Its steps are the sentences up to the harm, plus one sentence for the harm.
-fn tell_harm(found: &[HarmfulRun]) -> Result<Option<Told>, ScenarioError> {
+fn shortest_harm(found: &[HarmfulRun]) -> Result<Option<Shortest>, ScenarioError> {
     let begun = CpuTime::now();
     let Some(story) = HarmStory::shortest(found)? else { return Ok(None) };
     let up_to_harm = story.steps.partition_point(|step| step.at < story.harm.at) + 1;
-    let told = Told::new(&story.scenario, None, up_to_harm + 1, &begun);
-    Ok(Some(Told { sentences: story.steps, ..told }))
+    let finding = Shortest::new(&story.scenario, None, up_to_harm + 1, &begun);
+    Ok(Some(Shortest { sentences: story.steps, ..finding }))
 }
 
-impl Told {
+impl Shortest {
     fn new(scenario: &Scenario, property: Option<&'static str>, steps: usize, begun: &CpuTime) -> Self {
         let story = scenario.to_bytes().map(|bytes| BASE64_URL_SAFE_NO_PAD.encode(bytes)).unwrap_or_default();
         Self { property, steps, shrink_ms: begun.passed().as_millis() as u64, story, sentences: Vec::new() }

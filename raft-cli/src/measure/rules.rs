@@ -11,7 +11,7 @@ use crate::args::values::{duration_us, rule};
 use crate::measure::cpu_time::CpuTime;
 use crate::measure::rule_searches::{Detection, search_each};
 use crate::search::soak::outcome::{Kind, Outcome};
-use crate::search::soak::{live, plan};
+use crate::search::soak::{plan, run_catching_panics};
 use crate::shared::error::Error;
 use crate::shared::interrupt::interrupted;
 use crate::{Verdict, write_line};
@@ -96,8 +96,8 @@ fn search(args: &Rules, rule: Rule, first_seed: u64) -> Search {
     let mut undecided = 0;
     let mut caught_by = None;
     while caught_by.is_none() && !given_up(runs) && !interrupted() {
-        let outcome = live(args.faults, &args.faults.run(first_seed + runs, args.duration, &[rule]));
-        caught_by = broken(&outcome);
+        let outcome = run_catching_panics(args.faults, &args.faults.run(first_seed + runs, args.duration, &[rule]));
+        caught_by = failure_reason(&outcome);
         undecided += u64::from(matches!(outcome.kind(), Kind::Undecided | Kind::Unlivable));
         runs += 1;
     }
@@ -105,7 +105,7 @@ fn search(args: &Rules, rule: Rule, first_seed: u64) -> Search {
 }
 
 /// Why a run failed, or `None` if it did not fail.
-fn broken(outcome: &Outcome) -> Option<String> {
+fn failure_reason(outcome: &Outcome) -> Option<String> {
     match outcome.kind() {
         Kind::Holds | Kind::Undecided | Kind::Unlivable => None,
         Kind::Violated => outcome.property.clone(),

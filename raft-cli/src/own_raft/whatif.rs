@@ -138,10 +138,10 @@ fn search(
     let search = WhatIfSearch::new(start(runner, "search", Some(source))?.0, &args.servers, args.seed);
     let mut search = search.map_err(|error| Stop::Other(Error::Program(error.to_string())))?;
     let progress = Progress::start(args.runs, "runs");
-    let mut goes_on = Ok(true);
-    while goes_on == Ok(true) && !interrupted() {
+    let mut continues = Ok(true);
+    while continues == Ok(true) && !interrupted() {
         let earlier = search.findings().verdict;
-        goes_on = search.advance(&mut rafts, args.runs);
+        continues = search.advance(&mut rafts, args.runs);
         let found = search.findings();
         progress.set_position(found.runs);
         if found.verdict > earlier && !found.is_final && found.runs < args.runs && !args.json {
@@ -149,7 +149,7 @@ fn search(
         }
     }
     findings.clone_from(search.findings());
-    Ok(goes_on.map(drop)?)
+    Ok(continues.map(drop)?)
 }
 
 /// Prints an interim verdict. The search continues until it finds harm, but the user may want to fix the code first.

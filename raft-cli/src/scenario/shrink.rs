@@ -37,12 +37,12 @@ pub(crate) fn shrink(args: &Shrink) -> Result<Verdict, Error> {
 
     interrupt::catch();
     let progress = Progress::waiting("Shrinking");
-    let mut goes_on = |inputs| {
+    let mut continues = |inputs| {
         progress.set_status(&format!("{inputs} of {before} inputs are left"));
         !interrupt::interrupted()
     };
     let (shortened, conclusion) =
-        shorten_while(&scenario, until_us, &mut goes_on).map_err(|why| Error::Scenario(why.to_string()))?;
+        shorten_while(&scenario, until_us, &mut continues).map_err(|why| Error::Scenario(why.to_string()))?;
     drop(progress);
 
     let Some(property) = shortened.property else {

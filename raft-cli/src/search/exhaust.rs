@@ -11,7 +11,7 @@ use raft_sim::explore::{Counterexample, Exhaustive, Level, Shrunk, SmallWorld, T
 use serde::Serialize;
 
 use crate::args::values::{duration_us, rule};
-use crate::search::explore::{save_story, tell_story};
+use crate::search::explore::{save_story, write_counterexample};
 use crate::shared::error::Error;
 use crate::shared::interrupt::interrupted;
 use crate::shared::output::note;
@@ -148,7 +148,7 @@ impl Line {
         }
     }
 
-    fn tell(&self) {
+    fn print_progress(&self) {
         let Self { depth, all, unique, bytes, ms, per_second, .. } = self;
         note!(
             "{depth} steps: {all} states, {unique} unique, {ms} ms, {per_second} states/s, {} bytes per unique state",
@@ -209,10 +209,10 @@ pub(crate) fn exhaust(args: &Exhaust, out: &mut impl Write) -> Result<Verdict, E
             write_line(out, &line)?;
             out.flush()?;
         } else {
-            line.tell();
+            line.print_progress();
         }
     };
-    let story = tell(args, &search, (ended, tally, found), since, out)?;
+    let story = write_result(args, &search, (ended, tally, found), since, out)?;
     let verdict = match ended {
         // Scripts rely on the documented exit code 0 for a search that ends at the limit which they set.
         Ended::Memory | Ended::Time => Verdict::Holds,
@@ -222,7 +222,7 @@ pub(crate) fn exhaust(args: &Exhaust, out: &mut impl Write) -> Result<Verdict, E
 }
 
 /// Prints the result, and returns its counterexample.
-fn tell(
+fn write_result(
     args: &Exhaust,
     search: &Exhaustive,
     (ended, tally, found): (Ended, Tally, Option<Shrunk>),
@@ -243,7 +243,7 @@ fn tell(
         Ended::Time => note!("stopped: time limit reached"),
         Ended::Violation | Ended::Depth | Ended::Nothing | Ended::Interrupted => {}
     }
-    line.tell();
+    line.print_progress();
     if args.json {
         write_line(out, &line)?;
     } else {
@@ -259,7 +259,7 @@ fn tell(
     let Some(found) = found else { return Ok(None) };
     let story = found.counterexample().map_err(|why| Error::Scenario(why.to_string()))?;
     if let Some(story) = story.as_ref().filter(|_| !args.json) {
-        tell_story(&story.scenario, &story.steps, out)?;
+        write_counterexample(&story.scenario, &story.steps, out)?;
     }
     Ok(story)
 }

@@ -5,18 +5,18 @@ use std::num::NonZeroUsize;
 use std::sync::{Mutex, PoisonError, mpsc};
 use std::thread;
 
-/// Runs `work` on each item with `jobs` threads (default: one per processor), and passes the results to `hand_on` in
-/// the order of the items. Stops early if `hand_on` fails.
+/// Runs `work` on each item with `jobs` threads (default: one per processor), and passes the results to `consume` in
+/// the order of the items. Stops early if `consume` fails.
 pub(crate) fn in_parallel<T, R: Send, E>(
     jobs: Option<NonZeroUsize>,
     items: impl Iterator<Item = T> + Send,
     work: impl Fn(T) -> R + Sync,
-    mut hand_on: impl FnMut(R) -> Result<(), E>,
+    mut consume: impl FnMut(R) -> Result<(), E>,
 ) -> Result<(), E> {
     let items = Mutex::new((0_u64..).zip(items).fuse());
     let jobs = jobs.or_else(|| thread::available_parallelism().ok()).map_or(1, NonZeroUsize::get);
     thread::scope(|scope| {
-        // The bounded channel pauses the workers while `hand_on` is slow. Results that finish early wait in `waiting`.
+        // The bounded channel pauses the workers while `consume` is slow. Results that finish early wait in `waiting`.
         let (sender, receiver) = mpsc::sync_channel(jobs * 4);
         for _ in 0..jobs {
             let (sender, items, work) = (sender.clone(), &items, &work);
@@ -25,7 +25,7 @@ pub(crate) fn in_parallel<T, R: Send, E>(
                     let next = items.lock().unwrap_or_else(PoisonError::into_inner).next();
                     let Some((at, item)) = next else { break };
                     if sender.send((at, work(item))).is_err() {
-                        // The receiver is gone, because `hand_on` has failed.
+                        // The receiver is gone, because `consume` has failed.
                         break;
                     }
                 }
@@ -37,7 +37,7 @@ pub(crate) fn in_parallel<T, R: Send, E>(
         for (at, result) in receiver {
             waiting.insert(at, result);
             while let Some(result) = waiting.remove(&turn) {
-                hand_on(result)?;
+                consume(result)?;
                 turn += 1;
             }
         }
@@ -75,7 +75,7 @@ mod tests {
     }
 
     #[test]
-    fn a_result_that_cannot_be_handed_on_ends_the_work() {
+    fn an_error_in_the_consumer_ends_the_work() {
         let items: Vec<u64> = (0..100_000).collect();
         let done = AtomicUsize::new(0);
         let work = |_: &u64| done.fetch_add(1, Ordering::Relaxed);

@@ -216,7 +216,7 @@ fn the_key_is_right_and_its_answers_vary() {
 
 #[test]
 #[ignore = "slow"]
-fn a_fate_that_the_next_election_does_not_decide_comes_with_its_future() {
+fn the_key_shows_the_elections_if_an_entry_takes_several_to_decide() {
     let sheet = &sheets(13, "--seed 7")[12];
     assert!(sheet.1[2].concat().contains("several elections"));
     mark_sheet(sheet);

@@ -55,7 +55,7 @@ struct Node {
     server: Option<Server>,
     now: Time,
     /// The number of restarts. It is added to the seed, so that each start draws different numbers.
-    lives: u64,
+    restarts: u64,
     /// The state machine: the command applied at each index from 1, as [`Cluster::applied`] returns it.
     machine: Vec<String>,
     saves: Vec<raft_core::Save>,
@@ -121,13 +121,13 @@ impl Cluster {
     /// # Errors
     /// If the disk's content is invalid.
     pub fn start(&mut self, id: u32, beginning: Configuration, disk: Durable) -> Result<(), InvalidStart> {
-        let (now, lives) = self.nodes.get(&id).map_or((Time::ZERO, 0), |node| (node.now, node.lives + 1));
-        let options = Options { seed: self.options.seed.wrapping_add(lives), ..self.options.clone() };
+        let (now, restarts) = self.nodes.get(&id).map_or((Time::ZERO, 0), |node| (node.now, node.restarts + 1));
+        let options = Options { seed: self.options.seed.wrapping_add(restarts), ..self.options.clone() };
         let server =
             Server::start(ServerId(id), beginning.clone(), options, disk.clone(), now)?.with_limits(self.limits);
         let machine = disk.snapshot.as_ref().map_or_else(Vec::new, |snapshot| lines(&snapshot.data));
         let (saves, waiting) = (Vec::new(), Vec::new());
-        self.nodes.insert(id, Node { beginning, disk, server: Some(server), now, lives, machine, saves, waiting });
+        self.nodes.insert(id, Node { beginning, disk, server: Some(server), now, restarts, machine, saves, waiting });
         Ok(())
     }
 

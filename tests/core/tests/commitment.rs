@@ -105,7 +105,7 @@ fn figure_8_c_a_leader_counts_only_the_entry_of_its_own_term() {
 }
 
 #[test]
-fn a_deposed_leader_completes_a_commitment_safely() {
+fn a_deposed_leader_can_safely_commit_with_delayed_acknowledgements() {
     // S1 leads term 1. While the acknowledgements of its entry are still in flight, S4 wins term 2.
     let mut cluster = Cluster::with_logs(0, &[&[], &[], &[], &[], &[]], &as_in_the_figures()).unwrap();
     assert!(cluster.elect(1, &[1, 2, 3, 4, 5]));

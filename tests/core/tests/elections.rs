@@ -99,7 +99,7 @@ fn one_server_alone_is_its_own_majority_once_its_vote_is_durable() {
 }
 
 #[test]
-fn a_higher_term_deposes_a_leader_before_its_message_is_looked_at() {
+fn a_higher_term_deposes_a_leader_before_the_message_is_processed() {
     let mut cluster = five(0);
     assert!(cluster.elect(1, &[1, 2, 3, 4, 5]));
     cluster.time_out(5);
@@ -115,7 +115,7 @@ fn a_higher_term_deposes_a_leader_before_its_message_is_looked_at() {
 }
 
 #[test]
-fn a_candidate_yields_to_whoever_won_its_term() {
+fn a_candidate_yields_to_the_leader_of_its_term() {
     let mut cluster = five(0);
     cluster.time_out(1);
     cluster.time_out(2);
@@ -126,7 +126,7 @@ fn a_candidate_yields_to_whoever_won_its_term() {
 }
 
 #[test]
-fn asking_in_an_older_term_is_refused_and_answered_with_the_newer() {
+fn a_vote_request_of_an_older_term_is_refused_with_the_current_term() {
     let mut cluster = five(3);
     let old = Message {
         from: ServerId(2),
@@ -144,7 +144,7 @@ fn asking_in_an_older_term_is_refused_and_answered_with_the_newer() {
 }
 
 #[test]
-fn only_a_granted_vote_or_the_leaders_word_sets_the_timer_anew() {
+fn a_heartbeat_resets_the_election_timer_and_a_refused_vote_does_not() {
     // S1's log is newer, so it refuses S2's requests. Those requests must not reset S1's election timer.
     let mut cluster = Cluster::with_logs(1, &[&[1, 1], &[1], &[1]], &as_in_the_figures()).unwrap();
     let before = cluster.server(1).election_timer();
@@ -180,7 +180,7 @@ fn a_server_votes_once_in_a_term_and_repeats_that_vote_when_asked_again() {
 }
 
 #[test]
-fn a_vote_leaves_only_when_it_is_durable_and_survives_a_crash() {
+fn a_vote_is_sent_only_when_it_is_durable_and_survives_a_crash() {
     let mut cluster = five(0);
     cluster.time_out(1);
     cluster.disks_are_instant = false;
@@ -223,7 +223,7 @@ fn up_to_date_compares_the_last_term_first_and_then_the_length() {
 }
 
 #[test]
-fn a_candidate_remembers_who_refused_each_once() {
+fn a_candidate_records_each_refusal_once() {
     let mut cluster = Cluster::with_logs(1, &[&[], &[1], &[]], &as_in_the_figures()).unwrap();
     cluster.time_out(1);
     cluster.deliver_one(|message| message.to.0 == 2);
@@ -336,7 +336,7 @@ fn a_candidate_whose_requests_are_lost_tries_again_in_the_next_term() {
 }
 
 #[test]
-fn a_leader_cannot_be_timed_out_and_a_stranger_cannot_stand() {
+fn neither_a_leader_nor_a_non_member_starts_an_election() {
     let mut cluster = five(0);
     assert!(cluster.elect(1, &[1, 2, 3, 4, 5]));
     assert_eq!(cluster.step(1, Input::TimeOut), Err(Rejected::LeaderHasNoElectionTimer));
@@ -417,7 +417,7 @@ fn a_leader_that_is_woken_early_sends_nothing() {
 }
 
 #[test]
-fn a_leader_that_is_told_to_sends_its_heartbeats_at_once_and_then_waits_as_long_as_ever() {
+fn a_requested_heartbeat_is_sent_at_once_and_restarts_the_interval() {
     let mut cluster = five(0);
     assert_eq!(cluster.step(2, Input::Heartbeat), Err(Rejected::NotLeader { leader: None }));
     assert!(cluster.elect(1, &[1, 2, 3, 4, 5]));

@@ -147,7 +147,7 @@ fn with_check_quorum_a_leader_that_hears_from_no_quorum_steps_down() {
 }
 
 #[test]
-fn with_check_quorum_servers_hold_on_to_a_leader_they_hear_from() {
+fn with_check_quorum_servers_ignore_candidates_while_they_hear_the_leader() {
     let mut cluster = led_by_s1(false, true);
     cluster.time_out(5);
     cluster.time_out(5);
@@ -207,7 +207,7 @@ fn in_a_partial_partition_pre_vote_alone_makes_no_progress_and_check_quorum_does
 }
 
 #[test]
-fn a_leadership_is_handed_over_within_a_round_trip() {
+fn a_transfer_updates_the_target_and_makes_it_leader() {
     for (pre_vote, check_quorum) in [(false, false), (true, true)] {
         let mut cluster = led_by_s1(pre_vote, check_quorum);
         cluster.propose(1, "x").unwrap();
@@ -226,7 +226,7 @@ fn a_leadership_is_handed_over_within_a_round_trip() {
 }
 
 #[test]
-fn a_hand_over_that_fails_ends_after_an_election_timeout_and_the_leader_goes_on() {
+fn a_failed_transfer_ends_after_an_election_timeout_and_the_leader_continues() {
     let mut cluster = led_by_s1(false, false);
     cluster.crash(3);
     cluster.propose(1, "x").unwrap();
@@ -242,7 +242,7 @@ fn a_hand_over_that_fails_ends_after_an_election_timeout_and_the_leader_goes_on(
 }
 
 #[test]
-fn a_leadership_goes_only_to_another_voter_and_only_from_the_leader() {
+fn only_the_leader_transfers_leadership_and_only_to_another_voter() {
     let mut cluster = led_by_s1(false, false);
     let to = |id| Err(Rejected::NoTransferTo { to: ServerId(id) });
     assert_eq!(cluster.step(1, Input::Transfer(ServerId(1))), to(1));
@@ -252,7 +252,7 @@ fn a_leadership_goes_only_to_another_voter_and_only_from_the_leader() {
 }
 
 #[test]
-fn a_request_to_time_out_from_an_older_term_or_from_no_leader_starts_nothing() {
+fn timeout_now_from_an_older_term_or_a_non_leader_starts_no_election() {
     let mut cluster = led_by_s1(false, false);
     let told = |from, term| raft_core::Message {
         from: ServerId(from),

@@ -24,7 +24,7 @@ fn counted(cluster: &Cluster, leader: u32) -> Vec<(u64, Tally)> {
 // Tests of when a configuration takes effect.
 
 #[test]
-fn a_configuration_counts_from_when_it_is_appended() {
+fn a_configuration_takes_effect_when_it_is_appended() {
     let mut cluster = led(3, 1, &Options::default());
     assert_eq!(cluster.change_voters(1, &[1, 2, 3, 4]), Ok(Some(EntryId::new(2, 1))));
     assert_eq!((cluster.configuration(1).as_str(), cluster.followers(1)), ("1 2 3 4", vec![2, 3, 4]));
@@ -42,7 +42,7 @@ fn a_configuration_counts_from_when_it_is_appended() {
 }
 
 #[test]
-fn a_configuration_that_is_truncated_counts_no_longer_on_leader_and_follower_and_after_a_restart() {
+fn a_truncated_configuration_is_undone_on_leader_and_follower_and_after_a_restart() {
     let mut cluster = led(5, 0, &Options::default());
     cluster.change_voters(1, &[1, 2, 3, 4]).unwrap();
     cluster.deliver_among(&[1, 2]);
@@ -153,7 +153,7 @@ fn the_bug_of_2015(options: &Options) -> (Vec<Rejected>, Vec<String>) {
 }
 
 #[test]
-fn two_leaders_changes_from_the_same_members_need_not_overlap() {
+fn the_own_term_commit_rule_prevents_the_membership_bug_of_2015() {
     let (refused, violations) = the_bug_of_2015(&as_in_the_figures());
     let of_term = |term| Rejected::NothingCommittedInTerm { term: Term(term) };
     assert_eq!((refused, violations), (vec![of_term(1), of_term(2)], vec![]));
@@ -219,7 +219,7 @@ fn a_cluster_of_one_grows_to_three_and_shrinks_back_to_one() {
 }
 
 #[test]
-fn of_an_even_number_more_than_half_are_needed() {
+fn an_even_number_of_voters_needs_more_than_half() {
     for (voters, alive, decides) in [(2, 1, false), (4, 2, false), (4, 3, true), (6, 3, false), (6, 4, true)] {
         let mut cluster = led(voters, 0, &Options::default());
         let group: Vec<u32> = (1..=alive).collect();
@@ -255,7 +255,7 @@ fn a_candidate_that_is_not_in_the_voters_configuration_gets_its_vote() {
 }
 
 #[test]
-fn a_server_that_knows_nobody_waits_for_the_log_and_never_stands() {
+fn a_server_without_a_configuration_starts_no_election() {
     for pre_vote in [false, true] {
         let mut cluster = led(3, 1, &Options { pre_vote, ..Options::default() });
         assert_eq!(cluster.step(4, Input::TimeOut), Err(Rejected::NotAVoter));
@@ -279,7 +279,7 @@ fn a_server_that_knows_nobody_waits_for_the_log_and_never_stands() {
 }
 
 #[test]
-fn a_snapshot_that_would_know_nobody_is_not_taken() {
+fn a_snapshot_without_a_configuration_is_not_taken() {
     // S4 receives and applies only the entry before the one that adds it, and is then asked for a snapshot.
     let options = Options { entries_per_append_max: 1, entries_in_flight_max: 1, ..Options::default() };
     let mut cluster = led(3, 1, &options);
@@ -300,7 +300,7 @@ fn a_snapshot_that_would_know_nobody_is_not_taken() {
 }
 
 #[test]
-fn the_leadership_goes_only_to_a_voter() {
+fn leadership_is_transferred_only_to_a_voter() {
     let mut cluster = led(3, 2, &Options::default());
     cluster.change(1, to(&[1, 2, 3], &[4])).unwrap();
     cluster.deliver(|_| true);
@@ -331,7 +331,7 @@ fn a_server_starts_with_the_latest_configuration_of_its_disk() {
 }
 
 #[test]
-fn an_entry_with_a_configuration_in_which_nobody_counts_is_refused() {
+fn a_configuration_entry_without_voters_is_refused() {
     let mut cluster = Cluster::with_logs(1, &[&[1], &[1], &[1]], &as_in_the_figures()).unwrap();
     let nobody = Payload::Configuration(Configuration::unknown().into());
     let body = Body::AppendEntries {
@@ -347,7 +347,7 @@ fn an_entry_with_a_configuration_in_which_nobody_counts_is_refused() {
 }
 
 #[test]
-fn a_leader_that_hands_over_changes_nothing_meanwhile() {
+fn a_leader_refuses_membership_changes_during_a_transfer() {
     let mut cluster = Cluster::with_logs(0, &[&[], &[], &[], &[]], &Options::default()).unwrap();
     assert!(cluster.elect(1, &[1, 2, 3, 4]));
     let away = Change { catch_up: false, stays_joint: true, ..Change::to_voters([1, 2].map(ServerId)) };

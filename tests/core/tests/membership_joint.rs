@@ -11,7 +11,7 @@ fn staying_joint(voters: &[u32]) -> Change {
 }
 
 #[test]
-fn from_three_to_five_takes_two_of_the_three_and_three_of_the_five_and_is_left_by_itself() {
+fn growing_from_three_to_five_needs_both_majorities_and_leaves_joint_consensus_automatically() {
     let mut cluster = led(3, 2, &Options::default());
     assert_eq!(cluster.change_voters(1, &[1, 2, 3, 4, 5]), Ok(Some(EntryId::new(2, 1))));
     assert_eq!(cluster.configuration(1), "1 2 3 > 1 2 3 4 5");
@@ -72,14 +72,14 @@ fn voters_become_learners_and_learners_voters_in_one_change() {
 }
 
 #[test]
-fn one_voter_in_anothers_place_takes_both_majorities() {
+fn replacing_one_voter_uses_joint_consensus() {
     let mut cluster = led(3, 1, &Options::default());
     cluster.change_voters(1, &[1, 2, 4]).unwrap();
     assert_eq!(cluster.configuration(1), "1 2 3 > 1 2 4");
 }
 
 #[test]
-fn a_joint_configuration_that_stays_is_left_when_that_is_asked_for() {
+fn with_stays_joint_the_joint_configuration_is_left_only_on_request() {
     let mut cluster = led(3, 2, &Options::default());
     assert_eq!(cluster.step(1, Input::LeaveJoint), Err(Rejected::NotJoint));
     cluster.change(1, staying_joint(&[1, 4, 5])).unwrap();
@@ -263,7 +263,7 @@ fn joint_that_stays(options: Options) -> Cluster {
 }
 
 #[test]
-fn check_quorum_needs_to_hear_from_both_halves() {
+fn check_quorum_needs_both_majorities() {
     let cases: [(&[u32], bool); 4] = [(&[1, 2], false), (&[1, 4], false), (&[1, 3, 2], false), (&[1, 2, 4], true)];
     for (group, stays) in cases {
         let mut cluster = joint_that_stays(Options { check_quorum: true, ..Options::default() });
@@ -284,7 +284,7 @@ fn check_quorum_needs_to_hear_from_both_halves() {
 }
 
 #[test]
-fn a_pre_vote_and_a_vote_need_both_halves() {
+fn a_pre_vote_and_a_vote_need_both_majorities() {
     let cases: [(&[u32], bool); 3] = [(&[1, 2, 3], false), (&[1, 4, 5], false), (&[1, 3, 5], true)];
     for pre_vote in [true, false] {
         for (group, wins) in cases {

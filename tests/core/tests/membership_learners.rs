@@ -70,7 +70,7 @@ fn a_learner_is_sent_the_log_and_counts_neither_for_commits_nor_for_elections() 
 }
 
 #[test]
-fn a_learner_never_stands() {
+fn a_learner_never_starts_an_election() {
     let mut cluster = led(3, 1, &Options::default());
     cluster.change(1, to(&[1, 2, 3], &[4])).unwrap();
     cluster.deliver(|_| true);
@@ -159,7 +159,7 @@ fn a_learner_catches_up_round_by_round_until_one_is_shorter_than_an_election_tim
 }
 
 #[test]
-fn a_learner_that_is_slow_for_ten_rounds_is_given_up_and_stays_a_learner() {
+fn a_promotion_is_abandoned_after_ten_slow_rounds() {
     let mut cluster = promoting_a_busy_learner();
     for _ in 0..9 {
         round_of(&mut cluster, 200_000);
@@ -192,7 +192,7 @@ fn a_learner_that_was_slow_and_then_has_everything_is_promoted_though_nobody_wri
 }
 
 #[test]
-fn a_learner_that_never_answers_is_given_up_after_a_time() {
+fn a_promotion_is_abandoned_if_the_learner_never_answers() {
     let mut cluster = led(3, 1, &Options::default());
     cluster.crash(4);
     let began = now(&cluster, 1);
@@ -242,7 +242,7 @@ fn a_change_waits_until_all_its_new_voters_have_caught_up() {
 }
 
 #[test]
-fn who_learns_goes_on_learning_while_another_catches_up() {
+fn a_learner_stays_a_learner_while_another_catches_up() {
     let mut cluster = led(3, 2, &Options::default());
     cluster.change(1, to(&[1, 2, 3], &[4])).unwrap();
     cluster.deliver(|_| true);
@@ -254,7 +254,7 @@ fn who_learns_goes_on_learning_while_another_catches_up() {
 }
 
 #[test]
-fn a_new_leader_knows_nothing_of_a_change_that_waited_for_learners() {
+fn a_new_leader_does_not_continue_a_pending_promotion() {
     let mut cluster = led(3, 1, &Options::default());
     cluster.change(1, promoting(&[1, 2, 3, 4])).unwrap();
     cluster.deliver_among(&[1, 2, 3]);
@@ -323,7 +323,7 @@ fn a_removed_leader_does_not_count_itself_and_leads_until_it_is_committed() {
 }
 
 #[test]
-fn a_removed_leader_is_none_of_those_that_check_quorum_hears_from() {
+fn a_removed_leader_does_not_count_itself_for_check_quorum() {
     let stays = |change: bool| {
         let mut cluster = led(3, 0, &Options { check_quorum: true, ..Options::default() });
         if change {
@@ -433,7 +433,7 @@ fn figure_4_7(pre_vote: bool, check_quorum: bool) -> Cluster {
 const ALL_FOUR: [(bool, bool); 4] = [(false, false), (true, false), (false, true), (true, true)];
 
 #[test]
-fn figure_4_7_a_removed_server_asks_again_and_again_while_the_leader_is_heard() {
+fn figure_4_7_pre_vote_or_check_quorum_stops_a_removed_server_while_the_leader_is_heard() {
     let deposed = ALL_FOUR.map(|(pre_vote, check_quorum)| {
         let mut cluster = figure_4_7(pre_vote, check_quorum);
         for _ in 0..5 {
@@ -482,7 +482,7 @@ fn figure_4_7_with_pre_vote_alone_a_removed_server_disrupts_and_with_check_quoru
 }
 
 #[test]
-fn a_server_that_was_removed_and_is_added_again_starts_with_nothing_known_of_it() {
+fn a_server_that_is_removed_and_added_again_starts_with_fresh_progress() {
     // S3 is removed, its disk is wiped, and it is added again.
     let come_back = |options: &Options| {
         let mut cluster = led(3, 0, options);

@@ -196,7 +196,7 @@ impl World {
 }
 
 /// Whether a rejection means that the message cannot have come from a correct server.
-const fn cannot_be(rejected: Rejected) -> bool {
+const fn is_invalid_message(rejected: Rejected) -> bool {
     matches!(
         rejected,
         Rejected::WouldEraseCommitted { .. }
@@ -215,7 +215,7 @@ const fn cannot_be(rejected: Rejected) -> bool {
 impl World {
     /// Ends all faults, and wakes servers until a leader has committed an entry of its term and all members have its
     /// log. Returns the number of wake-ups, or `None` if 400 are not enough.
-    fn comes_to_rest(&mut self) -> Option<u32> {
+    fn converge(&mut self) -> Option<u32> {
         self.cluster.disks_are_instant = true;
         self.restart_all(1);
         for id in 1..=self.servers {
@@ -262,9 +262,9 @@ fn every_random_run_keeps_the_properties_and_converges() {
             world.act();
             assert_eq!(world.cluster.violations, Vec::<String>::new(), "seed {seed}, action {action}");
         }
-        let absurd = world.cluster.refused.iter().find(|(_, rejected)| cannot_be(*rejected));
+        let absurd = world.cluster.refused.iter().find(|(_, rejected)| is_invalid_message(*rejected));
         assert_eq!(absurd, None, "seed {seed}");
-        let took = world.comes_to_rest();
+        let took = world.converge();
         assert!(took.is_some(), "seed {seed} does not come to rest");
         longest = longest.max(took.unwrap());
         assert_eq!(world.cluster.violations, Vec::<String>::new(), "seed {seed}, at rest");
@@ -289,7 +289,7 @@ const WORLDS: u64 = worlds(10_000);
 /// For each rule, a seed whose run violated a property without it. If the runs change, the search continues from there.
 /// Two rules are absent: [`Rule::ProgressFreshOnReAdding`] alone protects no property of Figure 3, and
 /// [`Rule::PromotedLearnerVotes`] protects only liveness.
-const BROKE: [(Rule, u64); 6] = [
+const FAILING_SEEDS: [(Rule, u64); 6] = [
     (Rule::JointNeedsBothMajorities, 57),
     (Rule::ConfigurationInForceWhenAppended, 2),
     (Rule::ConfigurationUndoneWhenTruncated, 5_089),
@@ -300,8 +300,8 @@ const BROKE: [(Rule, u64); 6] = [
 
 #[test]
 #[cfg_attr(miri, ignore = "it searches through thousands of worlds")]
-fn without_a_rule_some_world_breaks() {
-    for (rule, first) in BROKE {
+fn with_a_rule_disabled_some_random_run_violates_a_property() {
+    for (rule, first) in FAILING_SEEDS {
         let options = without(rule, Options::default());
         let broke = (first..first + 400_000).find_map(|seed| Some((seed, run(seed, &options)?)));
         let (seed, (action, what)) = broke.unwrap_or_else(|| panic!("no world breaks without {rule}"));

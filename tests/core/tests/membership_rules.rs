@@ -6,7 +6,7 @@ use raft_core::{CommitReason, EntryId, Event, Index, Options, Rule};
 use raft_tests_core::{Cluster, as_in_the_figures, led, without};
 
 /// The violations of `story` with the rule enabled, and with it disabled.
-fn told(rule: Rule, options: &Options, story: impl Fn(&Options) -> Vec<String>) -> [Vec<String>; 2] {
+fn with_and_without(rule: Rule, options: &Options, story: impl Fn(&Options) -> Vec<String>) -> [Vec<String>; 2] {
     [story(options), story(&without(rule, options.clone()))]
 }
 
@@ -34,7 +34,7 @@ fn without_the_old_majority_the_new_one_commits_what_the_old_one_replaces() {
         cluster.deliver_among(&[2, 3]);
         cluster.violations
     };
-    assert_guards("State Machine Safety", told(Rule::JointNeedsBothMajorities, &Options::default(), story));
+    assert_guards("State Machine Safety", with_and_without(Rule::JointNeedsBothMajorities, &Options::default(), story));
 }
 
 #[test]
@@ -54,7 +54,10 @@ fn a_configuration_that_waits_for_its_commit_is_forgotten_in_a_restart() {
         assert!(cluster.elect(2, &[2, 3]));
         cluster.violations
     };
-    assert_guards("Election Safety", told(Rule::ConfigurationInForceWhenAppended, &Options::default(), story));
+    assert_guards(
+        "Election Safety",
+        with_and_without(Rule::ConfigurationInForceWhenAppended, &Options::default(), story),
+    );
 }
 
 #[test]
@@ -76,11 +79,14 @@ fn a_truncated_configuration_that_counts_elects_a_second_leader() {
         cluster.elect(1, &[1, 3]);
         cluster.violations
     };
-    assert_guards("Election Safety", told(Rule::ConfigurationUndoneWhenTruncated, &Options::default(), story));
+    assert_guards(
+        "Election Safety",
+        with_and_without(Rule::ConfigurationUndoneWhenTruncated, &Options::default(), story),
+    );
 }
 
 #[test]
-fn two_changes_at_once_commit_what_the_members_of_before_replace() {
+fn two_changes_at_once_let_the_old_majority_overwrite_a_commit() {
     let story = |options: &Options| {
         let mut cluster = led(3, 2, options);
         let _ = cluster.change_voters(1, &[1, 2, 3, 4]);
@@ -91,11 +97,11 @@ fn two_changes_at_once_commit_what_the_members_of_before_replace() {
         cluster.deliver_among(&[2, 3]);
         cluster.violations
     };
-    assert_guards("State Machine Safety", told(Rule::OneChangeAtATime, &Options::default(), story));
+    assert_guards("State Machine Safety", with_and_without(Rule::OneChangeAtATime, &Options::default(), story));
 }
 
 #[test]
-fn a_change_before_a_commit_in_the_own_term_parts_two_leaders_majorities() {
+fn a_change_before_an_own_term_commit_allows_disjoint_majorities() {
     // Like `the_bug_of_2015` in membership.rs, but S2 removes S1 instead of S4.
     let story = |options: &Options| {
         let mut cluster = Cluster::with_logs(0, &[&[], &[], &[], &[]], options).unwrap();
@@ -115,7 +121,10 @@ fn a_change_before_a_commit_in_the_own_term_parts_two_leaders_majorities() {
         }
         cluster.violations
     };
-    assert_guards("State Machine Safety", told(Rule::OwnTermCommitBeforeChange, &as_in_the_figures(), story));
+    assert_guards(
+        "State Machine Safety",
+        with_and_without(Rule::OwnTermCommitBeforeChange, &as_in_the_figures(), story),
+    );
 }
 
 #[test]
@@ -132,7 +141,7 @@ fn a_removed_leader_that_counts_itself_commits_what_a_minority_holds() {
         assert!((0..3).any(|_| cluster.elect(3, &[3, 4])));
         cluster.violations
     };
-    assert_guards("State Machine Safety", told(Rule::RemovedLeaderCountsNot, &Options::default(), story));
+    assert_guards("State Machine Safety", with_and_without(Rule::RemovedLeaderCountsNot, &Options::default(), story));
 }
 
 /// S5 acknowledges five entries that are later overwritten. It is then removed, wiped and added again. Returns the
@@ -172,7 +181,7 @@ fn stale_progress_of_a_removed_server_counts_as_a_copy() {
 }
 
 #[test]
-fn a_new_voter_that_waits_to_hear_of_it_leaves_the_cluster_without_a_leader() {
+fn a_new_voter_that_refuses_to_vote_leaves_the_cluster_without_a_leader() {
     // S4 has just become the fourth voter, but its log is empty. With S3 down, an election needs S4's vote.
     let elected = |options: &Options| {
         let mut cluster = led(3, 1, options);

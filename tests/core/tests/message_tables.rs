@@ -286,7 +286,7 @@ fn check(table: &str) {
 }
 
 #[test]
-fn a_question_for_a_read_index() {
+fn read_index_in_each_state() {
     check(
         "
         follower 3 - [1 2] c0
@@ -319,7 +319,7 @@ fn a_question_for_a_read_index() {
 }
 
 #[test]
-fn an_answer_about_a_read_index() {
+fn read_index_reply_in_each_state() {
     check(
         "
         follower 3 - [1 2] c0

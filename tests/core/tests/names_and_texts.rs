@@ -184,7 +184,7 @@ fn messages() -> Vec<(&'static str, Message)> {
 }
 
 #[test]
-fn messages_are_called_what_the_paper_calls_them_and_come_back_from_json_as_they_were() {
+fn messages_have_the_papers_names_and_round_trip_through_json() {
     let mut names = BTreeSet::new();
     for (name, message) in messages() {
         assert_eq!(message.name(), name);
@@ -196,7 +196,7 @@ fn messages_are_called_what_the_paper_calls_them_and_come_back_from_json_as_they
 }
 
 #[test]
-fn a_disk_comes_back_from_json_as_it_was() {
+fn a_disk_round_trips_through_json() {
     let last_included = EntryId::new(4, 2);
     let snapshot = Snapshot { last_included, configuration: Arc::new(joint()), data: Arc::from(*b"state") };
     let mut log = Log::after(last_included);
@@ -216,7 +216,7 @@ fn a_disk_comes_back_from_json_as_it_was() {
 }
 
 #[test]
-fn a_configuration_that_cannot_be_is_not_read() {
+fn an_invalid_configuration_is_not_deserialized() {
     let read = |text| serde_json::from_str::<Configuration>(text).map_err(|why| why.to_string());
     let nobody_decides = read(r#"{"voters":[],"learners":[1]}"#).unwrap_err();
     assert!(nobody_decides.starts_with(&InvalidConfiguration::Empty.to_string()));
@@ -232,7 +232,7 @@ fn a_configuration_that_cannot_be_is_not_read() {
 }
 
 #[test]
-fn logs_that_hold_the_same_are_the_same_however_they_came_about() {
+fn logs_with_equal_entries_are_equal_however_they_were_built() {
     use std::hash::{BuildHasher, RandomState};
     let one_by_one: Log = (1..=100).map(|at| Entry::command(Term(1 + at / 60), format!("{at}").as_str())).collect();
     let mut in_runs = Log::default();
@@ -283,7 +283,7 @@ fn a_refusal_says_what_was_wrong_what_was_found_and_what_was_expected() {
 }
 
 #[test]
-fn a_disk_that_does_not_fit_together_says_why() {
+fn an_inconsistent_disk_is_refused_with_the_reason() {
     let start = |disk| Server::start(S1, Configuration::unknown(), Options::default(), disk, Time(0)).map(drop);
     let of = |last_included| Snapshot { last_included, configuration: Arc::new(joint()), data: Arc::from(*b"") };
     let disk = |snapshot: Option<EntryId>, base| Durable {

@@ -132,7 +132,7 @@ fn match_each_other(one: &[u64], other: &[u64]) -> bool {
 }
 
 #[test]
-fn section_5_3_logs_that_can_and_cannot_stand_beside_the_leaders() {
+fn section_5_3_only_some_logs_can_coexist_with_the_leaders_log() {
     let leader = [1, 1, 3, 3, 3, 5];
     // (log, whether a server can start from it, whether it satisfies Log Matching with the leader's log)
     let table: [(&[u64], bool, bool); 5] = [
@@ -199,7 +199,7 @@ fn section_5_3_an_acknowledgement_counts_for_what_was_sent_and_not_for_what_came
 }
 
 #[test]
-fn section_5_3_wherever_a_leader_looks_first_the_logs_end_up_the_same() {
+fn section_5_3_the_logs_converge_whatever_the_conflict_hint() {
     let run = |hint: Option<u64>| {
         let mut cluster = Cluster::with_logs(1, &[&[1, 1, 1], &[1, 1, 1], &[1]], &as_in_the_figures()).unwrap();
         cluster.time_out(1);
@@ -222,7 +222,7 @@ fn section_5_3_wherever_a_leader_looks_first_the_logs_end_up_the_same() {
 }
 
 #[test]
-fn section_5_3_a_deposed_leader_that_is_refused_steps_down_and_looks_no_further_back() {
+fn section_5_3_a_deposed_leader_that_is_refused_steps_down_and_does_not_retry() {
     let mut cluster = Cluster::with_logs(1, &[&[1, 1], &[1, 1], &[1, 1]], &as_in_the_figures()).unwrap();
     assert!(cluster.elect(1, &[1, 2, 3]));
     cluster.events.clear();
@@ -250,7 +250,7 @@ fn section_5_3_a_leader_never_removes_or_replaces_its_own_entries() {
 }
 
 #[test]
-fn section_5_3_the_place_of_a_command_is_its_index_and_term_for_an_index_is_given_out_again() {
+fn section_5_3_an_index_can_be_reused_so_a_command_is_identified_by_index_and_term() {
     // S1, S2 and S3 lead in turn, and each assigns index 1 to a different command. Only S3's is committed.
     let mut cluster = five();
     let mut places = Vec::new();
@@ -287,7 +287,7 @@ fn section_5_4_1_up_to_date_is_not_longer() {
 
 /// Commits an entry on each majority of five, then tries each candidate with each majority. Every winner has the entry.
 #[test]
-fn section_5_4_3_whoever_wins_after_a_commitment_has_what_was_committed() {
+fn section_5_4_3_every_later_leader_has_a_committed_entry() {
     let majorities = || (0..32_u32).filter(|set| set.count_ones() == 3);
     let members = |set: u32| ALL.into_iter().filter(move |id| set >> (id - 1) & 1 == 1).collect::<Vec<u32>>();
     let (mut won, mut lost) = (0, 0);

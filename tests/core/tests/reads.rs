@@ -62,12 +62,12 @@ fn leases() -> Options {
     }
 }
 
-fn to_all(cluster: &mut Cluster, now: u64) {
+fn set_all_clocks(cluster: &mut Cluster, now: u64) {
     ALL.iter().for_each(|&id| cluster.pass(id, Time(now)));
 }
 
 #[test]
-fn leases_need_servers_that_hold_on_to_their_leader() {
+fn leases_require_check_quorum() {
     let start = |check_quorum| {
         let options = Options { lease_reads: true, check_quorum, ..Options::default() };
         let configuration = Configuration::of_voters([ServerId(1)]).unwrap();
@@ -84,7 +84,7 @@ fn leases_need_servers_that_hold_on_to_their_leader() {
 fn with_lease(options: &Options) -> (Cluster, u64) {
     let mut cluster = led_by_s1(options);
     let now = cluster.server(1).next_wake_up().0;
-    to_all(&mut cluster, now);
+    set_all_clocks(&mut cluster, now);
     cluster.step(1, Input::WakeUp).unwrap();
     cluster.deliver(|_| true);
     (cluster, now)
@@ -119,7 +119,7 @@ fn within_its_lease_a_leader_answers_without_a_message_and_after_it_by_a_round()
 #[test]
 fn a_lease_begins_with_the_first_round_that_a_quorum_answers_and_counts_from_its_beginning() {
     let mut cluster = Cluster::with_logs(0, &[&[], &[], &[]], &leases()).unwrap();
-    to_all(&mut cluster, 150_000);
+    set_all_clocks(&mut cluster, 150_000);
     cluster.time_out(1);
     cluster.deliver(raft_tests_core::is_vote);
     assert!(cluster.server(1).is_leader());
@@ -143,7 +143,7 @@ fn a_lease_begins_with_the_first_round_that_a_quorum_answers_and_counts_from_its
     // Check the exact end: the lease runs from the start of the round, not from its replies 40 ms later.
     let (mut cluster, _) = with_lease(&leases());
     let began = cluster.server(1).next_wake_up().0;
-    to_all(&mut cluster, began);
+    set_all_clocks(&mut cluster, began);
     cluster.step(1, Input::WakeUp).unwrap();
     cluster.pass(1, Time(began + 40_000));
     cluster.deliver(|_| true);
@@ -169,7 +169,7 @@ fn a_minority_renews_no_lease() {
 }
 
 /// S1 transfers leadership to S2, which wins with S3's vote and writes. S1 hears nothing of that, and gets a read.
-fn handed_over(options: &Options) -> Cluster {
+fn read_after_transfer(options: &Options) -> Cluster {
     let (mut cluster, _) = with_lease(options);
     cluster.step(1, Input::Transfer(ServerId(2))).unwrap();
     cluster.deliver_one(|message| message.body == Body::TimeoutNow).unwrap();
@@ -183,23 +183,23 @@ fn handed_over(options: &Options) -> Cluster {
 }
 
 #[test]
-fn a_lease_ends_when_the_leadership_is_handed_over() {
-    let with = handed_over(&leases());
+fn a_lease_ends_with_a_leadership_transfer() {
+    let with = read_after_transfer(&leases());
     assert_eq!((with.reads_ready(), with.violations), (vec![], vec![]));
-    let broken = handed_over(&without(Rule::LeaseEndsWithTransfer, leases()));
+    let broken = read_after_transfer(&without(Rule::LeaseEndsWithTransfer, leases()));
     assert_eq!(broken.reads_ready(), [(1, 1, 1)]);
     assert_stale(&broken);
 }
 
 #[test]
-fn a_lease_that_ended_with_a_hand_over_does_not_come_back_when_that_is_given_up() {
+fn a_lease_does_not_return_after_an_aborted_transfer() {
     let (mut cluster, _) = with_lease(&leases());
     cluster.step(1, Input::Transfer(ServerId(2))).unwrap();
     let late = cluster.network.iter().find(|message| message.body == Body::TimeoutNow).unwrap().clone();
     cluster.lose_all();
     while !cluster.events.contains(&(1, Event::TransferAborted { to: ServerId(2) })) {
         let due = cluster.server(1).next_wake_up().0;
-        to_all(&mut cluster, due);
+        set_all_clocks(&mut cluster, due);
         cluster.step(1, Input::WakeUp).unwrap();
         cluster.network.retain(|message| message.body != Body::TimeoutNow);
         cluster.deliver(|_| true);
@@ -278,10 +278,10 @@ fn a_leaders_clock_that_runs_slower_than_the_bound_reads_stale_and_the_logs_stay
 }
 
 #[test]
-fn no_timer_is_made_to_run_out_while_a_lease_may_rest_on_its_server() {
+fn a_forced_timeout_is_rejected_while_a_lease_may_depend_on_the_server() {
     // Only S3 has answered S1's last round; S2 has not heard from S1 for an election timeout.
     let (mut cluster, began) = with_lease(&leases());
-    to_all(&mut cluster, began + 150_000);
+    set_all_clocks(&mut cluster, began + 150_000);
     cluster.step(1, Input::WakeUp).unwrap();
     cluster.deliver(|message| message.to.0 != 2);
     cluster.lose_all();
@@ -291,7 +291,7 @@ fn no_timer_is_made_to_run_out_while_a_lease_may_rest_on_its_server() {
     cluster.read(1, 1).unwrap();
     assert_eq!((cluster.reads_ready(), cluster.violations.len()), (vec![(1, 1, 1)], 0));
     // After the minimum election timeout, S3 may time out. The lease is shorter than that, so it has ended.
-    to_all(&mut cluster, began + 300_000);
+    set_all_clocks(&mut cluster, began + 300_000);
     cluster.step(3, Input::TimeOut).unwrap();
     cluster.deliver_among(&[2, 3]);
     assert!(cluster.server(3).is_leader());
@@ -345,7 +345,7 @@ fn a_server_that_restarts_or_hears_of_a_newer_term_respects_the_lease_that_it_ma
 }
 
 #[test]
-fn a_leader_in_a_minority_answers_no_read_and_one_that_does_not_ask_reads_stale() {
+fn a_leader_in_a_minority_answers_no_read_and_without_confirmation_a_stale_one() {
     // S1 and S2 are cut off from S3, S4 and S5, which elect S3. Both leaders get a write.
     let read_at_s1 = |options: &Options| {
         let mut cluster = led(5, options);
@@ -401,7 +401,7 @@ fn a_fresh_leader_that_does_not_wait_for_its_own_term_reads_stale() {
 }
 
 #[test]
-fn an_answer_to_an_older_round_that_counts_reads_stale() {
+fn counting_a_reply_to_an_older_round_causes_a_stale_read() {
     let story = |options: &Options| {
         let mut cluster = led_by_s1(options);
         // S2 replies to a heartbeat, and the reply is delayed.
@@ -426,7 +426,7 @@ fn an_answer_to_an_older_round_that_counts_reads_stale() {
 }
 
 #[test]
-fn an_answer_to_another_of_a_followers_reads_that_counts_reads_stale() {
+fn accepting_the_reply_to_another_follower_read_causes_a_stale_read() {
     let story = |options: &Options| {
         let mut cluster = led_by_s1(options);
         let answers = |message: &Message| matches!(message.body, Body::ReadIndexReply { .. });
@@ -466,7 +466,7 @@ fn journeys() -> [Journey; 4] {
 
 #[test]
 #[ignore = "slow"]
-fn in_worlds_moved_at_random_no_read_is_stale() {
+fn no_read_is_stale_in_random_runs() {
     for (kind, journey) in journeys().iter().enumerate() {
         let mut happened = Happened::default();
         for seed in 0..worlds(1_000) {
@@ -484,7 +484,7 @@ fn in_worlds_moved_at_random_no_read_is_stale() {
 /// Each rule has a seed whose run violates a property without it. If the runs change, the following seeds are tried.
 #[test]
 #[ignore = "slow"]
-fn worlds_moved_at_random_show_what_each_rule_guards_against() {
+fn random_runs_detect_each_disabled_rule() {
     let [_, three, _, leases] = journeys();
     let table = [
         (Rule::ReadAfterOwnTermCommit, &three, 6),

@@ -40,7 +40,7 @@ fn a_command_is_committed_on_the_leader_first_and_followers_learn_it_with_the_ne
 }
 
 #[test]
-fn a_new_leader_begins_its_term_with_an_entry_of_its_own_when_asked_to() {
+fn a_new_leader_appends_a_no_op_by_default() {
     let mut cluster = Cluster::with_logs(0, &[&[], &[], &[]], &Options::default()).unwrap();
     assert!(cluster.elect(1, &[1, 2, 3]));
     assert_eq!(cluster.applied(1), ["-"]);
@@ -64,7 +64,7 @@ fn carried(cluster: &Cluster) -> Vec<usize> {
 }
 
 #[test]
-fn appends_follow_each_other_without_waiting_as_far_as_the_window_reaches_and_the_rest_goes_together() {
+fn appends_are_pipelined_up_to_the_window_and_later_entries_are_batched() {
     let options = Options { noop_on_election: false, entries_in_flight_max: 4, ..Options::default() };
     let mut cluster = Cluster::with_logs(0, &[&[], &[]], &options).unwrap();
     assert!(cluster.elect(1, &[1, 2]));
@@ -99,7 +99,7 @@ fn the_window_counts_bytes_too_and_lets_one_entry_pass_however_large_it_is() {
 }
 
 #[test]
-fn commands_of_a_batch_travel_rest_and_are_applied_together() {
+fn commands_of_a_batch_are_sent_and_applied_together() {
     let mut cluster = Cluster::with_logs(0, &[&[], &[], &[]], &Options::default()).unwrap();
     assert!(cluster.elect(1, &[1, 2, 3]));
     let first = cluster.propose_all(1, &["a", "b", "c"]).unwrap().unwrap();
@@ -131,7 +131,7 @@ fn an_append_lost_in_the_middle_is_found_missing_by_the_next_and_sent_again() {
 }
 
 #[test]
-fn appends_that_overtake_each_other_do_not_bring_forth_ever_more_of_them() {
+fn reordered_appends_cause_no_flood_of_messages() {
     let commands = 60;
     let options = Options { noop_on_election: false, entries_per_append_max: 1, ..Options::default() };
     let mut cluster = Cluster::with_logs(0, &[&[], &[]], &options).unwrap();
@@ -194,7 +194,7 @@ fn a_follower_far_behind_is_not_sent_one_append_a_round_trip_after_a_conflict() 
 }
 
 #[test]
-fn followers_learn_of_a_commit_at_once_when_asked_to_and_otherwise_with_the_next_append() {
+fn followers_learn_of_a_commit_at_once_only_with_eager_commit() {
     let messages = |eager_commit| {
         let options = Options { noop_on_election: false, eager_commit, ..Options::default() };
         let mut cluster = Cluster::with_logs(0, &[&[], &[], &[]], &options).unwrap();
@@ -238,7 +238,7 @@ fn entries_are_acknowledged_only_when_they_are_durable() {
 }
 
 #[test]
-fn a_late_report_of_an_overwritten_write_marks_nothing() {
+fn a_late_save_report_does_not_mark_overwritten_entries_as_durable() {
     let mut cluster = Cluster::with_logs(1, &[&[], &[]], &as_in_the_figures()).unwrap();
     cluster.disks_are_instant = false;
     cluster.step(2, Input::Receive(append(1, (0, 0), &[1, 1, 1], 0))).unwrap();
@@ -251,7 +251,7 @@ fn a_late_report_of_an_overwritten_write_marks_nothing() {
 }
 
 #[test]
-fn figure_7_a_leader_brings_every_kind_of_follower_into_line() {
+fn figure_7_a_leader_repairs_every_kind_of_follower_log() {
     let followers: [&[u64]; 6] = [
         &[1, 1, 1, 4, 4, 5, 5, 6, 6],
         &[1, 1, 1, 4],
@@ -296,7 +296,7 @@ fn figure_7_a_leader_brings_every_kind_of_follower_into_line() {
 }
 
 #[test]
-fn an_append_is_answered_as_the_consistency_check_has_it() {
+fn the_consistency_check_decides_the_reply_to_an_append() {
     use AppendOutcome::{Conflict, StaleTerm, Success};
     let conflict = |prev, term: Option<u64>, index| Conflict {
         prev_log_index: Index(prev),
@@ -368,7 +368,7 @@ fn a_follower_commits_only_what_the_append_verified() {
 }
 
 #[test]
-fn without_the_consistency_check_logs_differ_behind_the_same_entry() {
+fn without_the_consistency_check_logs_differ_before_a_shared_entry() {
     let run = |options: &Options| {
         let mut cluster = Cluster::with_logs(2, &[&[1, 2], &[1, 1, 1]], options).unwrap();
         cluster.step(2, Input::Receive(append(3, (2, 2), &[3], 0))).unwrap();
@@ -384,7 +384,7 @@ fn without_the_consistency_check_logs_differ_behind_the_same_entry() {
 }
 
 #[test]
-fn an_old_answer_moves_nothing() {
+fn an_outdated_reply_changes_no_progress() {
     let mut cluster = Cluster::with_logs(1, &[&[1, 1, 1], &[1], &[1]], &as_in_the_figures()).unwrap();
     assert!(cluster.elect(1, &[1, 2, 3]));
     let caught_up = cluster.progress(1, 2);
@@ -442,7 +442,7 @@ fn a_server_does_not_start_from_a_log_that_raft_cannot_have_written() {
 }
 
 #[test]
-fn events_tell_what_was_new_and_who_holds_it() {
+fn events_report_new_entries_and_their_number_of_copies() {
     let mut cluster = Cluster::with_logs(1, &[&[1], &[1], &[1]], &as_in_the_figures()).unwrap();
     assert!(cluster.elect(1, &[1, 2, 3]));
     cluster.events.clear();
@@ -465,7 +465,7 @@ fn events_tell_what_was_new_and_who_holds_it() {
 }
 
 #[test]
-fn a_heartbeats_answer_tells_nothing_new() {
+fn a_heartbeat_reply_emits_no_match_event() {
     let mut cluster = Cluster::with_logs(1, &[&[1], &[1]], &as_in_the_figures()).unwrap();
     assert!(cluster.elect(1, &[1, 2]));
     cluster.events.clear();

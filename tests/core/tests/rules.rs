@@ -8,7 +8,7 @@ use raft_core::{AppendOutcome, Body, Index, Input, Message, Options, Role, Round
 use raft_tests_core::{Cluster, as_in_the_figures, entries_of, is_vote, without};
 
 /// The violations of `story` with the rule enabled, and with it disabled.
-fn told(rule: Rule, story: impl Fn(&Options) -> Vec<String>) -> [Vec<String>; 2] {
+fn with_and_without(rule: Rule, story: impl Fn(&Options) -> Vec<String>) -> [Vec<String>; 2] {
     [story(&as_in_the_figures()), story(&without(rule, as_in_the_figures()))]
 }
 
@@ -37,16 +37,16 @@ fn votes_twice_over_a_restart(options: &Options) -> Vec<String> {
 
 #[test]
 fn a_vote_that_is_not_persisted_is_given_twice() {
-    assert_guards("Election Safety", told(Rule::VotePersisted, votes_twice_over_a_restart));
+    assert_guards("Election Safety", with_and_without(Rule::VotePersisted, votes_twice_over_a_restart));
 }
 
 #[test]
 fn a_term_that_is_not_persisted_is_used_twice() {
-    assert_guards("Election Safety", told(Rule::TermPersisted, votes_twice_over_a_restart));
+    assert_guards("Election Safety", with_and_without(Rule::TermPersisted, votes_twice_over_a_restart));
 }
 
 #[test]
-fn a_refusal_that_counts_elects_two_leaders() {
+fn counting_a_refused_vote_elects_two_leaders() {
     let story = |options: &Options| {
         let mut cluster = three(0, [&[], &[], &[]], options);
         cluster.time_out(1);
@@ -54,11 +54,11 @@ fn a_refusal_that_counts_elects_two_leaders() {
         cluster.deliver(is_vote);
         cluster.violations
     };
-    assert_guards("Election Safety", told(Rule::OnlyGrantedVotesCount, story));
+    assert_guards("Election Safety", with_and_without(Rule::OnlyGrantedVotesCount, story));
 }
 
 #[test]
-fn a_vote_of_an_older_term_that_counts_elects_two_leaders() {
+fn counting_a_vote_of_an_older_term_elects_two_leaders() {
     let story = |options: &Options| {
         let mut cluster = three(0, [&[], &[], &[]], options);
         cluster.time_out(1);
@@ -74,22 +74,22 @@ fn a_vote_of_an_older_term_that_counts_elects_two_leaders() {
         cluster.step(1, Input::Receive(late)).unwrap();
         cluster.violations
     };
-    assert_guards("Election Safety", told(Rule::VotesOfThisTermOnly, story));
+    assert_guards("Election Safety", with_and_without(Rule::VotesOfThisTermOnly, story));
 }
 
 #[test]
-fn a_leader_that_a_higher_term_does_not_depose_leads_it_beside_another() {
+fn not_stepping_down_for_a_higher_term_gives_two_leaders() {
     let story = |options: &Options| {
         let mut cluster = three(0, [&[], &[], &[]], options);
         assert!(cluster.elect(1, &[1, 2, 3]));
         cluster.elect(2, &[1, 2, 3]);
         cluster.violations
     };
-    assert_guards("Election Safety", told(Rule::HigherTermDeposes, story));
+    assert_guards("Election Safety", with_and_without(Rule::HigherTermDeposes, story));
 }
 
 #[test]
-fn an_acknowledgement_before_the_disk_loses_a_committed_entry() {
+fn acknowledging_before_the_save_loses_a_committed_entry() {
     let story = |options: &Options| {
         let mut cluster = three(0, [&[], &[], &[]], options);
         assert!(cluster.elect(1, &[1, 2, 3]));
@@ -107,11 +107,11 @@ fn an_acknowledgement_before_the_disk_loses_a_committed_entry() {
         cluster.deliver_among(&[2, 3]);
         cluster.violations
     };
-    assert_guards("State Machine Safety", told(Rule::EntriesPersistedBeforeAck, story));
+    assert_guards("State Machine Safety", with_and_without(Rule::EntriesPersistedBeforeAck, story));
 }
 
 #[test]
-fn an_acknowledgement_of_the_own_length_counts_another_leaders_entries() {
+fn acknowledging_the_whole_log_length_counts_another_leaders_entries() {
     let story = |options: &Options| {
         // S2's second entry is from a deposed leader. S1 wins term 3.
         let mut cluster = three(2, [&[1], &[1, 2], &[1]], options);
@@ -130,11 +130,11 @@ fn an_acknowledgement_of_the_own_length_counts_another_leaders_entries() {
         cluster.deliver_among(&[2, 3]);
         cluster.violations
     };
-    assert_guards("State Machine Safety", told(Rule::AckNamesWhatAppendReached, story));
+    assert_guards("State Machine Safety", with_and_without(Rule::AckNamesWhatAppendReached, story));
 }
 
 #[test]
-fn a_hint_that_counts_as_a_match_commits_what_nobody_else_holds() {
+fn treating_a_conflict_hint_as_a_match_overstates_match_index() {
     // S1 wins term 4 with the log [1 3 3]. S2's entry 2 has term 2, so it conflicts with S1's.
     let matched = |options: &Options| {
         let mut cluster = three(3, [&[1, 3, 3], &[1, 2], &[1]], options);
@@ -195,11 +195,11 @@ fn a_deposed_leader_whose_appends_are_accepted_replaces_committed_entries() {
         }
         cluster.violations
     };
-    assert_guards("State Machine Safety", told(Rule::OldTermAppendRefused, story));
+    assert_guards("State Machine Safety", with_and_without(Rule::OldTermAppendRefused, story));
 }
 
 #[test]
-fn an_overwritten_write_that_counts_vouches_for_other_entries() {
+fn counting_an_overwritten_save_marks_unsaved_entries_as_durable() {
     let durable = |options: &Options| {
         let mut cluster = three(1, [&[], &[], &[]], options);
         cluster.disks_are_instant = false;
@@ -226,7 +226,7 @@ fn an_overwritten_write_that_counts_vouches_for_other_entries() {
 }
 
 #[test]
-fn a_timer_that_every_request_sets_anew_keeps_the_right_one_from_standing() {
+fn resetting_the_timer_on_every_request_blocks_the_only_electable_server() {
     let stood = |options: &Options| {
         // S2's log is older, so its request is refused. S1, whose log is newer, must still time out.
         let mut cluster = three(1, [&[1, 1], &[1], &[1]], options);
@@ -265,7 +265,7 @@ fn a_pre_vote_that_counts_as_contact_keeps_a_dead_leader_alive() {
 }
 
 /// S2 wins and commits an entry with S3, then crashes. S1, whose log is older, tries to win. Returns the violations.
-fn an_older_log_stands(logs: [&[u64]; 3], options: &Options) -> Vec<String> {
+fn older_log_campaigns(logs: [&[u64]; 3], options: &Options) -> Vec<String> {
     let mut cluster = three(8, logs, options);
     assert!(cluster.elect(2, &[2, 3]));
     cluster.propose(2, "new").unwrap();
@@ -281,8 +281,8 @@ fn an_older_log_stands(logs: [&[u64]; 3], options: &Options) -> Vec<String> {
 
 #[test]
 fn a_longer_log_of_older_terms_that_wins_erases_committed_entries() {
-    let story = |options: &Options| an_older_log_stands([&[5, 6, 7, 7], &[5, 8], &[5, 8]], options);
-    assert_guards("State Machine Safety", told(Rule::LastTermComparedFirst, story));
+    let story = |options: &Options| older_log_campaigns([&[5, 6, 7, 7], &[5, 8], &[5, 8]], options);
+    assert_guards("State Machine Safety", with_and_without(Rule::LastTermComparedFirst, story));
 }
 
 #[test]
@@ -303,11 +303,11 @@ fn a_shorter_log_of_the_same_term_that_wins_erases_committed_entries() {
         }
         cluster.violations
     };
-    assert_guards("State Machine Safety", told(Rule::ThenLengthCompared, story));
+    assert_guards("State Machine Safety", with_and_without(Rule::ThenLengthCompared, story));
 }
 
 #[test]
-fn a_vote_forgotten_at_the_sight_of_the_leader_is_given_again() {
+fn clearing_the_vote_on_a_heartbeat_allows_a_second_vote() {
     let story = |options: &Options| {
         let mut cluster = three(0, [&[], &[], &[]], options);
         cluster.time_out(1);
@@ -320,12 +320,12 @@ fn a_vote_forgotten_at_the_sight_of_the_leader_is_given_again() {
         cluster.deliver(|message| message.to.0 == 3 || message.from.0 == 3);
         cluster.violations
     };
-    assert_guards("Election Safety", told(Rule::VoteKeptWithinItsTerm, story));
+    assert_guards("Election Safety", with_and_without(Rule::VoteKeptWithinItsTerm, story));
 }
 
 /// Without the rule, S3 votes twice in term 1. That elects no second leader here only because S2 has moved to term 2.
 #[test]
-fn a_crash_between_writing_the_vote_and_the_term_leaves_a_vote_that_was_never_given() {
+fn a_crash_between_saving_the_vote_and_the_term_allows_a_second_vote() {
     let votes_of_term_1 = |options: &Options| {
         let mut cluster = three(0, [&[], &[], &[]], options);
         let mut given = Vec::new();
@@ -400,7 +400,7 @@ fn an_acknowledgement_in_advance_counts_for_what_is_appended_later() {
         cluster.deliver_among(&[2, 3]);
         cluster.violations
     };
-    assert_guards("State Machine Safety", told(Rule::AckBoundedByLog, story));
+    assert_guards("State Machine Safety", with_and_without(Rule::AckBoundedByLog, story));
 }
 
 #[test]
@@ -431,5 +431,5 @@ fn a_match_index_of_an_earlier_leadership_commits_an_entry_that_the_follower_lac
         cluster.deliver_among(&[2, 4, 5]);
         cluster.violations
     };
-    assert_guards("State Machine Safety", told(Rule::MatchStartsAtZero, story));
+    assert_guards("State Machine Safety", with_and_without(Rule::MatchStartsAtZero, story));
 }

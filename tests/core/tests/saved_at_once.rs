@@ -29,7 +29,7 @@ fn journeys() -> Vec<Journey> {
 
 #[test]
 #[ignore = "slow"]
-fn whatever_happens_is_the_same_as_when_each_save_is_reported_at_once() {
+fn saved_at_once_behaves_like_reporting_each_save_immediately() {
     for (kind, journey) in journeys().iter().enumerate() {
         let mut committed = 0;
         for seed in 0..worlds(400) {

@@ -14,7 +14,7 @@ use raft_tests_core::journey::{Happened, Journey, refused_messages};
 use raft_tests_core::{Cluster, as_in_the_figures, entries, entries_of, without, worlds};
 
 /// Options with which a snapshot is sent in chunks of ten bytes, and a new leader appends no no-op.
-fn in_parts() -> Options {
+fn in_chunks() -> Options {
     Options { noop_on_election: false, snapshot_chunk_bytes: 10, ..Options::default() }
 }
 
@@ -62,16 +62,16 @@ fn flow(cluster: &Cluster, leader: u32, follower: u32) -> Flow {
     leading.followers.iter().find(|progress| progress.id.0 == follower).unwrap().flow
 }
 
-const fn is_part(message: &Message) -> bool {
+const fn is_chunk(message: &Message) -> bool {
     matches!(message.body, Body::InstallSnapshot { .. })
 }
 
-const fn is_part_reply(message: &Message) -> bool {
+const fn is_chunk_reply(message: &Message) -> bool {
     matches!(message.body, Body::InstallSnapshotReply { .. })
 }
 
 /// The snapshot chunks in flight, each as its offset and whether it is the last.
-fn parts(cluster: &Cluster) -> Vec<(u64, bool)> {
+fn chunks(cluster: &Cluster) -> Vec<(u64, bool)> {
     let part = |message: &Message| match message.body {
         Body::InstallSnapshot { offset, done, .. } => Some((offset, done)),
         _ => None,
@@ -116,14 +116,14 @@ fn behind(options: &Options) -> Cluster {
     cluster.wake(1);
     cluster.deliver_one(|message| message.to.0 == 3);
     cluster.deliver_one(|message| message.from.0 == 3);
-    cluster.network.retain(is_part);
+    cluster.network.retain(is_chunk);
     cluster
 }
 
 /// Delivers one snapshot chunk and its reply.
-fn one_part(cluster: &mut Cluster) {
-    cluster.deliver_one(is_part).expect("no part is on its way");
-    cluster.deliver_one(is_part_reply).expect("no answer is on its way");
+fn deliver_chunk(cluster: &mut Cluster) {
+    cluster.deliver_one(is_chunk).expect("no part is on its way");
+    cluster.deliver_one(is_chunk_reply).expect("no answer is on its way");
 }
 
 #[test]
@@ -158,8 +158,8 @@ fn figure_12_a_snapshot_takes_the_place_of_the_first_five_entries() {
 }
 
 #[test]
-fn a_snapshot_stands_only_for_what_is_applied_and_for_more_than_the_one_before() {
-    let mut cluster = Cluster::with_logs(0, &[&[], &[], &[]], &in_parts()).unwrap();
+fn a_snapshot_covers_only_applied_entries_and_more_than_the_previous_one() {
+    let mut cluster = Cluster::with_logs(0, &[&[], &[], &[]], &in_chunks()).unwrap();
     assert!(cluster.elect(1, &[1, 2, 3]));
     let cannot = |upto, snapshot, applied| {
         let (upto, snapshot, applied) = (Index(upto), Index(snapshot), Index(applied));
@@ -201,8 +201,8 @@ fn a_server_that_does_not_know_its_members_takes_no_snapshot() {
 }
 
 #[test]
-fn a_server_restarts_from_its_snapshot_and_the_log_behind_it() {
-    let mut cluster = Cluster::with_logs(0, &[&[], &[], &[]], &in_parts()).unwrap();
+fn a_server_restarts_from_its_snapshot_and_the_log_after_it() {
+    let mut cluster = Cluster::with_logs(0, &[&[], &[], &[]], &in_chunks()).unwrap();
     assert!(cluster.elect(1, &[1, 2, 3]));
     cluster.propose_all(1, &["a", "b", "c"]).unwrap();
     cluster.deliver(|_| true);
@@ -224,7 +224,7 @@ fn a_server_restarts_from_its_snapshot_and_the_log_behind_it() {
 }
 
 #[test]
-fn a_disk_whose_log_does_not_begin_where_its_snapshot_ends_is_none_to_start_from() {
+fn a_disk_whose_log_does_not_begin_at_the_end_of_its_snapshot_is_refused() {
     let snapshot = |index, term| Snapshot {
         last_included: EntryId::new(index, term),
         configuration: voters(&[1]),
@@ -265,7 +265,7 @@ fn a_disk_whose_log_does_not_begin_where_its_snapshot_ends_is_none_to_start_from
 fn the_configuration_travels_with_the_snapshot_and_over_restarts() {
     let servers = (1..=3).map(|id| (ServerId(id), (*voters(&[1, 2, 3])).clone(), Durable::default()));
     let newcomer = (ServerId(4), Configuration::unknown(), Durable::default());
-    let mut cluster = Cluster::with_members(servers.chain([newcomer]).collect(), &in_parts()).unwrap();
+    let mut cluster = Cluster::with_members(servers.chain([newcomer]).collect(), &in_chunks()).unwrap();
     assert!(cluster.elect(1, &[1, 2, 3]));
     cluster.propose(1, "a").unwrap();
     cluster.deliver_among(&[1, 2]);
@@ -299,7 +299,7 @@ fn the_configuration_travels_with_the_snapshot_and_over_restarts() {
 #[test]
 fn an_older_snapshot_has_the_configuration_of_its_own_time() {
     let servers = (1..=3).map(|id| (ServerId(id), (*voters(&[1, 2, 3])).clone(), Durable::default()));
-    let mut cluster = Cluster::with_members(servers.collect(), &in_parts()).unwrap();
+    let mut cluster = Cluster::with_members(servers.collect(), &in_chunks()).unwrap();
     assert!(cluster.elect(1, &[1, 2, 3]));
     cluster.propose(1, "a").unwrap();
     cluster.deliver(|_| true);
@@ -323,8 +323,8 @@ fn write_then_compact(cluster: &mut Cluster) {
 /// Asserts that `story` violates nothing with the rule, and violates `property` without it.
 #[track_caller]
 fn assert_guards(property: &str, rule: Rule, story: impl Fn(&Options) -> Vec<String>) {
-    assert_eq!(story(&in_parts()), Vec::<String>::new(), "the rule is followed, and something broke");
-    let without = story(&without(rule, in_parts()));
+    assert_eq!(story(&in_chunks()), Vec::<String>::new(), "the rule is followed, and something broke");
+    let without = story(&without(rule, in_chunks()));
     assert!(without.first().is_some_and(|first| first.starts_with(property)), "without the rule: {without:?}");
 }
 
@@ -365,7 +365,7 @@ fn a_late_snapshot_that_is_installed_takes_the_state_machine_back() {
     let story = |options: &Options| {
         let mut cluster = behind(&Options { snapshot_chunk_bytes: 100, ..options.clone() });
         // The snapshot of five entries is delayed, so the snapshot of seven entries arrives first.
-        let late = cluster.network.iter().find(|message| is_part(message)).unwrap().clone();
+        let late = cluster.network.iter().find(|message| is_chunk(message)).unwrap().clone();
         cluster.lose_all();
         write_then_compact(&mut cluster);
         cluster.wake(1);
@@ -380,7 +380,7 @@ fn a_late_snapshot_that_is_installed_takes_the_state_machine_back() {
 
 /// S3 led term 1, and replicated its last two entries only to S4. The second of them removes S3 from the cluster.
 /// S1 leads term 2, and sends S3 a snapshot whose last entry conflicts with S3's entry 2.
-fn behind_another_entry(options: &Options) -> Cluster {
+fn after_conflicting_snapshot(options: &Options) -> Cluster {
     let mut cluster = Cluster::with_logs(0, &[&[], &[], &[], &[], &[]], options).unwrap();
     assert!(cluster.elect(3, &[1, 2, 3, 4, 5]));
     cluster.propose(3, "a").unwrap();
@@ -400,16 +400,16 @@ fn behind_another_entry(options: &Options) -> Cluster {
 }
 
 #[test]
-fn entries_kept_behind_a_snapshot_that_they_do_not_follow_break_log_matching_and_the_membership() {
+fn keeping_entries_after_a_conflicting_snapshot_breaks_log_matching_and_the_membership() {
     let story = |options: &Options| {
-        let mut cluster = behind_another_entry(options);
+        let mut cluster = after_conflicting_snapshot(options);
         cluster.check_log_matching();
         cluster.violations
     };
     assert_guards("Log Matching", Rule::SnapshotEdgeChecked, story);
 
     // With the rule, S3 discards the uncommitted configuration that removes it. Without the rule (below), S3 keeps it.
-    let mut with = behind_another_entry(&in_parts());
+    let mut with = after_conflicting_snapshot(&in_chunks());
     assert_eq!(*with.server(3).configuration(), *voters(&[1, 2, 3, 4, 5]));
     assert_eq!(with.server(3).configuration_index(), Index(0));
     // The discarded configuration does not return when the log grows past its old index.
@@ -417,7 +417,7 @@ fn entries_kept_behind_a_snapshot_that_they_do_not_follow_break_log_matching_and
     with.deliver_among(&[1, 2, 3, 5]);
     assert_eq!(with.log(3), [2, 2]);
     assert_eq!(*with.server(3).configuration(), *voters(&[1, 2, 3, 4, 5]));
-    let broken = behind_another_entry(&without(Rule::SnapshotEdgeChecked, in_parts()));
+    let broken = after_conflicting_snapshot(&without(Rule::SnapshotEdgeChecked, in_chunks()));
     assert_eq!(broken.log(3), [1], "behind an entry of term 2");
     assert_eq!(*broken.server(3).configuration(), *voters(&[1, 2, 4, 5]));
 }
@@ -440,7 +440,7 @@ fn journeys() -> [Journey; 3] {
 
 #[test]
 #[ignore = "slow"]
-fn worlds_moved_at_random_break_nothing() {
+fn random_runs_violate_no_property() {
     for (kind, journey) in journeys().iter().enumerate() {
         let mut happened = Happened::default();
         for seed in 0..worlds(1_500) {
@@ -458,7 +458,7 @@ fn worlds_moved_at_random_break_nothing() {
 /// Each rule has a seed whose run violates the named property without it. If the runs change, later seeds are tried.
 #[test]
 #[ignore = "slow"]
-fn worlds_moved_at_random_show_what_each_rule_guards_against() {
+fn random_runs_detect_each_disabled_rule() {
     let [_, careful, members] = journeys();
     let table = [
         (Rule::SnapshotCarriesConfiguration, &members, 380, "State Machine Safety"),

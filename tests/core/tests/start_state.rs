@@ -13,11 +13,10 @@ fn disk(term: u64, voted_for: Option<u32>, log: &[u64]) -> Durable {
     Durable { current_term: Term(term), voted_for: voted_for.map(ServerId), log, ..Durable::default() }
 }
 
-fn stand(durable: Durable, commit_index: u64, role: StartRole) -> Result<Server, String> {
+fn start_as(durable: Durable, commit_index: u64, role: StartRole) -> Result<Server, String> {
     let five = Configuration::of_voters(ids(&[1, 2, 3, 4, 5])).unwrap();
-    let standing = StartState { commit_index: Index(commit_index), role };
-    Server::start_as(ServerId(1), five, as_in_the_figures(), durable, standing, NOW)
-        .map_err(|invalid| invalid.to_string())
+    let state = StartState { commit_index: Index(commit_index), role };
+    Server::start_as(ServerId(1), five, as_in_the_figures(), durable, state, NOW).map_err(|invalid| invalid.to_string())
 }
 
 fn follower(leader: Option<u32>) -> StartRole {
@@ -40,12 +39,12 @@ fn vote(from: u32) -> Input {
 }
 
 #[test]
-fn a_leader_stands_as_at_its_election_and_appends_nothing() {
+fn a_server_that_starts_as_leader_sends_heartbeats_and_appends_nothing() {
     let options = Options { noop_on_election: true, ..Options::default() };
     let three = Configuration::of_voters(ids(&[1, 2, 3])).unwrap();
-    let standing = StartState { commit_index: Index(2), role: StartRole::Leader };
+    let state = StartState { commit_index: Index(2), role: StartRole::Leader };
     let disk = disk(3, Some(1), &[1, 2, 2]);
-    let mut leader = Server::start_as(ServerId(1), three, options, disk, standing, NOW).unwrap();
+    let mut leader = Server::start_as(ServerId(1), three, options, disk, state, NOW).unwrap();
     assert_eq!((leader.commit_index(), leader.last_applied(), leader.next_wake_up()), (Index(2), Index(2), NOW));
     let sent = step(&mut leader, Input::WakeUp);
     assert_eq!(sent.len(), 2, "{sent:?}");
@@ -60,8 +59,8 @@ fn a_leader_stands_as_at_its_election_and_appends_nothing() {
 }
 
 #[test]
-fn a_candidate_goes_on_counting() {
-    let mut server = stand(disk(3, Some(1), &[1]), 0, candidate(&[2, 2])).unwrap();
+fn a_server_that_starts_as_candidate_keeps_counting_votes() {
+    let mut server = start_as(disk(3, Some(1), &[1]), 0, candidate(&[2, 2])).unwrap();
     assert_eq!(server.votes().granted, ids(&[1, 2]));
     step(&mut server, vote(2));
     assert!(!server.is_leader(), "S2's vote counts once");
@@ -70,8 +69,8 @@ fn a_candidate_goes_on_counting() {
 }
 
 #[test]
-fn a_follower_knows_its_leader_and_hands_out_only_what_is_committed_later() {
-    let mut server = stand(disk(3, None, &[1, 3, 3]), 1, follower(Some(2))).unwrap();
+fn a_server_that_starts_as_follower_knows_its_leader_and_applies_only_later_commits() {
+    let mut server = start_as(disk(3, None, &[1, 3, 3]), 1, follower(Some(2))).unwrap();
     assert_eq!(server.leader(), Some(ServerId(2)));
     let prev = EntryId { index: Index(3), term: Term(3) };
     let body = Body::AppendEntries {
@@ -121,8 +120,8 @@ fn an_impossible_start_state_is_refused_with_the_expected_value() {
         (disk(1, None, &[1, 2]), 0, follower(None), "entry 2 has term 2; the server's own term is 1"),
     ];
     for (durable, commit_index, role, expected) in table {
-        assert_eq!(stand(durable, commit_index, role).map(drop), Err(expected.to_owned()));
+        assert_eq!(start_as(durable, commit_index, role).map(drop), Err(expected.to_owned()));
     }
     // A removed leader may start as leader while its removal is uncommitted (D§4.2.2).
-    assert!(stand(out_of_cluster(disk(3, Some(1), &[])), 0, StartRole::Leader).unwrap().is_leader());
+    assert!(start_as(out_of_cluster(disk(3, Some(1), &[])), 0, StartRole::Leader).unwrap().is_leader());
 }

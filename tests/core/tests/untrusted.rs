@@ -49,7 +49,7 @@ fn cluster() -> Cluster {
 }
 
 /// Like `cluster`, but each server has compacted two entries, and a joint change to S3, S4 and S5 is uncommitted.
-fn cluster_with_snapshots_on_its_way_elsewhere() -> Cluster {
+fn compacted_joint_cluster() -> Cluster {
     let mut cluster = cluster();
     for id in 1..=3 {
         cluster.compact(id, 2).unwrap();
@@ -103,7 +103,7 @@ fn assert_refused(mut cluster: Cluster, to: u32, input: Input, expected: Rejecte
 }
 
 #[test]
-fn absurd_messages_about_pre_votes_snapshots_and_reads_are_refused_too() {
+fn invalid_messages_about_pre_votes_snapshots_and_reads_are_rejected() {
     const HUGE: u64 = 1 << 53;
     const MOST: u64 = HUGE - 1;
     let out = |field, found, limit| Rejected::OutOfRange { field, found, limit };
@@ -171,17 +171,17 @@ fn absurd_messages_about_pre_votes_snapshots_and_reads_are_refused_too() {
         ),
     ];
     for (to, message, expected) in table {
-        assert_refused(cluster_with_snapshots_on_its_way_elsewhere(), to, Input::Receive(message), expected);
+        assert_refused(compacted_joint_cluster(), to, Input::Receive(message), expected);
     }
     for from in 2..=6 {
-        let mut cluster = cluster_with_snapshots_on_its_way_elsewhere();
+        let mut cluster = compacted_joint_cluster();
         let vote = message(from, 1, 3, Body::RequestVoteReply { vote_granted: true });
         assert_eq!(cluster.step(1, Input::Receive(vote)), Ok(None), "S{from} is a member");
     }
 }
 
 #[test]
-fn inputs_that_cannot_be_are_refused_and_change_nothing() {
+fn invalid_inputs_are_rejected_and_change_nothing() {
     let to = |voters: &[u32]| Change::to_voters(voters.iter().copied().map(ServerId));
     let learning = |voters: &[u32], learner| Change { learners: vec![ServerId(learner)], ..to(voters) };
     let invalid = |why| Rejected::InvalidMembers(why);
@@ -222,20 +222,20 @@ fn inputs_that_cannot_be_are_refused_and_change_nothing() {
         (1, Input::Transfer(ServerId(6)), Rejected::NoTransferTo { to: ServerId(6) }),
     ];
     for (to, input, expected) in busy {
-        assert_refused(cluster_with_snapshots_on_its_way_elsewhere(), to, input, expected);
+        assert_refused(compacted_joint_cluster(), to, input, expected);
     }
     let mut leaderless = cluster();
     leaderless.time_out(2);
     assert_refused(leaderless, 2, Input::Read(ReadId(1)), Rejected::NotLeader { leader: None });
-    let mut handing_over = cluster();
-    handing_over.step(1, Input::Transfer(ServerId(3))).unwrap();
+    let mut transferring = cluster();
+    transferring.step(1, Input::Transfer(ServerId(3))).unwrap();
     let under_way = Rejected::TransferUnderWay { to: ServerId(3) };
-    assert_refused(handing_over.clone(), 1, Input::ProposeBatch(vec!["x".into()]), under_way);
-    assert_refused(handing_over, 1, Input::Reconfigure(to(&[1, 2])), under_way);
+    assert_refused(transferring.clone(), 1, Input::ProposeBatch(vec!["x".into()]), under_way);
+    assert_refused(transferring, 1, Input::Reconfigure(to(&[1, 2])), under_way);
 }
 
 #[test]
-fn every_absurd_message_is_refused_by_name_and_changes_nothing() {
+fn every_invalid_message_is_rejected_with_a_reason_and_changes_nothing() {
     const HUGE: u64 = 1 << 53;
     const MOST: u64 = HUGE - 1;
     let vote = |index, term| Body::RequestVote {
@@ -355,7 +355,7 @@ fn a_log_that_is_full_takes_nothing_more_and_its_server_may_still_lead() {
 }
 
 #[test]
-fn a_change_of_members_that_goes_on_by_itself_stops_where_the_log_is_full() {
+fn joint_consensus_is_not_left_if_the_log_is_full() {
     // The log has room for one more entry, which the new leader's no-op takes. C_new no longer fits.
     let joint: Configuration = serde_json::from_str(r#"{"voters":[1,2],"old":[1,2,3]}"#).unwrap();
     let last_included = EntryId { index: Index::LIMIT.previous(), term: Term(1) };

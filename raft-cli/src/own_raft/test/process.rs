@@ -20,7 +20,7 @@ const FIRST_ANSWER_TIMES: u32 = 12;
 const QUOTED_CHARS: usize = 200;
 const QUOTED_LINES: usize = 12;
 /// How long to wait for the rest of standard error after the program has ended.
-const LAST_WORDS: Duration = Duration::from_millis(500);
+const EXIT_WAIT: Duration = Duration::from_millis(500);
 
 type Lines = Arc<Mutex<VecDeque<String>>>;
 
@@ -44,15 +44,15 @@ impl Stderr {
 
     /// The last lines of a program that has ended. Waits briefly for lines that are still in the pipe.
     pub(super) fn last_lines(&self) -> Vec<String> {
-        wait_for_last_words(|| self.reader.is_finished());
+        wait_briefly_for(|| self.reader.is_finished());
         self.lines()
     }
 }
 
-fn wait_for_last_words(mut is_over: impl FnMut() -> bool) {
-    let deadline = Instant::now() + LAST_WORDS;
+fn wait_briefly_for(mut is_over: impl FnMut() -> bool) {
+    let deadline = Instant::now() + EXIT_WAIT;
     while !is_over() && Instant::now() < deadline {
-        thread::sleep(LAST_WORDS / 100);
+        thread::sleep(EXIT_WAIT / 100);
     }
 }
 
@@ -103,7 +103,7 @@ impl Process {
                 quoted(request)
             )),
             _ => {
-                wait_for_last_words(|| {
+                wait_briefly_for(|| {
                     self.stderr.reader.is_finished() && matches!(self.group.leader.try_wait(), Ok(Some(_)))
                 });
                 let status = self.group.leader.try_wait().ok().flatten();

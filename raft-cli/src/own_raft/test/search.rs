@@ -39,13 +39,13 @@ pub(super) fn run(args: &Test, pool: &Pool<'_>, out: &mut impl Write) -> Result<
         let (repeats, failure) = (shorter.is_some(), shorter.unwrap_or(*failure));
         let stderr = pool.stderr_at(&search, &failure);
         let finding = Finding { repeats, stderr, failure: with_harm(pool, &search, failure) };
-        let goes_on = args.keep_going && search.pass_over(&finding.failure);
+        let continues = args.keep_going && search.pass_over(&finding.failure);
         if !args.json {
             finding.write(out)?;
             out.flush()?;
         }
         summary.findings.push(finding);
-        if !goes_on {
+        if !continues {
             break;
         }
     }

@@ -107,7 +107,7 @@ fn explain(
     let search = workshop.search(stage);
     let mut printed = VecDeque::new();
     let replay =
-        pool.with(|program| search.replay(&mut Listened { program, printed: &mut printed }, &failure.schedule))?;
+        pool.with(|program| search.replay(&mut OutputRecorder { program, printed: &mut printed }, &failure.schedule))?;
     let repeats = replay.failure.is_some_and(|again| again.symptom.is_like(&failure.symptom));
     let marks = match pool.start(true)? {
         // If the source lines cannot be found, the failure is reported without them.
@@ -123,13 +123,13 @@ fn explain(
 }
 
 /// Wraps a program, and keeps the last lines that its servers print.
-struct Listened<'a> {
+struct OutputRecorder<'a> {
     program: &'a mut dyn Program,
     printed: &'a mut VecDeque<Printed>,
 }
 
 #[deny(clippy::missing_trait_methods)] // A default would silently replace the program's own method.
-impl Program for Listened<'_> {
+impl Program for OutputRecorder<'_> {
     fn step(&mut self, server: ServerId, now_us: Time, command: Command<'_>) -> Result<Report, ProgramError> {
         let report = self.program.step(server, now_us, command)?;
         let lines = report.output.lines().map(|line| line.chars().take(PRINTED_CHARS_MAX).collect());

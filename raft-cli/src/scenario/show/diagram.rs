@@ -15,13 +15,13 @@ pub(super) struct Diagram {
     /// The number of servers at the end of the run. Their ids start at 1.
     pub(super) servers: u32,
     /// The state of each server before the first row.
-    pub(super) standing: Vec<Standing>,
+    pub(super) statuses: Vec<Status>,
     pub(super) rows: Vec<Row>,
 }
 
 /// The state of a server, as the diagram shows it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum Standing {
+pub(super) enum Status {
     NotThere,
     Crashed,
     Is(RoleName),
@@ -30,26 +30,26 @@ pub(super) enum Standing {
 #[derive(PartialEq, Eq, Debug)]
 pub(super) struct Row {
     pub(super) at: Time,
-    pub(super) what: What,
+    pub(super) what: Content,
 }
 
 impl Row {
     /// Whether this row is a delivered AppendEntries or its reply. Most are heartbeats that change nothing.
-    fn may_say_nothing(&self) -> bool {
-        matches!(&self.what, What::Message { label, end: End::Arrived, .. } if label.name.starts_with("AppendEntries"))
+    fn is_append_or_reply(&self) -> bool {
+        matches!(&self.what, Content::Message { label, end: End::Arrived, .. } if label.name.starts_with("AppendEntries"))
     }
 }
 
 #[derive(PartialEq, Eq, Debug)]
-pub(super) enum What {
+pub(super) enum Content {
     /// A message was delivered, lost or blocked.
     Message { label: MessageInfo, sent_at: Option<Time>, end: End },
     /// An event at a server. `now` is the server's new state, if the event changed it.
-    At { server: ServerId, now: Option<Standing>, text: String },
+    At { server: ServerId, now: Option<Status>, text: String },
     /// An input was applied or refused. `heading` says which.
     Input { heading: &'static str, text: String },
     /// An event that belongs to no single server.
-    Around { text: String },
+    Global { text: String },
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -66,23 +66,23 @@ impl Diagram {
     /// change nothing are left out.
     pub(super) fn of(world: &mut World, from_us: u64, all: bool, step: impl Fn(&mut World) -> bool) -> Self {
         let mut sent_at = BTreeMap::new();
-        let mut standing = vec![Standing::Is(RoleName::Follower); world.servers().len()];
-        let mut first_standing = None;
+        let mut statuses = vec![Status::Is(RoleName::Follower); world.servers().len()];
+        let mut first_statuses = None;
         let (mut rows, mut seen) = (Vec::new(), 0);
         loop {
             // A delivered AppendEntries or reply. It is drawn only if a later record shows that it had an effect.
             let mut waits = None;
             for record in world.events_since(seen) {
                 if record.at.0 >= from_us {
-                    first_standing.get_or_insert_with(|| standing.clone());
+                    first_statuses.get_or_insert_with(|| statuses.clone());
                 }
-                let drawn = what(record, all, &mut sent_at, &mut standing).map(|what| Row { at: record.at, what });
+                let drawn = what(record, all, &mut sent_at, &mut statuses).map(|what| Row { at: record.at, what });
                 let is_drawn = drawn.is_some();
-                if drawn.as_ref().is_some_and(|row| !all && row.may_say_nothing()) {
+                if drawn.as_ref().is_some_and(|row| !all && row.is_append_or_reply()) {
                     waits = drawn;
                     continue;
                 }
-                if is_drawn || matches!(&record.happening, EventKind::Decision { event, .. } if tells_something(event))
+                if is_drawn || matches!(&record.happening, EventKind::Decision { event, .. } if shows_an_effect(event))
                 {
                     rows.extend(waits.take());
                 }
@@ -94,11 +94,11 @@ impl Diagram {
                 break;
             }
         }
-        rows.extend(violation_note(world, from_us).map(|text| Row { at: world.now(), what: What::Around { text } }));
+        rows.extend(violation_note(world, from_us).map(|text| Row { at: world.now(), what: Content::Global { text } }));
         let servers = world.servers().len();
-        let mut first_standing = first_standing.unwrap_or(standing);
-        first_standing.resize(servers, Standing::NotThere);
-        Self { servers: servers as u32, standing: first_standing, rows }
+        let mut first_statuses = first_statuses.unwrap_or(statuses);
+        first_statuses.resize(servers, Status::NotThere);
+        Self { servers: servers as u32, statuses: first_statuses, rows }
     }
 }
 
@@ -113,9 +113,9 @@ pub(super) fn violation_note(world: &World, from_us: u64) -> Option<String> {
 }
 
 /// Converts an event record into the content of a row, or `None` if the record is not drawn.
-fn what(record: &Record, all: bool, sent_at: &mut BTreeMap<u64, Time>, standing: &mut Vec<Standing>) -> Option<What> {
+fn what(record: &Record, all: bool, sent_at: &mut BTreeMap<u64, Time>, statuses: &mut Vec<Status>) -> Option<Content> {
     let mut ends =
-        |label: MessageInfo, end| Some(What::Message { label, sent_at: sent_at.remove(&label.message), end });
+        |label: MessageInfo, end| Some(Content::Message { label, sent_at: sent_at.remove(&label.message), end });
     match &record.happening {
         EventKind::Sent { label } | EventKind::Duplicated { label, .. } => {
             sent_at.insert(label.message, record.at);
@@ -125,42 +125,42 @@ fn what(record: &Record, all: bool, sent_at: &mut BTreeMap<u64, Time>, standing:
         &EventKind::Lost { label, .. } => ends(label, End::Lost),
         &EventKind::Blocked { label, .. } => ends(label, End::Blocked),
         EventKind::Decision { server, event, section } => {
-            let now = role_after(event).map(Standing::Is);
-            become_(standing, *server, now);
+            let now = role_after(event).map(Status::Is);
+            set_status(statuses, *server, now);
             let is_drawn = all || now.is_some() || changes_something(event);
             is_drawn.then(|| at(*server, now, format!("{} ({section})", words(event))))
         }
         &EventKind::Crashed { server, .. } => {
-            become_(standing, server, Some(Standing::Crashed));
-            Some(at(server, Some(Standing::Crashed), "crashed".into()))
+            set_status(statuses, server, Some(Status::Crashed));
+            Some(at(server, Some(Status::Crashed), "crashed".into()))
         }
         &EventKind::Restarted { server } => {
-            let now = Some(Standing::Is(RoleName::Follower));
-            become_(standing, server, now);
+            let now = Some(Status::Is(RoleName::Follower));
+            set_status(statuses, server, now);
             Some(at(server, now, "restarted".into()))
         }
         &EventKind::ServerAppeared { server } => {
-            let now = Standing::Is(RoleName::Follower);
-            standing.resize(server.0 as usize, now);
+            let now = Status::Is(RoleName::Follower);
+            statuses.resize(server.0 as usize, now);
             Some(at(server, Some(now), "appeared".into()))
         }
         EventKind::Refused { server, from, why } => Some(at(*server, None, format!("refuses {from}'s message: {why}"))),
-        EventKind::InputApplied { input } => Some(What::Input { heading: "input", text: words(input) }),
+        EventKind::InputApplied { input } => Some(Content::Input { heading: "input", text: words(input) }),
         EventKind::InputRefused { input, why } => {
-            Some(What::Input { heading: "input refused", text: format!("{} ({why})", words(input)) })
+            Some(Content::Input { heading: "input refused", text: format!("{} ({why})", words(input)) })
         }
-        EventKind::Violated { property } => Some(What::Around { text: format!("{property} is violated") }),
-        other if all => Some(What::Around { text: words(other) }),
+        EventKind::Violated { property } => Some(Content::Global { text: format!("{property} is violated") }),
+        other if all => Some(Content::Global { text: words(other) }),
         _ => None,
     }
 }
 
-fn at(server: ServerId, now: Option<Standing>, text: String) -> What {
-    What::At { server, now, text }
+fn at(server: ServerId, now: Option<Status>, text: String) -> Content {
+    Content::At { server, now, text }
 }
 
-fn become_(standing: &mut [Standing], server: ServerId, now: Option<Standing>) {
-    if let (Some(now), Some(place)) = (now, standing.get_mut(server.0 as usize - 1)) {
+fn set_status(statuses: &mut [Status], server: ServerId, now: Option<Status>) {
+    if let (Some(now), Some(place)) = (now, statuses.get_mut(server.0 as usize - 1)) {
         *place = now;
     }
 }
@@ -192,7 +192,7 @@ pub(super) const fn changes_something(event: &Event) -> bool {
 }
 
 /// Whether a decision makes the message that caused it worth drawing, even if the decision itself is not drawn.
-const fn tells_something(event: &Event) -> bool {
+const fn shows_an_effect(event: &Event) -> bool {
     changes_something(event) || matches!(event, Event::FollowerMatches { .. })
 }
 

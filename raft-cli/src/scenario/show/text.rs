@@ -4,7 +4,7 @@ use std::io::Write;
 
 use raft_core::{RoleName, ServerId, Time};
 
-use super::diagram::{Diagram, End, Row, Standing, What};
+use super::diagram::{Content, Diagram, End, Row, Status};
 use crate::scenario::run::milliseconds;
 use crate::shared::error::Error;
 
@@ -18,20 +18,20 @@ const MANY: u32 = 12;
 const TIME: usize = 12;
 
 pub(super) fn draw(diagram: &Diagram, out: &mut impl Write) -> Result<(), Error> {
-    let mut standing = diagram.standing.clone();
+    let mut statuses = diagram.statuses.clone();
     let apart = if diagram.servers > MANY { NARROW } else { WIDE };
     writeln!(out, "{}", legend())?;
     let names = (1..=diagram.servers).map(|server| format!("{:<apart$}", ServerId(server).to_string()));
     writeln!(out, "{:>TIME$}  {}", "ms", names.collect::<String>().trim_end())?;
     let mut before = None;
     for Row { at, what } in &diagram.rows {
-        let lanes = lanes(what, &standing, apart);
+        let lanes = lanes(what, &statuses, apart);
         let text = text(what, *at);
         // Print the time only if it differs from the previous row's time.
         let time = if before == Some(*at) { String::new() } else { milliseconds(at.0) };
         writeln!(out, "{time:>TIME$}  {lanes}  {text}")?;
-        if let &What::At { server, now: Some(now), .. } = what {
-            standing[server.0 as usize - 1] = now;
+        if let &Content::At { server, now: Some(now), .. } = what {
+            statuses[server.0 as usize - 1] = now;
         }
         before = Some(*at);
     }
@@ -41,31 +41,31 @@ pub(super) fn draw(diagram: &Diagram, out: &mut impl Write) -> Result<(), Error>
 fn legend() -> String {
     let roles = [RoleName::Follower, RoleName::PreCandidate, RoleName::Candidate, RoleName::Leader];
     let names = ["follower", "pre-candidate", "candidate", "leader"];
-    let lanes = roles.into_iter().zip(names).map(|(role, name)| format!("{} {name}", lane(Standing::Is(role))));
+    let lanes = roles.into_iter().zip(names).map(|(role, name)| format!("{} {name}", lane(Status::Is(role))));
     let lanes = lanes.collect::<Vec<_>>().join("  ");
-    format!("{lanes}  {} crashed  \u{25cf} decides  x lost  # blocked", lane(Standing::Crashed))
+    format!("{lanes}  {} crashed  \u{25cf} decides  x lost  # blocked", lane(Status::Crashed))
 }
 
-const fn lane(standing: Standing) -> char {
-    match standing {
-        Standing::NotThere => ' ',
-        Standing::Crashed => '\u{b7}',
-        Standing::Is(RoleName::Follower) => '\u{2502}',
-        Standing::Is(RoleName::PreCandidate) => '\u{2506}',
-        Standing::Is(RoleName::Candidate) => '\u{250a}',
-        Standing::Is(RoleName::Leader) => '\u{2503}',
+const fn lane(status: Status) -> char {
+    match status {
+        Status::NotThere => ' ',
+        Status::Crashed => '\u{b7}',
+        Status::Is(RoleName::Follower) => '\u{2502}',
+        Status::Is(RoleName::PreCandidate) => '\u{2506}',
+        Status::Is(RoleName::Candidate) => '\u{250a}',
+        Status::Is(RoleName::Leader) => '\u{2503}',
     }
 }
 
 /// Draws one row: each server's column, and the arrow or symbol of the event.
-fn lanes(what: &What, standing: &[Standing], apart: usize) -> String {
-    let mut row = vec![' '; standing.len() * apart];
-    for (server, &standing) in standing.iter().enumerate() {
-        row[server * apart] = lane(standing);
+fn lanes(what: &Content, statuses: &[Status], apart: usize) -> String {
+    let mut row = vec![' '; statuses.len() * apart];
+    for (server, &status) in statuses.iter().enumerate() {
+        row[server * apart] = lane(status);
     }
     let place = |server: ServerId| (server.0 as usize - 1) * apart;
     match *what {
-        What::Message { label, end, .. } => {
+        Content::Message { label, end, .. } => {
             let (from, to) = (place(label.from), place(label.to));
             let (left, right) = (from.min(to), from.max(to));
             for (at, character) in row.iter_mut().enumerate().take(right).skip(left + 1) {
@@ -79,17 +79,17 @@ fn lanes(what: &What, standing: &[Standing], apart: usize) -> String {
                 End::Blocked => '#',
             };
         }
-        What::At { server, now, .. } => {
-            row[place(server)] = if now == Some(Standing::Crashed) { 'X' } else { '\u{25cf}' };
+        Content::At { server, now, .. } => {
+            row[place(server)] = if now == Some(Status::Crashed) { 'X' } else { '\u{25cf}' };
         }
-        What::Input { .. } | What::Around { .. } => {}
+        Content::Input { .. } | Content::Global { .. } => {}
     }
     row.into_iter().collect()
 }
 
-fn text(what: &What, at: Time) -> String {
+fn text(what: &Content, at: Time) -> String {
     match what {
-        What::Message { label, sent_at, end } => {
+        Content::Message { label, sent_at, end } => {
             let how = match end {
                 End::Arrived => "",
                 End::Lost => ", lost",
@@ -101,8 +101,8 @@ fn text(what: &What, at: Time) -> String {
                 label.name, label.message, label.from, label.to, label.term
             )
         }
-        What::At { server, text, .. } => format!("{server} {text}"),
-        What::Input { heading, text } => format!("{heading}: {text}"),
-        What::Around { text } => text.clone(),
+        Content::At { server, text, .. } => format!("{server} {text}"),
+        Content::Input { heading, text } => format!("{heading}: {text}"),
+        Content::Global { text } => text.clone(),
     }
 }

@@ -61,7 +61,7 @@ pub(crate) fn explore(args: &Explore, out: &mut impl Write) -> Result<Verdict, E
     if let Some(missing) = &missing {
         note!("{missing}");
     }
-    let story = exploration.tell_shortest(out)?;
+    let story = exploration.write_shortest(out)?;
 
     // If the goal is to reach a state, a finding means success.
     let wants_finding = matches!(args.goal, Sought::Goal(Goal::Reach(_)));
@@ -164,7 +164,7 @@ impl<'a> Exploration<'a> {
     }
 
     /// Repeats the first epoch with a finding, prints its shortest counterexample, and returns that scenario.
-    fn tell_shortest(&self, out: &mut impl Write) -> Result<Option<Scenario>, Error> {
+    fn write_shortest(&self, out: &mut impl Write) -> Result<Option<Scenario>, Error> {
         let Self { args, search, .. } = self;
         let Some(epoch) = self.sum.first_find else {
             if args.goal == Sought::Harm {
@@ -184,7 +184,7 @@ impl<'a> Exploration<'a> {
         let found = search.epoch(epoch).map_err(invalid)?.found;
         let Some(story) = shortest_story(search, &found).map_err(invalid)? else { return Ok(None) };
         if !args.json {
-            tell_story(&story.scenario, &story.steps, out)?;
+            write_counterexample(&story.scenario, &story.steps, out)?;
         }
         Ok(Some(story.scenario))
     }
@@ -207,7 +207,7 @@ pub(crate) fn shortest_story(search: &Search, found: &[Found]) -> Result<Option<
 }
 
 /// Prints a counterexample: its title, its numbered steps, and its description.
-pub(crate) fn tell_story(scenario: &Scenario, steps: &[String], out: &mut impl Write) -> Result<(), Error> {
+pub(crate) fn write_counterexample(scenario: &Scenario, steps: &[String], out: &mut impl Write) -> Result<(), Error> {
     writeln!(out, "{}", scenario.title.as_deref().unwrap_or_default())?;
     for (number, step) in (1..).zip(steps) {
         writeln!(out, "{number:>4}. {step}")?;

@@ -130,19 +130,19 @@ pub(crate) fn soak(args: &Soak) -> Result<Verdict, Error> {
 fn run_seed(args: &Soak, seed: u64) -> Outcome {
     let mut planned = args.faults.run(seed, args.duration, &args.rules_off);
     planned.scenario.version = args.version();
-    live(args.faults, &planned)
+    run_catching_panics(args.faults, &planned)
 }
 
 /// Executes one run and returns its outcome, even if the run panics.
-pub(crate) fn live(plan: Plan, planned: &Planned) -> Outcome {
+pub(crate) fn run_catching_panics(plan: Plan, planned: &Planned) -> Outcome {
     // A panic is a bug in this program. Catch it, so that the other runs continue.
-    catch_unwind(AssertUnwindSafe(|| live_planned(plan, planned)))
+    catch_unwind(AssertUnwindSafe(|| run_planned(plan, planned)))
         .unwrap_or_else(|_| Outcome::of(plan, planned, Ended::Panicked))
 }
 
-fn live_planned(plan: Plan, planned: &Planned) -> Outcome {
+fn run_planned(plan: Plan, planned: &Planned) -> Outcome {
     match planned.run() {
-        Ok(lived) => Outcome::of_lived(plan, planned, &lived),
+        Ok(completed) => Outcome::of_completed(plan, planned, &completed),
         Err(why) => Outcome::of(plan, planned, Ended::Unlivable { why: why.to_string() }),
     }
 }

@@ -158,8 +158,8 @@ impl Outcome {
     }
 
     /// The outcome of a completed run, with its statistics.
-    pub(crate) fn of_lived(plan: Plan, planned: &Planned, lived: &SoakResult) -> Self {
-        let SoakResult { world, progress, stalled } = lived;
+    pub(crate) fn of_completed(plan: Plan, planned: &Planned, completed: &SoakResult) -> Self {
+        let SoakResult { world, progress, stalled } = completed;
         let ended = match (world.violation(), stalled) {
             (Some(violation), _) => Ended::Violated { violation: violation.clone() },
             (None, _) if world.events() == 0 => too_short(plan, "nothing has happened"),

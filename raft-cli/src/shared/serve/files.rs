@@ -19,9 +19,9 @@ const SECURITY_HEADERS: [(&str, &str); 3] = [
 ];
 
 /// The `Cache-Control` value for most files, so that a reload shows the latest build.
-const ASK_AGAIN: &str = "no-cache";
+const REVALIDATE: &str = "no-cache";
 /// The `Cache-Control` value for a file whose name contains a hash of its content (docs/hosting.md).
-const KEEP: &str = "public, max-age=31536000, immutable";
+const CACHE_FOREVER: &str = "public, max-age=31536000, immutable";
 
 /// Identifies the single-file build under any file name. That page sets its own policy, with the hashes of its scripts.
 const SINGLE_FILE_MARK: &str = r#"<script type="text/plain" id="raft-playground-script">"#;
@@ -52,7 +52,7 @@ impl Response {
             content_type: "text/plain; charset=utf-8",
             header: None,
             has_its_own_policy: false,
-            cache_control: ASK_AGAIN,
+            cache_control: REVALIDATE,
             body,
         }
     }
@@ -117,7 +117,7 @@ pub(crate) fn answer(root: &Path, request: &Request) -> Response {
             content_type: content_type(&real),
             header: None,
             has_its_own_policy: FRAME_PAGES.iter().any(|page| real.ends_with(page)) || is_single_file(&real, &body),
-            cache_control: if never_changes(path) { KEEP } else { ASK_AGAIN },
+            cache_control: if never_changes(path) { CACHE_FOREVER } else { REVALIDATE },
             body,
         },
         Err(_) => Response::plain(StatusCode::NOT_FOUND),
@@ -348,7 +348,7 @@ mod tests {
     }
 
     #[test]
-    fn types_are_those_that_browsers_insist_on() {
+    fn content_types_follow_the_file_extension() {
         for (name, expected) in [
             ("index.html", "text/html; charset=utf-8"),
             ("page.js", "text/javascript; charset=utf-8"),
@@ -364,7 +364,7 @@ mod tests {
     }
 
     #[test]
-    fn other_methods_are_refused_by_name() {
+    fn other_methods_get_405_with_the_allowed_methods() {
         let site = Site::new("method");
         let response = answer(&site.0, &hyper::Request::post("/").body(()).unwrap());
         assert_eq!(response.status, StatusCode::METHOD_NOT_ALLOWED);

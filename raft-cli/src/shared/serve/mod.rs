@@ -161,7 +161,7 @@ mod tests {
     }
 
     #[test]
-    fn a_taken_port_is_stepped_over_unless_it_was_asked_for() {
+    fn a_taken_port_is_skipped_unless_it_was_requested() {
         let taken = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).unwrap();
         let port = taken.local_addr().unwrap().port();
         assert!(listen(Some(port)).unwrap_err().contains(&format!("cannot listen on port {port}")));

@@ -295,7 +295,7 @@ mod tests {
     }
 
     #[test]
-    fn a_tag_that_markdown_tears_apart_is_refused() {
+    fn a_tag_that_markdown_splits_is_refused() {
         for start in ["<div>\n<raft-figure do='a\n\nb'>", "\n> <raft-figure\n>\n> do='a'>"] {
             let text = format!("{start}</raft-figure>\n\n<raft-figure do='c'></raft-figure>");
             assert_eq!(find(&text, Syntax::Markdown).err().unwrap().0, 2, "{text}");

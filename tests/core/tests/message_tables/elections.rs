@@ -3,7 +3,7 @@
 use super::*;
 
 #[test]
-fn a_request_for_a_vote() {
+fn request_vote_in_each_state() {
     check(
         "
         follower 3 - [1 2] c0
@@ -51,7 +51,7 @@ fn a_request_for_a_vote() {
 }
 
 #[test]
-fn an_answer_to_a_request_for_a_vote() {
+fn request_vote_reply_in_each_state() {
     check(
         "
         follower 3 - [1 2] c0
@@ -88,7 +88,7 @@ fn an_answer_to_a_request_for_a_vote() {
 }
 
 #[test]
-fn a_pre_vote() {
+fn pre_vote_in_each_state() {
     check(
         "
         follower 3 - [1 2] c0
@@ -119,7 +119,7 @@ fn a_pre_vote() {
 }
 
 #[test]
-fn an_answer_to_a_pre_vote() {
+fn pre_vote_reply_in_each_state() {
     check(
         "
         follower 3 - [1 2] c0
@@ -159,7 +159,7 @@ fn an_answer_to_a_pre_vote() {
 }
 
 #[test]
-fn a_request_to_time_out() {
+fn timeout_now_in_each_state() {
     check(
         "
         follower 3 - [1 2] c0

@@ -3,7 +3,7 @@
 use super::*;
 
 #[test]
-fn an_append() {
+fn append_entries_in_each_state() {
     check(
         "
         follower 3 - [1 2] c0
@@ -68,7 +68,7 @@ fn an_append() {
 }
 
 #[test]
-fn an_answer_to_an_append() {
+fn append_entries_reply_in_each_state() {
     check(
         "
         follower 3 - [1 2] c0
@@ -110,7 +110,7 @@ fn an_answer_to_an_append() {
 }
 
 #[test]
-fn a_part_of_a_snapshot() {
+fn install_snapshot_in_each_state() {
     check(
         "
         follower 3 - [1 2] c0
@@ -165,7 +165,7 @@ fn a_part_of_a_snapshot() {
 }
 
 #[test]
-fn an_answer_to_a_part_of_a_snapshot() {
+fn install_snapshot_reply_in_each_state() {
     check(
         "
         follower 3 - [1 2] c0

@@ -149,7 +149,7 @@ fn a_commit_alone_answers_no_read_of_a_fresh_leader() {
 }
 
 #[test]
-fn a_delayed_answer_to_an_older_round_releases_nothing() {
+fn a_delayed_reply_to_an_older_round_confirms_no_read() {
     let mut cluster = led_by_s1(&as_in_the_figures());
     cluster.wake(1);
     cluster.deliver(|message| message.from.0 == 1);
@@ -369,7 +369,7 @@ fn a_followers_read_fails_when_its_leader_is_gone_refuses_or_does_not_answer() {
 }
 
 #[test]
-fn a_late_answer_to_another_read_or_to_another_life_releases_nothing() {
+fn a_reply_to_another_read_or_from_before_a_restart_answers_no_read() {
     let mut cluster = led_by_s1(&as_in_the_figures());
     let answers = |message: &Message| matches!(message.body, Body::ReadIndexReply { .. });
     cluster.read(2, 1).unwrap();
@@ -447,7 +447,7 @@ fn in_joint_consensus_a_read_takes_both_majorities() {
 }
 
 #[test]
-fn nobody_speaks_in_a_term_before_it_is_on_disk() {
+fn no_message_of_a_term_is_sent_before_the_term_is_saved() {
     // S1 and S2 learn of term 2 while their disks are slow. Their replies to a ReadIndex must wait for the save.
     let mut cluster = led_by_s1(&as_in_the_figures());
     cluster.read(3, 1).unwrap();

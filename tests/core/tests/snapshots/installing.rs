@@ -4,7 +4,7 @@ use super::*;
 
 /// S2 follows S1 in term 3, with the log `terms` and the commit index `committed`.
 fn follower(terms: &[u64], committed: u64) -> Cluster {
-    let mut cluster = Cluster::with_logs(3, &[&[], terms, &[]], &in_parts()).unwrap();
+    let mut cluster = Cluster::with_logs(3, &[&[], terms, &[]], &in_chunks()).unwrap();
     let term = terms.last().copied().unwrap_or(0);
     let heartbeat = append((terms.len() as u64, term), Entries::NONE, committed);
     cluster.step(2, Input::Receive(message(1, 2, 3, heartbeat))).unwrap();
@@ -12,7 +12,7 @@ fn follower(terms: &[u64], committed: u64) -> Cluster {
 }
 
 #[test]
-fn figure_13_step_6_entries_behind_the_last_included_one_stay() {
+fn figure_13_step_6_entries_after_the_last_included_one_are_kept() {
     let mut cluster = follower(&[1, 1, 2, 2, 3], 1);
     cluster.step(2, Input::Receive(message(1, 2, 3, install((3, 2), &["1.1", "2.1", "3.2"])))).unwrap();
     assert_eq!(cluster.log(2), [2, 3]);
@@ -27,7 +27,7 @@ fn figure_13_step_6_entries_behind_the_last_included_one_stay() {
 }
 
 #[test]
-fn figure_13_step_7_a_log_without_the_last_included_entry_goes_as_a_whole() {
+fn figure_13_step_7_a_log_without_the_last_included_entry_is_discarded() {
     for (terms, what) in [(&[1, 1, 1, 1, 1][..], "another entry stands there"), (&[1, 1], "the log ends before it")] {
         let mut cluster = follower(terms, 1);
         cluster.step(2, Input::Receive(message(1, 2, 3, install((3, 2), &["1.1", "2.1", "3.2"])))).unwrap();
@@ -42,7 +42,7 @@ fn figure_13_step_7_a_log_without_the_last_included_entry_goes_as_a_whole() {
 }
 
 #[test]
-fn an_older_snapshot_is_passed_over_and_acknowledged() {
+fn an_older_snapshot_is_ignored_and_acknowledged() {
     let mut cluster = follower(&[1, 1, 2, 2, 3], 4);
     for upto in 1..=4 {
         let before = cluster.server(2).clone();
@@ -62,10 +62,10 @@ fn an_older_snapshot_is_passed_over_and_acknowledged() {
 }
 
 #[test]
-fn a_snapshot_comes_back_from_its_place_in_the_order_of_effects() {
+fn restore_and_apply_effects_are_in_log_order() {
     let mut server = {
         let disk = Durable { current_term: Term(3), ..Durable::default() };
-        Server::start(ServerId(2), (*voters(&[1, 2, 3])).clone(), in_parts(), disk, Time::ZERO).unwrap()
+        Server::start(ServerId(2), (*voters(&[1, 2, 3])).clone(), in_chunks(), disk, Time::ZERO).unwrap()
     };
     let mut effects = Effects::new();
     let receive = |body| Input::Receive(message(1, 2, 3, body));
@@ -82,7 +82,7 @@ fn a_snapshot_comes_back_from_its_place_in_the_order_of_effects() {
 }
 
 #[test]
-fn an_append_whose_previous_entry_lies_inside_the_snapshot_is_taken_up_behind_it() {
+fn an_append_whose_previous_entry_is_inside_the_snapshot_is_accepted() {
     let fresh = || {
         let mut cluster = follower(&[1, 1, 2, 2, 3], 4);
         cluster.compact(2, 4).unwrap();
@@ -105,7 +105,7 @@ fn an_append_whose_previous_entry_lies_inside_the_snapshot_is_taken_up_behind_it
         assert_eq!(cluster.server(2).log().base(), EntryId::new(4, 2));
     }
     // An append that starts inside the snapshot and extends past the end of the log.
-    let mut cluster = Cluster::with_logs(3, &[&[], &[3, 3, 3], &[]], &in_parts()).unwrap();
+    let mut cluster = Cluster::with_logs(3, &[&[], &[3, 3, 3], &[]], &in_chunks()).unwrap();
     cluster.step(2, Input::Receive(message(1, 2, 3, append((3, 3), Entries::NONE, 2)))).unwrap();
     cluster.compact(2, 2).unwrap();
     cluster.step(2, Input::Receive(message(1, 2, 3, append((1, 3), entries_of(3, 2..=5), 5)))).unwrap();
@@ -145,10 +145,10 @@ fn a_conflicts_hint_goes_back_to_the_snapshots_edge_and_no_further() {
 }
 
 #[test]
-fn a_leader_finds_the_place_behind_its_own_snapshot_by_the_followers_hint_or_sends_the_snapshot() {
+fn a_leader_sends_its_snapshot_only_if_the_hint_points_into_it() {
     // S1's log is [1 1 | 2 4 4]. S3's hint points into S1's log, at the end of the snapshot, or into the snapshot.
     for (log, by_snapshot) in [(&[1, 1, 2, 3, 3][..], false), (&[1, 1, 1, 1], false), (&[1, 1], false), (&[1], true)] {
-        let mut cluster = Cluster::with_logs(4, &[&[1, 1, 2, 4, 4], &[1, 1, 2, 4, 4], log], &in_parts()).unwrap();
+        let mut cluster = Cluster::with_logs(4, &[&[1, 1, 2, 4, 4], &[1, 1, 2, 4, 4], log], &in_chunks()).unwrap();
         assert!(cluster.elect(1, &[1, 2]));
         cluster.propose(1, "x").unwrap();
         cluster.deliver_among(&[1, 2]);
@@ -165,7 +165,7 @@ fn a_leader_finds_the_place_behind_its_own_snapshot_by_the_followers_hint_or_sen
 #[test]
 fn new_servers_and_learners_are_brought_up_to_date_by_the_snapshot() {
     for as_learner in [false, true] {
-        let mut cluster = behind(&in_parts());
+        let mut cluster = behind(&in_chunks());
         cluster.crash(3);
         cluster.start(4, Configuration::unknown(), Durable::default()).unwrap();
         let change = if as_learner {
@@ -192,20 +192,20 @@ fn new_servers_and_learners_are_brought_up_to_date_by_the_snapshot() {
 
 #[test]
 fn nothing_is_acknowledged_before_the_snapshot_is_on_disk() {
-    let mut cluster = behind(&Options { snapshot_chunk_bytes: 100, ..in_parts() });
+    let mut cluster = behind(&Options { snapshot_chunk_bytes: 100, ..in_chunks() });
     cluster.disks_are_instant = false;
-    cluster.deliver_one(is_part);
+    cluster.deliver_one(is_chunk);
     assert_eq!(cluster.applied(3), COMMANDS, "it is applied");
     assert!(!cluster.network.iter().any(|message| message.from.0 == 3), "and not acknowledged");
     assert_eq!(cluster.server(3).durable_index(), Index(0));
     // The leader resends the snapshot, and the acknowledgement of that copy waits for the save too.
     cluster.wake(1);
-    cluster.deliver_one(is_part);
+    cluster.deliver_one(is_chunk);
     assert!(!cluster.network.iter().any(|message| message.from.0 == 3));
     let mut lost = cluster.clone();
     cluster.finish_saves(3);
     assert_eq!(cluster.server(3).durable_index(), Index(5));
-    assert!(cluster.network.iter().any(is_part_reply));
+    assert!(cluster.network.iter().any(is_chunk_reply));
     assert_eq!(cluster.disk(3).unwrap().snapshot.as_ref(), cluster.server(3).snapshot());
     // If S3 crashes before the save, it has nothing, and the leader's matchIndex for it is still 0.
     lost.crash(3);
@@ -214,8 +214,8 @@ fn nothing_is_acknowledged_before_the_snapshot_is_on_disk() {
 }
 
 #[test]
-fn a_write_from_before_the_snapshot_vouches_for_nothing_when_it_is_done_after_it() {
-    let mut cluster = Cluster::with_logs(1, &[&[], &[], &[]], &in_parts()).unwrap();
+fn a_save_from_before_a_snapshot_marks_nothing_as_durable_after_it() {
+    let mut cluster = Cluster::with_logs(1, &[&[], &[], &[]], &in_chunks()).unwrap();
     cluster.disks_are_instant = false;
     // A deposed leader's entries are still being saved when the next leader's snapshot replaces them.
     cluster.step(2, Input::Receive(message(3, 2, 1, append((0, 0), entries_of(1, 1..=9), 0)))).unwrap();
@@ -234,7 +234,7 @@ fn a_write_from_before_the_snapshot_vouches_for_nothing_when_it_is_done_after_it
 #[test]
 fn a_crash_between_any_two_writes_leaves_a_disk_to_start_from() {
     let run = |written: usize| {
-        let mut cluster = Cluster::with_logs(1, &[&[], &[], &[]], &in_parts()).unwrap();
+        let mut cluster = Cluster::with_logs(1, &[&[], &[], &[]], &in_chunks()).unwrap();
         cluster.disks_are_instant = false;
         cluster.step(2, Input::Receive(message(3, 2, 1, append((0, 0), entries_of(1, 1..=9), 2)))).unwrap();
         cluster.compact(2, 1).unwrap();
@@ -252,11 +252,11 @@ fn a_crash_between_any_two_writes_leaves_a_disk_to_start_from() {
 }
 
 #[test]
-fn absurd_snapshots_and_answers_are_refused_by_name_and_change_nothing() {
+fn invalid_snapshots_and_replies_are_rejected_with_a_reason_and_change_nothing() {
     const HUGE: u64 = 1 << 53;
     // S1 leads term 3 and has a snapshot of 10 bytes up to 2; S2 follows, with all three entries committed.
     let world = || {
-        let mut cluster = Cluster::with_logs(2, &[&[1, 2], &[1, 2], &[1]], &in_parts()).unwrap();
+        let mut cluster = Cluster::with_logs(2, &[&[1, 2], &[1, 2], &[1]], &in_chunks()).unwrap();
         assert!(cluster.elect(1, &[1, 2, 3]));
         cluster.propose(1, "x").unwrap();
         cluster.deliver(|_| true);
@@ -348,7 +348,7 @@ fn absurd_snapshots_and_answers_are_refused_by_name_and_change_nothing() {
         let mut cluster = world();
         let log = cluster.log(to);
         assert_eq!(cluster.step(to, Input::Receive(message.clone())), Ok(None), "{message:?}");
-        assert_eq!((cluster.log(to), cluster.network.iter().filter(|message| is_part(message)).count()), (log, 0));
+        assert_eq!((cluster.log(to), cluster.network.iter().filter(|message| is_chunk(message)).count()), (log, 0));
         assert_eq!(cluster.server(to).last_applied(), Index(3));
     }
 }

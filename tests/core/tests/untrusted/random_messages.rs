@@ -189,7 +189,7 @@ impl Numbers {
 
 /// Counts of interesting states and outcomes, which show that the random inputs reach them.
 #[derive(Debug, Default)]
-struct Been {
+struct Reached {
     leading: u32,
     joint: u32,
     compacted: u32,
@@ -200,7 +200,7 @@ struct Been {
 #[test]
 #[ignore = "slow"]
 fn no_stream_of_messages_makes_a_server_panic_or_lose_its_invariants() {
-    let mut been = Been::default();
+    let mut been = Reached::default();
     for seed in 0..if cfg!(miri) { 4 } else { 4_000 } {
         let mut numbers = Numbers { seed, drawn: 0 };
         let (options, mut disk) = (numbers.options(), numbers.disk());
