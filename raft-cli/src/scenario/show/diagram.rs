@@ -30,18 +30,18 @@ pub(super) enum Status {
 #[derive(PartialEq, Eq, Debug)]
 pub(super) struct Row {
     pub(super) at: Time,
-    pub(super) what: Content,
+    pub(super) what: Item,
 }
 
 impl Row {
     /// Whether this row is a delivered AppendEntries or its reply. Most are heartbeats that change nothing.
     fn is_append_or_reply(&self) -> bool {
-        matches!(&self.what, Content::Message { label, end: End::Arrived, .. } if label.name.starts_with("AppendEntries"))
+        matches!(&self.what, Item::Message { label, end: End::Arrived, .. } if label.name.starts_with("AppendEntries"))
     }
 }
 
 #[derive(PartialEq, Eq, Debug)]
-pub(super) enum Content {
+pub(super) enum Item {
     /// A message was delivered, lost or blocked.
     Message { label: MessageInfo, sent_at: Option<Time>, end: End },
     /// An event at a server. `now` is the server's new state, if the event changed it.
@@ -94,7 +94,7 @@ impl Diagram {
                 break;
             }
         }
-        rows.extend(violation_note(world, from_us).map(|text| Row { at: world.now(), what: Content::Global { text } }));
+        rows.extend(violation_note(world, from_us).map(|text| Row { at: world.now(), what: Item::Global { text } }));
         let servers = world.servers().len();
         let mut first_statuses = first_statuses.unwrap_or(statuses);
         first_statuses.resize(servers, Status::NotThere);
@@ -113,9 +113,9 @@ pub(super) fn violation_note(world: &World, from_us: u64) -> Option<String> {
 }
 
 /// Converts an event record into the content of a row, or `None` if the record is not drawn.
-fn what(record: &Record, all: bool, sent_at: &mut BTreeMap<u64, Time>, statuses: &mut Vec<Status>) -> Option<Content> {
+fn what(record: &Record, all: bool, sent_at: &mut BTreeMap<u64, Time>, statuses: &mut Vec<Status>) -> Option<Item> {
     let mut ends =
-        |label: MessageInfo, end| Some(Content::Message { label, sent_at: sent_at.remove(&label.message), end });
+        |label: MessageInfo, end| Some(Item::Message { label, sent_at: sent_at.remove(&label.message), end });
     match &record.happening {
         EventKind::Sent { label } | EventKind::Duplicated { label, .. } => {
             sent_at.insert(label.message, record.at);
@@ -145,18 +145,18 @@ fn what(record: &Record, all: bool, sent_at: &mut BTreeMap<u64, Time>, statuses:
             Some(at(server, Some(now), "appeared".into()))
         }
         EventKind::Refused { server, from, why } => Some(at(*server, None, format!("refuses {from}'s message: {why}"))),
-        EventKind::InputApplied { input } => Some(Content::Input { heading: "input", text: words(input) }),
+        EventKind::InputApplied { input } => Some(Item::Input { heading: "input", text: words(input) }),
         EventKind::InputRefused { input, why } => {
-            Some(Content::Input { heading: "input refused", text: format!("{} ({why})", words(input)) })
+            Some(Item::Input { heading: "input refused", text: format!("{} ({why})", words(input)) })
         }
-        EventKind::Violated { property } => Some(Content::Global { text: format!("{property} is violated") }),
-        other if all => Some(Content::Global { text: words(other) }),
+        EventKind::Violated { property } => Some(Item::Global { text: format!("{property} is violated") }),
+        other if all => Some(Item::Global { text: words(other) }),
         _ => None,
     }
 }
 
-fn at(server: ServerId, now: Option<Status>, text: String) -> Content {
-    Content::At { server, now, text }
+fn at(server: ServerId, now: Option<Status>, text: String) -> Item {
+    Item::At { server, now, text }
 }
 
 fn set_status(statuses: &mut [Status], server: ServerId, now: Option<Status>) {

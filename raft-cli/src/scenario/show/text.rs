@@ -4,7 +4,7 @@ use std::io::Write;
 
 use raft_core::{RoleName, ServerId, Time};
 
-use super::diagram::{Content, Diagram, End, Row, Status};
+use super::diagram::{Diagram, End, Item, Row, Status};
 use crate::scenario::run::milliseconds;
 use crate::shared::error::Error;
 
@@ -30,7 +30,7 @@ pub(super) fn draw(diagram: &Diagram, out: &mut impl Write) -> Result<(), Error>
         // Print the time only if it differs from the previous row's time.
         let time = if before == Some(*at) { String::new() } else { milliseconds(at.0) };
         writeln!(out, "{time:>TIME$}  {lanes}  {text}")?;
-        if let &Content::At { server, now: Some(now), .. } = what {
+        if let &Item::At { server, now: Some(now), .. } = what {
             statuses[server.0 as usize - 1] = now;
         }
         before = Some(*at);
@@ -58,14 +58,14 @@ const fn lane(status: Status) -> char {
 }
 
 /// Draws one row: each server's column, and the arrow or symbol of the event.
-fn lanes(what: &Content, statuses: &[Status], apart: usize) -> String {
+fn lanes(what: &Item, statuses: &[Status], apart: usize) -> String {
     let mut row = vec![' '; statuses.len() * apart];
     for (server, &status) in statuses.iter().enumerate() {
         row[server * apart] = lane(status);
     }
     let place = |server: ServerId| (server.0 as usize - 1) * apart;
     match *what {
-        Content::Message { label, end, .. } => {
+        Item::Message { label, end, .. } => {
             let (from, to) = (place(label.from), place(label.to));
             let (left, right) = (from.min(to), from.max(to));
             for (at, character) in row.iter_mut().enumerate().take(right).skip(left + 1) {
@@ -79,17 +79,17 @@ fn lanes(what: &Content, statuses: &[Status], apart: usize) -> String {
                 End::Blocked => '#',
             };
         }
-        Content::At { server, now, .. } => {
+        Item::At { server, now, .. } => {
             row[place(server)] = if now == Some(Status::Crashed) { 'X' } else { '\u{25cf}' };
         }
-        Content::Input { .. } | Content::Global { .. } => {}
+        Item::Input { .. } | Item::Global { .. } => {}
     }
     row.into_iter().collect()
 }
 
-fn text(what: &Content, at: Time) -> String {
+fn text(what: &Item, at: Time) -> String {
     match what {
-        Content::Message { label, sent_at, end } => {
+        Item::Message { label, sent_at, end } => {
             let how = match end {
                 End::Arrived => "",
                 End::Lost => ", lost",
@@ -101,8 +101,8 @@ fn text(what: &Content, at: Time) -> String {
                 label.name, label.message, label.from, label.to, label.term
             )
         }
-        Content::At { server, text, .. } => format!("{server} {text}"),
-        Content::Input { heading, text } => format!("{heading}: {text}"),
-        Content::Global { text } => text.clone(),
+        Item::At { server, text, .. } => format!("{server} {text}"),
+        Item::Input { heading, text } => format!("{heading}: {text}"),
+        Item::Global { text } => text.clone(),
     }
 }
