@@ -23,14 +23,8 @@ fn a_malformed_line_is_reported_with_its_number_and_field() {
         ("[]", "expected an object, found a list"),
         (r#"{"server":1,"event":"term","term":1}"#, "field `time_us`: expected a value, found missing"),
         (r#"{"time_us":2,"server":1,"term":1}"#, "field `event`: expected a value, found missing"),
-        (
-            r#"{"time_us":2,"server":1,"event":"term","term":"x"}"#,
-            "field `term`: expected a whole number from 0 to 9007199254740991, found \"x\"",
-        ),
-        (
-            r#"{"time_us":2,"server":1,"event":"term","term":1.5}"#,
-            "field `term`: expected a whole number from 0 to 9007199254740991, found 1.5",
-        ),
+        (r#"{"time_us":2,"server":1,"event":"term","term":"x"}"#, "field `term`: expected a whole number, found \"x\""),
+        (r#"{"time_us":2,"server":1,"event":"term","term":1.5}"#, "field `term`: expected a whole number, found 1.5"),
         (r#"{"time_us":2,"server":1,"event":"term"}"#, "field `term`: expected a value, found missing"),
         (
             r#"{"time_us":2,"server":1,"event":"term","term":1,"vote":2}"#,

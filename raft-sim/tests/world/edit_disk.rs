@@ -49,7 +49,7 @@ fn invalid_disk_content_is_refused_and_changes_nothing() {
     let with = |term, voted_for, keep, log| Input::EditDisk { server, term, voted_for, keep, log };
     let cases = [
         (with(None, None, Some(99), vec![]), "keep is 99; expected 0 to 3"),
-        (with(None, Some(ServerId(4)), None, vec![]), "voted_for is 4; expected 1 to 3"),
+        (with(None, Some(ServerId(4)), None, vec![]), "voted_for is 4; expected 0 to 3"),
         (with(Some(0), None, None, vec![]), "term"),
         (with(None, None, None, vec![run(9, InitialEntry::Nothing(1))]), "term 9"),
         (with(None, None, None, vec![run(1, InitialEntry::Value("a\nb".to_owned()))]), "log[0][1]"),

@@ -248,7 +248,7 @@ fn bounds_are_read_from_plain_data_field_by_field() {
     };
     assert_eq!(bounds.unwrap(), Bounds { small, depth: 7, memory: 8 });
     let wrong = |name: &'static str, value: ValueTree| read(&[(name, value)]).unwrap_err().to_string();
-    assert_eq!(wrong("depth", ValueTree::Truth(true)), "depth is true; expected a whole number from 0 to 4294967295");
+    assert_eq!(wrong("depth", ValueTree::Truth(true)), "depth is true; expected a whole number");
     assert!(
         wrong("steps", ValueTree::Whole(1)).starts_with("steps is no known field; expected one of servers, rules_off")
     );

@@ -203,7 +203,7 @@ fn inputs_for_servers_that_would_change_nothing_or_cannot_be_are_refused() {
         ),
         (
             Input::SetDisk { server: S1, us_min: 2, us_max: 1, lies: false },
-            "us_max is 1; expected 2 to 60000000".into(),
+            "us_max is 1; expected at least us_min, which is 2".into(),
         ),
         (
             Input::SetClock { server: S1, rate_ppm: 1_000_000, ahead_us: 0 },

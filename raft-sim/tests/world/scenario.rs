@@ -21,7 +21,7 @@ fn every_field_out_of_its_range_is_named_with_what_was_found_and_expected() {
         ),
         (
             |s| s.options.election_timeout_us_max = 149_999,
-            "options.election_timeout_us_max is 149999; expected 150000 to 3600000000",
+            "options.election_timeout_us_max is 149999; expected at least election_timeout_us_min, which is 150000",
         ),
         (|s| s.options.heartbeat_us = 999, "options.heartbeat_us is 999; expected 1000 to 3600000000"),
         (|s| s.options.entries_per_append_max = 0, "options.entries_per_append_max is 0; expected 1 to 1024"),
@@ -37,11 +37,14 @@ fn every_field_out_of_its_range_is_named_with_what_was_found_and_expected() {
         ),
         (|s| s.options.lease_reads = true, "options.lease_reads is true; expected false without check_quorum"),
         (|s| s.options.delay_us_min = 0, "options.delay_us_min is 0; expected 1 to 60000000"),
-        (|s| s.options.delay_us_max = 14_999, "options.delay_us_max is 14999; expected 15000 to 60000000"),
+        (
+            |s| s.options.delay_us_max = 14_999,
+            "options.delay_us_max is 14999; expected at least delay_us_min, which is 15000",
+        ),
         (|s| s.options.loss_ppm = 1_000_001, "options.loss_ppm is 1000001; expected 0 to 1000000"),
         (|s| s.options.duplicate_ppm = 1_000_001, "options.duplicate_ppm is 1000001; expected 0 to 1000000"),
         (|s| s.options.disk_us_min = 60_000_001, "options.disk_us_min is 60000001; expected 0 to 60000000"),
-        (|s| s.options.disk_us_max = 499, "options.disk_us_max is 499; expected 500 to 60000000"),
+        (|s| s.options.disk_us_max = 499, "options.disk_us_max is 499; expected at least disk_us_min, which is 500"),
         (|s| s.options.clients = 201, "options.clients is 201; expected 0 to 200"),
         (|s| s.options.client_keys = 101, "options.client_keys is 101; expected 0 to 100"),
         (|s| s.options.client_appends_ppm = 1_000_001, "options.client_appends_ppm is 1000001; expected 0 to 1000000"),
@@ -115,7 +118,7 @@ fn every_field_out_of_its_range_is_named_with_what_was_found_and_expected() {
     }
 }
 
-/// Sample inputs of every kind except `Transfer` and `EditDisk`.
+/// Sample inputs of every kind.
 fn every_input() -> Vec<Input> {
     let (server, from, to) = (ServerId(1), ServerId(1), ServerId(2));
     vec![
@@ -123,6 +126,8 @@ fn every_input() -> Vec<Input> {
         Input::Restart { server },
         Input::TimeOut { server },
         Input::Heartbeat { server },
+        Input::Transfer { server, to },
+        Input::EditDisk { server, term: Some(2), voted_for: Some(to), keep: Some(1), log: vec![] },
         Input::Compact { server },
         Input::NewServer {},
         Input::SetMembers { voters: vec![from], learners: vec![to], server: None, catch_up: true, stays_joint: false },
@@ -280,10 +285,7 @@ fn an_overlong_list_is_refused_with_its_path() {
 fn errors_quote_enough_of_a_long_text_to_identify_it() {
     let (long, shown) = ("ä".repeat(1_000), "ä".repeat(64));
     let refused = |json: String| serde_json::from_str::<Scenario>(&json).unwrap_err().to_string();
-    assert_eq!(
-        refused(format!(r#"{{"seed":"{long}"}}"#)),
-        format!("seed is \"{shown}…\"; expected a whole number from 0 to 9007199254740991")
-    );
+    assert_eq!(refused(format!(r#"{{"seed":"{long}"}}"#)), format!("seed is \"{shown}…\"; expected a whole number"));
     assert!(refused(format!(r#"{{"{long}":1}}"#)).starts_with(&format!("{shown}… is no known field")));
     let kind = refused(format!(r#"{{"inputs":[{{"at_us":1,"input":{{"kind":"{long}"}}}}]}}"#));
     assert!(kind.starts_with(&format!("inputs[0].input.kind is \"{shown}…\"; expected one of crash")), "{kind}");

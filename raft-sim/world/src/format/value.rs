@@ -125,6 +125,15 @@ pub fn check_range(field: &str, found: u64, at_least: u64, at_most: u64) -> Resu
     }
 }
 
+/// Checks a field named `*_max`, and names its `*_min` in the error, because the user may have set only that one.
+pub(crate) fn check_maximum(field: &str, found: u64, minimum: u64, at_most: u64) -> Result<(), Box<FieldError>> {
+    if found < minimum {
+        let stem = field.trim_end_matches("max");
+        return Err(invalid_field(field, found, &format!("at least {stem}min, which is {minimum}")));
+    }
+    check_range(field, found, minimum, at_most)
+}
+
 /// Tracks the size and depth of plain data during parsing, so that limits apply before the data is validated.
 #[derive(Debug)]
 pub struct SizeLimit {
@@ -210,6 +219,9 @@ pub fn read<T: Read>(name: &str, value: ValueTree) -> Result<T, Box<FieldError>>
     T::read(value).map_err(|wrong| if wrong.field.is_empty() { wrong.within(name) } else { wrong })
 }
 
+/// The `found` of an error for a required field that is absent.
+const MISSING: &str = "missing";
+
 /// Parses an object field by field. The first error is stored until [`finish`](Self::finish), so each field costs the
 /// caller one call and no error handling.
 #[doc(hidden)]
@@ -269,7 +281,7 @@ impl Object {
     pub fn need<T: Blank>(&mut self, name: &'static str) -> T {
         self.take(name).unwrap_or_else(|| {
             // For an invalid value, `take` has already stored an error, and the first error wins.
-            self.store_error(FieldError::new(name, "missing", "a value"));
+            self.store_error(FieldError::new(name, MISSING, "a value"));
             T::BLANK
         })
     }
@@ -285,16 +297,32 @@ impl Object {
     }
 
     /// Returns the first stored error, or an error for a remaining unknown or repeated field.
+    /// If a missing field was misspelt, the error names the misspelling.
     #[inline(never)]
     pub fn finish(self) -> Result<(), Box<FieldError>> {
-        if let Some(wrong) = self.wrong {
-            return Err(wrong);
-        }
-        let Some((name, _)) = self.fields.first() else { return Ok(()) };
+        let mut remaining = self.fields.iter().map(|(name, _)| name);
+        let unknown = match &self.wrong {
+            None => remaining.next(),
+            Some(wrong) if wrong.found == MISSING => remaining.find(|name| is_misspelling(name, &wrong.field)),
+            Some(_) => None,
+        };
+        let Some(name) = unknown else { return self.wrong.map_or(Ok(()), Err) };
         let twice = self.known.iter().any(|known| known == name);
         let found = if twice { "given twice" } else { "no known field" };
         Err(FieldError::new(&short(name), found, one_of(&mut self.known.iter().copied())))
     }
+}
+
+/// Whether two names have the same letters, in any order, except for at most one.
+fn is_misspelling(typed: &str, meant: &str) -> bool {
+    let mut unused = meant.as_bytes().to_vec();
+    for letter in typed.bytes() {
+        if let Some(at) = unused.iter().position(|known| letter.eq_ignore_ascii_case(known)) {
+            unused.remove(at);
+        }
+    }
+    let shared = meant.len() - unused.len();
+    shared > 1 && shared + 1 >= typed.len().max(meant.len())
 }
 
 /// Fills a struct's fields from an object. The compiler checks that the invocation lists every field.
@@ -335,14 +363,15 @@ pub fn one_named<T: Copy>(found: &ValueTree, names: &[(&'static str, T)]) -> Res
 #[doc(hidden)]
 pub const EXACT: u64 = (1 << 53) - 1;
 
+/// `at_most` is the limit of the type. Most fields have a narrower range, which is checked later, so no error here
+/// presents the type's range as the allowed one.
 fn whole(found: &ValueTree, at_most: u64) -> Result<u64, Box<FieldError>> {
-    if let ValueTree::Whole(number) = *found
-        && let Ok(number) = u64::try_from(number)
-        && number <= at_most
-    {
-        return Ok(number);
+    let ValueTree::Whole(number) = *found else { return Err(FieldError::unlike(found, "a whole number")) };
+    match u64::try_from(number) {
+        Ok(number) if number <= at_most => Ok(number),
+        Ok(_) => Err(FieldError::unlike(found, format!("a smaller number, and never more than {at_most}"))),
+        Err(_) => Err(FieldError::unlike(found, "a number that is not negative")),
     }
-    Err(FieldError::unlike(found, format!("a whole number from 0 to {at_most}")))
 }
 
 impl Read for u64 {

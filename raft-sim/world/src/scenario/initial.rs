@@ -131,7 +131,7 @@ pub struct InitialRun {
 pub enum InitialEntry {
     /// A number of no-op entries, at least one.
     Nothing(u32),
-    /// A write: `key=value`, or a text for the key `x`, as in [`Input::Propose`](crate::Input::Propose).
+    /// A write: `key=value`, `key+=value`, or a text for the key `x`, as in the input `propose`.
     Value(String),
     /// A configuration entry.
     Members(InitialMembers),

@@ -206,8 +206,8 @@ pub enum Input {
     },
     /// Proposes a write.
     Propose {
-        /// `key=value`, or a text without `=`, which is written to the key `x`. 1 to 64 characters, without control
-        /// characters.
+        /// `key=value` sets a key, and `key+=value` appends to it. A text without `=` is written to the key `x`.
+        /// 1 to 64 characters, without control characters.
         value: String,
         /// The server that receives the write immediately; it must be a leader. Default: the user's client queues the
         /// write and finds the leader.

@@ -2,7 +2,7 @@
 
 use raft_core::{Index, Log, ServerId, Term};
 
-use crate::format::value::{EXACT, check_range, invalid_field};
+use crate::format::value::{EXACT, check_maximum, check_range, invalid_field};
 use crate::scenario::geometry::Stage;
 use crate::scenario::initial_state::append_initial_entries;
 use crate::scenario::input::{FLAP_US_MIN, Input, VALUE_CHARS_MAX};
@@ -37,12 +37,12 @@ impl Input {
             &Self::SetDisk { server, us_min, us_max, lies: _ } => {
                 known("server", server)?;
                 check_range("us_min", us_min, 0, MINUTE_US)?;
-                check_range("us_max", us_max, us_min, MINUTE_US)
+                check_maximum("us_max", us_max, us_min, MINUTE_US)
             }
             &Self::EditDisk { server, term, voted_for, keep, ref log } => {
                 known("server", server)?;
                 check_range("term", term.unwrap_or_default(), 0, Term::LIMIT.0)?;
-                voted_for.filter(|server| server.0 > 0).map_or(Ok(()), |server| known("voted_for", server))?;
+                check_range("voted_for", voted_for.map_or(0, |server| server.0.into()), 0, servers.into())?;
                 check_range("keep", keep.unwrap_or_default(), 0, Index::LIMIT.0)?;
                 append_initial_entries("log", log, &mut Log::default(), servers)
             }
@@ -102,7 +102,7 @@ impl Input {
             } => {
                 link(from, to)?;
                 check_range("delay_us_min", delay_us_min, 1, MINUTE_US)?;
-                check_range("delay_us_max", delay_us_max, delay_us_min, MINUTE_US)?;
+                check_maximum("delay_us_max", delay_us_max, delay_us_min, MINUTE_US)?;
                 check_range("loss_ppm", loss_ppm.into(), 0, MILLION.into())?;
                 check_range("duplicate_ppm", duplicate_ppm.into(), 0, MILLION.into())?;
                 check_range("delay_tail_us", delay_tail_us, 0, MINUTE_US)

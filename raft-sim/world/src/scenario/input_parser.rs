@@ -199,9 +199,13 @@ mod tests {
         assert!(error(r#"{"kind":"crash","server":1.5}"#).starts_with("server is 1.5; expected a whole number"));
         assert!(error(r#"{"kind":"partition","groups":[[1],[2,"3"]]}"#).starts_with("groups[1][1] is \"3\"; expected"));
         assert!(error("[]").starts_with("input is a list; expected an object"));
+        assert!(error(r#"{"kind":"crash","sever":1}"#).starts_with("sever is no known field; expected one of kind, s"));
+        assert!(error(r#"{"kind":"crash"}"#).starts_with("server is missing"));
         assert!(
-            error(r#"{"kind":"crash","server":-1}"#)
-                .starts_with("server is -1; expected a whole number from 0 to 4294967295")
+            error(r#"{"kind":"crash","server":-1}"#).starts_with("server is -1; expected a number that is not neg")
+        );
+        assert!(
+            error(r#"{"kind":"crash","server":4294967296}"#).starts_with("server is 4294967296; expected a smaller")
         );
     }
 }

@@ -19,7 +19,9 @@ pub(crate) mod schema;
 use raft_core::{Limits, Options, Rule, RuleSet};
 use serde::{Deserialize, Serialize};
 
-use crate::format::value::{EXACT, FieldError, Object, Read, ValueTree, check_range, fill_record, invalid_field, read};
+use crate::format::value::{
+    EXACT, FieldError, Object, Read, ValueTree, check_maximum, check_range, fill_record, invalid_field, read,
+};
 use crate::scenario::bookmarks::Page;
 use crate::scenario::client_options::{ClientLoop, ReadsBy};
 use crate::scenario::file::ScenarioFile;
@@ -405,7 +407,8 @@ impl WorldOptions {
 
     fn check(&self) -> Result<(), ScenarioError> {
         for (option, found, at_least, at_most) in self.ranges() {
-            check_range(option, found, at_least, at_most).map_err(|wrong| wrong.within("options"))?;
+            let check = if option.ends_with("_us_max") { check_maximum } else { check_range };
+            check(option, found, at_least, at_most).map_err(|wrong| wrong.within("options"))?;
         }
         if self.lease_reads && !self.check_quorum {
             return Err(invalid_field("options.lease_reads", true, "false without check_quorum"));
