@@ -144,7 +144,7 @@ fn random_input(world: &World, number: u64) -> Input {
             loss_ppm: draw(3, 300_000) as u32,
             duplicate_ppm: draw(4, 300_000) as u32,
             delay_tail_us: draw(5, 20_000),
-            in_order: draw(6, 1) == 1,
+            in_order: draw(6, 2) == 1,
         },
     }
 }

@@ -232,8 +232,14 @@ mod tests {
     fn words_are_never_moved_or_removed() {
         let (count, expected) = NOTED;
         let found = fingerprint(&WORDS[..count]);
-        assert_eq!(found, expected, "a link that was made yesterday would say something else: {found:#018x}");
-        assert_eq!(WORDS.len(), count, "words were added: note them too, as {found:#018x}");
+        assert_eq!(found, expected, "a changed word would change the meaning of existing links");
+        assert_eq!(
+            WORDS.len(),
+            count,
+            "words were added: set NOTED to ({}, {:#018x})",
+            WORDS.len(),
+            fingerprint(&WORDS)
+        );
         for (place, text) in WORDS.iter().enumerate() {
             assert_eq!(word(text), Some(place as u64), "{text} stands here twice");
         }

@@ -140,7 +140,7 @@ fn random_history(seed: u64, operations: u64) -> Vec<RecordedOperation> {
                     history[at].text.clone_from(&value);
                 } else {
                     let other = draw(0, operations - 1, at as u64, 8) as usize;
-                    history[at].text = history[other].text.clone().filter(|_| wrong == 0);
+                    history[at].text = history[other].text.clone();
                 }
             }
         }
