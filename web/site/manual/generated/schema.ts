@@ -40,7 +40,10 @@ function valuesOf({ $ref, items, prefixItems, minimum = 0, maximum, type = '' }:
 }
 
 /** Adds the default unless the description states it. An object's defaults are in its own table. */
-function meaningOf({ description = '', default: value }: Schema, isRequired: boolean): string {
+function meaningOf(field: Schema, isRequired: boolean): string {
+  // The range has its own column.
+  const description = (field.description ?? '').replace(`, ${valuesOf(field)}.`, '.');
+  const value = field.default;
   if (isRequired) return `Required. ${description}`;
   if (value === undefined || typeof value === 'object' || /default/i.test(description)) return description;
   return `${description} Default: ${code(JSON.stringify(value))}.`;
