@@ -117,7 +117,7 @@ pub enum Event {
         next_term: Term,
         /// The requester's last entry.
         candidate_last: EntryId,
-        /// The voter's last entry. It is no more up-to-date than `candidate_last`.
+        /// The voter's last entry. With all rules enabled, it is no more up-to-date than `candidate_last`.
         own_last: EntryId,
     },
     /// This server refused a Pre-Vote.
@@ -133,7 +133,7 @@ pub enum Event {
         candidate: ServerId,
         /// The candidate's last entry.
         candidate_last: EntryId,
-        /// The voter's last entry. It is no more up-to-date than `candidate_last`.
+        /// The voter's last entry. With all rules enabled, it is no more up-to-date than `candidate_last`.
         own_last: EntryId,
         /// Whether the request was a repeat, and this vote had already been granted.
         again: bool,

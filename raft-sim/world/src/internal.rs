@@ -12,7 +12,7 @@ pub use crate::checkers::trace_events::ConfigurationFrom;
 pub use crate::checkers::{Check, Checkers, Disks};
 pub use crate::explore::goal::expression::goal_names;
 pub use crate::explore::goal::lesson_values::{Scope, StepContext, kind_named, reaches, server_of};
-pub use crate::explore::goal::lookup::{log_of, value_at};
+pub use crate::explore::goal::lookup::value_at;
 pub use crate::explore::goal::unmet::mirrored;
 pub use crate::format::link;
 pub use crate::format::value::{
@@ -40,6 +40,7 @@ pub use crate::world::clients::{DIRECT, PERSON};
 pub use crate::world::connectivity::{Connections, Running};
 pub use crate::world::in_order;
 pub use crate::world::lost_entries::{LOST_SHOWN_MAX, LOST_SHOWN_US};
+pub use crate::world::node::log_of;
 pub use crate::world::reading::reason::{of_accepted_entries, of_event, of_idle_success};
 pub use crate::world::reading::sentences::sentence;
 pub use crate::world::trace_recorder::{Tracer, Was};

@@ -15,6 +15,7 @@ use std::borrow::Cow;
 
 use crate::format::link_words::{WORDS, word};
 use crate::format::value::{FieldError, SizeLimit, Text, Unwritable, ValueTree};
+use crate::util::kv_store::push_number;
 
 /// The types of values: the lowest three bits of a value's first number. "The rest" is that number's remaining bits.
 mod kind {
@@ -67,12 +68,8 @@ struct Writer {
 }
 
 impl Writer {
-    fn number(&mut self, mut number: u64) {
-        while number > 0x7f {
-            self.bytes.push(number as u8 | 0x80);
-            number >>= 7;
-        }
-        self.bytes.push(number as u8);
+    fn number(&mut self, number: u64) {
+        push_number(&mut self.bytes, number);
     }
 
     fn head(&mut self, kind: u64, rest: u64) {

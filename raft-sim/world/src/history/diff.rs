@@ -7,7 +7,7 @@ use super::{History, HistoryError, Moment};
 use crate::format::value::ValueTree;
 use crate::net::InFlight;
 use crate::world::World;
-use crate::world::node::Node;
+use crate::world::node::{Node, log_of};
 use crate::world::record::{MessageInfo, Record};
 
 /// An aspect in which a server differs between two branches.
@@ -178,10 +178,6 @@ fn of_server(a: &World, b: &World, server: ServerId) -> ServerDifference {
     note(a.position(server) != b.position(server), Aspect::Place);
     difference.log_from = log_from;
     difference
-}
-
-fn log_of(node: &Node) -> &Log {
-    node.server().map_or(&node.durable().log, Server::log)
 }
 
 /// The first index at which two logs differ, ignoring the entries that either has compacted.

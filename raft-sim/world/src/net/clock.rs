@@ -64,7 +64,7 @@ impl Clock {
     }
 
     /// Converts the deadlines in a server's event from this clock to world time. Durations are not converted.
-    pub(crate) const fn to_world_time(&self, mut event: Event) -> Event {
+    pub(crate) const fn in_world_time(&self, mut event: Event) -> Event {
         match &mut event {
             Event::TimerReset { deadline: moment, .. } | Event::ReadByLease { lease_until: moment, .. } => {
                 *moment = self.shows_at(*moment);

@@ -87,7 +87,8 @@ impl<'a> Operation<'a> {
     }
 }
 
-fn push_number(bytes: &mut Vec<u8>, mut number: u64) {
+/// Appends a number in LEB128: seven bits per byte, the lowest first, with the top bit set if more bytes follow.
+pub(crate) fn push_number(bytes: &mut Vec<u8>, mut number: u64) {
     while number >= 0x80 {
         bytes.push(number as u8 | 0x80);
         number >>= 7;

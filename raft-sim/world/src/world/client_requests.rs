@@ -74,7 +74,8 @@ impl World {
         if let Some(deadline) = self.clients.arm_timeout(client) {
             self.queue.schedule(deadline, Due::ClientGivesUp { client });
         }
-        // A read must see everything answered before it was sent. The request carries that index for the check.
+        // The request carries the highest log index that any client's answer has covered. The check for stale reads
+        // requires a read to include that index.
         let answered = self.answered;
         self.send_client_message(client, ClientMessage::Request { client, server, asked, queued, answered });
     }

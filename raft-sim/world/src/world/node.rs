@@ -3,7 +3,7 @@
 use std::collections::VecDeque;
 
 use raft_core::{
-    Durable, ElectionTimer, EntryId, Index, Input as CoreInput, Message, SaveNumber, Server, ServerId, Time,
+    Durable, ElectionTimer, EntryId, Index, Input as CoreInput, Log, Message, SaveNumber, Server, ServerId, Time,
 };
 
 use crate::checkers::{Disks, UNKNOWN};
@@ -159,6 +159,12 @@ impl Node {
         self.pace.turn = self.pace.turn.wrapping_add(1);
         written
     }
+}
+
+/// The log of a running server, or the log on the disk of a crashed one.
+#[doc(hidden)]
+pub fn log_of(node: &Node) -> &Log {
+    node.server().map_or(&node.durable().log, Server::log)
 }
 
 impl Disks for [Node] {

@@ -156,7 +156,7 @@ impl World {
                         self.note_lost_entries(node, first.index);
                     }
                     let (server, section) = (self.nodes[node].id, event.section());
-                    let event = self.nodes[node].clock.to_world_time(event);
+                    let event = self.nodes[node].clock.in_world_time(event);
                     self.journal.note(self.now, || EventKind::Decision { server, section, event });
                 }
             }

@@ -5,7 +5,7 @@ use serde::Serialize;
 
 use super::counters::Counters;
 use super::lesson_values::{RunValue, Scope, ServerValue};
-use super::lookup::{NumberLookup, log_of, value_at};
+use super::lookup::{NumberLookup, value_at};
 use super::parse::{self, Parsed};
 use crate::checkers::Property;
 use crate::format::value::FieldError;
@@ -13,6 +13,7 @@ use crate::util::index_of;
 use crate::util::limits::EXPRESSION_CHARS_MAX;
 use crate::world::World;
 use crate::world::node::Node;
+use crate::world::node::log_of;
 
 /// A condition that is true or false in each state of a run.
 #[derive(Clone, PartialEq, Eq, Debug)]

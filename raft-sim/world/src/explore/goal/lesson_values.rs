@@ -3,12 +3,12 @@
 
 use raft_core::{Configuration, Index, ServerId};
 
-use super::lookup::log_of;
 use crate::net::InFlight;
 use crate::scenario::MILLION;
 use crate::scenario::input::{Input, TimedInput};
 use crate::util::index_of;
 use crate::world::World;
+use crate::world::node::log_of;
 
 /// The names that an expression may use.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -1,9 +1,9 @@
 //! Server state that takes an argument: a log entry, the value of a key, a leader's progress for a follower.
 
-use raft_core::{Index, Log, Payload, Progress, Role, Server};
+use raft_core::{Index, Payload, Progress, Role};
 
 use crate::util::kv_store::Operation;
-use crate::world::node::Node;
+use crate::world::node::{Node, log_of};
 
 /// A server field with an argument.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -39,12 +39,6 @@ impl NumberLookup {
             Self::MatchIndex => progress(node, argument)?.match_index.0,
         })
     }
-}
-
-/// The log of a running server, or the log on the disk of a crashed one.
-#[doc(hidden)]
-pub fn log_of(node: &Node) -> &Log {
-    node.server().map_or(&node.durable().log, Server::log)
 }
 
 /// The command of the entry at an index, as it was proposed.

@@ -5,12 +5,12 @@ use raft_core::{AppendRefusal, CommitReason, Entry, Event, Index, Log, Payload, 
 use super::moves::{Move, Trigger};
 use crate::checkers::harm::{HarmKind, command_text};
 use crate::explore::action::Kind;
-use crate::explore::goal::lookup::log_of;
 use crate::scenario::input::Input;
 use crate::story::{Consequence, EntryName, LateMessage, Opening, StoryStep};
 use crate::util::index_of;
 use crate::world::World;
 use crate::world::node::Node;
+use crate::world::node::log_of;
 use crate::world::record::EventKind;
 
 /// The world before and after a step. `after` has the event records of the whole run.

@@ -5,9 +5,9 @@ use std::ops::Range;
 
 use raft_core::{Body, Index, Log, Message, Payload, ServerId};
 
-use crate::explore::goal::lookup::log_of;
 use crate::story::Undelivered;
 use crate::world::World;
+use crate::world::node::log_of;
 use crate::world::record::{EventKind, Loss};
 
 /// The mechanism that decides when a message arrives.
