@@ -204,13 +204,13 @@ export type Rule =
   | 'lease_respects_drift';
 
 // prettier-ignore
-/** What a fault can lead to. The run that shows the fault may end before that. */
+/** The damage that a fault can lead to. The run that shows the fault may end before the damage occurs. */
 export type Risk = {
-  /** The broken rule; null if the finding does not single one out. */
+  /** The broken rule; null if the finding does not identify a single rule. */
   readonly rule: Rule | null;
-  /** The ending of the rule's story, or else what the failed check protects against. */
+  /** The damage in the rule's counterexample. Without a rule, the damage that the violated property prevents. */
   readonly damage: Damage;
-  /** Whether the page has the rule's story, at `?break=` and the rule's name. */
+  /** Whether the web page has a story (a narrated counterexample) for the rule, at `?break=` and the rule's name. */
   readonly has_story: boolean;
 };
 
@@ -292,14 +292,14 @@ export type ViolationKind =
   | { readonly kind: 'not_linearizable' };
 
 // prettier-ignore
-/** Damage that a run does to its clients or their data. A `Violation` is a step that leads there. */
+/** Damage that a run does to its clients or their data. A `Violation` can lead to harm. */
 export type Harm = {
-  /** The time at which it happened. */
+  /** The time at which the harm occurred. */
   readonly time_us: number;
 } & (HarmKind);
 
 // prettier-ignore
-/** What went wrong. Commands are texts such as `x=1`; null is an entry that changes no value. */
+/** The kind of harm, with its details. Commands are texts such as `x=1`; null is an entry that changes no value. */
 export type HarmKind =
   | { readonly kind: 'lost_write'; readonly command: string; readonly index: number; readonly acknowledged_by: number; readonly leader: number; readonly instead: string | null }
   | { readonly kind: 'stale_read'; readonly key: string; readonly value: string | null; readonly acknowledged: string | null }
@@ -313,29 +313,29 @@ export type HarmKind =
 export type UserRequest = {
   /** 0 for a request sent directly to a server, 1 for the user's client. */
   readonly client: number;
-  /** The client's number for it. */
+  /** The client's sequence number for the request. */
   readonly sequence: number;
-  /** As the user wrote it, such as `x=1`. For a read, the key. */
+  /** The request as the user typed it, such as `x=1`. For a read, the key. */
   readonly text: string;
-  /** Whether it is a read. */
+  /** Whether the request is a read. */
   readonly reads: boolean;
-  /** What the client knows of its result. */
+  /** The result, as far as the client knows it. */
   readonly status: 'waiting' | 'answered' | 'unknown';
   /** The value that a read returned. */
   readonly value: string | null;
-  /** Its latest message. */
+  /** The latest message sent for this request, in either direction. */
   readonly message: 'request' | 'answer' | 'refusal';
-  /** The number of that message. A direct request has the number of its input's record. */
+  /** The number of the latest message. A direct request has the number of its input's event record. */
   readonly number: number;
-  /** The server at the other end of that message. */
+  /** The server that sent or receives the latest message. */
   readonly server: number;
   /** The leader that a refusal names. */
   readonly leader: number | null;
-  /** When that message left. */
+  /** The time at which the latest message was sent. */
   readonly sent_us: number;
-  /** When it arrives. A direct request and its answer take no time. */
+  /** The time at which the latest message arrives. A direct request and its answer take no time. */
   readonly arrives_us: number;
-  /** The latest entry that a leader has appended for it. */
+  /** The latest entry that a leader has appended for this request. */
   readonly entry: EntryId | null;
 };
 
@@ -370,7 +370,7 @@ export type EventKind =
   | { readonly kind: 'violated'; readonly property: Property };
 
 // prettier-ignore
-/** Where a message is at the current moment. */
+/** The state of a message at the current moment. */
 export type MessageStatus =
   | 'in_flight'
   | 'held'
@@ -442,7 +442,7 @@ export type PropertyCheck = {
 };
 
 // prettier-ignore
-/** A fact that gives a property's check something to examine. */
+/** The event that must occur before a property can be checked. */
 export type Need =
   | 'term'
   | 'vote'
@@ -461,7 +461,7 @@ export type Need =
 // prettier-ignore
 /** The differences between two branches. */
 export type Difference = {
-  /** The latest moment that both share. */
+  /** The latest moment that both branches share. */
   readonly parted_at: Moment;
   /**
    * The first pair of records that differ, one from each branch. A side is null if its branch has no further
@@ -485,7 +485,7 @@ export type TimelineMark = {
   readonly kind: JumpKind;
   /** The moment right after the event, for `seek`. */
   readonly moment: Moment;
-  /** Whether it is an input that was passed to `apply`. False for inputs of the scenario. */
+  /** Whether the event is an input that was passed to `apply`. False for inputs of the scenario. */
   readonly manual: boolean;
   readonly record: EventRecord;
 };
@@ -493,13 +493,13 @@ export type TimelineMark = {
 // prettier-ignore
 /** A server starts or stops leading. */
 export type LeadChange = {
-  /** The number of the event record at which it was observed. */
+  /** The number of the event record at which the change was observed. */
   readonly number: number;
   /** The time of that record. */
   readonly time_us: number;
   /** The server that changes. */
   readonly server: number;
-  /** The term that it leads from now on, if any. */
+  /** The term that the server leads from now on, or null if it stops leading. */
   readonly term: number | null;
 };
 
@@ -527,7 +527,7 @@ export type Format =
   | 'kraft';
 
 // prettier-ignore
-/** How much of Raft's state a trace records. */
+/** The extent of Raft's state that a trace records. */
 export type Content =
   | 'full'
   | 'elections'
@@ -537,8 +537,8 @@ export type Content =
 /**
  * The verdict on a property, a run, a trace or a set of runs. Commands, their JSON and the page derive from it.
  *
- * The variants are ordered by weight, so the verdict on several parts is their maximum. A part that was not checked
- * has the least weight: the whole is "not checked" only if every part is.
+ * The variants are ordered by precedence, so the verdict on several parts is their maximum. `NotChecked` is the
+ * lowest: the whole is "not checked" only if every part is.
  */
 export type Conclusion =
   | 'not_checked'
@@ -551,7 +551,7 @@ export type Conclusion =
 export type PropertyVerdict = {
   readonly property: Property;
   readonly verdict: 'holds' | 'violated' | 'not_checked';
-  /** If it holds, the parts that were not checked. If it was not checked, the reason. */
+  /** If the property holds, the parts that were not checked. If it was not checked at all, the reason. */
   readonly gaps: readonly Gap[];
 };
 
@@ -590,7 +590,7 @@ export type Departure = {
 } & (DepartureKind);
 
 // prettier-ignore
-/** The ways to depart from the rules. Each displays as a sentence without its subject. */
+/** The kinds of departure from Raft's rules. `Display` writes a sentence without its subject, the server. */
 export type DepartureKind =
   | { readonly kind: 'not_saved'; readonly part: 'term' | 'vote' | 'log' }
   | { readonly kind: 'restored_differently'; readonly part: 'term' | 'vote' | 'log' }
@@ -628,16 +628,16 @@ export type LoadError = {
 // prettier-ignore
 /** The meaning of a trace's times. */
 export type Clock = {
-  /** How much of a date they have. */
+  /** The parts of a date that the times include. */
   readonly kind: 'relative' | 'time_of_day' | 'without_year' | 'dated';
-  /** The offset from UTC in which they are shown: that of the earliest line. null if it names no zone. */
+  /** The offset from UTC for display, taken from the earliest line. null if that line names no zone. */
   readonly zone_minutes: number | null;
-  /** The step between the times of changes of role: 1,000,000 for whole seconds. 0 if it is not known. */
+  /** The resolution of the timestamps on role changes: 1,000,000 for whole seconds, or 0 if unknown. */
   readonly resolution_us: number;
 };
 
 // prettier-ignore
-/** Something that can explain a change of leader. */
+/** A possible reason for a change of leader. */
 export type Clue =
   | 'timeout'
   | 'campaign'
@@ -670,33 +670,34 @@ export type RecordedFailure = {
 };
 
 // prettier-ignore
-/** A time without a leader, and its cause. `TableRow::bounds` has what is certain about its length. */
+/** A time without a leader, and its cause. `TableRow::bounds` has the proven bounds of its length. */
 export type Outage = {
-  /** The first line that shows it. */
+  /** The first line that shows the outage. */
   readonly start: Place;
-  /** Whether no line with a time shows it before the next leader. Its duration is then 0, and not a measurement. */
+  /** Whether no timestamped line shows the outage before the next leader. `duration_us` is then 0, not a measurement. */
   readonly start_unknown: boolean;
-  /** The time from that line to the next leader, or to the end of the trace. */
+  /** The time from `start` to the next leader, or to the end of the trace. */
   readonly duration_us: number;
   /** The time since the old leader's last line, if it may have failed unnoticed before `start`. */
   readonly at_most_us: number | null;
-  /** The elections in it that had no winner. */
+  /** The number of elections without a winner during the outage. */
   readonly failed_elections: number;
-  /** The old leader's own reason, or else how the election began. */
+  /** The reason that the old leader logged, or else the trigger of the election. */
   readonly cause: ChangeCause;
-  /** Whether no line states that cause. It is then unknown, or follows from the lines by a rule. */
+  /** Whether no line states the cause. It is then either unknown or inferred. */
   readonly cause_inferred: boolean;
   /** The lines that state or explain the cause, the most direct first. */
   readonly reasons: readonly ChangeReason[];
 };
 
 // prettier-ignore
-/** An event of the trace. */
+/** The position, time and input line of an event. */
 export type Place = {
-  /** Its position in the trace. */
+  /** The event's position in the trace. */
   readonly position: number;
-  /** Its time. `Trace::clock` shows it. */
+  /** The event's time, which `Trace::clock` formats. */
   readonly at_us: number;
+  /** The event's input line. */
   readonly source: Source;
 };
 
@@ -718,18 +719,18 @@ export type ChangeReason = {
   readonly place: Place;
   /** The server that wrote it. */
   readonly server: number;
-  /** What it states. */
+  /** The meaning of the line. */
   readonly kind: ReasonKind;
   /** The other server that it concerns. */
   readonly other: number | null;
-  /** The least number of such lines around the outage, of which this is the first. */
+  /** A lower bound on the number of such lines around the outage. `place` is the first of them. */
   readonly count: number;
-  /** The text of the line. It is empty for a line without a statement, unless all texts were kept. */
+  /** The text of the line. It is empty for a line without a recognised meaning, unless all texts were kept. */
   readonly text: string;
 };
 
 // prettier-ignore
-/** What a `Reason` states. */
+/** The meaning of the line in a `Reason`. */
 export type ReasonKind =
   | 'timeout'
   | 'transfer'
@@ -754,28 +755,28 @@ export type ReasonKind =
 // prettier-ignore
 /** The leaderships and the times without a leader, as they are shown. */
 export type LeadershipTable = {
-  /** In the order of their lines. A win that a higher term has overtaken stands before that term. */
+  /** The rows, in line order. A win that follows a higher term's leader is listed before that leader. */
   readonly rows: readonly LeadershipRow[];
-  /** null if no outage has a length. */
+  /** The sum of the outages; null if no outage has a length. */
   readonly totals: { readonly changes: number; readonly length: RoundedDuration | null; readonly length_max: RoundedDuration | null; readonly longest_row: number; readonly is_longest_certain: boolean } | null;
-  /** What the last row shows. */
+  /** The state at the end of the trace, from the last row. */
   readonly ending: 'empty' | 'leader' | 'unknown' | 'no_leader' | 'shutdown';
   /** Whether the trace ends with an orderly shutdown of every server that has lines. */
   readonly ends_with_shutdown: boolean;
   /** Whether any line has a time. */
   readonly has_times: boolean;
-  /** The lines in this table that have no time, in the order of the files. Show their numbers instead. */
+  /** The lines in this table that have no timestamp, sorted by file and line. Show their line numbers instead. */
   readonly untimed: readonly Source[];
   /** The servers whose lines are left out. They lack times, so their order among the others is unknown. */
   readonly unordered: readonly number[];
   /** The only server with lines, if they show an outage. If it was cut off, the others may have had a leader. */
   readonly only_witness: number | null;
   /**
-   * Whether a length may count from one "No cluster leader" error to another, in a log without lines about roles.
+   * Whether an outage may have been measured between two "No cluster leader" errors in a log without role changes.
    * Such a log would not show a restart in between, or a leader before that restart.
    */
   readonly joins_errors: boolean;
-  /** All warnings and errors: at most 1,000 wordings, the most frequent first. */
+  /** All warnings and errors, grouped by wording: at most 1,000 groups, the most frequent first. */
   readonly warnings: UnusedLines;
   /** The lines of `not_recognised` that are not in `warnings`. */
   readonly about_leaders: UnusedLines;
@@ -786,11 +787,11 @@ export type LeadershipTable = {
 };
 
 // prettier-ignore
-/** A leadership with the time without a leader before it, or such a time that no new leader follows. */
+/** A leadership with the outage before it, or an outage that no new leader ends. */
 export type LeadershipRow = {
-  /** What happened at `place`. */
+  /** The event at `place`. */
   readonly kind: 'elected' | 'elected_earlier' | 'resumed' | 'unnamed_leader' | 'end';
-  /** The start of the leadership, or its return. Without a known leader, the start of the outage. */
+  /** The line at which the leadership starts or resumes. Without a known leader, the start of the outage. */
   readonly place: Place;
   /** The leader, if a line names one. */
   readonly leader: number | null;
@@ -802,13 +803,13 @@ export type LeadershipRow = {
   readonly outage: Outage | null;
   /** The line that states its cause, or that the cause is inferred from. null if the cause is unknown. */
   readonly cause_line: Place | null;
-  /** The bounds of its length. */
+  /** The bounds of the outage's length. */
   readonly bounds: { readonly at_least: Bound | null; readonly at_most: Bound | null };
-  /** Whether it may have begun long before its first line, because no running follower would have noticed. */
+  /** Whether the outage may have begun long before its first line, because no follower was running to notice it. */
   readonly unwatched: boolean;
   /** The server that had no leader, if the others may have had one. null if only one server has lines. */
   readonly seen_by: number | null;
-  /** Its rounded length if the bounds are equal, or else the lower bound. */
+  /** The outage's rounded length if the bounds are equal, or else the lower bound. */
   readonly length: RoundedDuration | null;
   /** The rounded upper bound, unless the bounds are equal. */
   readonly length_max: RoundedDuration | null;
@@ -817,14 +818,17 @@ export type LeadershipRow = {
 // prettier-ignore
 /** Lines that are quoted beside the table. */
 export type UnusedLines = {
-  /** The number of lines, also of those that no quote stands for. */
+  /** The number of lines, including those whose quote was dropped. */
   readonly count: number;
-  /** Except in `warnings`: at most 50, and errors and other lines take turns, each with the latest first. */
+  /**
+   * One quote per wording. Except in `warnings`, there are at most 50, alternating between errors and other lines,
+   * each with the latest first.
+   */
   readonly quotes: readonly QuotedLine[];
 };
 
 // prettier-ignore
-/** The lines that have one wording. Those without an event have their own quote. */
+/** A group of lines with the same wording. Lines without an event form a separate group. */
 export type QuotedLine = {
   /** The line of the example, which is usually the first. */
   readonly source: Source;
@@ -836,11 +840,11 @@ export type QuotedLine = {
   readonly server: number | null;
   /** All writers, in order. */
   readonly servers: readonly number[];
-  /** Whether they have the level of an error. */
+  /** Whether the lines have the log level of an error. */
   readonly is_error: boolean;
   /** The number of such lines, of all servers. */
   readonly count: number;
-  /** The whole example. */
+  /** The full text of the example line. */
   readonly text: string;
 };
 
@@ -858,7 +862,7 @@ export type Bound = {
 // prettier-ignore
 /** A duration as it is shown. */
 export type RoundedDuration = {
-  /** How the real duration relates to `text`. */
+  /** The relation of the real duration to `text`. */
   readonly relation: 'about' | 'under' | 'at_least' | 'at_most';
   /** The difference of the lines' times, before rounding. */
   readonly us: number;
@@ -867,31 +871,31 @@ export type RoundedDuration = {
 };
 
 // prettier-ignore
-/** Servers that links join, directly or through each other, and that are cut off from all other servers. */
+/** A set of servers that are connected, directly or through each other, and cut off from all other servers. */
 export type Group = {
-  /** Its servers in order, including crashed ones and those without a vote. */
+  /** The group's servers in order, including crashed servers and non-voters. */
   readonly servers: readonly number[];
-  /** Its running leader with the highest term. */
+  /** The group's running leader with the highest term. */
   readonly leader: number | null;
-  /** The voters that it can count on; in joint consensus, the new ones. null if no member of the cluster runs in it. */
+  /** The count of reachable voters; in joint consensus, of the new voters. null if no member is running here. */
   readonly voters: VoterCount | null;
-  /** The same for the old voters, in joint consensus only. */
+  /** Like `voters`, for the old voters. null outside joint consensus. */
   readonly old_voters: VoterCount | null;
-  /** What becomes of a write. */
+  /** Whether the group can commit a write or elect a leader. */
   readonly outlook: Outlook;
 };
 
 // prettier-ignore
-/** A share of one set of voters. */
+/** The number of reachable voters in one set of voters. */
 export type VoterCount = {
-  /** The voters that run, and exchange messages with the server that leads or is best placed to. */
+  /** The running voters that exchange messages with the group's leader, or with its best candidate for leader. */
   readonly have: number;
-  /** All voters of the set. */
+  /** The total number of voters in the set. */
   readonly of: number;
 };
 
 // prettier-ignore
-/** What a group can do while links and servers stay as they are. */
+/** The progress that a group can make if no link or server changes. */
 export type Outlook =
   | 'commits'
   | 'can_elect'
@@ -908,14 +912,14 @@ export type Stroke =
   | { readonly kind: 'nothing' };
 
 // prettier-ignore
-/** A point on the screen. Strokes are read there, because a stage is rarely square. */
+/** A point on the screen. Strokes use screen coordinates, because the displayed stage is rarely square. */
 export type Pixel = {
   readonly x: number;
   readonly y: number;
 };
 
 // prettier-ignore
-/** The first thing that the servers did not achieve. */
+/** The first goal that the servers did not achieve. */
 export type Stall =
   | { readonly kind: 'no_leader' }
   | { readonly kind: 'no_commit' }
@@ -929,7 +933,7 @@ export type Stall =
   | { readonly kind: 'no_own_vote'; readonly server: number };
 
 // prettier-ignore
-/** What repeats during a stall. */
+/** A behavior that repeats during a stall. */
 export type Pattern =
   | { readonly kind: 'silence' }
   | { readonly kind: 'refusals'; readonly server: number; readonly index: number; readonly count: number }
@@ -940,7 +944,7 @@ export type Pattern =
   | { readonly kind: 'copies_not_counted'; readonly leader: number; readonly index: number };
 
 // prettier-ignore
-/** What went wrong in a marked step. Each displays as a sentence. */
+/** The mistake in a step that a failure report marks. Each variant displays as a sentence. */
 export type StepClue =
   | { readonly kind: 'votes_not_counted'; readonly server: number; readonly term: number; readonly votes: number }
   | { readonly kind: 'vote_refused'; readonly server: number; readonly candidate: number }
@@ -1000,7 +1004,7 @@ export type Misuse =
   | { readonly kind: 'saved_snapshot_index'; readonly saved: number; readonly own: number };
 
 // prettier-ignore
-/** Code that the page's interpreters refuse themselves. */
+/** A construct in the user's code that the page's interpreters reject. */
 export type Unsupported =
   | 'real_timer'
   | 'async_handler'
@@ -1020,7 +1024,7 @@ export type Cluster = {
 };
 
 // prettier-ignore
-/** How much happened in one or more runs. */
+/** Counts of the activity in one or more runs. */
 export type Coverage = {
   /** The elections that were won. */
   readonly elections: number;
@@ -1032,7 +1036,7 @@ export type Coverage = {
 };
 
 // prettier-ignore
-/** What a link does to messages. The fields are those of `Input::SetLink`. */
+/** A link's delay, loss, duplication and ordering. The fields are those of `Input::SetLink`. */
 export type LinkSetting = {
   readonly delay_us_min: number;
   readonly delay_us_max: number;
@@ -1043,9 +1047,12 @@ export type LinkSetting = {
 };
 
 // prettier-ignore
-/** A sentence about a counterexample. It is displayed in English, without a full stop, and serialized with its kind and values. */
+/**
+ * A sentence about a counterexample. It is displayed in English, without a full stop, and serialized with its kind and
+ * values.
+ */
 export type CounterexampleSentence = {
-  /** The page shows this, so it has no English of its own. */
+  /** The English text. It is serialized too, so that the page needs no English templates of its own. */
   readonly english: string;
 } & ({ readonly kind: 'deliver'; readonly to: number; readonly name: string; readonly from: number } | { readonly kind: 'drop'; readonly name: string; readonly from: number; readonly to: number } | { readonly kind: 'duplicate'; readonly name: string; readonly from: number; readonly to: number } | { readonly kind: 'time_out'; readonly server: number } | { readonly kind: 'heartbeat'; readonly server: number } | { readonly kind: 'propose'; readonly server: number } | { readonly kind: 'read'; readonly server: number } | { readonly kind: 'crash'; readonly server: number } | { readonly kind: 'restart'; readonly server: number } | { readonly kind: 'transfer'; readonly server: number; readonly to: number } | { readonly kind: 'compact'; readonly server: number } | { readonly kind: 'set_voters'; readonly server: number; readonly voters: readonly number[] } | { readonly kind: 'set_members'; readonly server: number; readonly voters: readonly number[]; readonly learners: readonly number[] } | { readonly kind: 'set_clock'; readonly server: number; readonly percent: string } | { readonly kind: 'wait'; readonly ms: number } | { readonly kind: 'became_candidate'; readonly server: number; readonly term: number } | { readonly kind: 'became_leader'; readonly server: number; readonly term: number } | { readonly kind: 'elected_by'; readonly server: number; readonly term: number; readonly voters: readonly number[] } | { readonly kind: 'appended'; readonly server: number; readonly entries: EntryRange; readonly term: number } | { readonly kind: 'copied'; readonly server: number; readonly entries: EntryRange; readonly leader: number } | { readonly kind: 'removed'; readonly server: number; readonly entries: EntryRange; readonly term: number } | { readonly kind: 'committed'; readonly server: number; readonly entries: EntryRange; readonly replicas: number } | { readonly kind: 'commit_learned'; readonly server: number; readonly entries: EntryRange } | { readonly kind: 'configuration_adopted'; readonly server: number; readonly index: number } | { readonly kind: 'configuration_reverted'; readonly server: number } | { readonly kind: 'compacted'; readonly server: number; readonly index: number } | { readonly kind: 'snapshot_installed'; readonly server: number; readonly leader: number; readonly index: number } | { readonly kind: 'transfer_ready'; readonly server: number; readonly to: number } | { readonly kind: 'lease_read'; readonly server: number } | { readonly kind: 'read_value'; readonly server: number; readonly value: string; readonly key: string } | { readonly kind: 'read_no_value'; readonly server: number; readonly key: string } | { readonly kind: 'violated'; readonly property: string; readonly text: string; readonly servers: readonly number[]; readonly indexes: readonly number[]; readonly terms: readonly number[]; readonly operations: readonly ClientOperation[]; readonly details: ViolationKind | null });
 
@@ -1071,9 +1078,9 @@ export type Unmet = {
 // prettier-ignore
 /** A value of the expression language in some state. */
 export type Reading = {
-  /** Its name, such as `leaders` or `term_at`. A server variable is `server`, and a calculation is `expression`. */
+  /** The name, such as `leaders` or `term_at`. A server variable is `server`, and a calculation is `expression`. */
   readonly name: string;
-  /** The server that it belongs to. */
+  /** The server that the value belongs to. */
   readonly server: number | null;
   /** The index or server in parentheses; 0 if there is none. */
   readonly argument: number;
@@ -1084,36 +1091,36 @@ export type Reading = {
 };
 
 // prettier-ignore
-/** One sentence of a story: what starts a step, and what follows from it. */
+/** One sentence of a story: the action that starts a step, and its consequences. */
 export type StoryStep = {
   /** The time at which the step is complete. */
   readonly time_us: number;
-  /** What starts it. null if the first consequence says that too. */
+  /** The action that starts the step. null if the first consequence implies it. */
   readonly opening: Opening | null;
-  /** What follows, in order. */
+  /** The consequences, in order. */
   readonly consequences: readonly Consequence[];
-  /** A property that the run first violates in this step. Of several, it is one of the paper's Figure 3. */
+  /** A property that the run first violates in this step. If there are several, one of P Fig. 3 is preferred. */
   readonly violates: Property | null;
-  /** The links on which the network keeps this step's messages from a running server. */
+  /** The links on which this step's messages to a running server are lost or delayed. */
   readonly undelivered?: readonly Undelivered[];
 };
 
 // prettier-ignore
-/** A link on which messages are sent in a step, and all of them or the later ones do not arrive in that step. */
+/** A link on which some or all of a step's messages do not arrive within that step. */
 export type Undelivered = {
   readonly from: number;
   readonly to: number;
   /** Whether one of the messages arrives in a later step. Otherwise all are lost. */
   readonly delayed: boolean;
   /**
-   * Whether this is only about the messages after the last one that arrives in the step. One of them is an append
-   * with a command that the receiver lacks at the end of the step.
+   * Whether only the later messages are affected: those after the last one that arrives in the step. One of them is
+   * an append with a command that the receiver lacks at the end of the step.
    */
   readonly only_later?: boolean;
 };
 
 // prettier-ignore
-/** The start of a step. `server` is the server at which it happens. */
+/** The action that starts a step. `server` is the server at which it happens. */
 export type Opening =
   | { readonly kind: 'election'; readonly server: number; readonly term: number; readonly voters: readonly number[] }
   | { readonly kind: 'heartbeat'; readonly server: number; readonly receivers: readonly number[] }
@@ -1137,7 +1144,7 @@ export type Opening =
   | { readonly kind: 'duplicate'; readonly server: number; readonly message: LateMessage; readonly from: number; readonly term: number };
 
 // prettier-ignore
-/** Something that follows within a step. */
+/** A consequence of the action that starts a step. */
 export type Consequence =
   | { readonly kind: 'wins'; readonly server: number; readonly term: number; readonly voters: readonly number[]; readonly refusers: readonly number[] }
   | { readonly kind: 'keeps_leading'; readonly server: number; readonly term: number }
@@ -1203,19 +1210,19 @@ export type Variable =
   | { readonly kind: 'durable_index'; readonly index: number };
 
 // prettier-ignore
-/** What is known of one server. The first row is S1. */
+/** The typed state of one server. The first row is S1. */
 export type TypedRow = {
   /** A name other than the server's number, such as `a`. */
   readonly label: string | null;
-  /** The terms of its entries, or null if the log is unknown. */
+  /** The terms of the server's entries, or null if the log is unknown. */
   readonly log: readonly number[] | null;
-  /** Its current term, or null if any is allowed. */
+  /** The server's current term, or null if it is not given. */
   readonly term: number | null;
-  /** Whether it is the leader of its current term. */
+  /** Whether the server is the leader of its current term. */
   readonly leader: boolean;
-  /** Its commit index. */
+  /** The server's commit index. */
   readonly commit: number;
-  /** Whether it is down. */
+  /** Whether the server is down. */
   readonly down: boolean;
 };
 
@@ -1230,7 +1237,7 @@ export type RowsError = {
 };
 
 // prettier-ignore
-/** What is invalid or ambiguous in a text. */
+/** The kind of error in a text of rows. */
 export type RowsProblem =
   | { readonly kind: 'no_rows' }
   | { readonly kind: 'too_long'; readonly at_most: number }
@@ -1253,7 +1260,7 @@ export type RowsProblem =
   | { readonly kind: 'past_header' };
 
 // prettier-ignore
-/** A place in the rows. */
+/** An entry or a server in the rows. */
 export type RowCell = {
   readonly server: number;
   /** The index of an entry, or 0 for the server itself. */
@@ -1284,24 +1291,24 @@ export type TypedHistory = {
   readonly clients: readonly string[];
   /** The initial values. Other keys are unset. */
   readonly start: Readonly<Record<string, string>>;
-  /** In the order of the text. */
+  /** The operations, in the order of the text. */
   readonly operations: readonly TypedOperation[];
   /** How the text gives times. */
   readonly notation: 'bars' | 'times';
-  /** Whether the bars look as if copying has moved them. Such a history gets no verdict. */
+  /** Whether copying seems to have shifted the bars out of their columns. Such a history gets no verdict. */
   readonly columns_lost: boolean;
 };
 
 // prettier-ignore
 /** An operation of a typed history. */
 export type TypedOperation = {
-  /** Its client's position among the names. */
+  /** The index of the operation's client in the history's `clients`. */
   readonly client: number;
   readonly kind: 'write' | 'append' | 'read';
   readonly key: string;
   /** The text to write or append, or the value that was read, if any. */
   readonly value: string | null;
-  /** Whether it is a read whose value is sought. */
+  /** Whether this is a read with `?`, whose possible values the solver lists. */
   readonly unknown: boolean;
   /** The time of the request. */
   readonly from: number;
@@ -1312,38 +1319,38 @@ export type TypedOperation = {
 };
 
 // prettier-ignore
-/** The answer for a history. Among values, an unset key is null and sorts first. */
+/** The answer for a history. In lists of values, an unset key is null and sorts first. */
 export type HistoryAnswer = {
-  /** Whether an order explains all reads. Null if the columns seem lost, or the search reached its limit. */
+  /** Whether the history is linearizable. Null if copying seems to have misaligned the text, or at the search limit. */
   readonly linearizable: boolean | null;
-  /** The sorted combinations of values that the unknown reads can return, each in the order of the text. */
+  /** The sorted combinations of values that the unknown reads (`?`) can return. Each lists the reads in text order. */
   readonly outcomes: readonly (readonly (string | null)[])[];
-  /** Whether a limit has ended that list, so that there may be more. */
+  /** Whether `outcomes` was cut off at a limit, so that there may be more. */
   readonly more_outcomes: boolean;
-  /** One order for each outcome, as positions of operations. One without an answer may be absent. */
+  /** A linearization for each outcome, as indexes of operations. An unanswered operation may be left out. */
   readonly orders: readonly (readonly number[])[];
   /** The sorted values of each unknown read, or null if listing them reached a limit. */
   readonly values: readonly (readonly (string | null)[] | null)[];
   /** The sorted values that each key can have at the end, or null if listing them reached a limit. */
   readonly final: Readonly<Record<string, readonly (string | null)[] | null>>;
-  /** Why there is no order. */
+  /** Why the history is not linearizable. */
   readonly contradiction: HistoryContradiction | null;
   /** The answer in English. */
   readonly sentence: string;
-  /** The history as it was read. */
+  /** The parsed history. */
   readonly history: TypedHistory;
 };
 
 // prettier-ignore
-/** Operations on one key that have no order, whether or not the other writes and appends take effect. */
+/** Operations on one key that cannot be linearized, whether or not the other writes and appends take effect. */
 export type HistoryContradiction = {
-  /** Their positions in the history. The last is the read that the others contradict. */
+  /** The operations' indexes in the history. The last is the read that the others contradict. */
   readonly operations: readonly number[];
-  /** The same operations, as a violation lists them. Their times only give their order. */
+  /** The same operations, in the format of a violation. Their times are meaningful only relative to each other. */
   readonly facts: readonly ClientOperation[];
   /** The key's initial value, if it has one. */
   readonly start: string | null;
-  /** A fault of a store that would explain these reads. */
+  /** A bug in the store that would explain these reads. */
   readonly cause: 'stale_read' | 'applied_twice' | null;
 };
 
@@ -1358,7 +1365,7 @@ export type HistoryError = {
 };
 
 // prettier-ignore
-/** What is invalid or ambiguous in a history. */
+/** The kind of error in the text of a history. */
 export type HistoryProblem =
   | { readonly kind: 'no_operations' }
   | { readonly kind: 'too_long'; readonly at_most: number }
@@ -1383,13 +1390,13 @@ export type HistoryProblem =
 // prettier-ignore
 /** A question about three writes and three reads of three clients. */
 export type HistoryQuestion = {
-  /** What it asks. */
+  /** The kind of question. */
   readonly ask: 'linearizable' | 'values';
   /** The history, as bars. */
   readonly text: string;
   /** The answer for that text. */
   readonly answer: HistoryAnswer;
-  /** The initial value and each written one, if it asks for values. */
+  /** The choices for the unknown read: the initial value and each written value. Empty unless `ask` is `Values`. */
   readonly choices: readonly HistoryChoice[];
 };
 
@@ -1397,22 +1404,23 @@ export type HistoryQuestion = {
 /** A value to choose for the unknown read. */
 export type HistoryChoice = {
   readonly value: string;
-  /** The answer for the history in which the read returns it. */
+  /** The solver's answer for the history in which the read returns this value. */
   readonly answer: HistoryAnswer;
 };
 
 // prettier-ignore
-/** What happens in one term. */
+/** The election, writes and replication of one term. */
 export type TermStep = {
   readonly term: number;
+  /** The term's leader. */
   readonly leader: number;
-  /** The other servers that vote for it. null in a future in which a leader of the rows continues. */
+  /** The other servers that vote for the leader. null if a leader from the typed rows continues its term. */
   readonly voters: readonly number[] | null;
-  /** The number of entries that it appends. */
+  /** The number of entries that the leader appends. */
   readonly writes: number;
-  /** The followers whose logs it changes. */
+  /** The followers whose logs the leader changes. */
   readonly sends: readonly ({ readonly to: number; readonly up_to: number })[];
-  /** The index up to which it commits, where the answer depends on it. Otherwise 0. */
+  /** The index up to which the leader commits, if that matters for the answer. Otherwise 0. */
   readonly commits: number;
 };
 
@@ -1426,23 +1434,24 @@ export type ServerRole =
 // prettier-ignore
 /** The state of one server. */
 export type StepState = {
+  /** The server's role. */
   readonly role: ServerRole;
-  /** Its current term. */
+  /** The server's current term. */
   readonly term: number;
-  /** Its vote in that term. An initial candidate or leader may omit its vote for itself. */
+  /** The server's vote in its current term. An initial candidate or leader may omit its vote for itself. */
   readonly voted: number | null;
-  /** The terms of its entries. */
+  /** The terms of the log's entries. */
   readonly log: readonly number[];
-  /** Its commit index. */
+  /** The server's commit index. */
   readonly commit: number;
-  /** A candidate's voters, ascending. An initial state ignores them. */
+  /** The servers that voted for a candidate, ascending. Ignored in an initial state. */
   readonly votes: readonly number[];
-  /** A leader's matchIndex for each server, with its own last index. An initial state ignores them. */
+  /** A leader's matchIndex for each server, and its last index for itself. Ignored in an initial state. */
   readonly match_index: readonly number[];
 };
 
 // prettier-ignore
-/** What happens to a server. */
+/** An input to a server. */
 export type ServerAction =
   | { readonly kind: 'append_entries'; readonly from: number; readonly term: number; readonly prev_log_index: number; readonly prev_log_term: number; readonly entries: readonly number[]; readonly leader_commit: number }
   | { readonly kind: 'request_vote'; readonly from: number; readonly term: number; readonly last_log_index: number; readonly last_log_term: number }
@@ -1510,7 +1519,7 @@ export type StepReason =
   | { readonly kind: 'rejected'; readonly flaw: MessageFlaw };
 
 // prettier-ignore
-/** Why no correct server sends a message to this receiver. */
+/** The defect of a message that no correct server would send to this receiver. */
 export type MessageFlaw =
   | { readonly kind: 'no_such_entry'; readonly index: number; readonly term: number }
   | { readonly kind: 'term_falls'; readonly index: number; readonly term: number; readonly after: number }
@@ -1521,7 +1530,7 @@ export type MessageFlaw =
   | { readonly kind: 'other'; readonly text: string };
 
 // prettier-ignore
-/** The result of one step by Figure 2. The next step continues from raft-core's state. */
+/** The result of one step according to Figure 2. The next step still continues from raft-core's state. */
 export type Figure2 = {
   /** The cause of the difference. */
   readonly difference: Figure2Difference;
@@ -1543,13 +1552,13 @@ export type Figure2Difference =
 // prettier-ignore
 /** Each prevLogIndex that a leader tries, up to the first that the follower accepts. */
 export type Repair = {
-  /** As in Figure 2, where each refusal lowers nextIndex by one. */
+  /** The attempts as in Figure 2, where each refusal lowers nextIndex by one. */
   readonly one_by_one: readonly number[];
-  /** As in raft-core, where each refusal skips a term or the missing end of the log. */
+  /** The attempts as in raft-core, where each refusal skips a whole term, or all entries that the follower lacks. */
   readonly by_term: readonly number[];
-  /** The follower's log afterwards. */
+  /** The follower's log after the repair. */
   readonly log: readonly number[];
-  /** The follower's log before. */
+  /** The follower's log before the repair. */
   readonly log_before: readonly number[];
 };
 
@@ -1559,19 +1568,19 @@ export type PlayedStep = {
   readonly step: ServerStep;
   /** The step in the standard notation. */
   readonly text: string;
-  /** The server's state before it. */
+  /** The server's state before the step. */
   readonly before: StepState;
-  /** The server's state after it. */
+  /** The server's state after the step. */
   readonly after: StepState;
   /** The reply, if the step is a request that was not dropped. */
   readonly reply: StepReply | null;
-  /** Whether the election timer starts anew. */
+  /** Whether the step resets the election timer. */
   readonly timer_reset: boolean;
   /** The server's decisions. */
   readonly reasons: readonly StepReason[];
-  /** The tries, if the step is a repair. */
+  /** The leader's attempts, if the step is a log repair. */
   readonly repair: Repair | null;
-  /** The result by Figure 2, if it differs from that of raft-core with all rules enabled. */
+  /** The result according to Figure 2, if it differs from that of raft-core with all rules enabled. */
   readonly figure2: Figure2 | null;
 };
 
@@ -1580,24 +1589,24 @@ export type PlayedStep = {
 export type StepsAnswer = {
   /** The reply to each request, or null if raft-core dropped it. */
   readonly replies: readonly (StepReply | null)[];
-  /** The state of the last step's server. */
+  /** The final state of the server that acts in the last step. */
   readonly after: StepState;
   /** Whether the last step resets the election timer. */
   readonly timer_reset: boolean;
-  /** The last repair. */
+  /** The result of the last `repairs` step, if any. */
   readonly repair: Repair | null;
-  /** The rows as they were read. */
+  /** The parsed rows. */
   readonly rows: readonly TypedRow[];
   /** The final state of each server whose log and term are known. */
   readonly servers: readonly (StepState | null)[];
-  /** The repaired servers whose rows have no term. The answer holds unless it exceeds the leader's. */
+  /** The repaired followers whose rows give no term. The answer assumes that their term is at most the leader's. */
   readonly without_term: readonly number[];
   /** Each step with its result. */
   readonly steps: readonly PlayedStep[];
 };
 
 // prettier-ignore
-/** A text or a case that has no answer. */
+/** An error that prevents solving a text or a case. */
 export type StepsError = {
   /** The line, from 1, if the problem has one. */
   readonly line: number | null;
@@ -1607,7 +1616,7 @@ export type StepsError = {
 };
 
 // prettier-ignore
-/** What is invalid, ambiguous or missing. */
+/** The kind of error in the rows or the steps. */
 export type StepsProblem =
   | { readonly kind: 'rows'; readonly error: RowsError }
   | { readonly kind: 'too_long'; readonly at_most: number }
@@ -1635,15 +1644,15 @@ export type StepsProblem =
   | { readonly kind: 'false_match'; readonly match_index: number };
 
 // prettier-ignore
-/** Whether Raft can produce rows, and what follows from them. */
+/** Whether Raft can produce the given logs (one row per server), and what follows from them. */
 export type RowsAnswer = {
-  /** null if the search has reached its limit. */
+  /** Whether Raft can produce the logs. null if that is undecided, as when the search reaches its limit. */
   readonly possible: boolean | null;
   /** The servers that can win the next election, ascending. null unless the logs are possible and all known. */
   readonly winners: readonly number[] | null;
-  /** A letter for each entry of each row: `c` certain to survive, `o` open, `d` doomed. null like `winners`. */
+  /** A letter per entry of each row: `c` certain to survive, `o` open, `d` doomed. null whenever `winners` is. */
   readonly fates: readonly string[] | null;
-  /** The votes that each running server would get. */
+  /** The votes that each running server would get as a candidate in the next election. */
   readonly ballots: readonly Ballot[];
   /** The servers whose present log can win the next election or a later one. */
   readonly future_leaders: readonly number[];
@@ -1653,11 +1662,11 @@ export type RowsAnswer = {
   readonly needs_later_term: boolean;
   /** The proof, if the rows are impossible. */
   readonly reason: Impossibility | null;
-  /** The cells that the proof is about. */
+  /** The entries and servers that the proof refers to. */
   readonly cells: readonly RowCell[];
   /** Whether the rows would be possible with other current terms. */
   readonly due_to_terms: boolean;
-  /** Whether exactly one row of a solved text has `commit`. As in a figure, its entries are then solid in all rows. */
+  /** Whether exactly one row of the text has `commit`. As in a figure, it is then drawn as applying to all rows. */
   readonly has_single_commit: boolean;
 };
 
@@ -1665,7 +1674,7 @@ export type RowsAnswer = {
 /** The answers to one server's vote requests. Servers that are down give none. */
 export type Ballot = {
   readonly server: number;
-  /** The servers that vote for it, including itself. */
+  /** The servers that vote for the candidate, including the candidate itself. */
   readonly granted: readonly number[];
   /** The servers whose last entry has a higher term. */
   readonly later_term: readonly number[];
@@ -1674,13 +1683,13 @@ export type Ballot = {
 };
 
 // prettier-ignore
-/** The rounds of one seed. Each starts from the right result of the one before. */
+/** The rounds of one game. Each round starts from the correct result of the previous round. */
 export type DrillGame = {
   readonly rounds: readonly DrillRound[];
 };
 
 // prettier-ignore
-/** The point of a round. */
+/** The situation that a round tests. */
 export type DrillTopic =
   | 'old_leader'
   | 'gap'
@@ -1700,26 +1709,26 @@ export type DrillTopic =
 // prettier-ignore
 /** One request to S1. */
 export type DrillRound = {
-  /** Its point, which gives the answer away. */
+  /** The situation that the round tests. Showing it early would reveal the answer. */
   readonly topic: DrillTopic;
   /** Whether S1 has started an election since the previous round. */
   readonly timed_out: boolean;
   /** The sender's whole log when it sent the request. */
   readonly sender_log: readonly number[];
-  /** Its commit index at that time. */
+  /** The sender's commit index when it sent the request. */
   readonly sender_commit: number;
-  /** The entries that the cluster has committed when the request arrives, at the end of the latest term. */
+  /** The terms of the entries that the cluster has committed by the end of the latest term. */
   readonly committed_log: readonly number[];
-  /** The state, the request and the reasons. */
+  /** S1's state before and after the request, the request itself, and the reasons for the result. */
   readonly played: PlayedStep;
-  /** The right response. */
+  /** The correct response. */
   readonly right: DrillResponse;
-  /** The known mistakes, the most specific first. */
+  /** The wrong responses that a missing rule explains, the most specific first. */
   readonly mistakes: readonly DrillMistake[];
 };
 
 // prettier-ignore
-/** What the learner decides: the reply, and the state afterwards. */
+/** The learner's answer in a round: the server's reply, and its state afterwards. */
 export type DrillResponse = {
   /** `success` or `voteGranted`. */
   readonly ok: boolean;
@@ -1737,7 +1746,7 @@ export type DrillResponse = {
 export type DrillMistake = {
   /** The disabled rule. */
   readonly rule: Rule;
-  /** The part that is wrong for that reason. */
+  /** The field of the response that is wrong because the rule is disabled. */
   readonly part: DrillPart;
   readonly response: DrillResponse;
 };
@@ -1752,7 +1761,7 @@ export type DrillPart =
   | 'commit';
 
 // prettier-ignore
-/** What a question asks. */
+/** The kind of question. */
 export type QuizAsk =
   | 'possible'
   | 'winners'
@@ -1762,7 +1771,7 @@ export type QuizAsk =
 // prettier-ignore
 /** A question for practice. `solve` answers it. */
 export type QuizQuestion = {
-  /** What it asks. */
+  /** The kind of question. */
   readonly ask: QuizAsk;
   readonly rows: readonly TypedRow[];
 };
@@ -1781,16 +1790,16 @@ export type PlayedRows = {
 };
 
 // prettier-ignore
-/** One way to read a text. */
+/** One interpretation of an ambiguous text. */
 export type TextReading = {
-  /** What it assumes. */
+  /** The assumptions that this interpretation makes. */
   readonly meanings: readonly TextMeaning[];
-  /** A text that has only this reading. */
+  /** The text, rewritten so that it has only this interpretation. */
   readonly text: string;
 };
 
 // prettier-ignore
-/** What a reading assumes. */
+/** An assumption that resolves one ambiguity in a text. */
 export type TextMeaning =
   | { readonly kind: 'without_prose' }
   | { readonly kind: 'term_first' }
@@ -1834,7 +1843,7 @@ export type ProseLine = {
 };
 
 // prettier-ignore
-/** The answer to a text, or why it has none. */
+/** The solver's answer to a text, or the reason why there is none. */
 export type SolvedText =
   | { readonly kind: 'solved'; readonly rows: readonly TypedRow[]; readonly answer: RowsAnswer; readonly logs_by_term: readonly (readonly (readonly number[])[])[] }
   | { readonly kind: 'history'; readonly answer: HistoryAnswer }
@@ -1850,7 +1859,7 @@ export type Outline = {
   readonly title: string;
   /** The text before the first step. */
   readonly text: string | null;
-  /** The time that a learner needs. */
+  /** The estimated number of minutes that a learner needs. */
   readonly minutes: number | null;
   /** The closing sentence. */
   readonly closing: string | null;
@@ -1870,13 +1879,14 @@ export type Step = {
   /** The text at the start. */
   readonly text: string | null;
   readonly question: string | null;
+  /** The answers to choose from. */
   readonly answers: readonly ({ readonly text: string; readonly reveal: string | null; readonly log: readonly number[] | null })[];
-  /** The sentence of `do`. */
+  /** The description of the task, from `do`. */
   readonly task: string | null;
   readonly hint: string | null;
-  /** Whether finding the action is the task, so that the page names its control only after a try. */
+  /** Whether the learner must find the right action, so that the page names its control only after an attempt. */
   readonly puzzle: boolean;
-  /** The sentence of `then`. */
+  /** The text to show after the step, from `then`. */
   readonly after: string | null;
   /** The view to open. */
   readonly view: 'stage' | 'logs' | 'diagram' | 'events' | 'server' | 'checks' | 'clients' | 'faults' | null;
@@ -1884,14 +1894,14 @@ export type Step = {
   readonly points: readonly Point[];
   /** The highlights at the end. */
   readonly marks: readonly Point[];
-  /** The rule for the learner's picks. */
+  /** What the learner must pick, if the task is to pick servers, entries or indexes. */
   readonly pick: { readonly kind: 'server' | 'entry' | 'index'; readonly all: boolean } | null;
   /** The ranges of the timeout laboratory. */
   readonly laboratory: readonly TimeoutRange[];
 };
 
 // prettier-ignore
-/** Something on the page. A part of a server without a `server` is that part of all servers. */
+/** A part of the page that can be highlighted or picked. A `server` of null means all servers. */
 export type Point =
   | { readonly kind: 'server'; readonly server: number }
   | { readonly kind: 'entry'; readonly server: number; readonly index: number }
@@ -1911,14 +1921,14 @@ export type PickVerdict = {
   readonly extra: readonly Point[];
   /** The number of picks that are still needed. */
   readonly missing: number;
-  /** The part of the condition that the last extra pick fails. */
+  /** The part of the condition that the last wrong pick fails. */
   readonly reason: Unmet | null;
 };
 
 // prettier-ignore
 /** The parts of the playground that a step uses. The page hides the others. */
 export type StepPicture = {
-  /** The ring of servers, with their messages. */
+  /** The servers, drawn in a ring, with their messages. */
   readonly ring: boolean;
   /** The table of logs. */
   readonly logs: boolean;
@@ -1928,17 +1938,17 @@ export type StepPicture = {
   readonly timers: boolean;
   /** The value that each server has applied. */
   readonly values: boolean;
-  /** The commands in entries. Without it, a narrow table leaves all of them out. */
+  /** The commands in entries. If false, a narrow table leaves all commands out. */
   readonly commands: boolean;
   /** The copies that a leader has counted. */
   readonly counts: boolean;
   /** The entries that a leader has just replaced. */
   readonly replaced: boolean;
-  /** The results that the client has got. */
+  /** The results that the client has received. */
   readonly results: boolean;
   /** A leader's nextIndex for each follower. */
   readonly next_index: boolean;
-  /** Its matchIndex for each follower. */
+  /** A leader's matchIndex for each follower. */
   readonly match_index: boolean;
 };
 
@@ -1957,38 +1967,38 @@ export type Clip = {
 export type Plan = {
   /** The learner's activity. */
   readonly mode: 'read' | 'watch' | 'run' | 'act' | 'pick' | 'measure';
-  /** The run that the learner gets: the scene's earlier inputs, and those that it still performs. */
+  /** The learner's starting scenario: the scene's inputs before the step, and the automatic ones during it. */
   readonly scenario: Scenario;
   /** The start of the step. */
   readonly start: Moment;
   /** The end of the previous step, unless this step changes the scene or goes back in time. */
   readonly continues: Moment | null;
-  /** The step as the scene performs it. */
+  /** The step as it runs with the scene's own inputs. */
   readonly script: Clip;
-  /** The inputs that are left to the learner. */
+  /** The scene's inputs that the learner must make. */
   readonly inputs: readonly TimedInput[];
-  /** The true answer. */
+  /** The index of the correct answer. */
   readonly answer: number | null;
   /** Whether the answer is revealed at the end of the step. */
   readonly reveal_later: boolean;
   /** For each answer, the reason why a log in its claim is impossible. */
   readonly reasons: readonly (string | null)[];
-  /** All true picks. */
+  /** All correct picks. */
   readonly picks: readonly Point[];
-  /** What the page shows. */
+  /** The parts of the page to show. */
   readonly picture: StepPicture;
 };
 
 // prettier-ignore
 /** The state of a learner's task. */
 export type LessonVerdict = {
-  /** The relation of the run to the step. */
+  /** How closely the run follows the step. */
   readonly way: 'on_way' | 'own_way' | 'left';
   /** The learner's own inputs. */
   readonly inputs: readonly TimedInput[];
   /** The first moment at which the goal holds if the learner does nothing more. */
   readonly goal: Moment | null;
-  /** Without a goal, the moment at which time should wait for the learner's next input. */
+  /** If the goal is not reached, the moment at which the page should pause for the learner's next input. */
   readonly pause: Moment | null;
   /** Whether a violation or a limit ends the run before the goal. */
   readonly stuck: boolean;
@@ -2003,9 +2013,9 @@ export type Ending = {
   readonly clip: Clip;
   /** The origin of the clip's run. */
   readonly source: 'same' | 'extended' | 'script';
-  /** The step's marks that exist at its end. */
+  /** The step's highlights (`mark`) whose targets exist at the end of the clip. */
   readonly marks: readonly Point[];
-  /** Whether it ends with the roles, terms and logs of the scene's run. */
+  /** Whether the clip ends with the same roles, terms and logs as the scene's run. */
   readonly like_script: boolean;
 };
 
@@ -2016,7 +2026,7 @@ export type Advice = {
   readonly missing: Unmet | null;
   /** The likely reason. */
   readonly cause: AdviceCause | null;
-  /** The next action of a continuation that was simulated and reaches the goal. Empty if none was found. */
+  /** The next action of a simulated continuation that reaches the goal. Empty if none was found. */
   readonly next: readonly Input[];
   /** Whether no election starts unless the learner starts it. */
   readonly timers_held: boolean;
@@ -2034,14 +2044,14 @@ export type AdviceCause =
   | { readonly kind: 'too_late' };
 
 // prettier-ignore
-/** The range from which election timeouts are drawn. */
+/** The range from which election timeouts are chosen at random. */
 export type TimeoutRange = {
   readonly min_ms: number;
   readonly max_ms: number;
 };
 
 // prettier-ignore
-/** Statistics of downtimes. Runs without a leader rank last, and a figure that depends on one of them is null. */
+/** Statistics of downtimes. Runs that elected no leader sort last, and a statistic that depends on one is null. */
 export type DowntimeSummary = {
   /** The number of runs. */
   readonly runs: number;

@@ -304,9 +304,9 @@ export type InitialRun = number | readonly [number, ...(number | string | Initia
 /** A scenario with its expectations, as in a file (docs/scenario.md). */
 export interface Scenario {
   /**
-   * The version, 1 (the default) to 4. In version 1, heartbeats repeat unacknowledged probes and snapshot chunks. In
-   * version 2, they are empty. In version 3, a leader also avoids needless snapshots. In version 4, changes of members
-   * also keep the cluster available, as in raft-node.
+   * The version, 1 (the default) to 4. In version 1, heartbeats repeat unacknowledged probes and snapshot chunks.
+   * From version 2, heartbeats are empty. From version 3, a leader avoids needless snapshots. In version 4,
+   * membership changes keep the cluster available, as in raft-node.
    */
   version?: 1 | 2 | 3 | 4;
   /** The name, 1 to 64 characters. */
@@ -454,30 +454,30 @@ export interface InitialMembers {
 /** The initial state of a server. */
 export interface InitialServer {
   server: number;
-  /** Its term. Default: the highest term in the initial state. */
+  /** The server's current term. Default: the highest term in the initial state. */
   term?: number;
   /**
-   * Its vote in its term, or 0 for none. By default, leaders and candidates have voted for themselves. A follower
-   * has voted for the candidate that lists it in `votes`, or else for the term's leader if that log was up-to-date
-   * enough. In a term without a leader, the server with most of the term's entries counts as its former leader.
+   * The server's vote in its term, or 0 for none. By default, leaders and candidates have voted for themselves. A
+   * follower has voted for the candidate that lists it in `votes`, or else for the term's leader if that log was
+   * up-to-date enough. In a term without a leader, the server with most of its entries counts as its former leader.
    */
   voted_for?: number;
-  /** Its log after the snapshot, if any: at most 1,000 entries. */
+  /** The server's log after the snapshot, if any: at most 1,000 entries. */
   log?: readonly InitialRun[];
   /** The snapshot that covers the log before its first entry. */
   snapshot?: InitialSnapshot;
   /**
-   * Its commit index, up to which it has applied its log. Default: the last index of its snapshot, or 0. The entries
-   * count as committed even if the server is down.
+   * The server's commit index, up to which it has applied its log. Default: the last index of its snapshot, or 0.
+   * The entries count as committed even if the server is down.
    */
   commit_index?: number;
-  /** Its role. Default: follower. */
+  /** The server's role. Default: follower. */
   role?: 'follower' | 'candidate' | 'leader';
   /** A follower's leader, or 0 for none. Default: the leader of its term, if there is one. */
   leader?: number;
   /** The other servers whose votes a candidate has received. */
   votes?: readonly number[];
-  /** Whether it is down, and has to be restarted. */
+  /** Whether the server starts crashed. It then needs a `restart` input. */
   down?: boolean;
 }
 
@@ -646,8 +646,8 @@ export type Input =
   | {
       kind: 'propose';
       /**
-       * `key=value`, or a text without `=`, which is written to the key `x`. 1 to 64 characters, without control
-       * characters.
+       * `key=value` sets a key, and `key+=value` appends to it. A text without `=` is written to the key `x`.
+       * 1 to 64 characters, without control characters.
        */
       value: string;
       /**
@@ -968,14 +968,15 @@ export interface Moment {
 
 /** A read-only summary of a branch. */
 export interface Branch {
-  /** Its number; the first is 0. */
+  /** The branch's number, counted from 0. */
   branch: number;
+  /** The branch's name. */
   name: string;
-  /** The branch that it forked from, or null for the first branch. */
+  /** The branch from which this one forked, or null for the first branch. */
   parent: number | null;
   /** The moment of the fork. The input applied there is the first difference from the parent. */
   forked_at: Moment | null;
-  /** The latest moment simulated in it. */
+  /** The latest simulated moment of the branch. */
   lived: Moment;
 }
 
@@ -986,8 +987,8 @@ export interface Reason {
   /** The position in the explanation of the record that this one helped cause; null for the record being explained. */
   explains: number | null;
   /**
-   * Whether this was the last missing cause, which puts it on the main line. The other causes came earlier and were
-   * also needed, such as the votes before the deciding one.
+   * Whether this cause came last and so triggered the effect. The other causes came earlier and were also needed,
+   * such as the votes before the deciding one.
    */
   main: boolean;
 }

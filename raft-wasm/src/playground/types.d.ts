@@ -24,9 +24,9 @@ export type InitialRun = number | readonly [number, ...(number | string | Initia
 /** A scenario with its expectations, as in a file (docs/scenario.md). */
 export interface Scenario {
   /**
-   * The version, 1 (the default) to 4. In version 1, heartbeats repeat unacknowledged probes and snapshot chunks. In
-   * version 2, they are empty. In version 3, a leader also avoids needless snapshots. In version 4, changes of members
-   * also keep the cluster available, as in raft-node.
+   * The version, 1 (the default) to 4. In version 1, heartbeats repeat unacknowledged probes and snapshot chunks.
+   * From version 2, heartbeats are empty. From version 3, a leader avoids needless snapshots. In version 4,
+   * membership changes keep the cluster available, as in raft-node.
    */
   version?: 1 | 2 | 3 | 4;
   /** The name, 1 to 64 characters. */
@@ -174,30 +174,30 @@ export interface InitialMembers {
 /** The initial state of a server. */
 export interface InitialServer {
   server: number;
-  /** Its term. Default: the highest term in the initial state. */
+  /** The server's current term. Default: the highest term in the initial state. */
   term?: number;
   /**
-   * Its vote in its term, or 0 for none. By default, leaders and candidates have voted for themselves. A follower
-   * has voted for the candidate that lists it in `votes`, or else for the term's leader if that log was up-to-date
-   * enough. In a term without a leader, the server with most of the term's entries counts as its former leader.
+   * The server's vote in its term, or 0 for none. By default, leaders and candidates have voted for themselves. A
+   * follower has voted for the candidate that lists it in `votes`, or else for the term's leader if that log was
+   * up-to-date enough. In a term without a leader, the server with most of its entries counts as its former leader.
    */
   voted_for?: number;
-  /** Its log after the snapshot, if any: at most 1,000 entries. */
+  /** The server's log after the snapshot, if any: at most 1,000 entries. */
   log?: readonly InitialRun[];
   /** The snapshot that covers the log before its first entry. */
   snapshot?: InitialSnapshot;
   /**
-   * Its commit index, up to which it has applied its log. Default: the last index of its snapshot, or 0. The entries
-   * count as committed even if the server is down.
+   * The server's commit index, up to which it has applied its log. Default: the last index of its snapshot, or 0.
+   * The entries count as committed even if the server is down.
    */
   commit_index?: number;
-  /** Its role. Default: follower. */
+  /** The server's role. Default: follower. */
   role?: 'follower' | 'candidate' | 'leader';
   /** A follower's leader, or 0 for none. Default: the leader of its term, if there is one. */
   leader?: number;
   /** The other servers whose votes a candidate has received. */
   votes?: readonly number[];
-  /** Whether it is down, and has to be restarted. */
+  /** Whether the server starts crashed. It then needs a `restart` input. */
   down?: boolean;
 }
 
@@ -366,8 +366,8 @@ export type Input =
   | {
       kind: 'propose';
       /**
-       * `key=value`, or a text without `=`, which is written to the key `x`. 1 to 64 characters, without control
-       * characters.
+       * `key=value` sets a key, and `key+=value` appends to it. A text without `=` is written to the key `x`.
+       * 1 to 64 characters, without control characters.
        */
       value: string;
       /**
@@ -688,14 +688,15 @@ export interface Moment {
 
 /** A read-only summary of a branch. */
 export interface Branch {
-  /** Its number; the first is 0. */
+  /** The branch's number, counted from 0. */
   branch: number;
+  /** The branch's name. */
   name: string;
-  /** The branch that it forked from, or null for the first branch. */
+  /** The branch from which this one forked, or null for the first branch. */
   parent: number | null;
   /** The moment of the fork. The input applied there is the first difference from the parent. */
   forked_at: Moment | null;
-  /** The latest moment simulated in it. */
+  /** The latest simulated moment of the branch. */
   lived: Moment;
 }
 
@@ -706,8 +707,8 @@ export interface Reason {
   /** The position in the explanation of the record that this one helped cause; null for the record being explained. */
   explains: number | null;
   /**
-   * Whether this was the last missing cause, which puts it on the main line. The other causes came earlier and were
-   * also needed, such as the votes before the deciding one.
+   * Whether this cause came last and so triggered the effect. The other causes came earlier and were also needed,
+   * such as the votes before the deciding one.
    */
   main: boolean;
 }
@@ -856,13 +857,13 @@ export type EntryId = {
   readonly term: number;
 };
 
-/** Damage that a run does to its clients or their data. A `Violation` is a step that leads there. */
+/** Damage that a run does to its clients or their data. A `Violation` can lead to harm. */
 export type Harm = {
-  /** The time at which it happened. */
+  /** The time at which the harm occurred. */
   readonly time_us: number;
 } & (HarmKind);
 
-/** What went wrong. Commands are texts such as `x=1`; null is an entry that changes no value. */
+/** The kind of harm, with its details. Commands are texts such as `x=1`; null is an entry that changes no value. */
 export type HarmKind =
   | { readonly kind: 'lost_write'; readonly command: string; readonly index: number; readonly acknowledged_by: number; readonly leader: number; readonly instead: string | null }
   | { readonly kind: 'stale_read'; readonly key: string; readonly value: string | null; readonly acknowledged: string | null }
@@ -875,35 +876,35 @@ export type HarmKind =
 export type UserRequest = {
   /** 0 for a request sent directly to a server, 1 for the user's client. */
   readonly client: number;
-  /** The client's number for it. */
+  /** The client's sequence number for the request. */
   readonly sequence: number;
-  /** As the user wrote it, such as `x=1`. For a read, the key. */
+  /** The request as the user typed it, such as `x=1`. For a read, the key. */
   readonly text: string;
-  /** Whether it is a read. */
+  /** Whether the request is a read. */
   readonly reads: boolean;
-  /** What the client knows of its result. */
+  /** The result, as far as the client knows it. */
   readonly status: 'waiting' | 'answered' | 'unknown';
   /** The value that a read returned. */
   readonly value: string | null;
-  /** Its latest message. */
+  /** The latest message sent for this request, in either direction. */
   readonly message: 'request' | 'answer' | 'refusal';
-  /** The number of that message. A direct request has the number of its input's record. */
+  /** The number of the latest message. A direct request has the number of its input's event record. */
   readonly number: number;
-  /** The server at the other end of that message. */
+  /** The server that sent or receives the latest message. */
   readonly server: number;
   /** The leader that a refusal names. */
   readonly leader: number | null;
-  /** When that message left. */
+  /** The time at which the latest message was sent. */
   readonly sent_us: number;
-  /** When it arrives. A direct request and its answer take no time. */
+  /** The time at which the latest message arrives. A direct request and its answer take no time. */
   readonly arrives_us: number;
-  /** The latest entry that a leader has appended for it. */
+  /** The latest entry that a leader has appended for this request. */
   readonly entry: EntryId | null;
 };
 
 /** The differences between two branches. */
 export type Difference = {
-  /** The latest moment that both share. */
+  /** The latest moment that both branches share. */
   readonly parted_at: Moment;
   /**
    * The first pair of records that differ, one from each branch. A side is null if its branch has no further
@@ -926,46 +927,46 @@ export type TimelineMark = {
   readonly kind: JumpKind;
   /** The moment right after the event, for `seek`. */
   readonly moment: Moment;
-  /** Whether it is an input that was passed to `apply`. False for inputs of the scenario. */
+  /** Whether the event is an input that was passed to `apply`. False for inputs of the scenario. */
   readonly manual: boolean;
   readonly record: EventRecord;
 };
 
 /** A server starts or stops leading. */
 export type LeadChange = {
-  /** The number of the event record at which it was observed. */
+  /** The number of the event record at which the change was observed. */
   readonly number: number;
   /** The time of that record. */
   readonly time_us: number;
   /** The server that changes. */
   readonly server: number;
-  /** The term that it leads from now on, if any. */
+  /** The term that the server leads from now on, or null if it stops leading. */
   readonly term: number | null;
 };
 
-/** Servers that links join, directly or through each other, and that are cut off from all other servers. */
+/** A set of servers that are connected, directly or through each other, and cut off from all other servers. */
 export type Group = {
-  /** Its servers in order, including crashed ones and those without a vote. */
+  /** The group's servers in order, including crashed servers and non-voters. */
   readonly servers: readonly number[];
-  /** Its running leader with the highest term. */
+  /** The group's running leader with the highest term. */
   readonly leader: number | null;
-  /** The voters that it can count on; in joint consensus, the new ones. null if no member of the cluster runs in it. */
+  /** The count of reachable voters; in joint consensus, of the new voters. null if no member is running here. */
   readonly voters: VoterCount | null;
-  /** The same for the old voters, in joint consensus only. */
+  /** Like `voters`, for the old voters. null outside joint consensus. */
   readonly old_voters: VoterCount | null;
-  /** What becomes of a write. */
+  /** Whether the group can commit a write or elect a leader. */
   readonly outlook: Outlook;
 };
 
-/** A share of one set of voters. */
+/** The number of reachable voters in one set of voters. */
 export type VoterCount = {
-  /** The voters that run, and exchange messages with the server that leads or is best placed to. */
+  /** The running voters that exchange messages with the group's leader, or with its best candidate for leader. */
   readonly have: number;
-  /** All voters of the set. */
+  /** The total number of voters in the set. */
   readonly of: number;
 };
 
-/** What a group can do while links and servers stay as they are. */
+/** The progress that a group can make if no link or server changes. */
 export type Outlook =
   | 'commits'
   | 'can_elect'

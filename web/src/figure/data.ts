@@ -68,27 +68,27 @@ export interface FigureState {
 // The rest of this file is generated from the Rust sources by tests/tests/typescript.rs.
 
 // prettier-ignore
-/** What is wrong with a tag. */
+/** An error in a figure's tag. */
 export type Mistake = {
   readonly attribute: string;
   /** The word or command at fault. */
   readonly found: string;
-  /** What was expected there. */
+  /** The kind of input that was expected instead. */
   readonly expected: Expected;
-  /** The words or limits that complete `expected`. */
+  /** The list, limit or example that goes with `expected`. */
   readonly detail: string;
   /** The line within the attribute's value, from 1, for a script or logs. */
   readonly line?: number;
-  /** The step of the script as it is written, from 1. */
+  /** The number of the step in the script as written, from 1. */
   readonly step?: number;
-  /** The reason as data, if `detail` states one in English. */
+  /** The reason as data, for translation. Set if `detail` is a reason in English. */
   readonly reason?: MistakeReason;
-  /** What stands for S1, S2 and so on in that reason. Empty if the servers have no names. */
+  /** The names that replace S1, S2 and so on in `reason`. Empty if the servers have no names. */
   readonly names?: readonly string[];
 };
 
 // prettier-ignore
-/** What a tag should have had. The comments give the `Mistake::detail`. */
+/** The input that was expected in place of a mistake. Each variant describes its `Mistake::detail`, if any. */
 export type EngineExpected =
   | 'one_of'
   | 'number'
@@ -136,7 +136,7 @@ export type EngineExpected =
   | 'unique_name';
 
 // prettier-ignore
-/** The reason within a mistake. */
+/** The reason for a mistake. */
 export type MistakeReason =
   | { readonly kind: 'unreadable'; readonly error: RowsError }
   | { readonly kind: 'impossible'; readonly proof: Impossibility }
@@ -173,40 +173,40 @@ export type Controls = {
   readonly write: boolean;
   /** A button that destroys S1 and its disk. */
   readonly destroy: boolean;
-  /** A wall between servers in a row. */
+  /** A movable wall that partitions the servers, which are drawn in a row. */
   readonly wall: boolean;
   /** Tapping a link cuts or restores it. */
   readonly cut: boolean;
   /** A slider for the election timeout. */
   readonly timeout: { readonly min_ms: number; readonly max_ms: number; readonly ms: number } | null;
-  /** A slider for the copies that commit an entry. */
+  /** A slider for the number of copies needed to commit an entry. */
   readonly write_quorum: boolean;
-  /** A slider for the votes that win an election. */
+  /** A slider for the number of votes needed to win an election. */
   readonly election_quorum: boolean;
-  /** The rule of `rule:NAME` or `compare:NAME`. The first run has it, and the second does not. */
+  /** The rule of `rule:NAME` or `compare:NAME`. It is enabled in the first run, and disabled in the second. */
   readonly rule: Switch | null;
   /** Whether both runs are shown side by side. */
   readonly compare: boolean;
 };
 
 // prettier-ignore
-/** What is constant about a figure. */
+/** The properties of a figure that do not change over time. */
 export type Outline = {
   readonly view: 'cluster' | 'logs' | 'sequence' | 'timers' | 'overlap' | 'terms';
   readonly controls: Controls;
-  /** Whether the scenario itself disables the rule of the controls. */
+  /** Whether the scenario itself disables the rule that the controls switch. */
   readonly starts_without_rule: boolean;
-  /** The disabled rules that the drawing names. The rule of the controls is not among them. */
+  /** The disabled rules to name in the drawing, except the rule that the controls switch. */
   readonly without: readonly Rule[];
-  /** Whether the reader gives inputs to the run. */
+  /** Whether the reader can give inputs to the run, such as a crash. */
   readonly is_live: boolean;
   /** Whether the figure plays by itself. */
   readonly moves: boolean;
-  /** Whether it goes through its steps, or presses its buttons, until the reader does. */
+  /** Whether the figure advances its steps or presses its buttons automatically, until the reader uses a control. */
   readonly autoplay: boolean;
-  /** What is left out. */
+  /** The parts of the drawing that are hidden. */
   readonly hidden: { readonly terms: boolean; readonly timers: boolean; readonly logs: boolean; readonly leader: boolean; readonly winners: boolean; readonly losses: boolean };
-  /** The quorum sizes, unless they are Raft's. */
+  /** The custom quorum sizes. null for Raft's usual majorities. */
   readonly quorums: { readonly write: number; readonly election: number; readonly shared: number } | null;
   /** The first moment. */
   readonly first_us: number;
@@ -216,21 +216,21 @@ export type Outline = {
   readonly steps: readonly Step[];
   /** The step that the attribute `step` names, counted from 0. */
   readonly first_step: number | null;
-  /** The steps that are drawn as panels, counted from 0. With controls, only the still has them. */
+  /** The steps that are drawn side by side, counted from 0. With controls, only the still picture has panels. */
   readonly panels: readonly number[];
-  /** Whether the panels are the figure's own selection, because not all steps have room. */
+  /** Whether some steps were left out of the default panels for lack of room. */
   readonly omits_steps: boolean;
   /** The name of each possible server, from S1 on. */
   readonly names: readonly string[];
   /** The labels of the left and the right quorum of `overlap`, if the tag has them. */
   readonly labels: readonly string[];
-  /** What is probably a slip, although the figure draws. */
+  /** Warnings about probable slips that do not prevent drawing. */
   readonly notices: readonly Mistake[];
-  /** The step that tells most. */
+  /** The most informative step, which a still picture shows. */
   readonly telling_step: number;
-  /** The length of the longest log at any step, and at the end. */
+  /** The maximum length of any log, over all steps and the end of the run. */
   readonly columns: number;
-  /** Whether entries are known by their terms, because the run starts with entries that have no value. */
+  /** Whether entries are labelled with their terms, because the run starts with entries that have no value. */
   readonly shows_terms: boolean;
   /** Whether the logs have a mark at the leader's nextIndex for each follower. */
   readonly shows_next_index: boolean;
@@ -238,23 +238,23 @@ export type Outline = {
   readonly shows_timeline: boolean;
   /** Whether a sequence shows each server's clock, in place of the messages between servers. */
   readonly shows_clocks: boolean;
-  /** Whether the logs name each server's voters, because at some time these are not all servers. */
+  /** Whether the logs show each server's voters, because at some time not every server is a voter. */
   readonly shows_voters: boolean;
-  /** The worst harm at the end of the last run. */
+  /** The worst damage that a violation has caused by the end of the last run, such as a lost write. */
   readonly harm: Harm | null;
-  /** Whether the author picks the messages. The time of a step is then its position. */
+  /** Whether the figure is manual: its script lists every message. A step's time is then just its index. */
   readonly is_by_hand: boolean;
   /** Whether the tag has `logs`. */
   readonly has_typed_logs: boolean;
-  /** The number of servers at the start, with those that are not drawn. */
+  /** The number of servers at the start, including those that are not drawn. */
   readonly servers: number;
-  /** The index of the first column. */
+  /** The log index of the first column, from the attribute `first-index`. */
   readonly first_index: number;
-  /** Whether entries show their values even beside entries without any, which show their terms. */
+  /** Whether entries with a value show it, even though entries without a value show their terms. */
   readonly keeps_values: boolean;
   /** Whether the logs name the current term of each follower. */
   readonly shows_own_terms: boolean;
-  /** What the author points at. */
+  /** The author's notes, from the command `mark`. */
   readonly marks: readonly Mark[];
 };
 
@@ -262,51 +262,51 @@ export type Outline = {
 /** A position of the `steps` slider. */
 export type Step = {
   readonly at_us: number;
-  /** The number of events of that time that come before it. */
+  /** The number of events at that time that precede the step. */
   readonly events: number;
-  /** The bookmark's name, or the step of the script. It is empty for a step that was added to reach the harm. */
+  /** The name of the bookmark or script step. Empty for a final step that was added to show a violation's harm. */
   readonly name: string;
   /** The latest notable event since the previous step. */
   readonly note: Note | null;
 };
 
 // prettier-ignore
-/** What the author points at. */
+/** An author's note, and the entries, columns or servers that it points at. */
 export type Mark = {
-  /** The servers; none for a column. */
+  /** The marked servers. Empty if whole columns are marked. */
   readonly servers: readonly number[];
-  /** The first and the last index, unless it points at the servers themselves. */
+  /** The first and last marked index. null if the servers themselves are marked. */
   readonly entries: readonly [number, number] | null;
-  /** The author's words, which nothing checks. */
+  /** The text of the note. It is not checked against the run. */
   readonly text: string;
-  /** The time of its step. */
+  /** The time of the step at which the mark appears. */
   readonly from_us: number;
-  /** The time of the next step. */
+  /** The time of the next step, at which the mark disappears. */
   readonly until_us: number | null;
 };
 
 // prettier-ignore
 /** One message to one or more receivers, or a timeout, a crash or a restart. Server 0 is the client. */
 export type Turn = {
-  /** The author's name for the step, at its first turn. */
+  /** The author's name for the step. Set only on the step's first turn. */
   readonly title: string;
-  /** What the message says, if there is one. */
+  /** The message, or null for a timeout, a crash or a restart. */
   readonly content: Content | null;
   /** The sender, or the first server that acts. */
   readonly from: number;
   readonly to: readonly number[];
-  /** Those of them that do not get it. */
+  /** The receivers that the message does not reach. */
   readonly lost: readonly number[];
-  /** Whether it is a reply whose sender has gone on to something else since. */
+  /** Whether this is a late reply: its sender has handled something else since sending it. */
   readonly is_late: boolean;
-  /** What it changes. */
+  /** The resulting changes in the servers. */
   readonly consequences: readonly Consequence[];
   /** Each server's term and role afterwards. */
   readonly phases: readonly Phase[];
 };
 
 // prettier-ignore
-/** What a message says. The term of an entry before `first-index` is unknown. */
+/** The content of a message. The term of an entry before `first-index` is unknown, and given as null. */
 export type Content =
   | { readonly kind: 'append'; readonly term: number; readonly prev_index: number; readonly prev_term: number | null; readonly values: readonly string[]; readonly commit: number; readonly is_heartbeat: boolean }
   | { readonly kind: 'request_vote'; readonly term: number; readonly last_index: number; readonly last_term: number | null }
@@ -324,14 +324,14 @@ export type Content =
 /** A change in one server. */
 export type Consequence = {
   readonly server: number;
-  /** What it does. */
+  /** The kind of change. */
   readonly kind: ConsequenceKind;
-  /** Their meaning depends on the kind. */
+  /** Up to two numbers, as described at each `ConsequenceKind`. */
   readonly numbers: readonly [number, number];
 };
 
 // prettier-ignore
-/** What a server does. The comments give the `Consequence::numbers`. */
+/** A kind of change in a server. Each variant describes its `Consequence::numbers`, if any. */
 export type ConsequenceKind =
   | 'times_out'
   | 'counts'
@@ -350,25 +350,27 @@ export type ConsequenceKind =
 // prettier-ignore
 /** A notable event. */
 export type Note = {
+  /** The kind of event. */
   readonly kind: 'crashed' | 'restarted' | 'candidate' | 'elected' | 'committed' | 'write' | 'cut' | 'healed';
+  /** The time of the event. */
   readonly at_us: number;
-  /** The server; 0 for the network. */
+  /** The server, or 0 for an event of the network. */
   readonly server: number;
-  /** A term or an index, by kind. */
+  /** A term or an index, depending on `kind`. */
   readonly number: number;
   /** The number of copies of a committed entry. */
   readonly copies: number;
   /** The number of voters among which the copies were counted. */
   readonly voters: number;
-  /** In joint consensus, the copies among the old voters, and the number of those. */
+  /** In joint consensus: the number of copies on old voters, and the number of old voters. */
   readonly old: readonly [number, number] | null;
 };
 
 // prettier-ignore
-/** A server's term and role, until its next phase. */
+/** A period in which a server's term and role stay the same. */
 export type Phase = {
   readonly server: number;
-  /** When it begins, or else the figure's start. */
+  /** The start of the phase, or the figure's start if that is later. */
   readonly at_us: number;
   readonly term: number;
   /** The role; null while the server is crashed. */
@@ -379,13 +381,13 @@ export type Phase = {
 /** An election timer. */
 export type Timer = {
   readonly server: number;
-  /** When it was set. */
+  /** The time at which the timer was set. */
   readonly started_us: number;
-  /** When it is due. */
+  /** The timer's deadline. */
   readonly deadline_us: number;
-  /** When it ran out or was reset; the present while it runs. */
+  /** The time at which the timer ran out or was reset. For a running timer, the current time. */
   readonly ended_us: number;
-  /** Whether it ran out. */
+  /** Whether the timer ran out. */
   readonly fired: boolean;
 };
 
@@ -397,14 +399,14 @@ export type Election = {
   readonly timers: readonly Timer[];
   /** The first winner. */
   readonly winner: number | null;
-  /** The number of candidates that could reach a quorum when they began. */
+  /** The number of candidates that were connected to a quorum when they became candidates. */
   readonly contenders: number;
-  /** The servers that were crashed when it began. */
+  /** The servers that were down when the election began. */
   readonly down: readonly number[];
 };
 
 // prettier-ignore
-/** What a message says. */
+/** The kind of message that an arrow shows. */
 export type ArrowKind =
   | 'ask_vote'
   | 'vote'
@@ -424,23 +426,23 @@ export type ArrowKind =
   | 'may_read';
 
 // prettier-ignore
-/** A message between two lanes. Lane 0 is the client's. */
+/** A message, drawn between two lanes. Each server has a lane, and lane 0 is the client's. */
 export type Arrow = {
-  /** What it says. */
+  /** The kind of message. */
   readonly kind: ArrowKind;
   readonly from: number;
   readonly to: number;
   /** The sender's term. */
   readonly term: number;
-  /** When it leaves. */
+  /** The time of sending. */
   readonly sent_us: number;
-  /** When it would arrive. */
+  /** The time of arrival, or the planned one if the message is lost. */
   readonly arrives_us: number;
-  /** When it is lost, if it is. */
+  /** The time at which the message is lost, if it is. */
   readonly lost_us: number | null;
-  /** When it was held on its way, if it was. */
+  /** The time at which the message was held in flight, if it was. */
   readonly held_us: number | null;
-  /** When it was released, delivered or dropped after that. */
+  /** The time at which the held message was released, delivered or dropped. */
   readonly released_us: number | null;
   /** The client's request or answer, or the text of an append's last entry. */
   readonly text: string;
@@ -448,40 +450,41 @@ export type Arrow = {
   readonly entries: number;
   /** The last index that an acknowledgement covers. */
   readonly index: number;
-  /** The index and term of the entry before those of an append. */
+  /** The prevLogIndex and prevLogTerm of an append. */
   readonly previous: readonly [number, number];
-  /** Whether it belongs to the search for where two logs agree: a conflict, its append, or the next append. */
+  /** Whether the message is part of a log repair: a rejected append, the conflict reply, or the next append. */
   readonly repairs: boolean;
-  /** Whether its receiver has learnt of a commit from it. */
+  /** Whether the message advanced the receiver's commit index. */
   readonly tells_commit: boolean;
-  /** Why the vote is refused. A request for a vote has this if its receiver ignores it (D§4.2.3). */
+  /** Why the vote is refused. Also set on the vote request, which the receiver may ignore (D§4.2.3). */
   readonly objection: 'term' | 'voted' | 'leader' | 'log' | null;
   /** The leader that a refusal to the client names. */
   readonly leader: number | null;
 };
 
 // prettier-ignore
-/** The part of a run that is in view. */
+/** The visible part of a run's timeline. */
 export type Timeline = {
   /** The time at the left end. */
   readonly from_us: number;
-  /** The time at the right end, which may be still to come. */
+  /** The time at the right end, which may be in the future. */
   readonly until_us: number;
-  /** The leaderships and the gaps between them, up to the present. */
+  /** The periods with and without a leader, up to the current time. */
   readonly periods: readonly Period[];
-  /** The start and the end of each time in which a link is cut. */
+  /** The start and end of each period in which a link is cut. */
   readonly cuts: readonly (readonly [number, number])[];
-  /** The time without a leader since the figure's start, in view or not. */
+  /** The total time without a leader since the figure's start, including time that has scrolled out of view. */
   readonly leaderless_us: number;
 };
 
 // prettier-ignore
-/** A time with one leader, or with none. */
+/** A period with the same leader, or without a leader. */
 export type Period = {
+  /** The start of the period. */
   readonly from_us: number;
-  /** Its end, or the present. */
+  /** The end of the period, or the current time if it has not ended. */
   readonly until_us: number;
-  /** The leader and its term. Of several leaders, it is the one with the highest term. */
+  /** The leader and its term. If there are several leaders, the one with the highest term. */
   readonly leader: readonly [number, number] | null;
 };
 
@@ -491,27 +494,27 @@ export type Picture = {
   readonly servers: readonly Server[];
   /** The pairs of servers with a cut or a wall between them. */
   readonly cuts: readonly (readonly [number, number])[];
-  /** The sender and the receiver of each of those cuts that leaves the other direction open. */
+  /** The sender and the receiver of each link that is cut in only one direction. */
   readonly one_way: readonly (readonly [number, number])[];
   /** The servers to the left and to the right of the wall. */
   readonly sides: readonly Side[];
-  /** The messages: those in flight for `cluster`, the held ones for `logs`, and all but routine heartbeats for `sequence`. */
+  /** The messages to draw: in flight for `cluster`, held for `logs`, and all but routine heartbeats for `sequence`. */
   readonly arrows: readonly Arrow[];
-  /** What has happened in this step of a figure by hand. */
+  /** The actions in this step of a manual figure. */
   readonly turns: readonly Turn[];
-  /** Whether `sequence` lacks the earliest messages, because the run has too many. */
+  /** Whether the view `sequence` lacks the earliest messages, because the run has too many. */
   readonly is_cropped: boolean;
   /** The notable events, for `sequence`. */
   readonly notes: readonly Note[];
   /** The network after each cut, for `sequence`. */
   readonly splits: readonly ({ readonly at_us: number; readonly parts: readonly (readonly number[])[] })[];
-  /** What happens on the lanes, for `sequence`. */
+  /** The events to mark on the servers' lanes, for `sequence`. */
   readonly marks: readonly (readonly [number, number, 'timeout' | 'deposed' | 'removed' | 'no_quorum' | 'erased' | 'lease' | 'lease_ended' | 'lease_read'])[];
-  /** Each server's term and role at the start and at each change, for `sequence` and `terms`. By hand, only the present ones. */
+  /** Each server's terms and roles over time, for `sequence` and `terms`. A manual figure has only the current ones. */
   readonly phases: readonly Phase[];
   /** The ticks of each server's clock, if the tag has `clocks`. */
   readonly ticks: readonly (readonly [number, number])[];
-  /** Who has led, if the tag has `timeline`. */
+  /** The leaders over time, if the tag has `timeline`. */
   readonly timeline: Timeline | null;
   /** The latest elections, for `timers`. */
   readonly elections: readonly Election[];
@@ -525,52 +528,54 @@ export type Picture = {
   readonly violated: Property | null;
   /** The latest acknowledged write that no log holds. */
   readonly lost: string | null;
-  /** The worst harm so far. */
+  /** The worst damage that a violation has caused so far, such as a lost write. */
   readonly harm: Harm | null;
 };
 
 // prettier-ignore
 /** One server. */
 export type Server = {
+  /** The server's id. */
   readonly id: number;
-  /** Its role; null while it is crashed. */
+  /** The server's role, or null while it is crashed. */
   readonly role: Role | null;
+  /** The server's current term. */
   readonly term: number;
-  /** Whether it is a voter. */
+  /** Whether the server is a voter. */
   readonly votes: boolean;
-  /** Its place in the cluster, whether or not it has heard of that. */
+  /** The server's membership as the cluster sees it. The server itself may not know it yet. */
   readonly membership: 'voter' | 'learner' | 'removed' | 'outside';
-  /** The voters that it counts, such as `{123}`, or `{123+345}` if it needs both majorities. */
+  /** The voters in the server's configuration, such as `{123}`, or `{123+345}` in joint consensus. */
   readonly voters: string;
-  /** Whether its disk was erased, and it has got no entry since. */
+  /** Whether the server's disk was erased, and it has received no entry since. */
   readonly erased: boolean;
-  /** What is left of a leader's lease by its own clock, or 0. null for others, and without lease reads. */
+  /** The remaining time of a leader's lease by its own clock, or 0. null for non-leaders, and without lease reads. */
   readonly lease_us: number | null;
-  /** The speed of its clock, in millionths. */
+  /** The speed of the server's clock, where 1,000,000 is normal. */
   readonly clock_ppm: number;
-  /** Whether all its links are cut, in both directions. */
+  /** Whether all links of the server are cut, in both directions. */
   readonly cut_off: boolean;
-  /** Its vote in its term. */
+  /** The server's vote in its current term. */
   readonly voted_for: number | null;
-  /** The leader's nextIndex for it, if the tag has `next-index`. */
+  /** The leader's nextIndex for this server, if the tag has `next-index`. */
   readonly next_index: number | null;
-  /** The leader's matchIndex for it, if the tag has `next-index` or its row has `match`. */
+  /** The leader's matchIndex for this server, if the tag has `next-index` or the server's row has `match`. */
   readonly match_index: number | null;
-  /** Its commit index, if the figure's rows or arrows state one for each server. */
+  /** The server's commit index, if the figure shows one for each server. */
   readonly commit_index: number | null;
-  /** Its election timer, unless timers are held. */
+  /** The server's election timer, unless timers are stopped or hidden. */
   readonly timer: Timer | null;
-  /** The last index of its snapshot. */
+  /** The last index that the server's snapshot covers. */
   readonly snapshot: number;
-  /** The term of the entry at that index. */
+  /** The term of the last entry that the snapshot covers. */
   readonly snapshot_term: number;
-  /** The values in its snapshot, such as `x=3`, for `logs`. */
+  /** The values in the snapshot, such as `x=3`, for the view `logs`. */
   readonly snapshot_state: readonly string[];
-  /** Its latest entries. It always has the last one, unless the snapshot covers that. */
+  /** The latest entries of the log. Always includes the last entry, unless the snapshot covers it. */
   readonly log: readonly Cell[];
   /**
-   * Whether it lacks an entry that a majority has, and could be elected nevertheless (P Fig. 8).
-   * Each server counts by its own voters.
+   * Whether the server lacks an entry that a majority has, and could still be elected (P Fig. 8). Each server's
+   * majority is based on its own configuration.
    */
   readonly could_overwrite: boolean;
 };
@@ -578,21 +583,26 @@ export type Server = {
 // prettier-ignore
 /** One entry of a log. */
 export type Cell = {
+  /** The entry's index. */
   readonly index: number;
+  /** The entry's term. */
   readonly term: number;
-  /** A command such as `x=1`, a configuration such as `{123}` or, with a learner, `{123(4)}`, or nothing for a no-op. */
+  /** A command such as `x=1`, or a configuration such as `{123}` or `{123(4)}` (with a learner). Empty for a no-op. */
   readonly text: string;
-  /** A solid fill: whether this server knows that it is committed. A crashed server knows of no commit. */
+  /** Whether this server knows that the entry is committed. Never true for a crashed server. Drawn as a solid fill. */
   readonly known: boolean;
-  /** A line below: whether it is committed in the cluster, even if no running server knows that. */
+  /** Whether the entry is committed in the cluster, even if no running server knows that. Drawn as a line below it. */
   readonly committed_in_cluster: boolean;
-  /** Whether any server has committed it, or this one if it has a `commit_index`. The two fields above are drawn. */
+  /**
+   * Whether any server has committed the entry, or this server if it has a `commit_index`. The drawing uses `known`
+   * and `committed_in_cluster` instead.
+   */
   readonly committed: boolean;
-  /** Whether it was committed, and the leader of the latest term has another entry in its place or before it. */
+  /** Whether the entry was committed, but the latest term's leader has a different entry at or before its index. */
   readonly lost: boolean;
-  /** Whether this step of a figure by hand has written it. */
+  /** Whether the current step of a manual figure wrote the entry. */
   readonly changed: boolean;
-  /** Whether a server of a figure by hand has committed it, although another entry was committed there before. */
+  /** In a manual figure: whether the server committed the entry at an index where another was committed before. */
   readonly wrong: boolean;
 };
 
@@ -601,18 +611,19 @@ export type Cell = {
 export type Side = {
   /** The number of running servers. */
   readonly running: number;
-  /** Whether they are a quorum. */
+  /** Whether the running servers form a quorum. */
   readonly is_quorum: boolean;
-  /** Whether one of them leads their latest term. */
+  /** Whether a running server is the leader of the highest term on this side. */
   readonly has_leader: boolean;
 };
 
 // prettier-ignore
 /** A figure at one moment. */
 export type Moment = {
+  /** The simulated time. */
   readonly at_us: number;
   /** The number of servers to the left of the wall, if there is one. */
   readonly wall: number | null;
-  /** One picture, or one with the rule and one without it. */
+  /** One picture per run. A figure that switches a rule has two: with the rule, and without it. */
   readonly pictures: readonly [Picture, ...Picture[]];
 };

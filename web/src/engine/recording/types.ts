@@ -119,7 +119,7 @@ export interface SourceLines {
 // The rest of this file is generated from the Rust sources by tests/tests/typescript.rs.
 
 // prettier-ignore
-/** The input of a recording, and the stretch of it that can be viewed. */
+/** The input of a recording, and the range of its events that can be viewed. */
 export type RecordingInfo = {
   readonly format: string;
   readonly content: Content;
@@ -129,19 +129,19 @@ export type RecordingInfo = {
   /** The names that members log at their start, where `names` has an id or an address. */
   readonly member_names: readonly (string | null)[];
   readonly observed: readonly string[];
-  /** A file may hold several runs, such as one per test. */
+  /** The number of the shown run, from 1. A file may hold several runs, such as one per test. */
   readonly run: number;
   readonly runs: number;
   /** Empty unless the files are ordinary logs. */
   readonly run_names: readonly string[];
   readonly clock: Clock;
   readonly failures: readonly RecordedFailure[];
-  /** The ordinary lines of a long log that have no event. */
+  /** The number of notes (lines without a known meaning) that were omitted because the log is too long. */
   readonly notes_left_out: number;
   readonly lines: number;
   readonly lines_used: number;
   readonly events: number;
-  /** The stretch that can be viewed. */
+  /** The first event that can be viewed. */
   readonly first_event: number;
   readonly last_event: number;
   readonly start_us: number;

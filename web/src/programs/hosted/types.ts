@@ -89,7 +89,7 @@ export interface Report {
   commit: number;
   /** The index and term of the last entry that the snapshot covers. */
   snapshot?: [number, number];
-  /** The end of the log, if it has changed. After a start or a new snapshot, the whole log. */
+  /** The changed suffix of the log, if any. After a start or a new snapshot, the whole log. */
   log?: { from: number; entries: readonly Entry[] } | undefined;
   /** The time on the server's clock at which it wants `Command::Timer`. */
   timer_us?: number | undefined;
@@ -101,11 +101,11 @@ export interface Report {
   restore?: number | undefined;
   /** The indexes and commands that were applied. No-ops may be omitted. */
   apply?: ([number, string | null])[];
-  /** States that came first within the same step, if their order matters, such as a message before a save. */
+  /** Intermediate states of the same step, where their order matters, such as a message sent before a save. */
   earlier?: Report[];
   /**
-   * Set if the state is unknown, such as while the server starts. Only `timer_us`, `output` and `trouble` then count.
-   * Its `apply` counts only as progress.
+   * Set if the state is unknown, such as while the server starts. Only `timer_us`, `output` and `trouble` are then
+   * read, and `apply` serves only as evidence of progress.
    */
   unread?: boolean;
   /** The text that the server has printed. Only the page shows it. */
@@ -123,7 +123,7 @@ export interface Report {
 /** A message, with the facts about it that the checks need. */
 export interface Outgoing {
   to: number;
-  /** A name for people. That of a Pre-Vote message contains `PreVote`. */
+  /** A human-readable name. The name of a Pre-Vote message must contain `PreVote`. */
   kind: string;
   /** The sender's term in the message. The default is its current term. */
   term?: number | undefined;
@@ -133,24 +133,24 @@ export interface Outgoing {
   match?: number | undefined;
   /** The prevLogIndex that the sender refuses. */
   refuses?: number | undefined;
-  /** Whatever the receiver needs. The world only carries it. */
+  /** The payload for the receiver. The world passes it on unchanged. */
   data: string;
-  /** Makes it the request of a call with this number. The sender then gets a reply or `Command::CallFailed`. */
+  /** Marks the message as the request of a call with this number. The sender gets a reply or `Command::CallFailed`. */
   call?: number | undefined;
-  /** Makes it the reply to the `request` of a `Command::Receive`. */
+  /** Marks the message as the reply to the `request` of a `Command::Receive`. */
   replies_to?: number | undefined;
-  /** The number of its entries, for the picture. */
+  /** The number of entries in the message, for display. */
   entries?: number | undefined;
-  /** Whether it grants or accepts a request, for the picture. */
+  /** Whether the message grants or accepts a request, for display. */
   accepts?: boolean | undefined;
 }
 
 // prettier-ignore
-/** The settings of a search in one program. */
+/** The settings of a search for bugs in one program. */
 export type SearchSettings = {
-  /** The longest silence of an isolated server. All delays and bounds scale with it. */
+  /** The measured election timeout: the longest silence of an isolated server. Delays and bounds scale with it. */
   readonly timeout_us: number;
-  /** The properties whose violations are passed over. */
+  /** The properties whose violations are ignored. */
   readonly ignored: readonly Property[];
   /** Whether each run must make progress after its faults. */
   readonly checks_progress: boolean;
@@ -158,9 +158,9 @@ export type SearchSettings = {
   readonly goal?: 'campaigns' | 'leader' | 'stable_leader' | 'logs' | 'applied' | 'snapshot' | 'applied_unread';
   /** Whether servers are asked to take snapshots. JSON states it only if it is false. */
   readonly compacts?: boolean;
-  /** For another lab than MIT's, the time in which a call to a server that is cut off fails. */
+  /** The longest time until a call to a cut-off server fails, for labs that differ from MIT's in this. */
   readonly lost_call_us_max?: number;
-  /** A multiplier of the time with faults. */
+  /** A factor on the duration of the faults. */
   readonly stretch: number;
 } & (Cluster);
 
@@ -171,26 +171,26 @@ export type Schedule = {
   readonly seed: number;
   /** The initial setting of all links. */
   readonly link: LinkSetting;
-  /** A call to a server that is crashed or cut off fails after a random time up to this. */
+  /** A call to a server that is crashed or cut off fails after a random time of at most this length. */
   readonly lost_call_us_max?: number;
   /** The inputs, in order. */
   readonly inputs: readonly TimedAction[];
-  /** The end of the run. It goes on while progress is being checked. */
+  /** The end of the run. A run continues past it while progress is being checked. */
   readonly time_us: number;
 };
 
 // prettier-ignore
 /** An action that applies after all events of its microsecond. */
 export type TimedAction = {
+  /** The time of the action. */
   readonly at_us: number;
-  /** What is done. */
   readonly input: Action;
 };
 
 // prettier-ignore
 /**
- * What a person or a search does to hosted servers. One that does not fit the state has no effect, so any part of a
- * schedule is a schedule.
+ * An action of a user or a search on hosted servers. An action that does not fit the state has no effect, so every
+ * subset of a schedule is a valid schedule.
  */
 export type Action =
   | { readonly kind: 'end_faults'; readonly timeout_us: number; readonly leaves_minority_down: boolean; readonly goal?: 'campaigns' | 'leader' | 'stable_leader' | 'logs' | 'applied' | 'snapshot' | 'applied_unread'; readonly among?: readonly number[] }
@@ -201,17 +201,17 @@ export type Action =
 // prettier-ignore
 /** A failed run. */
 export type Failure = {
-  /** The schedule that reproduces it. */
+  /** The schedule that reproduces the failure. */
   readonly schedule: Schedule;
   /** The time of the symptom. */
   readonly time_us: number;
-  /** What was observed. */
+  /** The observed symptom. */
   readonly symptom: Symptom;
-  /** The step that probably caused it, unless the `clue` names an earlier one. */
+  /** The step that probably caused the failure, unless `clue` names an earlier step. */
   readonly cause: Departure | null;
-  /** What went wrong in the marked step, if `cause` and the symptom do not state it. */
+  /** The mistake in the marked step, if `cause` and the symptom do not already state it. */
   readonly clue?: StepClue;
-  /** The broken rule, and what its loss can do. */
+  /** The broken rule, and the damage that breaking it can do. */
   readonly risk?: Risk;
   /** The result of `Search::harm`, if the caller has stored it here. */
   readonly harm?: HarmSearch;
@@ -242,10 +242,11 @@ export type LabFailure =
   | 'limit';
 
 // prettier-ignore
-/** One result of a run. It has a `trace`, an `output`, a `note` or a `symptom`. */
+/** One output line of a run. It has a `trace`, an `output`, a `note` or a `symptom`. */
 export type Line = {
+  /** The time, in microseconds. */
   readonly us: number;
-  /** The server that it concerns. */
+  /** The server that the line concerns. */
   readonly server?: number;
   /** A line for a growing recording: a trace event or an annotation. */
   readonly trace?: string;
@@ -257,9 +258,9 @@ export type Line = {
   readonly note?: unknown;
   /** A failure other than a violation. */
   readonly symptom?: Symptom;
-  /** What that failure can lead to. */
+  /** The damage that `symptom` can lead to. */
   readonly risk?: Risk;
-  /** Whether that failure ends the run. */
+  /** Whether `symptom` ends the run. */
   readonly ends?: boolean;
 };
 
@@ -268,7 +269,7 @@ export type Line = {
 export type HarmSearch = {
   /** The number of runs that were tried. */
   readonly runs: number;
-  /** The number of those that ended early, at an error or a limit. They may hide harm. */
+  /** The number of runs that ended early, at an error or a limit. They may hide harm. */
   readonly cut_short: number;
   /** The first run with the most severe harm. */
   readonly found: { readonly harm: Harm; readonly schedule: Schedule } | null;

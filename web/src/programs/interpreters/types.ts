@@ -33,11 +33,11 @@ export interface CodeProblem {
 // The rest of this file is generated from the Rust sources by tests/tests/typescript.rs.
 
 // prettier-ignore
-/** One call of a handler. */
+/** A record of one handler call: the lines that ran, and what they did. */
 export type StepNote = {
-  /** Such as `onAppendEntries`. */
+  /** The handler's name, such as `onAppendEntries`. */
   readonly handler: string;
-  /** The sender of the message that it handled. */
+  /** The sender of the handled message. */
   readonly from?: number;
   /** The lines that ran, in order. */
   readonly ran: readonly number[];
@@ -50,8 +50,9 @@ export type StepNote = {
 };
 
 // prettier-ignore
-/** What a line did. */
+/** A change of a field or an effect, with the line that caused it. */
 export type Change = {
+  /** The line number, from 1. */
   readonly line: number;
   /** `set`, or the kind of an effect. */
   readonly what: 'set' | 'send' | 'reply' | 'timer' | 'save' | 'apply' | 'restore';
@@ -66,19 +67,20 @@ export type Change = {
 };
 
 // prettier-ignore
-/** One of the two moments of a failure. */
+/** A marked step of a failed run: either the likely cause or the failure itself. */
 export type Mark = {
-  /** Which of them. */
+  /** Whether this marks the cause or the failure. */
   readonly kind: 'cause' | 'failure';
+  /** The time of the step. */
   readonly time_us: number;
   readonly server: number;
-  /** The line of the step that fits best. It need not be the line with the bug. */
+  /** The line of the step that best explains the mark. It need not be the line with the bug. */
   readonly line: number | null;
-  /** The step. The end of a stall has none. */
+  /** The step. null for the end of a stall. */
   readonly step: StepNote | null;
   /** The lines of the calls from the handler to the change or the error. `line` is one of them. */
   readonly calls: readonly number[];
-  /** What went wrong in this step. */
+  /** The mistake in this step. */
   readonly clue?: StepClue;
 };
 

@@ -34,7 +34,7 @@ export interface SearchOptions {
 // The rest of this file is generated from the Rust sources by tests/tests/typescript.rs.
 
 // prettier-ignore
-/** What is done to a cluster. It holds no result. `docs/break-raft.md` describes its JSON. */
+/** The steps that are applied to a cluster, without their results. `docs/break-raft.md` describes the JSON. */
 export type Story = {
   readonly version: number;
   readonly servers: number;
@@ -48,9 +48,9 @@ export type Story = {
 export type Step = {
   readonly do: 'timer' | 'propose' | 'restart' | 'compact' | 'late';
   readonly server: number;
-  /** Without a name, timers fire in their order until the server sends. */
+  /** The timer to fire. Without a name, timers fire in order until the server sends a message. */
   readonly name?: string;
-  /** The timer fires at most this often, until its server leads. */
+  /** The maximum number of times to fire the timer. Firing stops once the server leads. */
   readonly times?: number;
   readonly random?: number;
   readonly message?: MessageKey;
@@ -58,7 +58,7 @@ export type Step = {
   readonly reach?: readonly number[];
   /** The servers that get the requests, and whose replies do not return in this step. */
   readonly deaf?: readonly number[];
-  /** The most round trips. */
+  /** The maximum number of round trips. */
   readonly rounds?: number;
   readonly tear?: { readonly server: number; readonly saves: number };
 };
@@ -69,7 +69,7 @@ export type MessageKey = {
   readonly step: number;
   readonly from: number;
   readonly to: number;
-  /** That of the request. */
+  /** The type of the request, also if the message is a reply. */
   readonly type: string;
   readonly reply?: boolean;
   readonly nth?: number;
@@ -83,7 +83,7 @@ export type Measure =
   | 'failover';
 
 // prettier-ignore
-/** What a change does. A later variant outranks an earlier one. */
+/** The effect of a change to Raft. Later variants are more severe. */
 export type Verdict =
   | 'no_harm_found'
   | 'slower'
@@ -101,65 +101,66 @@ export type Ending =
   | { readonly kind: 'no_harm' };
 
 // prettier-ignore
-/** A story on both Rafts. */
+/** The result of running a story on both Rafts. */
 export type Comparison = {
-  /** What this story shows. */
+  /** The verdict on the change, as far as this story shows. */
   readonly verdict: Verdict;
   readonly story: Story;
-  /** With a side's schedule, this shows its run. */
+  /** The cluster settings that are needed to replay either side's schedule. */
   readonly cluster: Cluster;
   /** The story on the changed Raft. */
   readonly changed: Side;
   /** The story on the unchanged Raft. */
   readonly unchanged: Side;
-  /** null if both do the same. */
+  /** The first difference. null if both Rafts behave the same. */
   readonly difference: Difference | null;
 };
 
 // prettier-ignore
-/** A story on one Raft. */
+/** The result of running a story on one Raft. */
 export type Side = {
-  /** It repeats the run, and ends with the last sentence. */
+  /** The schedule that reproduces the run, up to the last sentence. */
   readonly schedule: Schedule;
   /** The sentences. Both sides have the same number. */
   readonly steps: readonly StoryStep[];
   readonly ending: Ending;
-  /** What repeats in a quiet period that still makes progress. */
+  /** A problem that repeats in the quiet period although the cluster makes progress. */
   readonly pattern?: Pattern;
 };
 
 // prettier-ignore
 /** The first call of a handler in which the changed and the unchanged Raft differ. */
 export type Difference = {
-  /** The position of its sentence, from 0. */
+  /** The position of the story's sentence that contains the call, from 0. */
   readonly step: number;
   readonly server: number;
-  /** The new line. null if lines were only removed, or none of them ran. */
+  /** The line of the changed source. null if lines were only removed, or no edited line ran. */
   readonly changed: RanLine | null;
-  /** The old line of the same edit, in the same pass. */
+  /** The corresponding line of the unchanged source, in the corresponding execution. */
   readonly unchanged: RanLine | null;
   /** The `StepNote` of the call in the changed Raft, or null. */
   readonly note: StepNote | null;
 };
 
 // prettier-ignore
-/** A line as it ran once. If a call runs it several times, this is the first pass that differs. */
+/** One execution of a line. If the call runs the line several times, this is the first execution that differs. */
 export type RanLine = {
+  /** The line number, from 1. */
   readonly line: number;
-  /** Without its indentation and its trailing comment. */
+  /** The line's text, without its indentation and its trailing comment. */
   readonly text: string;
   /** The operands of its comparisons and the arguments of its calls, each with its value. */
   readonly values: readonly (readonly [string, string])[];
   /** The result of its condition. */
   readonly result: boolean | null;
-  /** The fields besides the log that it has changed, each with its value before and after. */
+  /** The fields that the line has changed, except the log, each as name, old value and new value. */
   readonly changes: readonly (readonly [string, string, string])[];
 };
 
 // prettier-ignore
-/** What a search has found so far. */
+/** The results of a search so far. */
 export type Findings = {
-  /** The gravest verdict. */
+  /** The most severe verdict. */
   readonly verdict: Verdict;
   /** The number of random runs. */
   readonly runs: number;
@@ -169,9 +170,9 @@ export type Findings = {
   readonly comparison: Comparison | null;
   /** Whether the search has ended. */
   readonly is_final: boolean;
-  /** The `kind`, `text` and `line` of a failure that has ended the search, and that no replay shows. */
+  /** The `kind`, `text` and `line` of a failure that ended the search, but that no replay reproduces. */
   readonly problem?: CodeProblem;
-  /** What could not be checked, and may hide a graver verdict. */
+  /** The gaps in the search, which may hide a more severe verdict. */
   readonly doubts?: readonly Doubt[];
 };
 

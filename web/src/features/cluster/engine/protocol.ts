@@ -16,7 +16,7 @@ export const isTick = (line: StreamLine): boolean => Object.keys(line).length ==
 // The rest of this file is generated from the Rust sources by tests/tests/typescript.rs.
 
 // prettier-ignore
-/** A line of the stream about the whole cluster. One with only a time is a tick. */
+/** A stream line about the whole cluster. A line that has only a time is a tick. */
 export type ControlLine = {
   readonly input?: Input;
   readonly slowdown?: number;
@@ -27,7 +27,7 @@ export type ControlLine = {
 // prettier-ignore
 /** The state of the cluster, from which a new recording can begin. */
 export type Start = {
-  /** These rebuild the present faults. */
+  /** The inputs that recreate the current faults. */
   readonly inputs: readonly Input[];
   /** The header of the trace, and the state of each server. */
   readonly lines: readonly string[];
@@ -59,12 +59,12 @@ export type Process = {
 };
 
 // prettier-ignore
-/** A violation that the command has found. It checks every event, while the page may skip some. */
+/** A violation that `raft-sim cluster` has found. The command checks every event, while the page may skip some. */
 export type ReportedViolation = {
   readonly property: Property;
   readonly text: string;
   readonly us: number;
-  /** With `servers` and `operations`, this lets the page write the sentence in its own language. */
+  /** With `servers` and `operations`, this lets the page describe the violation in the user's language. */
   readonly details: ViolationKind | null;
   readonly servers: readonly number[];
   readonly operations: readonly ClientOperation[];
