@@ -130,31 +130,32 @@ impl Nodes {
     fn learn(&mut self, own: &[Line], names: &mut Names) {
         let Some(writer) = own[0].writer else { return };
         self.known.insert(writer);
-        // The writer's role with the time at which it took it, and the latest node announced since then.
+        // The writer's role, and the latest node announced since it took that role.
         let (mut role, mut heard) = (None, None);
         let mut won_us = None;
         for line in own {
             if let Some(new) = role_after(line) {
-                (role, heard) = (Some((new, line.time_us)), None);
+                (role, heard) = (Some(new), None);
                 won_us = (new == ServerRole::Leader).then_some(line.time_us).or(won_us);
             }
             self.known.extend(kept_leader(line, names).map(|leader| names.server(leader)));
             match line.statement() {
                 Some(Statement::Clue(Clue::NewLeader, Some(node))) => {
                     let node = names.server(node);
+                    let has_just_won = won_us.is_some_and(|won_us| line.time_us <= won_us + OWN_US);
                     match role {
-                        Some((ServerRole::Leader, since_us)) if line.time_us <= since_us + OWN_US => {
+                        Some(ServerRole::Leader) if has_just_won => {
                             self.servers.entry(node).or_default().insert(writer);
                         }
                         // A winner that is deposed at once hears its own announcement as a follower.
-                        _ if won_us.is_some_and(|won_us| line.time_us <= won_us + OWN_US) => {}
-                        Some((ServerRole::Follower, _)) => _ = self.differ.insert((node, writer)),
+                        _ if has_just_won => {}
+                        Some(ServerRole::Follower) => _ = self.differ.insert((node, writer)),
                         _ => {}
                     }
                     heard = Some(node);
                 }
                 // With timestamps in whole seconds, any of several announcements can be the leader's own, so use none.
-                IGNORED if !line.has_fraction && matches!(role, Some((ServerRole::Leader, _))) => role = None,
+                IGNORED if !line.has_fraction && role == Some(ServerRole::Leader) => role = None,
                 IGNORED if line.timed == Timed::Not => heard = None,
                 Some(Statement::Clue(Clue::Timeout, Some(leader))) => {
                     let leader = names.server(leader);
