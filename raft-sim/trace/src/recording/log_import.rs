@@ -17,11 +17,7 @@ const LINES_AHEAD_MAX: usize = 1_000;
 
 /// Whether a trace comes from ordinary logs, directly or through `raft-sim convert`.
 pub(super) fn is_log(trace: &Trace) -> bool {
-    match trace.format {
-        Format::EtcdLog | Format::Hashicorp | Format::Nats | Format::Kraft => true,
-        Format::RaftTrace => trace.content == Content::Elections,
-        _ => false,
-    }
+    trace.format.is_log() || (trace.format == Format::RaftTrace && trace.content == Content::Elections)
 }
 
 /// Whether a note with this statement can change how a server is shown.

@@ -2,10 +2,10 @@
 
 use std::sync::Arc;
 
-use raft_core::{Configuration, Entry, EntryId, Index, Payload};
+use raft_core::{Configuration, Entry, Index, Payload};
 
 use super::event::Number;
-use crate::trace::log_tree::{LogTree, Place, START};
+use crate::trace::log_tree::{LogTree, Place};
 
 #[derive(Default)]
 pub(super) struct Logs {
@@ -27,13 +27,6 @@ impl Logs {
     pub(super) fn set_configuration(&mut self, place: Place, configuration: Arc<Configuration>) {
         self.configurations.resize(self.configurations.len().max(place as usize + 1), None);
         self.configurations[place as usize] = Some(configuration);
-    }
-
-    /// The last entry of a snapshot. It is added if no log has contained it.
-    pub(super) fn snapshot_end(&mut self, id: EntryId, number: Number) -> Place {
-        self.tree
-            .find(id)
-            .unwrap_or_else(|| self.tree.find_or_add(START, id.index, Entry::noop(id.term), number.into()))
     }
 
     pub(super) fn append(&mut self, mut last: Place, entries: &[Entry], number: Number) -> Place {

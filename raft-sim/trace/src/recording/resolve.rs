@@ -56,7 +56,7 @@ impl Recording {
             TraceEvent::Leader(_, term) => Kind::Leader(term, server.votes_at_win(id, term)),
             TraceEvent::StepDown(_) => Kind::StepDown(server.term, server.role),
             TraceEvent::Append(_, from, ref entries) => self.append(id, from, entries)?,
-            TraceEvent::Snapshot(_, last) => Kind::Snapshot(self.logs.snapshot_end(last, number)),
+            TraceEvent::Snapshot(_, last) => Kind::Snapshot(self.logs.tree.snapshot_end(last, number.into())),
             TraceEvent::Configuration(_, ref members) => Kind::Configuration(Arc::new((**members).clone())),
             TraceEvent::Commit(_, to) => {
                 let entry = self.logs.tree.at(server.last, to);
@@ -67,7 +67,7 @@ impl Recording {
             TraceEvent::Save(_, disk) => Kind::Save(self.written(disk)),
             TraceEvent::Crash(_, disk) => Kind::Crash(self.written(disk)),
             TraceEvent::Restart(_, snapshot, disk) => {
-                let base = self.logs.snapshot_end(snapshot.unwrap_or_default(), number);
+                let base = self.logs.tree.snapshot_end(snapshot.unwrap_or_default(), number.into());
                 let (term, vote) = disk.term.unwrap_or((server.term, server.vote));
                 let disk = Disk { term, vote, base, last: self.written(disk).last.unwrap_or(server.last) };
                 Kind::Restart(Box::new(Server::start(disk, self.logs.index(base), number)))
@@ -91,7 +91,7 @@ impl Recording {
 
     fn begin(&mut self, begin: &Begin) -> Kind {
         let number = self.total + 1;
-        let base = self.logs.snapshot_end(begin.snapshot, number);
+        let base = self.logs.tree.snapshot_end(begin.snapshot, number.into());
         if let Some(members) = &begin.configuration {
             self.logs.set_configuration(base, Arc::new(members.clone()));
         }

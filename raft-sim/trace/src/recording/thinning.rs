@@ -2,10 +2,7 @@
 
 use raft_core::Time;
 
-use crate::trace::{LeadershipTable, Outage, Trace};
-
-/// A note up to this long before an outage may explain it.
-const NEAR_US: u64 = 30_000_000;
+use crate::trace::{LeadershipTable, NEAR_US, Outage, Trace};
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Rank {

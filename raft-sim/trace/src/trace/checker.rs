@@ -20,7 +20,7 @@ use disks::{Committed, KnownDisks};
 use initial::{beginning, covered_by_snapshots};
 use recovery::Recovery;
 
-use super::log_tree::{Place, START};
+use super::log_tree::Place;
 use super::report::Evidence;
 use super::server_states::{ServerRole, ServerState, ServerStates};
 
@@ -121,16 +121,10 @@ impl TraceChecker {
             }
         }
         for server in 0..checker.states.len() {
-            checker.record_state(1, Time::ZERO.max(now), server);
+            checker.record_state(1, now, server);
         }
         checker.report(line, check);
         Ok(checker)
-    }
-
-    /// Finds a snapshot's last entry in the log tree, or adds a placeholder for it.
-    fn base(&mut self, id: EntryId, line: u64) -> Place {
-        let known = self.timeline.tree.find(id);
-        known.unwrap_or_else(|| self.timeline.tree.find_or_add(START, id.index, Entry::noop(id.term), line))
     }
 
     /// Adds `entries` to the log tree after the node `behind`, and returns the last node.
@@ -480,7 +474,7 @@ impl TraceChecker {
         let check = self.run_log_check(|checkers, _| write(checkers));
         let check = self.recover_log(line, id, check, &write);
         let state = self.states[index_of(id)];
-        let place = self.base(last, line);
+        let place = self.timeline.tree.snapshot_end(last, line);
         let stays = self.timeline.tree.at(state.last, last.index).is_some_and(|at| self.timeline.tree.id(at) == last);
         let this = &mut self.states[index_of(id)];
         this.base = last.index;
@@ -529,7 +523,7 @@ impl TraceChecker {
         let as_before = if self.observes(Observed::Save) { state.disk_last } else { state.last };
         let last = match disk.last {
             // The log is empty apart from its snapshot, whose last entry may never have been appended.
-            Some(last) if last == base => self.base(base, line),
+            Some(last) if last == base => self.timeline.tree.snapshot_end(base, line),
             Some(last) => self.place("last", last)?,
             None => as_before,
         };

@@ -86,6 +86,11 @@ impl LogTree {
         place
     }
 
+    /// Finds a snapshot's last entry, or adds a placeholder if no log has contained it.
+    pub(crate) fn snapshot_end(&mut self, id: EntryId, line: u64) -> Place {
+        self.find(id).unwrap_or_else(|| self.find_or_add(START, id.index, Entry::noop(id.term), line))
+    }
+
     /// Searches backwards from `last` for the first entry that satisfies `is`, or returns `START`. If `is` holds for an
     /// entry, it must hold for all earlier entries.
     pub(crate) fn descend(&self, last: Place, is: impl Fn(Place) -> bool) -> Place {

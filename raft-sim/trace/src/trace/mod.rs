@@ -65,6 +65,7 @@ pub(crate) use departures::{Aside, WrongSteps};
 pub use departures::{Departure, DepartureKind, Saved, likely_cause};
 pub use duration::{Relation, RoundedDuration};
 pub use events::{Event, Source};
+pub(crate) use leaderships::NEAR_US;
 pub use leaderships::{
     Bound, Bounds, ChangeCause, Ending, Leadership, LeadershipTable, Leaderships, Outage, Place, Quote, Reason,
     ReasonKind, RowKind, TableRow, Totals, UnusedLines,

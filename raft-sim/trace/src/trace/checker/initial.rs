@@ -16,7 +16,7 @@ use super::TraceChecker;
 
 impl TraceChecker {
     pub(super) fn begin(&mut self, id: ServerId, begin: &Begin, line: u64) {
-        let last = self.base(begin.snapshot, line);
+        let last = self.timeline.tree.snapshot_end(begin.snapshot, line);
         let last = self.add_entries(last, begin.snapshot.index.next(), begin.entries.clone(), line);
         let role = if begin.leads { ServerRole::Leader } else { ServerRole::Follower };
         self.states[index_of(id)] = ServerState {

@@ -90,7 +90,7 @@ impl Format {
     /// The ordinary logs, whose lines become [`Statement`](super::Statement)s.
     const LOGS: [Self; 4] = [Self::EtcdLog, Self::Hashicorp, Self::Nats, Self::Kraft];
 
-    pub(super) fn is_log(self) -> bool {
+    pub(crate) fn is_log(self) -> bool {
         Self::LOGS.contains(&self)
     }
 

@@ -55,7 +55,7 @@ pub(super) fn term_of(line: &str, key: &str) -> Option<Term> {
     value_of(line, key)?.parse().ok().filter(|&term| term <= EXACT).map(Term)
 }
 
-fn is_number(word: &str) -> bool {
+pub(super) fn is_number(word: &str) -> bool {
     !word.is_empty() && word.bytes().all(|byte| byte.is_ascii_digit())
 }
 

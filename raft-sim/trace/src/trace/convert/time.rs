@@ -4,11 +4,10 @@ use std::ops::Range;
 
 use super::text::value_of;
 use crate::trace::ClockKind;
-use crate::trace::clock::date;
+use crate::trace::clock::{MONTHS, date};
 pub(super) use crate::trace::duration::SECOND_US;
 
 pub(super) const DAY_US: u64 = 86_400 * SECOND_US;
-const MONTHS: &[u8] = b"JanFebMarAprMayJunJulAugSepOctNovDec";
 /// The maximum length of a marker before a leading timestamp, as in `raft2026/04/20` and `time="2026-04-20`.
 const MARK_BYTES_MAX: usize = 6;
 /// The maximum number of bytes before a line's own timestamp.
@@ -65,7 +64,7 @@ fn date_before(before: &[u8]) -> Option<(u64, ClockKind, usize)> {
         }
         [b'I' | b'W' | b'E' | b'F', a, b, c, d, b' '] => without_year(digits(&[a, b])?, digits(&[c, d])?, 6),
         [.., a, b, c, b' ', g, h, _] | [.., a, b, c, g @ b' ', h, _] => {
-            let month = MONTHS.chunks(3).position(|name| name == [a, b, c])? as u64 + 1;
+            let month = MONTHS.iter().position(|name| name.as_bytes() == [a, b, c])? as u64 + 1;
             without_year(month, digits([g, h].trim_ascii())?, if before[before.len() - 4] == b' ' { 7 } else { 6 })
         }
         _ => None,
@@ -161,7 +160,7 @@ fn of_field(value: &str) -> Option<Stamp> {
 /// Parses a date such as `Jul 4, 2026 @ ` or `4 July 2026 ` as days since 1970.
 fn days_in_words(date: &str) -> Option<u64> {
     let words = date.split(|sign: char| !sign.is_ascii_alphanumeric()).map(str::as_bytes);
-    let month = words.clone().find_map(|word| MONTHS.chunks(3).position(|name| word.starts_with(name)))?;
+    let month = words.clone().find_map(|word| MONTHS.iter().position(|name| word.starts_with(name.as_bytes())))?;
     let number = |lengths: Range<usize>| words.clone().filter(|word| lengths.contains(&word.len())).find_map(digits);
     days_of(number(4..5)?, month as u64 + 1, number(1..3)?)
 }
@@ -221,8 +220,8 @@ pub(super) fn starts_message(line: &str) -> bool {
 pub(super) fn stands_alone(line: &str) -> bool {
     let is_of_time = |word: &str| {
         let is_zone = word.len() <= 4 && word.bytes().all(|byte| byte.is_ascii_uppercase());
-        let mut names = MONTHS.chunks(3).chain(b"MonTueWedThuFriSatSun".chunks(3));
-        is_zone || ["am", "pm"].contains(&word) || is_level(word) || names.any(|name| word.as_bytes().starts_with(name))
+        let mut names = MONTHS.into_iter().chain(["Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun"]);
+        is_zone || ["am", "pm"].contains(&word) || is_level(word) || names.any(|name| word.starts_with(name))
     };
     line.len() <= PREFIX_BYTES_MAX
         && line.split(|sign: char| !sign.is_alphabetic()).all(is_of_time)

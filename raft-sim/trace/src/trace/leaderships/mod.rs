@@ -19,6 +19,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{Source, Trace};
 pub use bounds::{Bound, Bounds};
+pub(crate) use reasons::NEAR_US;
 pub use table::{Ending, LeadershipTable, RowKind, TableRow, Totals};
 pub use unused::{Quote, UnusedLines};
 

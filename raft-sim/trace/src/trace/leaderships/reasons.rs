@@ -10,7 +10,7 @@ use crate::trace::Clue;
 
 const REASONS_MAX: usize = 6;
 /// The maximum distance of a related line from an outage. It is longer than any usual election timeout.
-pub(super) const NEAR_US: u64 = 30_000_000;
+pub(crate) const NEAR_US: u64 = 30_000_000;
 /// The maximum number of hints searched on each side of a row, so that many consecutive outages take linear time.
 const OUTER_HINTS_MAX: usize = 200;
 

@@ -16,6 +16,7 @@ mod table;
 
 pub(super) use hashicorp::kept_leader;
 pub(super) use introductions::introduction;
+pub(super) use nats::META_GROUP;
 
 use crate::trace::{Format, Statement};
 

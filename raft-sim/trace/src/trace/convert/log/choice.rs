@@ -10,12 +10,10 @@ use super::group::Group;
 use super::line::{Line, NameId};
 use super::names::Names;
 use super::origins::Places;
-use crate::trace::convert::{Builder, dialect};
+use crate::trace::convert::Builder;
+use crate::trace::convert::dialect::{self, META_GROUP};
 use crate::trace::version_2::FullHeader;
 use crate::trace::{Clue, Format, Gap, LoadError, LoadErrorKind, OrderedCheck, Statement};
-
-/// The NATS metadata group, whose leader is the leader of the whole cluster.
-const MAIN_GROUP: &str = "_meta_";
 
 /// One run of one group.
 pub(super) struct Run {
@@ -72,7 +70,7 @@ pub(super) fn list_runs(
     }
     let mut groups: Vec<Option<NameId>> = of_groups.keys().copied().map(Some).collect();
     groups.sort_by_key(|group| {
-        group.map(|id| (names.text(id) != MAIN_GROUP, names.text(id).len(), names.text(id).to_owned()))
+        group.map(|id| (names.text(id) != META_GROUP, names.text(id).len(), names.text(id).to_owned()))
     });
     let (has_several, mut runs) = (groups.len() > 1, Vec::new());
     for group in if has_several { groups } else { vec![None] } {
@@ -119,14 +117,14 @@ pub(super) fn keep_group(lines: &mut Vec<Line>, group: NameId, places: &Places<'
     lines.retain(|line| line.group().map_or(is_member[line.place as usize], |other| other == group));
 }
 
-/// Chooses the selected run, or else the first with a violation, or else the largest (in NATS, of `MAIN_GROUP`).
+/// Chooses the selected run, or else the first with a violation, or else the largest (in NATS, of `META_GROUP`).
 pub(super) fn choose(
     runs: &[Run],
     clusters: &[Cluster],
     names: &Names,
     selected: Option<u32>,
 ) -> Result<usize, LoadError> {
-    let is_main = |run: &Run| run.group.is_some_and(|group| names.text(group) == MAIN_GROUP);
+    let is_main = |run: &Run| run.group.is_some_and(|group| names.text(group) == META_GROUP);
     let rank = |run: &Run| (!run.is_violated, is_main(run), run.size, run.group == runs[0].group);
     let largest = (0..runs.len()).max_by_key(|&at| rank(&runs[at])).unwrap_or_default();
     // Members without a cluster id may belong to different clusters, so their violation may be false. Do not prefer it.

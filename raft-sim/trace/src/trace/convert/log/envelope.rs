@@ -4,6 +4,7 @@ use std::borrow::Cow;
 use std::collections::BTreeSet;
 
 use super::record;
+use crate::trace::convert::text::is_number;
 use crate::trace::convert::time::{self, Stamp};
 
 /// The maximum number of nested wrappers, such as a `grep` prefix on a journal line that holds Docker's JSON.
@@ -45,10 +46,6 @@ pub(super) fn heading(line: &str) -> Option<&str> {
     line.strip_prefix("==> ")?.strip_suffix(" <==")
 }
 
-fn is_digits(word: &str) -> bool {
-    !word.is_empty() && word.bytes().all(|byte| byte.is_ascii_digit())
-}
-
 /// Whether `word` can name a host, a container or a program.
 fn is_name(word: &str) -> bool {
     word.len() > 1
@@ -59,7 +56,7 @@ fn is_name(word: &str) -> bool {
 /// Whether `text` starts with NATS's `[pid] `, followed by a timestamp or a level.
 fn starts_with_process(text: &str) -> bool {
     let parts = text.strip_prefix('[').and_then(|text| text.split_once("] "));
-    parts.is_some_and(|(process, rest)| is_digits(process) && (rest.starts_with('[') || time::at_start(rest)))
+    parts.is_some_and(|(process, rest)| is_number(process) && (rest.starts_with('[') || time::at_start(rest)))
 }
 
 /// Whether `text` starts like a complete log line: with JSON, a timestamp or a process id.
@@ -132,7 +129,7 @@ impl Opened<'_> {
     /// Strips `[pod/etcd-0/etcd] ` from `kubectl logs --prefix`, or `[pid] ` from NATS.
     fn bracket<'a>(&mut self, line: &'a str) -> Option<&'a str> {
         let (name, rest) = line.strip_prefix('[')?.split_once("] ")?;
-        if is_digits(name) {
+        if is_number(name) {
             self.process = name.parse().ok();
         } else {
             let pod = name.strip_prefix("pod/")?;

@@ -5,7 +5,7 @@ use raft_sim_world::format::value::ValueTree;
 
 use super::envelope::starts_line;
 use crate::trace::convert::json::{Field, parse_json};
-use crate::trace::convert::text::plain;
+use crate::trace::convert::text::{is_number, plain};
 use crate::trace::convert::time::{self, Stamp};
 use crate::trace::record_fields::{Meaning, meaning_of};
 
@@ -81,7 +81,6 @@ impl<'a> Fields<'a> {
     fn line(&self) -> Option<String> {
         let mut lines: Vec<String> = self.all(Meaning::Message).filter_map(text_of).collect();
         let whole = lines.iter().position(|line| starts_line(line));
-        let is_number = |line: &String| !line.is_empty() && line.bytes().all(|byte| byte.is_ascii_digit());
         let other = || lines.iter().position(|line| !is_number(line)).filter(|_| !self.is_own);
         let chosen = whole.or_else(other)?;
         Some(lines.swap_remove(chosen))

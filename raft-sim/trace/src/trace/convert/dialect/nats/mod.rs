@@ -11,8 +11,8 @@ use super::Parsed;
 use super::phrases::{Found, Phrases, Reader, Reading, between, clue, go_panic, proves};
 use crate::trace::{Clue, Proof, ServerRole, Statement};
 
-/// The group that assigns streams to servers.
-const META_GROUP: &str = "_meta_";
+/// The group that assigns streams to servers. Its leader is the leader of the whole cluster.
+pub(in crate::trace::convert) const META_GROUP: &str = "_meta_";
 
 const LEADS: Reading<'static> = Some(Statement::Became(ServerRole::Leader, None));
 const NO_LEADER: Reading<'static> = Some(Statement::LeaderLost(None, None));
