@@ -1,9 +1,9 @@
 //! Compares the leaderships in clusters' logs with the known faults. `fixtures/logs/README.md` describes the logs.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use raft_core::{Term, Time};
-use raft_sim::trace::{ChangeCause, Leadership, LoadOptions, Loader, Trace};
+use raft_sim::trace::{ChangeCause, Leadership, LoadOptions, Loader, Trace, TraceEvent};
 
 /// The maximum delay of a leader in `truth.txt` after its log line. The APIs were polled on a busy machine.
 const POLL_MS: i64 = 1_000;
@@ -218,4 +218,22 @@ fn the_name_and_the_node_id_of_a_nats_server_are_one_server() {
 [7] 2026/01/02 10:00:01.000200 [INF] JetStream cluster new metadata leader: n1/east
 "#;
     assert_eq!(excerpt(lines), (vec![("n1".to_owned(), None)], None));
+}
+
+/// The stage shows the leaders of the events, which `hearsay.rs` infers. `leaders.rs` lists those of the table.
+#[test]
+fn the_events_and_the_table_name_the_same_leader_for_each_term() {
+    for cluster in ["etcd", "etcd-text", "kraft-3", "kraft-4"] {
+        for members in [&["n1"][..], &["n2"], &["n3"], &["n1", "n2"], &["n1", "n2", "n3"]] {
+            let trace = load(cluster, members);
+            let in_events = trace.events().filter_map(|event| match event.fact {
+                Some(TraceEvent::Leader(leader, term)) if term != Term::ZERO => Some((term, leader)),
+                _ => None,
+            });
+            let in_events: BTreeSet<_> = in_events.collect();
+            let in_table = trace.leaderships().rows.iter().filter_map(|row| Some((row.term?, row.leader))).collect();
+            assert!(!in_events.is_empty(), "{cluster} {members:?}");
+            assert_eq!(in_events, in_table, "{cluster} {members:?}");
+        }
+    }
 }
