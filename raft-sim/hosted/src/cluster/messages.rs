@@ -7,14 +7,14 @@ use std::sync::{Arc, OnceLock};
 
 use raft_core::{Message, ServerId, Term, Time};
 use raft_sim_trace::trace::TraceEvent;
-use raft_sim_world::internal::{Change, Due, Net, NetworkInputs, Packet, SendLog, index_of};
+use raft_sim_world::internal::{Change, Due, Net, NetworkInputs, Packet, index_of};
 use raft_sim_world::{Fate, IN_FLIGHT_MAX, InFlight, Input, MessageInfo};
 use serde_json::{Value, json};
 
 use super::relay::{Phase, Relay};
 use super::report::Sent;
 use super::stream::TraceLine;
-use crate::hosted::ShownLine;
+use crate::hosted::{Numbers, ShownLine};
 
 /// The maximum number of messages that wait for a paused server.
 const WAITING_MAX: usize = 1_000;
@@ -82,7 +82,7 @@ impl Relay {
         let parcel = Parcel { number: 0, from, to, term, sent: Arc::new(sent), body };
         let mut numbers = Numbers::default();
         self.network.send(self.now, parcel.clone(), &self.stage, &mut self.queue, &mut numbers);
-        for number in numbers.0 {
+        for number in numbers.0.into_iter().flatten() {
             for line in self.announcement(&Parcel { number, ..parcel.clone() }) {
                 self.stream.add(self.now, from, line);
             }
@@ -181,18 +181,6 @@ impl Packet for Parcel {
     fn label(&self, id: u64) -> MessageInfo {
         MessageInfo { message: id, from: self.from, to: self.to, name: "message", term: self.term }
     }
-}
-
-/// The numbers that the network gave to a message and its duplicate.
-#[derive(Default)]
-struct Numbers(Vec<u64>);
-
-impl SendLog for Numbers {
-    fn sent(&mut self, _: Time, label: MessageInfo, _: Option<u64>) {
-        self.0.push(label.message);
-    }
-
-    fn overflowed(&mut self, _: Time, _: MessageInfo) {}
 }
 
 impl NetworkInputs<Parcel> for Relay {

@@ -162,7 +162,7 @@ impl Packet for Parcel {
 
 /// The numbers that the network gave to a message and its duplicate.
 #[derive(Default)]
-struct Numbers([Option<u64>; 2]);
+pub(crate) struct Numbers(pub(crate) [Option<u64>; 2]);
 
 impl SendLog for Numbers {
     fn sent(&mut self, _: Time, label: MessageInfo, copy_of: Option<u64>) {

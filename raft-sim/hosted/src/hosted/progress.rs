@@ -23,7 +23,7 @@ use super::world::{HostedWorld, Phase, input_line};
 /// The number of rejections at the same index from which they count as the reason why a run reached a limit.
 const EXCESS_REFUSALS_MIN: u64 = 100;
 /// The prefix of each command that the progress check proposes.
-const PROBE: &str = "y=";
+pub(super) const PROBE_PREFIX: &str = "y=";
 
 /// The check of progress, from the end of the faults until it has a result.
 #[derive(Clone, Debug, Default)]
@@ -183,7 +183,7 @@ impl HostedWorld<'_> {
         let unread = report.earlier.iter().chain([report]).filter(|state| state.unread);
         for (index, command) in unread.flat_map(|state| &state.apply) {
             self.state.hosts[index_of(server)].seen.applied_unread = *index;
-            let is_probe = command.as_ref().is_some_and(|command| command.starts_with(PROBE));
+            let is_probe = command.as_ref().is_some_and(|command| command.starts_with(PROBE_PREFIX));
             if let Some(watch) = self.state.watch.as_mut().filter(|_| is_probe) {
                 watch.applied_probe.get_or_insert(*index);
             }
@@ -232,7 +232,7 @@ impl HostedWorld<'_> {
         // A leader may append a command some time after receiving it, or drop it.
         let is_dropped = |probe: &Probe| last < probe.entry.index && now.since(probe.at) >= timeout_us;
         if probes.last().is_none_or(|probe| probe.entry.term < term || is_dropped(probe)) {
-            self.act_and_show(&Input::Propose { value: format!("{PROBE}{term}"), server: Some(id) });
+            self.act_and_show(&Input::Propose { value: format!("{PROBE_PREFIX}{term}"), server: Some(id) });
             let index = self.host(id).seen.last().index.max(last.plus(1));
             if let Some(watch) = &mut self.state.watch {
                 watch.probes.push(Probe { entry: EntryId { index, term }, at: now, is_committed: false });

@@ -2,6 +2,7 @@
 
 use serde_json::{Map, Value, json};
 
+use super::handlers::shortened;
 use super::program::Outgoing;
 
 /// The limits on items of a list or object, on characters of a text, and on levels of nesting.
@@ -16,7 +17,7 @@ pub(super) fn shown_fields(content: &Outgoing) -> Value {
     // `Handlers` wraps a message in an array, whose last item is the request or the reply.
     let body = content.data.as_array().and_then(|envelope| envelope.last()).unwrap_or(&content.data);
     if body.is_object() {
-        return shortened(body, DEPTH_MAX);
+        return abridged(body, DEPTH_MAX);
     }
     let reported = [("entries", json!(content.entries)), ("accepts", json!(content.accepts))];
     Value::Object(
@@ -24,25 +25,23 @@ pub(super) fn shown_fields(content: &Outgoing) -> Value {
     )
 }
 
-fn shortened(value: &Value, depth: u32) -> Value {
+fn abridged(value: &Value, depth: u32) -> Value {
     match value {
         Value::Array(_) | Value::Object(_) if depth == 0 => REST.into(),
         Value::Array(items) => {
-            let shown = items.iter().take(ITEMS_MAX).map(|item| shortened(item, depth - 1));
+            let shown = items.iter().take(ITEMS_MAX).map(|item| abridged(item, depth - 1));
             shown.chain((items.len() > ITEMS_MAX).then(|| REST.into())).collect()
         }
         Value::Object(fields) => {
-            let shown =
-                fields.iter().take(ITEMS_MAX).map(|(name, field)| (short_text(name), shortened(field, depth - 1)));
+            let shown = fields
+                .iter()
+                .take(ITEMS_MAX)
+                .map(|(name, field)| (shortened(name, CHARS_MAX), abridged(field, depth - 1)));
             shown.chain((fields.len() > ITEMS_MAX).then(|| (REST.into(), REST.into()))).collect::<Map<_, _>>().into()
         }
-        Value::String(text) => short_text(text).into(),
+        Value::String(text) => shortened(text, CHARS_MAX).into(),
         _ => value.clone(),
     }
-}
-
-fn short_text(text: &str) -> String {
-    text.char_indices().nth(CHARS_MAX).map_or_else(|| text.to_owned(), |(end, _)| [&text[..end], REST].concat())
 }
 
 #[cfg(test)]

@@ -157,6 +157,6 @@ pub(super) fn quoted(value: &Value) -> String {
     shortened(&value.to_string(), QUOTED_CHARS)
 }
 
-pub(super) fn shortened(text: &str, chars: usize) -> String {
+pub(in crate::hosted) fn shortened(text: &str, chars: usize) -> String {
     text.char_indices().nth(chars).map_or_else(|| text.to_owned(), |(end, _)| format!("{}…", &text[..end]))
 }

@@ -17,6 +17,7 @@ use raft_core::{ServerId, Time};
 use raft_sim_world::internal::index_of;
 use serde_json::Value;
 
+pub(super) use answer::shortened;
 pub(super) use error_detail::ErrorDetail;
 pub(super) use lines::short_text;
 pub use lines::{Change, Mark, StepNote};

@@ -12,13 +12,12 @@ use serde_json::Value;
 
 use crate::hosted::handlers::{Guest, Handlers};
 use crate::hosted::program::{Command, Outgoing, Program, ProgramError, Report, Role};
+use crate::hosted::progress::PROBE_PREFIX;
 use crate::hosted::schedule::TimedAction;
 use crate::hosted::steering::TORN;
 
 /// Calls beyond this number are checked for harm but not stored, so the story does not describe them.
 const CALLS_KEPT: usize = 2_000;
-/// The prefix of the commands that the progress check proposes.
-const PROBE_PREFIX: &str = "y=";
 
 pub(super) type Entry = (Term, Option<String>);
 
