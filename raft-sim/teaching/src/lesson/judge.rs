@@ -278,10 +278,14 @@ pub(super) const fn class_of(input: &Input) -> Option<&'static str> {
     })
 }
 
-/// The class and moment of each action. Simultaneous link changes are one action, such as drawing a wall.
+/// Whether two inputs are simultaneous link changes. These count as one action, such as drawing a wall.
+pub(super) fn is_one_action(one: &TimedInput, other: &TimedInput) -> bool {
+    moment_of(one) == moment_of(other) && [one, other].iter().all(|timed| class_of(&timed.input) == Some(LINKS))
+}
+
+/// The class and moment of each action.
 fn actions(inputs: &[TimedInput]) -> Vec<(&'static str, Moment)> {
-    let mut actions: Vec<_> =
-        inputs.iter().filter_map(|timed| Some((class_of(&timed.input)?, moment_of(timed)))).collect();
-    actions.dedup_by(|one, other| one == other && one.0 == LINKS);
-    actions
+    let mut actions: Vec<_> = inputs.iter().filter_map(|timed| Some((class_of(&timed.input)?, timed))).collect();
+    actions.dedup_by(|(_, one), (_, other)| is_one_action(one, other));
+    actions.into_iter().map(|(class, timed)| (class, moment_of(timed))).collect()
 }

@@ -4,7 +4,7 @@ use raft_sim_world::internal::server_of;
 use raft_sim_world::{Input, Moment, TimedInput};
 
 use crate::lesson::definition::Step;
-use crate::lesson::judge::{LINKS, class_of, shifted};
+use crate::lesson::judge::{class_of, is_one_action, shifted};
 use crate::lesson::run::moment_of;
 use crate::lesson::script::Script;
 
@@ -76,11 +76,6 @@ pub(super) fn is_same(one: &Input, other: &Input) -> bool {
 /// The server that a learner selects for an input.
 pub(super) const fn target_of(input: &Input) -> Option<raft_core::ServerId> {
     if let Input::Transfer { to, .. } = *input { Some(to) } else { server_of(input) }
-}
-
-/// Whether two inputs are simultaneous link changes. These count as one action, such as drawing a wall.
-fn is_one_action(one: &TimedInput, other: &TimedInput) -> bool {
-    moment_of(one) == moment_of(other) && [one, other].iter().all(|timed| class_of(&timed.input) == Some(LINKS))
 }
 
 fn first_action(inputs: &[TimedInput]) -> Vec<Input> {
