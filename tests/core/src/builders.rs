@@ -34,6 +34,12 @@ pub fn to(voters: &[u32], learners: &[u32]) -> Change {
     Change { voters: ids(voters), learners: ids(learners), catch_up: false, stays_joint: false }
 }
 
+/// A membership change to these voters that stays in joint consensus.
+#[must_use]
+pub fn staying_joint(voters: &[u32]) -> Change {
+    Change { stays_joint: true, ..to(voters, &[]) }
+}
+
 /// Options that reproduce the paper's figures: no no-op entries, one entry per append, and one entry in flight.
 #[must_use]
 pub fn as_in_the_figures() -> Options {

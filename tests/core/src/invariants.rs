@@ -2,8 +2,11 @@
 //! step of a server that has all rules enabled.
 
 use raft_core::{
-    AppendOutcome, Body, Durable, EntryId, Index, Message, Role, Save, SaveNumber, Server, SnapshotOutcome, Term,
+    AppendOutcome, Body, Durable, EntryId, Index, Message, Options, Role, Rule, Save, SaveNumber, Server,
+    SnapshotOutcome, Term,
 };
+
+use crate::without;
 
 /// The last committed entry. By Log Matching (P§5.3) it identifies all entries before it.
 pub(crate) fn last_committed(server: &Server) -> EntryId {
@@ -61,4 +64,12 @@ pub fn assert_sound(server: &Server) {
         assert!(leading.followers.iter().all(sound), "{:?} with {log:?}", leading.followers);
         assert!(leading.followers.is_sorted_by(|a, b| a.id < b.id));
     }
+}
+
+/// Asserts that `story` violates nothing with the rule enabled, and violates `property` with it disabled.
+#[track_caller]
+pub fn assert_guards(property: &str, rule: Rule, options: &Options, story: impl Fn(&Options) -> Vec<String>) {
+    assert_eq!(story(options), Vec::<String>::new(), "violations with the rule enabled");
+    let violations = story(&without(rule, options.clone()));
+    assert!(violations.first().is_some_and(|first| first.starts_with(property)), "without the rule: {violations:?}");
 }

@@ -7,8 +7,8 @@ mod builders;
 mod invariants;
 pub mod journey;
 
-pub use builders::{as_in_the_figures, entries, entries_of, ids, to, without, worlds};
-pub use invariants::assert_sound;
+pub use builders::{as_in_the_figures, entries, entries_of, ids, staying_joint, to, without, worlds};
+pub use invariants::{assert_guards, assert_sound};
 
 use std::collections::BTreeMap;
 

@@ -4,11 +4,7 @@ use raft_core::{
     Body, Change, CommitReason, Configuration, Durable, Entries, EntryId, Event, Index, Input, InvalidConfiguration,
     Members, Message, NewConfiguration, Options, Payload, Rejected, Round, Rule, ServerId, Tally, Term,
 };
-use raft_tests_core::{Cluster, as_in_the_figures, ids, led, to, without};
-
-fn staying_joint(voters: &[u32]) -> Change {
-    Change { stays_joint: true, ..to(voters, &[]) }
-}
+use raft_tests_core::{Cluster, as_in_the_figures, ids, led, staying_joint, to, without};
 
 /// A leader's commits, each as the new commit index and the tally of servers that stored the entry.
 fn counted(cluster: &Cluster, leader: u32) -> Vec<(u64, Tally)> {

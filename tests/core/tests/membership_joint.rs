@@ -4,11 +4,7 @@ use raft_core::random::draw_between;
 use raft_core::{
     Change, CommitReason, EntryId, Event, Index, Input, Options, Rejected, Role, Rule, ServerId, StepDown, Term,
 };
-use raft_tests_core::{Cluster, ids, led, to, without, worlds};
-
-fn staying_joint(voters: &[u32]) -> Change {
-    Change { stays_joint: true, ..to(voters, &[]) }
-}
+use raft_tests_core::{Cluster, ids, led, staying_joint, to, without, worlds};
 
 #[test]
 fn growing_from_three_to_five_needs_both_majorities_and_leaves_joint_consensus_automatically() {

@@ -3,18 +3,7 @@
 //! Figures 10 and 11 are in `membership_joint.rs`, and the bug of 2015 is in `membership.rs`.
 
 use raft_core::{CommitReason, EntryId, Event, Index, Options, Rule};
-use raft_tests_core::{Cluster, as_in_the_figures, led, without};
-
-/// The violations of `story` with the rule enabled, and with it disabled.
-fn with_and_without(rule: Rule, options: &Options, story: impl Fn(&Options) -> Vec<String>) -> [Vec<String>; 2] {
-    [story(options), story(&without(rule, options.clone()))]
-}
-
-#[track_caller]
-fn assert_guards(property: &str, [with, without]: [Vec<String>; 2]) {
-    assert_eq!(with, Vec::<String>::new(), "the rule is followed, and something broke");
-    assert!(without.first().is_some_and(|first| first.starts_with(property)), "without the rule: {without:?}");
-}
+use raft_tests_core::{Cluster, as_in_the_figures, assert_guards, led, without};
 
 fn restart(cluster: &mut Cluster, id: u32) {
     cluster.crash(id);
@@ -34,7 +23,7 @@ fn without_the_old_majority_the_new_one_commits_what_the_old_one_replaces() {
         cluster.deliver_among(&[2, 3]);
         cluster.violations
     };
-    assert_guards("State Machine Safety", with_and_without(Rule::JointNeedsBothMajorities, &Options::default(), story));
+    assert_guards("State Machine Safety", Rule::JointNeedsBothMajorities, &Options::default(), story);
 }
 
 #[test]
@@ -54,10 +43,7 @@ fn a_configuration_that_waits_for_its_commit_is_forgotten_in_a_restart() {
         assert!(cluster.elect(2, &[2, 3]));
         cluster.violations
     };
-    assert_guards(
-        "Election Safety",
-        with_and_without(Rule::ConfigurationInForceWhenAppended, &Options::default(), story),
-    );
+    assert_guards("Election Safety", Rule::ConfigurationInForceWhenAppended, &Options::default(), story);
 }
 
 #[test]
@@ -79,10 +65,7 @@ fn a_truncated_configuration_that_counts_elects_a_second_leader() {
         cluster.elect(1, &[1, 3]);
         cluster.violations
     };
-    assert_guards(
-        "Election Safety",
-        with_and_without(Rule::ConfigurationUndoneWhenTruncated, &Options::default(), story),
-    );
+    assert_guards("Election Safety", Rule::ConfigurationUndoneWhenTruncated, &Options::default(), story);
 }
 
 #[test]
@@ -97,7 +80,7 @@ fn two_changes_at_once_let_the_old_majority_overwrite_a_commit() {
         cluster.deliver_among(&[2, 3]);
         cluster.violations
     };
-    assert_guards("State Machine Safety", with_and_without(Rule::OneChangeAtATime, &Options::default(), story));
+    assert_guards("State Machine Safety", Rule::OneChangeAtATime, &Options::default(), story);
 }
 
 #[test]
@@ -121,10 +104,7 @@ fn a_change_before_an_own_term_commit_allows_disjoint_majorities() {
         }
         cluster.violations
     };
-    assert_guards(
-        "State Machine Safety",
-        with_and_without(Rule::OwnTermCommitBeforeChange, &as_in_the_figures(), story),
-    );
+    assert_guards("State Machine Safety", Rule::OwnTermCommitBeforeChange, &as_in_the_figures(), story);
 }
 
 #[test]
@@ -141,7 +121,7 @@ fn a_removed_leader_that_counts_itself_commits_what_a_minority_holds() {
         assert!((0..3).any(|_| cluster.elect(3, &[3, 4])));
         cluster.violations
     };
-    assert_guards("State Machine Safety", with_and_without(Rule::RemovedLeaderCountsNot, &Options::default(), story));
+    assert_guards("State Machine Safety", Rule::RemovedLeaderCountsNot, &Options::default(), story);
 }
 
 /// S5 acknowledges five entries that are later overwritten. It is then removed, wiped and added again. Returns the

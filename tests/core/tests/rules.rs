@@ -5,18 +5,7 @@
 //! a test.
 
 use raft_core::{AppendOutcome, Body, Index, Input, Message, Options, Role, Round, Rule, SaveNumber, ServerId, Term};
-use raft_tests_core::{Cluster, as_in_the_figures, entries_of, is_vote, without};
-
-/// The violations of `story` with the rule enabled, and with it disabled.
-fn with_and_without(rule: Rule, story: impl Fn(&Options) -> Vec<String>) -> [Vec<String>; 2] {
-    [story(&as_in_the_figures()), story(&without(rule, as_in_the_figures()))]
-}
-
-#[track_caller]
-fn assert_guards(property: &str, [with, without]: [Vec<String>; 2]) {
-    assert_eq!(with, Vec::<String>::new(), "the rule is followed, and something broke");
-    assert!(without.first().is_some_and(|first| first.starts_with(property)), "without the rule: {without:?}");
-}
+use raft_tests_core::{Cluster, as_in_the_figures, assert_guards, entries_of, is_vote, without};
 
 fn three(term: u64, logs: [&[u64]; 3], options: &Options) -> Cluster {
     Cluster::with_logs(term, &logs, options).unwrap()
@@ -37,12 +26,12 @@ fn votes_twice_over_a_restart(options: &Options) -> Vec<String> {
 
 #[test]
 fn a_vote_that_is_not_persisted_is_given_twice() {
-    assert_guards("Election Safety", with_and_without(Rule::VotePersisted, votes_twice_over_a_restart));
+    assert_guards("Election Safety", Rule::VotePersisted, &as_in_the_figures(), votes_twice_over_a_restart);
 }
 
 #[test]
 fn a_term_that_is_not_persisted_is_used_twice() {
-    assert_guards("Election Safety", with_and_without(Rule::TermPersisted, votes_twice_over_a_restart));
+    assert_guards("Election Safety", Rule::TermPersisted, &as_in_the_figures(), votes_twice_over_a_restart);
 }
 
 #[test]
@@ -54,7 +43,7 @@ fn counting_a_refused_vote_elects_two_leaders() {
         cluster.deliver(is_vote);
         cluster.violations
     };
-    assert_guards("Election Safety", with_and_without(Rule::OnlyGrantedVotesCount, story));
+    assert_guards("Election Safety", Rule::OnlyGrantedVotesCount, &as_in_the_figures(), story);
 }
 
 #[test]
@@ -74,7 +63,7 @@ fn counting_a_vote_of_an_older_term_elects_two_leaders() {
         cluster.step(1, Input::Receive(late)).unwrap();
         cluster.violations
     };
-    assert_guards("Election Safety", with_and_without(Rule::VotesOfThisTermOnly, story));
+    assert_guards("Election Safety", Rule::VotesOfThisTermOnly, &as_in_the_figures(), story);
 }
 
 #[test]
@@ -85,7 +74,7 @@ fn not_stepping_down_for_a_higher_term_gives_two_leaders() {
         cluster.elect(2, &[1, 2, 3]);
         cluster.violations
     };
-    assert_guards("Election Safety", with_and_without(Rule::HigherTermDeposes, story));
+    assert_guards("Election Safety", Rule::HigherTermDeposes, &as_in_the_figures(), story);
 }
 
 #[test]
@@ -107,7 +96,7 @@ fn acknowledging_before_the_save_loses_a_committed_entry() {
         cluster.deliver_among(&[2, 3]);
         cluster.violations
     };
-    assert_guards("State Machine Safety", with_and_without(Rule::EntriesPersistedBeforeAck, story));
+    assert_guards("State Machine Safety", Rule::EntriesPersistedBeforeAck, &as_in_the_figures(), story);
 }
 
 #[test]
@@ -130,7 +119,7 @@ fn acknowledging_the_whole_log_length_counts_another_leaders_entries() {
         cluster.deliver_among(&[2, 3]);
         cluster.violations
     };
-    assert_guards("State Machine Safety", with_and_without(Rule::AckNamesWhatAppendReached, story));
+    assert_guards("State Machine Safety", Rule::AckNamesWhatAppendReached, &as_in_the_figures(), story);
 }
 
 #[test]
@@ -195,7 +184,7 @@ fn a_deposed_leader_whose_appends_are_accepted_replaces_committed_entries() {
         }
         cluster.violations
     };
-    assert_guards("State Machine Safety", with_and_without(Rule::OldTermAppendRefused, story));
+    assert_guards("State Machine Safety", Rule::OldTermAppendRefused, &as_in_the_figures(), story);
 }
 
 #[test]
@@ -282,7 +271,7 @@ fn older_log_campaigns(logs: [&[u64]; 3], options: &Options) -> Vec<String> {
 #[test]
 fn a_longer_log_of_older_terms_that_wins_erases_committed_entries() {
     let story = |options: &Options| older_log_campaigns([&[5, 6, 7, 7], &[5, 8], &[5, 8]], options);
-    assert_guards("State Machine Safety", with_and_without(Rule::LastTermComparedFirst, story));
+    assert_guards("State Machine Safety", Rule::LastTermComparedFirst, &as_in_the_figures(), story);
 }
 
 #[test]
@@ -303,7 +292,7 @@ fn a_shorter_log_of_the_same_term_that_wins_erases_committed_entries() {
         }
         cluster.violations
     };
-    assert_guards("State Machine Safety", with_and_without(Rule::ThenLengthCompared, story));
+    assert_guards("State Machine Safety", Rule::ThenLengthCompared, &as_in_the_figures(), story);
 }
 
 #[test]
@@ -320,7 +309,7 @@ fn clearing_the_vote_on_a_heartbeat_allows_a_second_vote() {
         cluster.deliver(|message| message.to.0 == 3 || message.from.0 == 3);
         cluster.violations
     };
-    assert_guards("Election Safety", with_and_without(Rule::VoteKeptWithinItsTerm, story));
+    assert_guards("Election Safety", Rule::VoteKeptWithinItsTerm, &as_in_the_figures(), story);
 }
 
 /// Without the rule, S3 votes twice in term 1. That elects no second leader here only because S2 has moved to term 2.
@@ -400,7 +389,7 @@ fn an_acknowledgement_in_advance_counts_for_what_is_appended_later() {
         cluster.deliver_among(&[2, 3]);
         cluster.violations
     };
-    assert_guards("State Machine Safety", with_and_without(Rule::AckBoundedByLog, story));
+    assert_guards("State Machine Safety", Rule::AckBoundedByLog, &as_in_the_figures(), story);
 }
 
 #[test]
@@ -431,5 +420,5 @@ fn a_match_index_of_an_earlier_leadership_commits_an_entry_that_the_follower_lac
         cluster.deliver_among(&[2, 4, 5]);
         cluster.violations
     };
-    assert_guards("State Machine Safety", with_and_without(Rule::MatchStartsAtZero, story));
+    assert_guards("State Machine Safety", Rule::MatchStartsAtZero, &as_in_the_figures(), story);
 }

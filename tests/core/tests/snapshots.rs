@@ -11,7 +11,7 @@ use raft_core::{
     SnapshotOutcome, Term, Time,
 };
 use raft_tests_core::journey::{Happened, Journey, refused_messages};
-use raft_tests_core::{Cluster, as_in_the_figures, entries, entries_of, without, worlds};
+use raft_tests_core::{Cluster, as_in_the_figures, assert_guards, entries, entries_of, without, worlds};
 
 /// Options with which a snapshot is sent in chunks of ten bytes, and a new leader appends no no-op.
 fn in_chunks() -> Options {
@@ -320,14 +320,6 @@ fn write_then_compact(cluster: &mut Cluster) {
     cluster.compact(1, 7).unwrap();
 }
 
-/// Asserts that `story` violates nothing with the rule, and violates `property` without it.
-#[track_caller]
-fn assert_guards(property: &str, rule: Rule, story: impl Fn(&Options) -> Vec<String>) {
-    assert_eq!(story(&in_chunks()), Vec::<String>::new(), "the rule is followed, and something broke");
-    let without = story(&without(rule, in_chunks()));
-    assert!(without.first().is_some_and(|first| first.starts_with(property)), "without the rule: {without:?}");
-}
-
 #[test]
 fn a_snapshot_without_the_configuration_elects_two_leaders() {
     let story = |options: &Options| {
@@ -357,7 +349,7 @@ fn a_snapshot_without_the_configuration_elects_two_leaders() {
         assert!(cluster.server(2).is_leader());
         cluster.violations
     };
-    assert_guards("Election Safety", Rule::SnapshotCarriesConfiguration, story);
+    assert_guards("Election Safety", Rule::SnapshotCarriesConfiguration, &in_chunks(), story);
 }
 
 #[test]
@@ -375,7 +367,7 @@ fn a_late_snapshot_that_is_installed_takes_the_state_machine_back() {
         cluster.step(3, Input::Receive(late)).unwrap();
         cluster.violations
     };
-    assert_guards("State Machine Safety", Rule::OlderSnapshotIgnored, story);
+    assert_guards("State Machine Safety", Rule::OlderSnapshotIgnored, &in_chunks(), story);
 }
 
 /// S3 led term 1, and replicated its last two entries only to S4. The second of them removes S3 from the cluster.
@@ -406,7 +398,7 @@ fn keeping_entries_after_a_conflicting_snapshot_breaks_log_matching_and_the_memb
         cluster.check_log_matching();
         cluster.violations
     };
-    assert_guards("Log Matching", Rule::SnapshotEdgeChecked, story);
+    assert_guards("Log Matching", Rule::SnapshotEdgeChecked, &in_chunks(), story);
 
     // With the rule, S3 discards the uncommitted configuration that removes it. Without the rule (below), S3 keeps it.
     let mut with = after_conflicting_snapshot(&in_chunks());

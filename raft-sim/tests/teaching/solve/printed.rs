@@ -1,20 +1,12 @@
 //! Random logs, printed in each notation, are read as the same logs or get no verdict.
 
-use raft_core::random::draw_between;
 use raft_sim::solve::{Row, format_rows, solve_text};
 
+use super::dice;
 use super::pasted::outcome;
 
 type Logs = [Vec<u32>];
 type Notation = (&'static str, fn(&Logs) -> String);
-
-fn dice(seed: u64) -> impl FnMut(usize) -> usize {
-    let mut drawn = 0;
-    move |count| {
-        drawn += 1;
-        draw_between(0, count as u64 - 1, &[seed, drawn]) as usize
-    }
-}
 
 /// Random logs, each branching off the previous one. Some logs are empty, and some sets of logs are impossible.
 fn random_logs(below: &mut impl FnMut(usize) -> usize) -> Vec<Vec<u32>> {

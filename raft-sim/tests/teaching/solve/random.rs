@@ -2,10 +2,11 @@
 
 use std::ops::Range;
 
-use raft_core::random::draw_between;
 use raft_core::{Index, Log, Server, ServerId};
 use raft_sim::World;
 use raft_sim::solve::{Cell, Outcome, Playback, Row, TermStep, format_rows, future, playback, solve};
+
+use super::dice;
 
 pub(super) fn terms_of(log: &Log) -> Vec<u32> {
     log.from(Index(1)).map(|entry| entry.term.0 as u32).collect()
@@ -13,11 +14,7 @@ pub(super) fn terms_of(log: &Log) -> Vec<u32> {
 
 /// Rows from a random tree of logs. Some also have a term, a role or a commit index.
 fn random_rows(seed: u64) -> Vec<Row> {
-    let mut drawn = 0;
-    let mut below = |count: usize| {
-        drawn += 1;
-        draw_between(0, count as u64 - 1, &[seed, drawn]) as usize
-    };
+    let mut below = dice(seed);
     let mut tops: Vec<Vec<u32>> = vec![Vec::new()];
     for term in 1..=8 {
         let mut log = tops[tops.len() - 1 - below(2) * below(tops.len())].clone();

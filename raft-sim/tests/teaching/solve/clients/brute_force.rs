@@ -6,7 +6,7 @@ use std::ops::Range;
 use raft_sim::OperationKind::{Append, Read, Write};
 use raft_sim::solve::clients::*;
 
-use super::dice;
+use crate::solve::dice;
 
 /// A list up to this length must be complete. The solver may cut off a longer one, but must then say so.
 const SHORT_LIST_MAX: usize = 50;

@@ -4,7 +4,7 @@ use raft_sim::solve::clients::*;
 use raft_sim::solve::{SolvedText, solve_text};
 
 use super::answers::cases;
-use super::dice;
+use crate::solve::dice;
 
 /// Histories in the notations of books and notes, each with its equivalent in the standard notation.
 const PASTED: [(&str, &str); 12] = [

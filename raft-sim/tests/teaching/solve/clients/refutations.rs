@@ -2,7 +2,7 @@
 
 use raft_sim::solve::clients::solve_history;
 
-use super::dice;
+use crate::solve::dice;
 
 /// An operation of a test history. Each has its own client, named `C` plus the operation's index.
 struct Operation {
