@@ -11,6 +11,7 @@ use raft_sim::hosted::whatif::{self, Findings, WhatIf, WhatIfSearch};
 use raft_sim::hosted::{Guest, ProgramError, SERVERS_MAX};
 use serde_json::{Value, json};
 
+use crate::own_raft::test::file::{Problem, RUNNER};
 use crate::own_raft::test::process::Process;
 use crate::shared::error::Error;
 use crate::shared::interrupt::interrupted;
@@ -19,8 +20,6 @@ use crate::shared::progress::Progress;
 use crate::shared::{load, node_script};
 use crate::{Verdict, write_line};
 
-/// Built from web/src/build/runner.ts.
-const RUNNER: &str = "raft-runner.mjs";
 /// The timeout of one answer. The interpreter ends endless loops itself, but cannot interrupt a regular expression.
 const PATIENCE: Duration = Duration::from_secs(30);
 
@@ -61,9 +60,8 @@ enum Stop {
 
 impl From<ProgramError> for Stop {
     fn from(error: ProgramError) -> Self {
-        let why = error.to_string();
-        let text = format!("The interpreter hangs or has ended: {}", why.lines().next().unwrap_or_default());
-        Self::Code(json!({"kind": "stopped", "text": text}))
+        let Problem { kind, text, .. } = Problem::stopped(&error);
+        Self::Code(json!({"kind": kind, "text": text}))
     }
 }
 

@@ -15,7 +15,7 @@ use crate::shared::error::Error;
 use crate::shared::{load, node_script};
 
 /// Built from web/src/build/runner.ts.
-const RUNNER: &str = "raft-runner.mjs";
+pub(crate) const RUNNER: &str = "raft-runner.mjs";
 
 pub(super) struct SourceFile {
     /// The file name, without folders.
@@ -27,9 +27,9 @@ pub(super) struct SourceFile {
 
 /// Why the code does not load, or why its interpreter has stopped.
 #[derive(Serialize, Deserialize)]
-pub(super) struct Problem {
-    kind: String,
-    pub(super) text: String,
+pub(crate) struct Problem {
+    pub(crate) kind: String,
+    pub(crate) text: String,
     pub(super) line: Option<u32>,
 }
 
@@ -40,7 +40,7 @@ struct Refusal {
 
 impl Problem {
     /// The problem for an interpreter that hangs or has exited. It can hang in a built-in, as in `7**(10**7)`.
-    pub(super) fn stopped(error: &ProgramError) -> Self {
+    pub(crate) fn stopped(error: &ProgramError) -> Self {
         let why = error.to_string();
         let text = format!("The interpreter hangs or has ended: {}", why.lines().next().unwrap_or_default());
         Self { kind: "stopped".to_owned(), text, line: None }

@@ -1,6 +1,6 @@
 //! `raft-sim test`: searches for bugs in a Raft of any language, or runs the stages on it (docs/any-language.md).
 
-mod file;
+pub(crate) mod file;
 mod grade;
 mod harm;
 mod pool;
