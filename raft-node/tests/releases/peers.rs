@@ -19,7 +19,7 @@ pub(super) struct Frame {
     kind: String,
     /// The frame without its length, in hexadecimal.
     bytes: String,
-    /// A random end of `bytes`. The server chooses another, and later frames get that one.
+    /// The random suffix of `bytes`. The server chooses its own, which replaces this one in later frames.
     random: Option<String>,
 }
 
@@ -35,7 +35,7 @@ pub(super) struct Peers {
     arriving: Receiver<Heard>,
     /// The messages that no step has expected so far.
     unclaimed: Vec<Heard>,
-    /// Recorded random bytes, and those of this server.
+    /// Pairs of a recorded random suffix and the suffix that the server chose instead.
     replacements: Vec<(String, String)>,
 }
 
@@ -74,7 +74,7 @@ impl Peers {
         write_frame(stream, &from_hex(&text)).unwrap();
     }
 
-    /// Waits for this message. Others may come before it.
+    /// Waits until the server sends this message. Other messages may arrive first.
     pub(super) fn expect(&mut self, frame: &Frame) {
         let message = message_in(&from_hex(&frame.bytes));
         let fixed = message.strip_suffix(frame.random.as_deref().unwrap_or_default()).unwrap();
@@ -94,7 +94,7 @@ impl Peers {
         self.check_handshake(&handshake, frame.peer);
     }
 
-    /// A released server needs all of its own fields.
+    /// Checks that the handshake has every recorded field, because a released server requires them all.
     fn check_handshake(&self, found: &Value, peer: u32) {
         let recorded: BTreeMap<String, Value> = serde_json::from_str(&self.handshakes[&self.server]).unwrap();
         for (name, value) in recorded {
@@ -113,13 +113,13 @@ fn introduction_in(handshake: &str) -> Value {
     serde_json::from_str::<Value>(handshake).unwrap()["introduction"].take()
 }
 
-/// Addresses differ from run to run, and members are announced only once they are known to be committed.
+/// Ignores addresses, which differ between runs, and members, which a server announces only after their commit.
 fn check_introduction(found: &Value, recorded: &Value) {
     assert_eq!(found.is_null(), recorded.is_null(), "expected {recorded}, found {found}");
     for name in ["raft_identity", "origin", "folders", "recovery"] {
         assert_eq!(found["identity"][name], recorded["identity"][name], "{name} of {found}");
     }
-    // Version 0.1.3 sends no standing. Whether a server has had a leader depends on the moment of the connection.
+    // Version 0.1.3 sends no `standing` field. Whether a server has had a leader depends on the moment of the connection.
     if let Some(standing) = recorded.get("standing") {
         for name in ["voters", "has_changes"] {
             assert_eq!(found["standing"][name], standing[name], "{name} of {found}");
@@ -137,7 +137,7 @@ fn listen(mut stream: TcpStream, recorded: &BTreeMap<u32, String>, heard: &Sende
     Ok(())
 }
 
-/// The frame in hexadecimal without the envelope's number, a varint that only counts messages.
+/// The frame in hexadecimal, without the leading varint that numbers the messages.
 fn message_in(frame: &[u8]) -> String {
     frame.iter().skip_while(|&&byte| byte >= 0x80).skip(1).map(|byte| format!("{byte:02x}")).collect()
 }
