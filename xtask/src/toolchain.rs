@@ -42,8 +42,7 @@ pub(crate) enum Toolchain {
 impl Toolchain {
     /// A cargo command for a target other than this machine.
     pub(crate) fn cargo(&self, workspace: &Workspace, words: &[&str]) -> Command {
-        let mut cargo = Command::new("cargo");
-        cargo.args(words).current_dir(workspace.root());
+        let mut cargo = workspace.cargo(words);
         self.prepare(&mut cargo);
         cargo
     }

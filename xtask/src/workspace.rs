@@ -46,6 +46,13 @@ impl Workspace {
         &self.root
     }
 
+    /// A cargo command that runs in the root folder.
+    pub(crate) fn cargo(&self, words: &[&str]) -> Command {
+        let mut cargo = Command::new("cargo");
+        cargo.args(words).current_dir(&self.root);
+        cargo
+    }
+
     pub(crate) fn target(&self) -> &Path {
         &self.target
     }

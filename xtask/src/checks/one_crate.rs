@@ -17,7 +17,7 @@ const FACADE: &str = "raft-sim";
 const CORE_TESTS: &str = "raft-tests-core";
 
 pub(super) struct OneCrate<'a> {
-    root: &'a Path,
+    workspace: &'a Workspace,
     name: &'a str,
     /// The packages from `cargo metadata`, with only the selected targets. The named crate comes first.
     packages: Vec<Value>,
@@ -25,8 +25,7 @@ pub(super) struct OneCrate<'a> {
 
 impl<'a> OneCrate<'a> {
     pub(super) fn find(workspace: &'a Workspace, name: &'a str) -> Result<Self, Error> {
-        let root = workspace.root();
-        let metadata = json_lines(&mut cargo(root, &["metadata", "--no-deps", "--format-version=1"]))?;
+        let metadata = json_lines(&mut workspace.cargo(&["metadata", "--no-deps", "--format-version=1"]))?;
         let mut packages: Vec<Value> = metadata.iter().flat_map(|all| items(&all["packages"])).cloned().collect();
         for package in &mut packages {
             let targets = items(&package["targets"]).filter(|target| is_selected(name, package, target));
@@ -34,23 +33,23 @@ impl<'a> OneCrate<'a> {
         }
         packages.retain(|package| items(&package["targets"]).next().is_some());
         packages.sort_by_key(|package| package["name"] != name);
-        Ok(Self { root, name, packages })
+        Ok(Self { workspace, name, packages })
     }
 
     /// Compiles the crate's tests, and its examples, which the tests may run.
     pub(super) fn compile(&self, step: &Step) -> Result<(), Error> {
-        step.run(cargo(self.root, &["test", "--no-run"]).args(self.test_targets()))?.ok()?;
+        step.run(self.workspace.cargo(&["test", "--no-run"]).args(self.test_targets()))?.ok()?;
         let examples = self.targets().filter(|(kind, _)| *kind == "example");
         let examples: Vec<_> = examples.map(|(_, target)| format!("--example={}", text(&target["name"]))).collect();
         if !examples.is_empty() {
-            step.run(cargo(self.root, &["build"]).args(examples))?.ok()?;
+            step.run(self.workspace.cargo(&["build"]).args(examples))?.ok()?;
         }
         Ok(())
     }
 
     /// The compiled test programs, each in the folder of its crate, as cargo would start them.
     pub(super) fn test_programs(&self) -> Result<Vec<Command>, Error> {
-        let mut list = cargo(self.root, &["test", "--no-run", "--message-format=json"]);
+        let mut list = self.workspace.cargo(&["test", "--no-run", "--message-format=json"]);
         let mut programs = Vec::new();
         for artifact in json_lines(list.args(self.test_targets()))? {
             let is_its_source = |target: &Value| target["src_path"] == artifact["target"]["src_path"];
@@ -72,8 +71,8 @@ impl<'a> OneCrate<'a> {
         }
         // A doctest's name starts with the path of its file, so filter by the crate's folder.
         let folder = folder(self.packages.first()?);
-        let filter = format!("{}{MAIN_SEPARATOR}", folder.strip_prefix(self.root).ok()?.display());
-        Some(cargo(self.root, &["test", "--no-fail-fast", "--doc", "--", &filter]))
+        let filter = format!("{}{MAIN_SEPARATOR}", folder.strip_prefix(self.workspace.root()).ok()?.display());
+        Some(self.workspace.cargo(&["test", "--no-fail-fast", "--doc", "--", &filter]))
     }
 
     fn targets(&self) -> impl Iterator<Item = (&str, &Value)> {
@@ -103,12 +102,6 @@ fn is_selected(name: &str, package: &Value, target: &Value) -> bool {
         FACADE => simulator_part(name) == Some(text(&target["name"])),
         owner => name == FACADE && simulator_part(owner).is_some(),
     }
-}
-
-fn cargo(root: &Path, words: &[&str]) -> Command {
-    let mut cargo = Command::new("cargo");
-    cargo.args(words).current_dir(root);
-    cargo
 }
 
 /// The JSON values that a command prints, one per line.

@@ -22,8 +22,8 @@ const RELEASED_FEATURES: [&str; 9] = ["", "harm", "solve", "lesson", "figure", "
 const DENY_WARNINGS: [&str; 3] = ["--", "-D", "warnings"];
 
 pub(super) fn cargo(tools: &Tools, words: &[&str]) -> Command {
-    let mut cargo = Command::new("cargo");
-    cargo.args(words).envs(NOT_INCREMENTAL).current_dir(tools.workspace.root());
+    let mut cargo = tools.workspace.cargo(words);
+    cargo.envs(NOT_INCREMENTAL);
     cargo
 }
 

@@ -44,24 +44,18 @@ const WASM_PACK_TEST: [&str; 4] = ["test", "--headless", "--chrome", WASM_CRATE]
 /// With the profile of `play`, the tests reuse its build of raft-sim.
 const WASM_PROFILE: [&str; 2] = ["--profile", "preview"];
 
-fn cargo(tools: &Tools, words: &[&str]) -> Command {
-    let mut cargo = Command::new("cargo");
-    cargo.args(words).current_dir(tools.workspace.root());
-    cargo
-}
-
 /// Compiles the tests, and also the command and the examples, which tests run.
 pub(super) fn compile(tools: &Tools, selection: &Selection) -> Result<(), Error> {
     step("Compile the Rust tests (cargo test --no-run)", |step| match selection.scope {
         Scope::Crate(name) => OneCrate::find(&tools.workspace, name)?.compile(step),
-        _ => step.run(&mut cargo(tools, &["test", "--no-run"]))?.ok().map(drop),
+        _ => step.run(&mut tools.workspace.cargo(&["test", "--no-run"]))?.ok().map(drop),
     })
 }
 
 /// Compiles the command `raft-sim` at [`command_path`].
 pub(super) fn compile_command(tools: &Tools) -> Result<(), Error> {
     step("Bring the command raft-sim up to date (cargo test --no-run)", |step| {
-        step.run(&mut cargo(tools, &["test", "--no-run", "--test", "commands"]))?.ok().map(drop)
+        step.run(&mut tools.workspace.cargo(&["test", "--no-run", "--test", "commands"]))?.ok().map(drop)
     })
 }
 
@@ -71,7 +65,7 @@ pub(super) fn command_path(tools: &Tools) -> PathBuf {
 
 /// raft-core's quick tests, which do not need the simulator.
 pub(super) fn core(tools: &Tools, _: &Selection, step: &Step) -> Result<Verdict, Error> {
-    let mut tests = cargo(tools, &["test", "--no-fail-fast"]);
+    let mut tests = tools.workspace.cargo(&["test", "--no-fail-fast"]);
     tests.args(CORE_ALONE);
     tested(step, [tests], Runner::Cargo)
 }
@@ -99,8 +93,10 @@ fn tests_of_crate(one: &OneCrate<'_>, tier: Tier) -> Result<Vec<Command>, Error>
 /// The commands for the quick tests, and in the slow tier also for the selected slow tests.
 fn tests_of_project(tools: &Tools, selection: &Selection) -> Result<Vec<Command>, Error> {
     let without_layout = LAYOUT_TESTS.map(|name| ["--skip", name]).concat();
-    let mut commands =
-        vec![timed_tests(tools, &["--tests"], &without_layout), cargo(tools, &["test", "--no-fail-fast", "--doc"])];
+    let mut commands = vec![
+        timed_tests(tools, &["--tests"], &without_layout),
+        tools.workspace.cargo(&["test", "--no-fail-fast", "--doc"]),
+    ];
     if selection.tier != Tier::Slow {
         return Ok(commands);
     }
@@ -110,20 +106,20 @@ fn tests_of_project(tools: &Tools, selection: &Selection) -> Result<Vec<Command>
     }
     commands.push(slow);
     if selection.scope.includes(SHARD_OF_HEAVY_LIBRARIES) {
-        commands.push(cargo(tools, &WITH_HEAVY_LIBRARIES));
+        commands.push(tools.workspace.cargo(&WITH_HEAVY_LIBRARIES));
     }
     Ok(commands)
 }
 
 fn slow_test_names(tools: &Tools) -> Result<BTreeSet<String>, Error> {
-    let list =
-        Step::default().run(cargo(tools, &["test", "--quiet", "--tests", "--", "--list"]).args(SLOW_TESTS))?.ok()?;
+    let mut command = tools.workspace.cargo(&["test", "--quiet", "--tests", "--", "--list"]);
+    let list = Step::default().run(command.args(SLOW_TESTS))?.ok()?;
     Ok(list.lines().filter_map(|line| line.strip_suffix(": test")).map(str::to_owned).collect())
 }
 
 /// Runs the test programs that `targets` select, each with `options`.
 fn timed_tests(tools: &Tools, targets: &[&str], options: &[&str]) -> Command {
-    let mut tests = cargo(tools, &["test", "--no-fail-fast", "--config", TIMED_RUNNER]);
+    let mut tests = tools.workspace.cargo(&["test", "--no-fail-fast", "--config", TIMED_RUNNER]);
     tests.args(targets).arg("--").args(options);
     if cfg!(unix) {
         tests.args(REPORT_TIME);
@@ -132,7 +128,7 @@ fn timed_tests(tools: &Tools, targets: &[&str], options: &[&str]) -> Command {
 }
 
 pub(super) fn layout(tools: &Tools, _: &Selection, step: &Step) -> Result<Verdict, Error> {
-    let mut tests = cargo(tools, &["test", "--test", "main", "--"]);
+    let mut tests = tools.workspace.cargo(&["test", "--test", "main", "--"]);
     tests.args(LAYOUT_TESTS);
     tested(step, [tests], Runner::Cargo)
 }
