@@ -119,7 +119,7 @@ fn check_introduction(found: &Value, recorded: &Value) {
     for name in ["raft_identity", "origin", "folders", "recovery"] {
         assert_eq!(found["identity"][name], recorded["identity"][name], "{name} of {found}");
     }
-    // Version 0.1.3 sends no `standing` field. Whether a server has had a leader depends on the moment of the connection.
+    // Version 0.1.3 omits `standing`. Whether a server has had a leader depends on the moment of the connection.
     if let Some(standing) = recorded.get("standing") {
         for name in ["voters", "has_changes"] {
             assert_eq!(found["standing"][name], standing[name], "{name} of {found}");
