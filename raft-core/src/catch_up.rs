@@ -3,9 +3,9 @@
 //! Each catch-up round replicates the entries that the leader had when the round began. A learner has caught up when a
 //! round takes less than the shortest election timeout.
 //!
-//! A learner that has the whole log may have crashed since, so each learner must also reply after the change was
-//! requested. If the change adds learners, each must acknowledge the entry that adds them. Otherwise the leader sends a
-//! new heartbeat, and each learner must reply to that heartbeat.
+//! A learner may have crashed after it acknowledged the whole log. So each learner must also reply after the membership
+//! change was requested. If the change adds learners, each must acknowledge the entry that adds them. Otherwise the
+//! leader sends a new heartbeat, and each learner must reply to that heartbeat.
 
 use alloc::vec::Vec;
 
@@ -106,8 +106,8 @@ impl Server {
         }
     }
 
-    /// Begins the membership change, now that all its learners have caught up. If a learner's last reply is as old as
-    /// the shortest election timeout, that learner must first catch up again.
+    /// Begins the membership change, now that all its learners have caught up. A learner that has not replied within
+    /// the shortest election timeout may have crashed, so it must first catch up again.
     pub(crate) fn finish_catch_up(&mut self, now: Time, effects: &mut Effects) {
         let Some(CatchingUp { to, stays_joint, .. }) = self.leading_mut().and_then(|it| it.catching_up.take()) else {
             return;

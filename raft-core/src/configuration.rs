@@ -268,7 +268,7 @@ impl Configuration {
     }
 }
 
-/// The largest number that at least `count` of these servers have reached.
+/// The largest value that at least `count` of these servers have reached. `reached` returns each server's value.
 #[cfg_attr(not(target_family = "wasm"), inline(always))]
 pub(crate) fn reached_by(servers: &[ServerId], count: usize, reached: &impl Fn(ServerId) -> u64) -> u64 {
     // This runs for every acknowledgement, so clusters of up to nine voters avoid an allocation.
@@ -360,7 +360,7 @@ impl Configurations {
         self.in_log.retain(|&(at, _)| at > upto);
     }
 
-    /// Sets the base from a received snapshot, and removes the configurations up to `upto`.
+    /// Sets `base` to a received snapshot's configuration, and removes the configurations up to index `upto`.
     pub(crate) fn replace_base(&mut self, base: Arc<Configuration>, upto: Index) {
         self.in_log.retain(|&(at, _)| at > upto);
         self.base = base;

@@ -97,8 +97,8 @@ impl Server {
             self.saves.term_saved = self.current_term;
         }
         self.saves.state_changed = false;
-        // With `TermPersisted` disabled, the last entry's term is saved instead of the current term. If the saved term
-        // were lower than an entry's, `Durable::check` would reject the state at restart.
+        // With `TermPersisted` disabled, the current term is not saved. The last entry's term is saved in its place,
+        // because at restart `Durable::check` rejects a saved term that is lower than an entry's.
         let current_term = if term_persisted { self.current_term } else { self.log.last().term };
         self.request_save(current_term, if vote_persisted { self.voted_for } else { None }, effects);
     }

@@ -140,7 +140,7 @@ impl Durable {
 
     fn gap_before(&self, save: &Save) -> Option<Gap> {
         let (after, found) = (self.log.replay.last_save, save.number);
-        // Numbers begin at 1 after each restart, and a repeated save changes nothing.
+        // Besides the next save number, accept 1 (numbering begins again at a restart) and a repeat of the last save.
         if after != SaveNumber::ZERO && found > SaveNumber(1) && found != after && found != after.next() {
             return Some(Gap::Saves { found, after });
         }

@@ -56,8 +56,8 @@ impl Server {
             Err(reason) => {
                 effects.emit(|| Event::ElectionNotStarted { reason });
                 self.reset_timer(now, TimerReset::ElectionNotStarted, effects);
-                // A voter forgets its silent leader when it starts an election. A learner never starts one, so it
-                // forgets the leader here.
+                // After a timeout, the known leader may be gone. A voter clears `leader` by starting an election, but a
+                // learner never starts one, so clear it here.
                 if let Role::Follower { leader, .. } = &mut self.role
                     && !self.limits.0.legacy
                 {

@@ -193,7 +193,7 @@ pub enum Event {
         carried: usize,
         /// The number of entries in the append that were new to this log.
         appended: usize,
-        /// The index up to which this append verified the log.
+        /// The index up to which this append showed that the follower's log matches the leader's.
         match_index: Index,
     },
     /// A follower removed entries that conflict with the leader's.
@@ -277,7 +277,7 @@ pub enum Event {
     CatchUpAbandoned {
         /// The learner.
         learner: ServerId,
-        /// The number of its last round.
+        /// The number of the learner's last catch-up round, counted from 1.
         round: u32,
     },
     /// This server replaced the start of its log with a snapshot.
@@ -337,16 +337,16 @@ pub enum Event {
         asked_by: ServerId,
         /// The index that the read must reflect. `None` until the leader commits an entry of its own term.
         read_index: Option<Index>,
-        /// The round that must confirm the leadership.
+        /// The heartbeat round that a quorum must reply to before the read is answered.
         round: Round,
     },
-    /// A quorum replied to a round, which confirms that this server was leader when the round began.
+    /// A quorum replied to a heartbeat round, which confirms that this server was leader when the round began.
     ReadConfirmed {
         /// The server that requested the read.
         asked_by: ServerId,
         /// The index that the read must reflect.
         read_index: Index,
-        /// The round.
+        /// The heartbeat round.
         round: Round,
     },
     /// The leader confirmed a read by its lease, without a round of heartbeats.
@@ -355,7 +355,7 @@ pub enum Event {
         asked_by: ServerId,
         /// The index that the read must reflect.
         read_index: Index,
-        /// The end of the lease. No other server can be elected before then.
+        /// The end of the lease. With all rules enabled and bounded clock drift, no other server is elected earlier.
         lease_until: Time,
     },
     /// This follower asked its leader for a read index.
@@ -399,7 +399,7 @@ pub enum Event {
 pub enum NewConfiguration {
     /// It was appended to the log (P§6).
     Appended,
-    /// A later configuration was truncated from the log.
+    /// A later configuration was truncated from the log, so this earlier one applies again.
     Truncated,
     /// A snapshot was installed.
     Snapshot,
@@ -485,7 +485,8 @@ pub enum VoteRefusal {
         /// The time since that contact or start, in microseconds.
         us_ago: u64,
     },
-    /// The server is not a voter in its own configuration. This occurs only with a disabled rule.
+    /// This server is not a voter in its own configuration. This reason occurs only if the rule `PromotedLearnerVotes`
+    /// is disabled.
     NotAVoter,
     /// The voter's log is more up-to-date (P§5.4.1).
     OwnLogNewer {
@@ -562,7 +563,7 @@ pub enum CommitReason {
     LeaderCommitted {
         /// The leader's commit index.
         leader_commit: Index,
-        /// The index up to which the append verified this log.
+        /// The index up to which the leader's append showed that the two logs match.
         verified: Index,
     },
 }

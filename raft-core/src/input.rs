@@ -238,7 +238,7 @@ pub enum Rejected {
     AbsurdConflict {
         /// The index at which the logs differ.
         prev_log_index: Index,
-        /// The index in the hint.
+        /// The follower's hint: the index from which the leader should retry.
         conflict_index: Index,
     },
     /// The proposal would exceed [`Limits::uncommitted_bytes_max`](crate::Limits::uncommitted_bytes_max). The leader is

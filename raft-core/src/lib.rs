@@ -154,9 +154,9 @@
 //!
 //! A proposal or membership change stays pending while its leader neither commits nor steps down. Without
 //! [`Options::check_quorum`], a leader that is cut off does neither until the partition heals. With that option, such a
-//! leader steps down within twice the longest election timeout. While it adds a voter, this can take three times that
-//! timeout. A network that delivers heartbeats but drops entries also keeps proposals pending, so clients need their
-//! own timeout.
+//! leader steps down within twice the longest election timeout. A leader that is adding a voter can take three times
+//! that timeout to step down. A network that delivers heartbeats but drops entries also keeps proposals pending, so
+//! clients need their own timeout.
 //!
 //! ```
 //! use std::collections::VecDeque;
@@ -265,16 +265,17 @@
 //! # 11. Message validation
 //!
 //! Raft assumes that all servers follow the protocol. Still, each message is checked first, and rejected with the
-//! reason if it is malformed or contradicts this server's state. No message makes a server panic, replace committed entries or
-//! commit against the rules. See `message_checks.rs`. The transport must authenticate senders. A server cannot refuse
-//! all unknown senders: if its log is behind, it may not know the newest members.
+//! reason if it is malformed or contradicts this server's state. With all rules enabled, no message makes a server
+//! panic, replace committed entries or commit against the rules. See `message_checks.rs`. The transport must
+//! authenticate senders. A server cannot refuse all unknown senders: if its log is behind, it may not know the newest
+//! members.
 //!
 //! # 12. Events and disabled rules
 //!
 //! With [`Effects::observed`], every decision produces an [`Event`] with its reason, the values compared and the
 //! section of the paper or dissertation. [`Rule`] lists the rules of Raft that an implementation could omit by mistake.
 //! Wherever a rule applies, the code asks whether it is enabled. The feature `rule-switches` lets you disable rules to
-//! see the consequences. Without that feature, the switches add no machine code.
+//! see the consequences. Without that feature, every rule is enabled and the checks add no machine code.
 //!
 //! # 13. Building a service
 //!

@@ -21,8 +21,9 @@ pub struct Limits {
     /// [`COMMAND_OVERHEAD_BYTES`](Self::COMMAND_OVERHEAD_BYTES). While no command of its term is uncommitted, a
     /// proposal of any size is accepted.
     pub uncommitted_bytes_max: Option<usize>,
-    /// The length of the tail: the newest compacted entries, which stay in memory so that a slightly lagging follower
-    /// needs no snapshot. The tail is not saved, and is not part of [`Server::log`](crate::Server::log).
+    /// The number of newest compacted entries that stay in memory, so that a slightly lagging follower needs no
+    /// snapshot. These entries are called the tail. They are not saved, and are not part of
+    /// [`Server::log`](crate::Server::log).
     pub tail_entries: u64,
     /// The maximum bytes of commands in the [tail](Self::tail_entries). Its oldest entries are discarded until it fits.
     pub tail_bytes_max: Option<usize>,

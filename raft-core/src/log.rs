@@ -453,7 +453,7 @@ impl Log {
     #[cfg_attr(not(target_family = "wasm"), inline(always))]
     pub(crate) fn share(&mut self, from: Index, to: Index) -> Entries {
         match self.run_of(from).map(|at| &self.runs[at]) {
-            // Usually the range is exactly one run.
+            // Usually the range is exactly one stored slice of entries (a `Run`), which can be shared whole.
             Some(run) if run.first == from && run.end() == to.next() => run.entries.clone(),
             _ => self.share_part(from, to),
         }
@@ -581,7 +581,7 @@ impl Log {
         self.first_unmerged = self.runs.len();
     }
 
-    /// Merges the small runs at the end into one.
+    /// Merges the small runs (slices of consecutive entries) at the end of the log into one run.
     fn merge_small_runs(&mut self) {
         let [first, _, ..] = &self.runs[self.first_unmerged..] else { return };
         let first = first.first;

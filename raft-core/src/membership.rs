@@ -147,7 +147,8 @@ impl Server {
         self.stale_progress.extend(removed);
     }
 
-    /// Takes the next step of a membership change, once the latest configuration is committed.
+    /// Continues a membership change once the latest configuration is committed. The leader then promotes learners that
+    /// have caught up, leaves joint consensus, or steps down if it was removed.
     #[cfg_attr(not(target_family = "wasm"), inline(always))]
     pub(crate) fn continue_change(&mut self, now: Time, effects: &mut Effects) {
         let (index, _) = self.configurations.latest();

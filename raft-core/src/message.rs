@@ -82,7 +82,7 @@ pub enum Body {
     AppendEntriesReply {
         /// Whether the follower accepted the entries, and if not, where the logs differ.
         outcome: AppendOutcome,
-        /// The round of the request.
+        /// The heartbeat round copied from the request.
         round: Round,
     },
     /// A leader sends a chunk of its snapshot to a follower that needs compacted entries (P§7, Fig. 13).
@@ -109,7 +109,7 @@ pub enum Body {
         last_included_index: Index,
         /// Whether the follower needs more chunks.
         outcome: SnapshotOutcome,
-        /// The round of the request.
+        /// The heartbeat round copied from the request.
         round: Round,
     },
     /// A follower asks its leader for the index that it must apply before it answers a read (D§6.4).
@@ -133,8 +133,8 @@ pub enum Body {
 pub enum AppendOutcome {
     /// The follower accepted the append. The logs match up to `match_index`.
     Success {
-        /// The last index that this append verified: `prev_log_index` plus the number of its entries. The follower's
-        /// log may continue with entries from another leader.
+        /// The append's `prev_log_index` plus the number of its entries. After this index, the follower's log may
+        /// continue with entries from another leader.
         match_index: Index,
     },
     /// The entry before the new ones is missing or has another term. The fields let the leader skip back a whole term

@@ -167,7 +167,7 @@ impl Server {
         if prev.index >= base && !self.log.has(prev) {
             return Ok(());
         }
-        // Among the compacted entries, only the term of the last one is known.
+        // Of the compacted entries, only the last one, at `base`, has a known term to compare with the append.
         if prev.index < base && prev.index.plus(entries.len() as u64) >= base && entries.term() != base_term {
             return Err(Rejected::WouldEraseCommitted { index: base, commit_index: self.commit_index });
         }
@@ -200,7 +200,7 @@ impl Server {
                 return Err(Rejected::AbsurdConflict { prev_log_index: named, conflict_index });
             }
         }
-        // Only the leader of this term can check the index against its log. Other servers ignore the reply.
+        // Only this term's leader can check the reply's index (`named`) against its log. Others ignore the reply.
         if term == self.current_term
             && self.is_leader()
             && named > self.log.last_index()

@@ -111,8 +111,8 @@ pub(crate) struct SentData {
 }
 
 impl SentData {
-    /// How often the heartbeat timer must fire before data can count as lost. Once is not enough: that heartbeat may be
-    /// sent just after the data and overtake it.
+    /// How often the heartbeat timer must fire before data can count as lost. Once is not enough: the first heartbeat
+    /// may be sent just after the data and overtake it.
     const TIMEOUTS: u8 = 2;
 
     /// Starts tracking data that was just sent.
@@ -128,8 +128,8 @@ impl SentData {
         }
     }
 
-    /// Whether heartbeat `round` was sent long enough after the data. If so, data that its reply does not acknowledge
-    /// counts as lost.
+    /// Whether the heartbeat timer had fired twice between sending the data and sending heartbeat `round`. If so, data
+    /// that the reply to this heartbeat does not acknowledge counts as lost.
     pub(crate) fn is_overdue(&self, round: Round) -> bool {
         self.timeouts == Self::TIMEOUTS && round >= self.round
     }
@@ -286,7 +286,7 @@ pub struct CatchingUp {
     /// The new voters that have not caught up yet.
     pub learners: Vec<CatchUp>,
     /// Each learner must reply to this heartbeat round or a later one, to show that it is running. Zero if the change
-    /// appends an entry that adds learners: acknowledging that entry is proof enough.
+    /// appends an entry that adds learners, because acknowledging that entry shows the same.
     pub(crate) heartbeat_round: Unhashed<Round>,
 }
 

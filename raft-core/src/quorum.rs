@@ -21,7 +21,7 @@ impl Server {
         self
     }
 
-    /// The fixed quorum size for this server's role, or `None` if it counts majorities.
+    /// The fixed quorum size: for commits on a leader, otherwise for elections. `None` if quorums are majorities.
     pub(crate) fn quorum_size(&self) -> Option<usize> {
         let [commit, election] = self.quorum_sizes.0?;
         Some(if self.is_leader() { commit } else { election }.get().into())
@@ -77,7 +77,7 @@ impl Server {
         let has_saved = self.durable_index() >= index;
         let has_confirmed = |id| leading.follower(id).is_some_and(|follower| follower.match_index >= index);
         let mut tally = self.tally(|id| if id == self.id { has_saved } else { has_confirmed(id) });
-        // If several rules are disabled, give them the same precedence as `reached_by_quorum` does, so that both agree.
+        // This tally must agree with the commit decision. So test the disabled rules in `reached_by_quorum`'s order.
         if !self.follows(Rule::QuorumIsMoreThanHalf) {
             tally.old = None;
         } else if self.follows(Rule::JointNeedsBothMajorities) && self.counts_itself_though_removed() {

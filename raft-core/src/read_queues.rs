@@ -158,8 +158,8 @@ impl ForwardedReads {
     pub(crate) fn applied(&self, last_applied: Index) -> Vec<u64> {
         let mut serials = Vec::new();
         for &(_, serial) in self.answered.iter().take_while(|(read_index, _)| *read_index <= last_applied) {
-            // The insertion is nearly always at the end. A later read has a lower read index only if the requests
-            // reached the leader out of order.
+            // `answered` is sorted by read index, so re-sort by serial number. The insertion is nearly always at the
+            // end, because the two orders differ only if the requests reached the leader out of order.
             serials.insert(serials.partition_point(|&other| other < serial), serial);
         }
         serials

@@ -58,7 +58,8 @@ impl Server {
         self.release_confirmed_reads(now, effects);
     }
 
-    /// The end of this leader's lease, on its own clock (D§6.4.1). Until then, no other server can be elected.
+    /// The end of this leader's lease, on its own clock (D§6.4.1). With all rules enabled and bounded clock drift, no
+    /// other server can be elected until then.
     ///
     /// `None` unless this server leads, has lease reads enabled and holds a lease at `now`.
     #[must_use]
@@ -68,7 +69,8 @@ impl Server {
         if !self.options.lease_reads || ended {
             return None;
         }
-        // A follower that replied grants no vote for the shortest election timeout, but its clock may run faster.
+        // A follower that replied to a heartbeat grants no vote for the shortest election timeout. Its clock may run
+        // faster than the leader's, so shorten the lease by the maximum drift.
         let drift = if self.follows(Rule::LeaseRespectsDrift) { self.options.clock_drift_ppm_max } else { 0 };
         // The timeout is at most an hour, so the product cannot overflow.
         let duration_us = self.options.election_timeout_us_min * 1_000_000 / (1_000_000 + drift);

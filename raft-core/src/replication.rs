@@ -24,8 +24,8 @@ use crate::{
 };
 
 /// The rules that keep matchIndex correct. If all are enabled, a follower that lacks an acknowledged entry has a disk
-/// fault, and the leader resets its matchIndex. If any is disabled, the leader skips the reset, which would hide the
-/// consequences of disabling the rule.
+/// fault, and the leader resets its matchIndex. If any is disabled, the leader skips the reset, because a reset would
+/// hide the consequences of disabling the rule.
 const MATCH_INDEX_RULES: [Rule; 10] = [
     Rule::AckBoundedByLog,
     Rule::AckNamesWhatAppendReached,
@@ -154,8 +154,8 @@ impl Server {
         let due = now.plus(self.options.heartbeat_us);
         let (leases, repeats_data) = (self.options.lease_reads, self.limits.0.heartbeats_repeat_data);
         let Some(leading) = self.leading_mut() else { return };
-        // Data counts as lost only after the heartbeat timer has fired twice. Rounds for reads must therefore not
-        // postpone the timer, or frequent reads would keep it from ever firing.
+        // A lost probe or snapshot chunk is resent only after the heartbeat timer has fired twice. Heartbeats for reads
+        // must therefore not postpone the timer, or frequent reads would keep it from ever firing.
         if cause == RoundCause::Timer || repeats_data {
             leading.heartbeat_due = due;
         }
@@ -354,8 +354,8 @@ impl Server {
         } else if !follower.is_new_conflict(prev_log_index) {
             return effects.emit(|| Event::ReplyIgnored { from: id, reason: Ignored::AnsweredAlready });
         }
-        // Clamp the hint, so that nextIndex decreases but stays above matchIndex. Probing then ends even if hints are
-        // wrong.
+        // Clamp the retry index, so that nextIndex decreases but stays above matchIndex. The search for a matching
+        // entry then ends even if the follower's hints are wrong.
         let next_index = hint.min(prev_log_index).max(follower.match_index.next());
         follower.probe_from(next_index);
         if !hint_is_no_match {

@@ -58,7 +58,7 @@ pub struct ElectionTimer {
 /// The caller drives it: pass the time and an [`Input`](crate::Input) to [`step`](Self::step), then execute the
 /// [`Effects`](crate::Effects). The server does no I/O and is deterministic: the same inputs give the same effects.
 ///
-/// Invariants, beyond those of each field's type:
+/// Invariants with all rules enabled, beyond those of each field's type:
 /// - `commit_index` is at most the last index, and no entry at or before it is ever replaced;
 /// - `last_applied` equals `commit_index` between steps: the step that commits an entry also emits its `Effect::Apply`;
 /// - every term in the log is at most `current_term`;

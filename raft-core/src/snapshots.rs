@@ -153,8 +153,8 @@ impl Server {
         let Some(leading) = self.leading_mut() else { return false };
         let follower = &mut leading.followers[position];
         let Flow::Snapshot { last_included_index, offset: acknowledged } = &mut follower.flow else { return false };
-        // With `heartbeats_repeat_data`, heartbeats resend lost chunks anyway. It then remains to detect a follower
-        // that lost its received chunks in a restart. Such a follower asks for offset zero again.
+        // With `heartbeats_repeat_data`, heartbeats resend chunks that the network lost. The only loss to detect is
+        // then a restart of the follower, which discards its received chunks and asks for offset zero again.
         let is_lost =
             if repeats_data { offset == 0 && *acknowledged > 0 } else { follower.sent_data.0.is_overdue(round) };
         if *last_included_index != snapshot_index || (offset <= *acknowledged && !is_lost) {

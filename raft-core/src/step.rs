@@ -66,7 +66,7 @@ impl Server {
         options.check().map_err(InvalidStart::Options)?;
         durable.check()?;
         let Durable { current_term, voted_for, snapshot, mut log } = durable;
-        // The log remembers the number of its last save, to detect a missing save (a `Gap`). Save numbers restart now,
+        // The log stores the number of its last save, to detect a missing save (a `Gap`). Save numbers restart now,
         // so clear that number. Otherwise a `Durable` built from a copy of this log could report a false `Gap`.
         log.replay = Replay::default();
         let base = snapshot.as_ref().map_or_else(|| Arc::new(configuration), |snapshot| snapshot.configuration.clone());

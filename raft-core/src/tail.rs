@@ -22,8 +22,8 @@ impl Server {
         for (_, entries) in self.log.between(Index::ZERO, upto) {
             tail.push(entries);
         }
-        // Lower `usual_base` from `upto` until the limit `tail_entries` or `tail_bytes_max` is reached. The entries
-        // after `usual_base` fit both limits; older ones are discarded unless `extend_tail` keeps them for a follower.
+        // Count back from `upto` to find the newest entries that fit `tail_entries` and `tail_bytes_max`. They follow
+        // index `usual_base`. Older ones are discarded unless `extend_tail` keeps them for a follower.
         let (mut usual_base, mut room) = (upto, limits.tail_bytes_max.unwrap_or(usize::MAX));
         while upto.since(usual_base) < limits.tail_entries
             && let Some(left) = tail.get(usual_base).and_then(|entry| room.checked_sub(entry.payload.bytes()))

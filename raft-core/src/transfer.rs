@@ -42,8 +42,8 @@ impl Server {
     /// With `Limits::transfer_on_removal`, the leader rejects proposals once it has a successor, so its log stops
     /// growing. When the last entry commits, the successor has the whole log and can win the election.
     ///
-    /// Returns `None` while the log has no entry of this term, as can happen without `noop_on_election`. Such a leader
-    /// must accept a proposal, because its removal commits only together with an entry of this term.
+    /// Returns `None` while the log has no entry of this term, as can happen without `noop_on_election`. The leader's
+    /// removal is then from an earlier term, and commits only with an entry of this term. So it must accept proposals.
     pub(crate) fn successor(&self) -> Option<&Progress> {
         if self.configuration.is_voter(self.id) || self.log.last().term != self.current_term {
             return None;

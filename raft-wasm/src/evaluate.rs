@@ -52,7 +52,7 @@ impl Evaluator {
         }
         self.target = target;
         let has_reached_target = self.replay.advance_to(target, max_steps);
-        // A violation stopped the replay before the target. The original run got further, so continue as it did.
+        // A violation stopped the replay before the target. The original run continued past it, so do the same.
         if self.replay.world().is_stopped() && self.replay.world().now().0 < target.time_us {
             self.replay.continue_after_violation();
             return Ok(None);

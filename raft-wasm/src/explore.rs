@@ -30,7 +30,7 @@ struct EpochView {
     strategy: &'static str,
     runs: u64,
     actions: u64,
-    /// The number of distinct states reached. Counted only if `strategy` is the coverage-guided one.
+    /// The number of distinct states reached. Counted only by the strategy that steers runs to new states (`Coverage`).
     states: u64,
     found: Vec<FoundView>,
 }
@@ -125,7 +125,8 @@ struct ProgressView {
     property: Option<&'static str>,
 }
 
-/// The limit for stored states, in bytes. WebAssembly gets 256 MiB, but a growing hash table briefly needs two buffers.
+/// The limit for stored states, in bytes. It is well below the module's 256 MiB of memory, because a growing hash table
+/// briefly holds both its old and its new buffer.
 const MEMORY_MAX: u64 = 160_000_000;
 
 #[wasm_bindgen]

@@ -23,7 +23,7 @@ use crate::state::{CutView, WallView};
 
 #[wasm_bindgen]
 extern "C" {
-    /// `Program` of web/src/programs/hosted/types.ts.
+    /// The JavaScript object that runs the user's servers: the type `Program` in web/src/programs/hosted/types.ts.
     pub type Servers;
     #[wasm_bindgen(method, catch)]
     fn step(this: &Servers, server: u32, own_us: f64, command: &str, world_us: f64) -> Result<String, JsValue>;
@@ -109,7 +109,8 @@ impl HostedRun {
         Ok(Self { servers: cluster.servers, replayer: Replayer::new(cluster) })
     }
 
-    /// Runs a schedule, and returns its trace lines as a JSON list. The first `known` lines are left out.
+    /// Runs a schedule (a seed, network settings and timed actions), and returns its trace lines as a JSON list. The
+    /// first `known` lines are left out.
     pub fn lines(&mut self, servers: &Servers, schedule: &JsValue, known: f64) -> Result<String, JsValue> {
         let (schedule, known) = (read_schedule(schedule, self.servers)?, small_number(known, "known")? as usize);
         Bridge::run(servers, |program| self.replayer.lines(program, &schedule, known)).map(|lines| text(&lines))
@@ -120,7 +121,7 @@ impl HostedRun {
 #[derive(Serialize)]
 struct OutcomeView<'a> {
     coverage: &'a Coverage,
-    /// The number of inputs that had an effect.
+    /// The number of the run's scheduled actions, such as crashes, that had an effect.
     took_effect: usize,
     failure: Option<&'a Failure>,
     /// Settings for a further search that ignores failures of the same kind as `failure`.

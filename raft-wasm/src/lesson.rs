@@ -24,7 +24,8 @@ impl Lesson {
         small_result(&lesson::scene_files(text).map_err(refuse)?)
     }
 
-    /// Writes the text of a new lesson, with one step per bookmark of `scenario`. The last step ends at `end_us`.
+    /// Writes the text of a new lesson, with one step per bookmark (named moment) of `scenario`. The last step ends at
+    /// `end_us`.
     pub fn draft(scenario: &JsValue, end_us: f64) -> Result<String, JsValue> {
         lesson::draft(&read_scenario(scenario)?, whole_number(end_us, "end_us")?).map_err(refuse)
     }
@@ -59,7 +60,7 @@ impl Lesson {
         format!("{:08x}", self.0.definition().id())
     }
 
-    /// What the page needs to present a step. This includes the scenario that the learner starts from, the run that
+    /// What the page needs to present a step. This includes the scenario that the student starts from, the run that
     /// the lesson's author prepared, and the correct answers.
     pub fn plan(&self, step: f64) -> Result<JsValue, JsValue> {
         small_result(self.0.plan(index(step)?).map_err(refuse)?)
@@ -70,7 +71,7 @@ impl Lesson {
         small_result(self.0.scene(index(step)?).map_err(refuse)?)
     }
 
-    /// Checks whether the learner's run, given as `scenario`, has solved the step by `now_us`.
+    /// Checks whether the student's run, given as `scenario`, has solved the step by `now_us`.
     /// A scenario omits the inputs that the simulator rejected, so pass those inputs in `refused`.
     pub fn judge(&self, step: f64, scenario: &JsValue, refused: &JsValue, now_us: f64) -> Result<JsValue, JsValue> {
         let refused = read_inputs(refused)?;
@@ -78,7 +79,8 @@ impl Lesson {
         small_result(&verdict.map_err(refuse)?)
     }
 
-    /// Advice for a learner whose `inputs` have not yet solved a step's task. `now_us` and `events` are as in `seek`.
+    /// Advice for a student whose `inputs` have not yet solved a step's task. The student's run is at the time
+    /// `now_us`, after the first `events` events of that microsecond.
     pub fn advise(&self, step: f64, inputs: &JsValue, now_us: f64, events: f64) -> Result<JsValue, JsValue> {
         let now = Moment { time_us: whole_number(now_us, "now_us")?, events: small_number(events, "events")? };
         small_result(&self.0.advise(index(step)?, &read_inputs(inputs)?, now).map_err(refuse)?)
@@ -89,7 +91,7 @@ impl Lesson {
         small_result(&self.0.advise_on_range(index(step)?, read_range(min_ms, max_ms)?).map_err(refuse)?)
     }
 
-    /// Whether the learner's `run` has met a goal of the challenge, an extra task after the lesson, by `now_us`.
+    /// Whether the student's `run` has met a goal of the challenge, an extra task after the lesson, by `now_us`.
     /// `part` is the index of the goal. `before` is the run as it was at the end of the lesson.
     /// Only the time from the first difference between `run` and `before` counts.
     pub fn meets_challenge(&self, part: f64, before: &JsValue, run: &JsValue, now_us: f64) -> Result<bool, JsValue> {
@@ -97,7 +99,7 @@ impl Lesson {
         Ok(self.0.meets_challenge(index(part)?, &before, &run, whole_number(now_us, "now_us")?))
     }
 
-    /// For a step that asks the learner to select things, such as servers or log entries: checks the selection `picks`.
+    /// For a step that asks the student to select things, such as servers or log entries: checks the selection `picks`.
     pub fn pick(&self, step: f64, picks: &JsValue) -> Result<JsValue, JsValue> {
         let picks = tree(picks).and_then(Point::read_picks).map_err(type_error)?;
         small_result(&self.0.pick(index(step)?, &picks).map_err(refuse)?)
@@ -108,7 +110,7 @@ impl Lesson {
         self.0.measure(index(step)?, read_range(min_ms, max_ms)?).map_err(refuse)
     }
 
-    /// Encodes the learner's finished steps as a completion code, a string that the learner can hand in.
+    /// Encodes the student's finished steps as a completion code, a string that the student can hand in.
     pub fn code(&self, work: &JsValue) -> Result<String, JsValue> {
         self.0.code(&tree(work).and_then(Work::read_list).map_err(type_error)?).map_err(refuse)
     }

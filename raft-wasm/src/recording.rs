@@ -201,7 +201,7 @@ impl Recording {
     }
 
     /// Like `Playground.server`, with two more fields. The bits of `unknown` mark values that the trace does not show.
-    /// `silent_since_ms` is the time of the server's last line, if its log ends early.
+    /// `silent_since_ms` is the time of the server's last line in the input, if its lines end before the trace does.
     pub fn server(&self, server: f64) -> Result<JsValue, JsValue> {
         tree_to_js(state::server(self.view(), server_id(server)?, false))
     }
@@ -320,8 +320,8 @@ impl Recording {
 #[cfg(any(test, feature = "hosted"))]
 #[wasm_bindgen]
 impl Recording {
-    /// Finds the step that broke a Raft rule and probably explains why `follower` keeps refusing its leader's requests.
-    /// The result has the format of a violation's `cause`. Null if no such step is found.
+    /// Finds the event that broke a Raft rule and probably made `follower` keep refusing its leader's requests.
+    /// The result has the format of a violation's `cause`. Null if no such event is found.
     pub fn cause_of_refusals(&self, follower: u32) -> Result<JsValue, JsValue> {
         let cause = self.view().cause_of_refusals(raft_core::ServerId(follower));
         small_result(&cause.map(|cause| findings::CauseView::of(&cause, self.view())))

@@ -12,7 +12,7 @@ pub(crate) const ENTRY_SLOTS: usize = 12;
 /// The value of `timer_left` and `timer_total` for a server without an election timer.
 pub(crate) const NO_TIMER: u32 = u32::MAX;
 
-// A log entry is one `u32`: its term, plus these bits.
+// A log entry is one `u32`: its term, plus `NO_OP_BIT` for a no-op or `MEMBERS_BIT` for a configuration.
 pub(crate) const NO_OP_BIT: u32 = 1 << 31;
 /// The entry is a configuration.
 pub(crate) const MEMBERS_BIT: u32 = 1 << 30;
@@ -24,7 +24,7 @@ pub(crate) const LEARNER: u32 = 4;
 /// The configuration is joint.
 pub(crate) const JOINT: u32 = 8;
 
-/// The bit of `Header::flags` for a violated property.
+/// The bit of `Header::flags` that is set if the run has violated a checked property.
 pub(crate) const VIOLATED: u32 = 1;
 
 /// The value of `ServerRecord::up` for a paused server.

@@ -67,14 +67,15 @@ fn a_run_has_the_native_fingerprint_with_any_frame_rate() {
         for rate in [60.0, 144.0, 1000.0] {
             let mut playground = Playground::new(scenario()).unwrap();
             let step = (1_000_000.0_f64 / rate).floor();
-            // A violation stops the simulated time, so a loop that waits for `until` might never end. Count the calls.
+            // A violation stops the simulated time, so a loop that waits for `until` might never end. Make a fixed
+            // number of calls instead.
             for _ in 0..(until / step).ceil() as u32 {
                 let rest = until - playground.time_us();
                 playground.advance(step.min(rest).into(), None).unwrap();
             }
             assert_eq!(playground.fingerprint(), expected, "run {at} in steps of 1/{rate} s");
         }
-        // `step` could pass the end time, so the second half uses `advance`.
+        // Run the first half event by event. `step` could pass the end time, so the second half uses `advance`.
         let mut playground = Playground::new(scenario()).unwrap();
         while playground.time_us() < until / 2.0 {
             playground.step();

@@ -25,7 +25,7 @@ impl TimeSlice {
         Self { end_ms: now_ms() + length_ms }
     }
 
-    /// Always false if `length_ms` was 0, negative or NaN.
+    /// Always false if the `length_ms` passed to `start` was 0, negative or NaN.
     pub(crate) fn has_time_left(&self) -> bool {
         now_ms() < self.end_ms
     }

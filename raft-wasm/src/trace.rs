@@ -45,7 +45,7 @@ impl Trace {
         // So `advance` runs to one microsecond before the target. Then `run_until` does the rest, without `max_steps`.
         let is_near_end = self.target.time_us.checked_sub(1).is_none_or(|before| {
             let advanced = self.world.advance(before.saturating_sub(self.world.now().0), max_steps);
-            // A violation stopped the replay before the target. The original run got further, so continue as it did.
+            // A violation stopped the replay before the target. The original run continued past it, so do the same.
             if advanced.violation && self.world.now().0 < self.target.time_us {
                 self.world.continue_after_violation();
                 return false;

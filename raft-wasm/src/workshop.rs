@@ -14,7 +14,7 @@ use crate::hosted::{harm_after, parse, read_schedule, text};
 
 #[wasm_bindgen]
 extern "C" {
-    /// `Interpreter` of web/src/programs/interpreters/interpreter.ts.
+    /// The JavaScript object that runs the user's code. See web/src/programs/interpreters/interpreter.ts.
     pub type Interpreter;
     #[wasm_bindgen(method, catch)]
     fn step(this: &Interpreter, line: &str) -> Result<String, JsValue>;
@@ -28,7 +28,7 @@ impl Guest for Interpreter {
     }
 }
 
-/// The tests of one stage.
+/// The tests of one stage of the exercise "Build your own Raft".
 #[derive(Serialize)]
 struct StageOutline {
     name: &'static str,
@@ -173,7 +173,8 @@ impl WorkshopRun {
         Ok(Self { servers: cluster.servers, replayer: Replayer::new(cluster), program: Handlers::watched(hooked) })
     }
 
-    /// Runs a schedule, and returns its trace lines as a JSON list. The first `known` lines are left out.
+    /// Runs a schedule (a seed, network settings and timed actions), and returns its trace lines as a JSON list. The
+    /// first `known` lines are left out.
     pub fn lines(&mut self, schedule: &JsValue, known: f64) -> Result<String, JsValue> {
         let (schedule, known) = (read_schedule(schedule, self.servers)?, small_number(known, "known")? as usize);
         self.replayer.lines(&mut self.program, &schedule, known).map(|lines| text(&lines)).map_err(program_error)

@@ -21,11 +21,13 @@ const FATE_UNKNOWN: u32 = 3;
 const INFERRED: u32 = 4;
 /// The message's kind is not recognised.
 const KIND_UNKNOWN: u32 = 8;
-/// The number of entries in the message is unknown, and `entries` is 0. In a simulated run, this bit belongs to the
-/// last index, which is 0 for a message without entries, so the two meanings never meet.
+/// The number of entries in the message is unknown, and `entries` is 0. A simulated run uses the same bit as part of an
+/// append's last index (`LAST_INDEX_SHIFT`). It never sets the bit while `entries` is 0, so the page can distinguish
+/// the two uses.
 const ENTRIES_UNKNOWN: u32 = 16;
 
-/// The `FollowerRecord::flow` for "replicating". Every follower gets it, because traces do not show the real mode.
+/// The `FollowerRecord::flow` for "replicating". It is used for every follower, because traces do not show whether a
+/// leader is probing, replicating or sending a snapshot.
 const REPLICATES: u32 = 2;
 
 /// A frame with an extra `u32` per server, whose bits mark the values that the trace does not show.

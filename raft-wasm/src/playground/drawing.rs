@@ -62,7 +62,7 @@ impl Playground {
     }
 }
 
-/// Reads a flat list whose rows have `width` numbers each.
+/// Reads a flat list of items, such as points, that consist of `width` numbers each.
 fn rows(value: &JsValue, name: &str, width: usize) -> Result<Vec<u16>, JsValue> {
     let numbers = list(value, name, pixels)?;
     if !numbers.len().is_multiple_of(width) {

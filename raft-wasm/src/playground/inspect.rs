@@ -46,7 +46,7 @@ impl Playground {
     }
 
     /// The index up to which a server's entries are committed, even if the server does not know that yet.
-    /// Also lists the entries that it recently deleted because they conflicted with a leader's.
+    /// Also lists the entries that the server recently deleted because they conflicted with a leader's.
     /// Null if there is no such server.
     #[wasm_bindgen(unchecked_return_type = "LogFacts | null")]
     pub fn log_facts(&self, server: Number) -> Result<JsValue, JsValue> {
@@ -69,7 +69,8 @@ impl Playground {
         Ok(until.map_or(0, |until| until.0) as f64)
     }
 
-    /// The sides of a partition, each with its leader and whether it can commit. A connected cluster is one group.
+    /// The sides of a partition, each with its leader and whether that side can commit. A connected cluster is returned
+    /// as a single side.
     #[wasm_bindgen(unchecked_return_type = "Group[]")]
     pub fn groups(&self) -> Result<JsValue, JsValue> {
         to_js(&self.history.world().groups())

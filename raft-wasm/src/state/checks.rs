@@ -8,12 +8,12 @@ use serde::Serialize;
 #[derive(Serialize)]
 pub(crate) struct CheckView {
     property: Property,
-    /// The section of the paper or dissertation that states it.
+    /// The section of the paper or dissertation that states the property.
     section: Section,
     conclusion: Conclusion,
-    /// If its check has examined nothing yet, a fact that it would examine.
+    /// The event, such as a commit, that must occur before the property can be checked. Null once it has occurred.
     need: Option<Need>,
-    /// Whether it is not checked, because it states a rule that is disabled.
+    /// Whether the property's check is skipped, because the property only restates a rule that is disabled.
     is_disabled: bool,
 }
 

@@ -39,14 +39,14 @@ impl RecordedViolationView {
     }
 }
 
-/// The step that probably led to a violation.
+/// A server's action that broke a rule of Raft, and probably led to a violation.
 #[derive(Serialize)]
 pub(crate) struct CauseView {
     #[serde(flatten)]
     kind: DepartureKind,
     server: ServerId,
     time_us: Time,
-    /// A description of the step, in English.
+    /// A description of the server's action, in English.
     text: String,
     /// `moment` and `source` are `None` if the event is outside the part of a long trace that is kept for playback.
     moment: Option<Moment>,

@@ -40,7 +40,7 @@ pub(crate) struct ReadingView<'a> {
     reception: Option<ReceptionView<'a>>,
 }
 
-/// How the receiver handled a message. `before` and `after` are its states, with only a short excerpt of its log.
+/// How the receiver handled a message. `before` and `after` are the receiver's states, with only part of its log.
 #[derive(Serialize)]
 struct ReceptionView<'a> {
     at_us: Time,
