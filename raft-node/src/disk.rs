@@ -21,10 +21,11 @@ const OLD_FILES: &str = "before-recovery-";
 const NEW_LOG: &str = "raft.log.new";
 /// A copy of the latest torn record, for the operator. The server never reads it.
 const TORN_RECORD: &str = "raft.log.torn";
-/// The file grows by this number of zero bytes at a time. A sync that only overwrites zeros need not update the size.
+/// The file grows by this number of zero bytes at a time. Later records overwrite those zeros, so their syncs need not
+/// update the file's size.
 const ZEROS_BYTES: usize = 256 << 10;
-/// The event loop waits for the disk once the queue has this number of saves, or of command bytes. A leader can commit
-/// with its followers' disks alone, so nothing else would bound the queue.
+/// The event loop waits for the disk once the unsynced saves reach this number, or `UNSYNCED_BYTES_MAX` of commands. A
+/// leader can commit with its followers' disks alone, so nothing else would bound the queue of saves.
 const UNSYNCED_MAX: usize = 1_024;
 const UNSYNCED_BYTES_MAX: usize = 16 << 20;
 
@@ -117,7 +118,7 @@ impl LockedDir {
         Ok(entries.flatten().filter_map(number).max().unwrap_or(0))
     }
 
-    /// Deletes the refusal file. After a recovery it concerns only the old files, whose subfolder has a copy of it.
+    /// Deletes the file that prevents this server from starting. A recovery has kept a copy of it with the old files.
     pub(crate) fn discard_refusal(&self) -> Result<(), Error> {
         let path = self.path.join(identity::REFUSAL_FILE);
         match fs::remove_file(&path) {
@@ -242,7 +243,7 @@ impl LogFile {
 fn read(path: &Path, expected: Owner) -> Result<(Content, Option<TornRecord>), Error> {
     let file = match fs::read(path) {
         Err(error) if error.kind() == ErrorKind::NotFound => {
-            // With its identity intact, peers would accept this folder, although its votes and entries are gone.
+            // With only the log missing, peers would accept this folder, although its votes and entries are gone.
             ensure!(
                 !path.with_file_name(identity::FILE).try_exists()?,
                 "it is missing, but the folder was in use. Replace this server by one with a new id and an empty \

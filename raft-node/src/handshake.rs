@@ -39,7 +39,8 @@ impl Introduction {
         Self { identity, members: None, standing: None }
     }
 
-    /// The sender's standing. Version 0.1.3 sends none and never stops for another cluster, so it counts as in use.
+    /// The sender's [`Standing`]. Version 0.1.3 sends none and never stops for another cluster, so such a sender is
+    /// treated as having changes and having had a leader.
     pub(crate) fn standing(&self) -> Option<Standing> {
         let in_use = |members: Members| Standing { voters: members.ids, has_changes: true, has_had_leader: true };
         self.standing.clone().or_else(|| self.members.clone().map(in_use))
@@ -70,7 +71,7 @@ impl Handshakes {
         self.introduction.borrow().identity.clone()
     }
 
-    /// Updates the standing without triggering new handshakes, because members of the same cluster do not read it.
+    /// Updates the [`Standing`] that handshakes send. Does not reconnect, because only other clusters read it.
     pub(crate) fn set_standing(&self, standing: Standing) {
         self.introduction.send_if_modified(|own| {
             own.standing = Some(standing);
@@ -111,7 +112,7 @@ impl Handshakes {
         let own = self.introduction.borrow().clone();
         match &admitted {
             Ok(_) => connection.send_json(&has_identity.then_some(own)).await?,
-            // Send this identity, so that the peer detects the mismatch and learns whether its own folder is the cause.
+            // Send this server's identity, so that the peer sees the mismatch, and whether its folder is the cause.
             Err(error) if has_identity && error.is::<Mismatch>() => connection.send_json(&own).await?,
             Err(error) => connection.send_json(&format!("{error:#}")).await?,
         }

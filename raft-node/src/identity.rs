@@ -108,7 +108,7 @@ impl Identity {
         }
     }
 
-    /// Adds the record of a recovery by version 0.1.3, if the log still shows it.
+    /// Version 0.1.3 stored no [`Recovery`] in the identity. Reconstructs it from the log, if that is still possible.
     pub(crate) fn completed_by(mut self, content: &Content) -> Self {
         if self.is_recovered() && self.recovery.is_none() {
             self.recovery = Recovery::from_unstarted_log(content);
@@ -222,7 +222,7 @@ impl Identity {
                 "{own} and {peer} know each other by other folders, so they belong to different clusters. \
                  Check --dir and --peers of both"
             ),
-            // Each of the third server's two folders may have completed a majority, for different entries.
+            // The third server may have helped to commit different entries with each of its two folders.
             (false, false) => format!(
                 "{own} and {peer} know {third} by different folders, so their histories may differ. \
                  Keep the servers that have your data, and replace the others by servers with new ids"
@@ -240,7 +240,8 @@ impl Origin {
                 if ours.is_empty() || theirs.is_empty() {
                     return shared(voters, their_voters) > 0;
                 }
-                // Version 0.1.0 could add a server that had other founders. Members may change between two upgrades.
+                // Under version 0.1.0, members of one cluster could list different founders, so also compare the
+                // voters. A shared majority is enough, because the voters may change between two servers' upgrades.
                 ours == theirs || 2 * shared(voters, their_voters) > voters.len().max(their_voters.len())
             }
             (Self::Upgraded { founders, voters }, Self::Founded(list))

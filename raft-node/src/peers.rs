@@ -104,8 +104,8 @@ impl Peers {
         results.into_iter().filter_map(|result| result.err()?.downcast().ok()).collect()
     }
 
-    /// Keeps connections to these servers open even without messages, so that an empty folder is refused before its
-    /// first election. This is skipped with a relay, which would accept every connection anyway.
+    /// Keeps connections to these servers open even without messages, so that a server that has lost its folder is
+    /// refused before its first election. This is skipped with a relay, which would accept every connection anyway.
     pub(crate) fn set_members(&mut self, members: &[ServerId]) {
         let kept = members.iter().copied().filter(|&id| id != self.own && self.relay.is_none()).collect();
         let before = std::mem::replace(&mut self.kept, kept);

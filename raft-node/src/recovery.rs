@@ -99,7 +99,8 @@ impl Survivor {
         self.recovery().is_some_and(|recovery| recovery.source == self.log.last())
     }
 
-    /// The entry by which folders are compared. A recovery alone must not make a stale folder look newer.
+    /// The last entry, by which the operator picks the most recent folder. A recovery raises the index, so until a
+    /// client changes something, this is the last entry from before the recovery.
     fn position(&self) -> EntryId {
         self.unchanged_recovery().map_or(self.log.last(), |recovery| recovery.source)
     }

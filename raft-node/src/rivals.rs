@@ -19,7 +19,7 @@ use crate::handshake::{Introduction, Standing};
 use crate::identity::Identity;
 use crate::wire::{self, Hello};
 
-/// The sender id in the search's handshakes. No server has this id, so they replace no member's address.
+/// The sender id in the search's handshakes. No server has this id, so the receiver overwrites no member's address.
 const NOBODY: ServerId = ServerId(0);
 /// No new searches start while this number are running, because any stranger's handshake can trigger one.
 const QUESTIONS_MAX: usize = 64;
@@ -104,7 +104,7 @@ impl Asker {
 
         let mut answers = JoinSet::new();
         for &voter in standing.voters.iter().filter(|&&voter| voter != peer) {
-            // The recovered server's old folder may run elsewhere under the same id, so that id is asked too.
+            // Do not skip this server's own id: its folder from before the recovery may be running elsewhere.
             let addresses = [self.given.get(&voter), first.identity.addresses.get(&voter)];
             for address in addresses.into_iter().flatten() {
                 let (asker, address) = (self.clone(), address.clone());

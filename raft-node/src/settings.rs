@@ -160,7 +160,8 @@ impl Settings {
     fn limits(&self) -> Limits {
         let mut limits = Limits::RECOMMENDED;
         limits.tail_entries = limits.tail_entries.min(self.snapshot_entries / 2);
-        // `raft-sim cluster` sets `log_entries_max`: its checks must hold every entry that a leader can still send.
+        // `raft-sim cluster` sets `log_entries_max`. It needs a fixed limit on the entries kept for slow followers,
+        // because its checks store every entry that a leader can still send.
         limits.adaptive_tail = self.log_entries_max.is_none();
         limits
     }

@@ -90,7 +90,7 @@ fn an_empty_folder_cannot_elect_a_server_that_lacks_a_write() {
 fn an_empty_folder_asks_the_founders_before_its_first_election() {
     let (mut cluster, _) = settled("asks");
     cluster.kill(1);
-    // With a relay and no elections, the survivor connects to nobody, and S2 connects only for its first handshakes.
+    // With `--via` and no elections, S1 connects to nobody, and S2 connects only for the handshakes at its start.
     let relay = cluster.peer_address(1);
     let start =
         |cluster: &mut Cluster, id| cluster.start_with(id, cluster.command(id, &[NO_ELECTIONS, ("--via", &relay)]));
@@ -123,7 +123,7 @@ fn a_survivor_keeps_its_log_from_a_cluster_that_was_founded_without_it() {
     cluster.put("first", "other");
     cluster.start(1);
     (1..=3).for_each(|id| cluster.wait_for_output(id, REPLACED));
-    // To S2 and S3, the survivor looks like a single foreign folder, so it must not stop them.
+    // S2 and S3 cannot distinguish S1 from a server with a wrong folder, so they must keep serving.
     cluster.put("second", "other");
 
     (1..=3).for_each(|id| cluster.kill(id));

@@ -87,7 +87,7 @@ fn a_new_member_reaches_a_leader_whose_old_address_is_in_the_log() {
     let mut cluster = Cluster::started("moved-member", 1);
     cluster.add(2);
     cluster.remove(1);
-    // The new member gets the old address in a snapshot, and must answer before it gets the new one.
+    // The new member gets S2's old address in a snapshot, and must reply to S2 before the log brings the new address.
     wait_for("a snapshot", || (cluster.status(cluster.put("x", "1"))["snapshot"] != 0).then_some(()));
     cluster.relocate(2);
     cluster.announce(2);

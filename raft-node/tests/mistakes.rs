@@ -137,7 +137,8 @@ impl Operator<'_> {
 
     fn wipe_two(&mut self, a: u32, b: u32) {
         [a, b].iter().for_each(|&id| self.unmount(id));
-        // A survivor that is not in their --peers must reach them before they elect a leader, even on a loaded machine.
+        // Disable elections: `a` and `b` must not elect a leader before the third server reaches them. They cannot ask
+        // that server if it is not in their --peers, and a loaded machine may delay its connection.
         [a, b].iter().for_each(|&id| self.cluster.start_with(id, self.cluster.command(id, &[NO_ELECTIONS])));
         [a, b].iter().for_each(|&id| self.cluster.wait_for_failure(id));
         [a, b].iter().for_each(|&id| self.mount(id));

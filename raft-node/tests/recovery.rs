@@ -277,7 +277,7 @@ fn a_session_of_one_restore_is_unknown_to_another() {
         restore_fixture(&cluster, id);
         cluster.start(id);
         cluster.put("early", "1");
-        // The first attempt succeeds, although the server skips indexes for it.
+        // Opening a session needs no retry, although the server first skips indexes and restarts its Raft.
         let answer: Value = serde_json::from_str(&cluster.call(id, "POST /sessions", &[], "").body).unwrap();
         cluster.kill(id);
         answer["index"].as_u64().unwrap()

@@ -59,7 +59,8 @@ impl Program {
         }
     }
 
-    /// Without a stamp, cargo would compile the generator again whenever it is selected with other programs.
+    /// The stamp that shows whether this program is up to date. Without it, cargo would compile the bindings generator
+    /// again whenever that is selected together with other programs.
     fn stamp(self, workspace: &Workspace) -> Result<Stamp, Error> {
         let file = target_directory()?.join(format!("{}.stamp", self.name()));
         Ok(Stamp::new(file, vec![workspace.root().join(FOLDER)], vec![self.compiled()?]))

@@ -126,12 +126,12 @@ pub(crate) fn build_starter(tools: &Tools) -> Result<(), Error> {
     let ((), engine) = both(|| tools.web_packages(), || engine::build_starter(tools))?;
     let workspace = &tools.workspace;
     let folder = starter_folder(workspace);
-    // The stamp covers only the page, because `complete_starter` adds to the folder.
+    // The stamp's only output is index.html, because `complete_starter` later adds files to the folder.
     early_build_stamp(workspace, "starter", folder.join("index.html"))
         .make(|| bundle(workspace, "the playground, lessons and essays", &["--starter"], &engine, &folder))
 }
 
-/// The stamp of a build whose engine is not in web/pkg. This file is an input, because it has the bundler's options.
+/// The stamp of a build whose engine is not in web/pkg. site.rs is an input, because it has the bundler's options.
 fn early_build_stamp(workspace: &Workspace, name: &str, output: PathBuf) -> Stamp {
     let sources = [SOURCES.as_slice(), &engine::SOURCES, &["xtask/src/site.rs"]].concat();
     Stamp::in_workspace(workspace, name, &sources, output)

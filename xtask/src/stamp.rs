@@ -41,7 +41,7 @@ impl Stamp {
         if self.is_fresh() { Ok(()) } else { self.remake(work) }
     }
 
-    /// Does the work, and records its success. An input that changes meanwhile leaves the outputs stale.
+    /// Does the work, and records its success. If an input changes during the work, the outputs still count as stale.
     pub(crate) fn remake(&self, work: impl FnOnce() -> Result<(), Error>) -> Result<(), Error> {
         let write =
             |text: &str| std::fs::write(&self.file, text).map_err(|cause| Error::file("write", &self.file, cause));

@@ -111,7 +111,7 @@ pub(crate) fn for_bare_metal(workspace: &Workspace, wasm: &Toolchain) -> Result<
     Ok(in_use)
 }
 
-/// Tests whether a compiler supports a target by compiling a tiny crate, which cannot give an outdated answer.
+/// Tests whether a compiler supports a target by compiling a tiny crate for it.
 struct Probe {
     target: &'static str,
     source: PathBuf,

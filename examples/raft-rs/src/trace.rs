@@ -13,7 +13,7 @@ pub struct Tracer {
     pub now_us: u64,
     pub hard: HardState,
     pub leads: bool,
-    /// The configuration at each index of the log, because entries hold only a difference.
+    /// The configuration at each index of the log. A `ConfChange` entry names only the server that changes.
     pub configurations: BTreeMap<u64, ConfState>,
 }
 

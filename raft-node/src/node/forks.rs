@@ -85,7 +85,8 @@ impl<O: Observer> Node<O> {
         self.forks.search.ask(&self.peers.handshakes.identity(), peers);
     }
 
-    /// Follows up on a refused handshake, if a recovery is its cause.
+    /// Handles a handshake that was refused because of a recovery. Stops this server if it would found an empty cluster
+    /// beside the recovered one, and otherwise checks whether the peer's cluster can serve clients.
     pub(super) fn check_for_fork(&mut self, mismatch: &Mismatch) -> Result<(), Error> {
         let (own, peer, theirs) = (self.server.id(), mismatch.peer, &mismatch.theirs);
         let (identity, standing) = (self.peers.handshakes.identity(), self.standing());
@@ -110,7 +111,7 @@ impl<O: Observer> Node<O> {
         if self.must_yield_to(rival) {
             return self.refuse(&format!("{own} refused to serve, because {rival}. {REMEDY}"));
         }
-        // A rival that has had no leader may still stop by itself.
+        // Warn only if the other cluster has had a leader. Until then, its servers may still stop by themselves.
         if rival.standing.has_had_leader && self.forks.warned_of.insert(rival.peer) {
             report(format_args!("warning: {rival}. Its data differs from that of {own}. {REMEDY}"));
         }
@@ -123,7 +124,8 @@ impl<O: Observer> Node<O> {
         match (ours.has_changes, theirs.has_changes) {
             (true, false) => false,
             (false, true) => is_alone,
-            // Empty founders stop by themselves. A recovered server that has led wins over one that is starting.
+            // Empty founders stop in `check_for_fork` instead. A recovered server stops for another recovered one,
+            // unless only this server has had a leader.
             (false, false) => is_alone && rival.is_recovered && (theirs.has_had_leader || !ours.has_had_leader),
             (true, true) if ours.has_had_leader => false,
             // Former peers that are starting too will stop themselves, by the next match arm.

@@ -184,7 +184,7 @@ impl<O: Observer> Node<O> {
         Some(leading.catching_up.as_ref()?.learners.first()?.learner)
     }
 
-    /// Passes the requested change to raft-core once its condition holds, or fails it after its deadline.
+    /// Passes the requested change to raft-core once the wait of its [`Stage`] is over, or fails it after its deadline.
     pub(super) fn continue_change(&mut self) -> Result<(), Error> {
         let Some(Requested { voters, stage, since, .. }) = &self.membership.request else { return Ok(()) };
         let (now, options) = (self.clock.now(), self.server.options());
@@ -242,7 +242,7 @@ impl<O: Observer> Node<O> {
 /// Reactions to handshakes, on every server.
 impl<O: Observer> Node<O> {
     pub(super) fn mismatched(&mut self, mismatch: Mismatch) -> Result<(), Error> {
-        // Only an empty server stops. Otherwise the peer may have the wrong folder, and must not stop a cluster.
+        // Stop only with an empty log. Otherwise the peer may be the faulty one, and it must not stop a cluster.
         if mismatch.concerns_own_folder && self.server.log().last_index() == Index::ZERO {
             identity::save_refusal(&self.settings.dir, &mismatch.to_string())?;
             bail!(mismatch);
@@ -273,8 +273,8 @@ impl<O: Observer> Node<O> {
         }
     }
 
-    /// Fails with `Removed` if a peer's committed members omit this server. A lagging peer omits it too, but only at an
-    /// index before the one that made it a voter.
+    /// Fails with `Removed` if a peer's committed members omit this server. Ignores members from before this server's
+    /// latest configuration as a voter, because a lagging peer may not have its addition yet.
     pub(super) fn check_still_member(&self, witness: ServerId, members: &Members) -> Result<(), Error> {
         let server = self.server.id();
         if !members.ids.contains(&server) && self.last_index_as_voter().is_some_and(|index| index < members.index) {

@@ -111,7 +111,7 @@ impl<O: Observer> Node<O> {
     pub(crate) async fn run(mut self, mut inbox: Receiver<Event>) -> Result<Infallible, Error> {
         self.peers.set_members(&self.server.configuration().members());
         self.peers.handshakes.set_standing(self.standing());
-        // An empty log may be a lost one. Give every running peer the chance to object before this server votes.
+        // The log may be empty because the disk was lost. Let running peers refuse this folder before the server votes.
         if self.server.log().last_index() == Index::ZERO {
             self.peers.greet_all().await.into_iter().try_for_each(|mismatch| self.mismatched(mismatch))?;
         }
@@ -267,7 +267,7 @@ impl<O: Observer> Node<O> {
             if entries >= self.settings.snapshot_entries { snapshot_bytes } else { snapshot_bytes.max(LOG_BYTES_DUE) };
         let is_due =
             self.bytes_since_snapshot >= bytes_due || self.settings.log_entries_max.is_some_and(|max| entries >= max);
-        // A removed leader keeps the entries that show its removal.
+        // A removed leader does not compact, so that its log still shows that it was a voter and was removed.
         let is_member = self.server.configuration().is_member(self.server.id());
         // A joining server cannot compact before it has applied a configuration.
         let has_configuration = self.server.snapshot().is_some() || self.server.configuration_index() <= upto;

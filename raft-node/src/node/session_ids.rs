@@ -24,7 +24,7 @@ const SKIP_RANGE: u64 = 1 << 46;
 impl<O: Observer> Node<O> {
     pub(super) fn must_skip_indexes_before(&self, event: &Event) -> bool {
         let (Some(recovery), Event::Requested(request, _)) = (&self.recovery, event) else { return false };
-        // Only a single member can skip, because no other log has to match its own.
+        // Skip only while this server is the sole member, because then no other log has to match its own.
         matches!(request, Request::Propose(Operation::OpenSession) | Request::AddMember(_))
             && self.server.log().last_index() < recovery.start().plus(SKIP_MIN)
             && self.server.is_leader()

@@ -103,7 +103,8 @@ impl Operator<'_> {
         self.open_new_session();
     }
 
-    /// Restores the backup on every server, as is usual for etcd. They start together, so any one may remain, or none.
+    /// Restores the backup on every server, as is usual for etcd. A restored server stops if it finds another at its
+    /// start. All start together, so timing decides which one keeps running, and all may stop.
     fn restore_on_each(&mut self, all: [u32; 3]) {
         self.lose_everything();
         all.iter().for_each(|&id| self.restore(id));

@@ -47,7 +47,7 @@ impl Check {
 /// In the slow tier, this check runs last and alone: it fills both cores, and its long tests have time limits.
 pub(super) const ALONE: &str = "browser";
 
-/// If this check fails, no further check starts: the rest of the slow tier tests its build, and takes much longer.
+/// If this check fails, no further check starts: the rest of the slow tier tests the site, and takes much longer.
 pub(super) const GATE: &str = "site";
 
 pub(super) const LEFT_TO_SLOW_TIER: &str = "the native tests of the simulator, the commands and raft-node, \
@@ -62,7 +62,7 @@ pub(super) fn checks(tier: Tier) -> &'static [Check] {
         Tier::Static => &[FMT, TYPES, CRATES, LINT, NO_STD, FEATURES, CLIPPY_WASM, CLIPPY],
         // `wasm` waits for wasm-pack, and then uses one core. All others run beside it.
         Tier::First => &[CORE, WASM, QUICK_SITE, WEB, BROWSER],
-        // Checks that wait for the site come last. The others use the core that the end of its build leaves idle.
+        // Checks that wait for the site come last. The site's build ends on one core, so earlier checks use the other.
         Tier::Slow => &[SHIPPED_SITE, NATIVE, OUTSIDE, GO, PYTHON, WEB, LAYOUT, SLOW_BROWSER],
     }
 }

@@ -70,7 +70,7 @@ impl Phase {
         Self { chosen, selection }
     }
 
-    /// The chosen checks that the selection concerns.
+    /// The chosen checks that apply to the selected shard, crate or feature.
     fn checks(&self, tools: &Tools) -> Result<Vec<&'static Check>, Error> {
         let mut checks = Vec::new();
         for check in self.chosen.iter().filter_map(|name| list::find(self.selection.tier, name)) {
@@ -189,7 +189,7 @@ fn run_check(tools: &Tools, check: &Check, selection: &Selection) -> Row {
     let (result, processor) = measure(|| {
         let log = new_log(tools, selection.tier, check.name)?;
         (check.prepare)(tools, selection)?;
-        // Wait for the tools only after the preparation, which waits just for those that it uses itself.
+        // Wait for all tools only now, so that `prepare` can run while tools that it does not use are installed.
         check.needs.iter().try_for_each(|need| tools.install(*need))?;
         logged_step(check.about, Some(log), |step| match (check.run)(tools, selection, step)? {
             Verdict::Holds => Ok(()),

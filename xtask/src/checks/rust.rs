@@ -10,7 +10,8 @@ use std::process::Command;
 
 const NATIVE_CRATES: [&str; 3] = ["--workspace", "--exclude", WASM_CRATE];
 
-/// Avoids the cost of incremental state. Macros and build scripts of dependencies are still shared with the tests.
+/// Turns off incremental compilation, to avoid the cost of its state. These checks still share the compiled macros and
+/// build scripts of dependencies with the tests.
 const NOT_INCREMENTAL: [(&str, &str); 1] = [("CARGO_INCREMENTAL", "0")];
 
 /// Workspaces with their own lock files, which keep other Raft libraries out of the main lock file.

@@ -133,7 +133,8 @@ pub(super) fn layout(tools: &Tools, _: &Selection, step: &Step) -> Result<Verdic
     tested(step, [tests], Runner::Cargo)
 }
 
-/// Compiles the wasm tests early. wasm-pack could start only after its own build, and would mostly use one core.
+/// Compiles the wasm tests with cargo while wasm-pack is being built. Left to wasm-pack, this compilation would start
+/// later, and mostly use one core.
 pub(super) fn compile_wasm(tools: &Tools, _: &Selection) -> Result<(), Error> {
     let words = ["build", "--tests", "--package", WASM_CRATE, "--target", toolchain::WASM];
     let mut build = tools.wasm()?.cargo(&tools.workspace, &words);

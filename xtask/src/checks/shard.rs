@@ -35,7 +35,8 @@ impl Shard {
         Self::ALL.into_iter().find(|shard| shard.to_string() == name)
     }
 
-    /// Selects the fixed tests and every third other test. Neighbours often cost the same, so this balances the shards.
+    /// Selects the fixed tests and every third of the rest. Tests with adjacent names often take equally long, so this
+    /// balances the shards.
     pub(super) fn select<T: Ord>(self, slow_tests: BTreeSet<T>, name: impl Fn(&T) -> &str) -> BTreeSet<T> {
         let is_fixed = |test: &T| FIXED.iter().any(|start| name(test).starts_with(start));
         let (mut selected, others): (BTreeSet<T>, _) = slow_tests.into_iter().partition(is_fixed);

@@ -6,8 +6,8 @@
 //! Faults, initial states, history and explanations take about 50 kB of it, gzipped.
 //!
 //! `without_playground` is a compiler flag and not a feature, so that every combination of raft-wasm's features still
-//! has the class `Playground`. The trace module replays a run to record it. It keeps the simulator, because embedding
-//! pages rely on that file for `holds()`.
+//! has the class `Playground`. The trace module includes the simulator: it replays a run to record it, and pages that
+//! embed the playground load that file for `element.holds()`.
 
 pub(super) struct Module {
     /// The module's name in progress lines.

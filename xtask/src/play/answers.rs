@@ -100,7 +100,8 @@ impl Builds {
     }
 }
 
-/// Whether the client retries after a 503, as pages and wasm loaders do. A script's request must be held instead.
+/// Whether the client retries this file after a 503, as pages and wasm loaders do. A browser does not retry a script,
+/// so that answer must wait for the build.
 fn can_ask_again(name: &str) -> bool {
     name.is_empty() || ["/", ".html", ".txt", ".wasm"].iter().any(|end| name.ends_with(end))
 }

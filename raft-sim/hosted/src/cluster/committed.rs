@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use raft_core::{Configuration, Entry, EntryId, Index, Log, Payload, Snapshot, Term};
 
-/// The maximum number of compacted entries that a `begin` event lists again.
+/// The maximum number of entries from before a server's snapshot that its `begin` event lists in the log.
 const UNCOMPACTED_MAX: usize = 6_000;
 
 struct Slot {

@@ -34,7 +34,8 @@ pub struct Delivery {
 
 #[derive(Clone, Debug)]
 pub(super) struct Parcel {
-    /// The message's number in the network. It is 0 while in flight, because a duplicate uses the same parcel.
+    /// The message's number in the network. It is 0 while in flight, because a duplicate shares the parcel but has
+    /// another number.
     number: u64,
     from: ServerId,
     pub(super) to: ServerId,

@@ -18,7 +18,8 @@ use crate::hosted::{LinkSetting, ShownLine};
 /// The number of entries between a server's snapshots. A server may keep half as many for slow followers.
 pub const SNAPSHOT_ENTRIES: u64 = 500;
 
-/// A full window grows up to this size while it waits for a state in which `Start::is_plain` holds.
+/// A full window of the stream grows up to this percentage of its limit, while the next window could start only with
+/// restarts or elections that did not happen (`Start::is_plain`).
 const WINDOW_PERCENT_MAX: usize = 125;
 const OUTPUT_LINE_CHARS_MAX: usize = 500;
 
@@ -137,7 +138,7 @@ impl Relay {
         let (replica, restart) = Replica::start(server, disk);
         self.hosts[index_of(server)] = Host::new(Phase::Running, replica);
         restart.into_iter().filter(|_| !is_new).for_each(|event| self.record(server, event));
-        // A refused event means that the server's files were replaced. A new window starts from the new state.
+        // If the checks refused the restart, the server's files were replaced. Start the checks anew from this state.
         if self.stream.has_refused {
             self.start_window();
         }
@@ -215,7 +216,7 @@ impl Relay {
         let before = self.hosts[index_of(server)].replica.commit;
         for Reported(event) in events {
             let replica = &self.hosts[index_of(server)].replica;
-            // A leader's snapshot can commit entries of the log. The checks need that commit before the snapshot.
+            // Installing a snapshot can commit entries that this log already has. The checks need that commit first.
             if let TraceEvent::Snapshot(_, last) = event
                 && last.index > replica.commit
                 && replica.memory.log.has(last)

@@ -41,7 +41,7 @@ impl Asides {
 
 impl HostedWorld<'_> {
     /// Whether a candidate's state shows that it has not voted for itself. Only the early workshop stages require that
-    /// vote. A finished Raft may count its own vote elsewhere, so it is judged only by the consequences.
+    /// vote. A finished Raft may count its own vote without setting votedFor, which alone is no failure.
     pub(super) fn lacks_own_vote(&self, server: ServerId) -> bool {
         let seen = &self.host(server).seen;
         let is_known = self.cluster.saves() == Saves::Memory && self.program.reports_votes();

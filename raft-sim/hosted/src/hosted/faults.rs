@@ -23,7 +23,7 @@ const LENGTH_MS: u64 = 6_000;
 const WORKSHOP_LENGTH_MS: u64 = 2_400;
 /// In the lab, a call to a server that is cut off fails within this time.
 const LAB_LOST_CALL_US_MAX: u64 = 7_000_000;
-/// The distance of the servers' ring from the edges of the stage. Further out, a server's labels have no room.
+/// The minimum distance of a moved server from the edges of the page's drawing area, so that its labels have room.
 const MARGIN: u32 = 1_600;
 
 /// Scales `ms` from the reference timeout to the program's `timeout_us`, and converts it to microseconds.
@@ -78,7 +78,7 @@ impl Faults {
         &Schedule { seed, link, .. }: &Schedule,
         &Search { cluster, timeout_us, goal, compacts, .. }: &Search,
     ) -> Self {
-        // The lab's timeouts are long compared with its delays, so half the usual time gives enough messages.
+        // The lab's timeouts are long compared with its delays, so a run of half the length has enough messages.
         let lab_us = (timeout_us / 2).max(USUAL_TIMEOUT_MS * 1_000);
         let timeout_us = if cluster.profile == Profile::Lab { lab_us } else { timeout_us };
         // Always propose in the lab: even a `Start` function that accepts no command may panic or keep the lock.

@@ -98,7 +98,7 @@ impl Continuation<'_> {
         if self.number % 4 == 3 && self.world.cluster.checks_disks {
             self.elect_twice(&everyone)?;
         }
-        // The messages of the violating step may have to arrive first.
+        // Sometimes wait before the next fault: harm may require that the messages of the violating step arrive.
         let pause_us = self.below(3) * self.timeout_us / 20;
         self.wait(pause_us)?;
         if self.below(2) == 0 {

@@ -72,7 +72,7 @@ impl ShownLine {
         Self { event: Some(fact.name()), trace: Some(Line { at: now, fact }.to_json()), ..Self::at(now, server) }
     }
 
-    /// An annotation that adds a record to the list of events.
+    /// An annotation that adds an item to the page's list of events, such as a held message or an applied input.
     pub(crate) fn record(now: Time, mut fields: Value) -> Self {
         fields["time_us"] = now.0.into();
         Self { trace: Some(json!({ "record": fields }).to_string()), ..Self::at(now, None) }

@@ -29,7 +29,7 @@ pub(super) struct Focus {
     pub(super) names: &'static [&'static str],
 }
 
-/// The subject of an omission: the last condition that the step evaluated.
+/// The `subject` for a step that failed to do something. It selects the last condition that the step evaluated.
 pub(super) const CONDITION: &str = "condition";
 
 impl Focus {

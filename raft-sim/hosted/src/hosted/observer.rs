@@ -23,7 +23,7 @@ pub(super) struct Observed {
     base: EntryId,
     /// The entries after `base`.
     entries: Vec<Entry>,
-    /// For [`Saves::Memory`]: the term, vote and last entry of the latest save, and whether reports have a vote.
+    /// For [`Saves::Memory`]: the term, the vote and the last entry of the latest `save` event.
     remembered: (Term, Option<ServerId>, EntryId),
     reports_votes: bool,
 }

@@ -20,7 +20,7 @@ use super::observer::Observed;
 use super::program::{Ends, Report, Role};
 use super::world::{HostedWorld, Phase, input_line};
 
-/// The number of rejections at the same index from which they count as the reason why a run reached a limit.
+/// If a run reaches a limit, this number of rejections at one index is enough to name them as the reason.
 const EXCESS_REFUSALS_MIN: u64 = 100;
 /// The prefix of each command that the progress check proposes.
 pub(super) const PROBE_PREFIX: &str = "y=";
@@ -171,7 +171,7 @@ impl HostedWorld<'_> {
             self.running().map(|seen| seen.last().index.0).max().unwrap_or(0)
         };
         let allowed_us = timeout_us.saturating_mul(goal.timeouts(entries));
-        // A server may wait for a call that was lost before the faults ended.
+        // Allow extra time: a server may still wait for the failure of a call that was lost before the faults ended.
         let allowed_us = allowed_us.saturating_add(self.lost_call_us_max - self.lost_call_us_max % timeout_us);
         let now = self.state.now;
         let watch = Watch { next_check_at: now, began: now, timeout_us, allowed_us, goal, among, ..Watch::default() };

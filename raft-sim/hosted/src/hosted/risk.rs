@@ -14,13 +14,13 @@ impl Symptom {
             return self.own_risk();
         }
         let of_rule = clue.and_then(StepClue::rule).map(Risk::without).or_else(|| Some(cause?.kind.risk()));
-        // A rule that only protects progress would understate a symptom that concerns the data.
+        // If the broken rule risks only a stall or a delay, prefer the symptom's own risk, which may be lost data.
         let of_safety = of_rule.filter(|risk| !matches!(risk.damage, Damage::Stall | Damage::Delay));
         of_safety.or_else(|| self.own_risk()).or(of_rule)
     }
 
-    /// Whether the Go host has traced this failure to a line of its own. An earlier wrong step may then be a different
-    /// bug, so naming that step's rule would mislead.
+    /// Whether the Go host has found the line of the user's code that caused this failure. An earlier wrong step may
+    /// then be a different bug, so naming that step's rule would mislead.
     fn has_own_line(&self) -> bool {
         self.lab_failure().is_some_and(LabFailure::has_own_line)
     }

@@ -20,14 +20,14 @@ use super::schedule::{Action, Schedule, TimedAction};
 use super::suspects::suspects;
 use super::world::HostedWorld;
 
-/// The longest time for which isolated servers are observed, and the lower bound of a measured election timeout.
+/// The longest time for which isolated servers are observed to measure their election timeout.
 const WATCH_US: u64 = 60_000_000;
 const TIMEOUT_US_MIN: u64 = 30_000;
 /// The timeout that is assumed for servers that never start an election.
 const TIMEOUT_US_DEFAULT: u64 = 300_000;
-/// The measurement ends after this multiple of the longest silence seen so far.
+/// Measuring the election timeout ends after this multiple of the longest time for which a server has sent nothing.
 const SILENCES: u64 = 5;
-/// The measurement waits up to this long for every server's first action, so that one fast server cannot end it.
+/// Measuring waits up to this long for each server's first message or win, so that one fast server cannot end it early.
 const FIRST_ACT_US_MAX: u64 = 5_000_000;
 /// When shortening, a replay runs this number of timeouts past the failure, since a shorter schedule may fail later.
 const SLACK_TIMEOUTS: u64 = 2;
@@ -119,7 +119,7 @@ impl Search {
         let (timeout_us, mut has_saved) = Self::isolate(program, cluster)?;
         let mut search = Self::new(cluster, timeout_us);
         if !has_saved {
-            // With Pre-Vote, an isolated server has nothing to save.
+            // With Pre-Vote, an isolated server has nothing to save, so look for saves in a connected cluster too.
             let mut world = search.world(program, &search.empty_schedule(1))?;
             world.apply(Action::end_faults(timeout_us, search.goal))?;
             await_progress(&mut world)?;

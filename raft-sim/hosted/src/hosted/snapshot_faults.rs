@@ -27,7 +27,7 @@ enum Part {
     CatchUp,
 }
 
-/// Uses its own random draws, so that schedules without these faults are unaffected.
+/// The generator of faults around snapshots. It has its own random draws, so that it does not change the other faults.
 pub(super) struct SnapshotFaults {
     seed: u64,
     draws: u64,

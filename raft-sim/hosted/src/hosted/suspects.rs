@@ -290,8 +290,8 @@ struct Arrival {
     is_refused: bool,
 }
 
-/// Picks the `REPEATS`th position after the faults have ended, by when a stall has set in. If there are fewer, picks
-/// the last position, even if it precedes the end of the faults.
+/// Picks a typical occurrence of an event from its `positions` in the trace: the `REPEATS`th after the faults have
+/// ended, when a stall has set in. If there are fewer, picks the last, even if it precedes the end of the faults.
 fn early(positions: impl Iterator<Item = usize>, calm_from: usize) -> Option<usize> {
     let mut after_faults = 0;
     let is_early = |position: &usize| {

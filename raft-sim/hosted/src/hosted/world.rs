@@ -281,8 +281,9 @@ impl<'a> HostedWorld<'a> {
         self.state.written > self.cluster.profile.events_max() || self.is_shown() && self.state.now.0 > SHOWN_US_MAX
     }
 
-    /// Whether a shown lab run has exceeded its limit while checking progress. A shown run has more lines than a search
-    /// has events, so to reach a stall that a search found, it continues without writing lines until the check ends.
+    /// Whether a lab run on the page has reached its limit of lines during the progress check. It then continues
+    /// without writing lines until the check ends. Otherwise it could not reach a stall that a search found, because a
+    /// search counts only events, which are fewer than lines.
     fn is_watching_without_lines(&self) -> bool {
         let is_watched = self.cluster.profile == Profile::Lab && self.is_shown() && self.state.watch.is_some();
         is_watched && self.is_at_limit() && self.state.steps < UNSEEN_STEPS_MAX

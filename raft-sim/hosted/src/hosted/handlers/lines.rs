@@ -228,7 +228,7 @@ impl Mark {
         let detail = if kind == MarkKind::Failure { detail } else { &Value::Null };
         let subject = detail["subject"].as_str().unwrap_or(focus.subject);
         let calls = match (detail["line"].as_u64(), &step) {
-            // Line tracing can change where an endless loop is stopped, so trust the calls only for an exception.
+            // Use the replay's call chain only for an exception: tracing can change where an endless loop stops.
             (Some(_), Some(step)) if detail["kind"] == "exception" && !step.failed_calls.is_empty() => {
                 step.failed_calls.clone()
             }

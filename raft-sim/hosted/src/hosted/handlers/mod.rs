@@ -64,7 +64,7 @@ pub struct Handlers<G> {
     source: Vec<String>,
     /// The number of steps of this run.
     steps: u64,
-    /// The world's time, which a server's own clock may not show.
+    /// The simulation's time. A server's own clock may differ from it.
     now: Time,
     watch: Watch,
 }

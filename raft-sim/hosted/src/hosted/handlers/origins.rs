@@ -38,7 +38,8 @@ pub(super) fn deciding_line(calls: &[u32], ran: &[u32]) -> Option<u32> {
     let is_first_line = |call: &[u32]| {
         let &[caller, line] = call else { return false };
         let Some(at) = ran.iter().position(|&it| it == line) else { return false };
-        // Getters in the call's arguments run in between. Only a line just above counts as part of the same method.
+        // Check that no earlier line of the called method ran. Getters in the call's arguments also run after `caller`,
+        // so only the lines just above `line` count as part of the method.
         let mut since_call = ran[..at].iter().rev().take_while(|&&it| it != caller);
         !since_call.any(|it| (line.saturating_sub(METHOD_LINES)..line).contains(it))
     };

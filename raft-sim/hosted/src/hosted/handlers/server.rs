@@ -174,7 +174,7 @@ impl Server {
                 (Some("apply"), _) => report.apply.push((self.apply(&first)?, command_of(&second))),
                 (Some("restore"), _) => {
                     report.restore = Some(self.restore(&first, &second)?);
-                    // The snapshot covers what was applied before it.
+                    // The snapshot replaces the state machine, so omit the entries that this step applied earlier.
                     report.apply.clear();
                 }
                 (Some("print"), _) => {}

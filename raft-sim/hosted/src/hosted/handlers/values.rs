@@ -13,7 +13,7 @@ use crate::hosted::suspects::{MarkKind, Miscount, Suspect};
 
 const NEXT_INDEX: &str = "nextIndex";
 const MATCH_INDEX: &str = "matchIndex";
-/// A field can explain an exception only if it appears in this number of lines that ran last.
+/// A wrong nextIndex is blamed for an exception only if the field appears in this number of lines that ran last.
 const READING_LINES: usize = 8;
 
 /// The numbered steps of a suspect's server, from its latest start up to the suspect step.

@@ -23,7 +23,7 @@ use crate::hosted::handlers::{Guest, Handlers};
 use crate::hosted::observer::Observed;
 use crate::hosted::program::{ProgramError, Role};
 
-/// Each plan costs a replay of the story.
+/// The maximum number of plans to try, because each costs a replay of the story.
 const PLANS_MAX: usize = 24;
 
 /// A closing step. Its messages reach every running server.
@@ -131,13 +131,15 @@ fn preparations(rivals: &[ServerId]) -> Vec<Vec<Move<'static>>> {
     let mut all = vec![Vec::new()];
     if let Some(&latest) = rivals.first() {
         all.push(rivals.iter().copied().map(Move::Crash).collect());
-        // A server with an old log can win only after a repair, which leaves its state machine wrong.
+        // Let the latest leader repair the logs first. A server with an old log can then win an election, and its state
+        // machine still lacks the write.
         all.push(vec![Move::Lead(latest)]);
     }
     all
 }
 
-/// Ways to repair the reader's log by a further write, for a Raft whose heartbeats do not repair it.
+/// Ways to repair the log of `reader` by a further write, for a Raft whose heartbeats do not repair it. `reader` is the
+/// server that will answer the client's read, and `rivals` are the other leaders.
 fn repairs(story: &Story, record: &Record, reader: ServerId, rivals: &[ServerId]) -> Vec<Vec<Move<'static>>> {
     let number = story.steps.iter().filter(|step| step.kind == StepKind::Propose).count() + 1;
     let by_leader = rivals.first().map(|&leader| vec![Move::Write(leader, number)]);

@@ -31,7 +31,8 @@ pub(super) fn consequences(history: &[Call], calls: &[Call]) -> Vec<Consequence>
     kept.map(|(_, it)| it).collect()
 }
 
-/// Whether a consequence is a won election, an acknowledgement to the client, a reason for that, or a lost entry.
+/// Whether a sentence must keep this consequence: a won election, a lost entry, an acknowledgement to the client, or a
+/// follower's reply that explains such an acknowledgement.
 fn is_essential(consequence: &Consequence) -> bool {
     match consequence {
         Consequence::Stores { lost, .. } => !lost.is_empty(),
@@ -244,7 +245,8 @@ fn acknowledger(call: &Call) -> Option<ServerId> {
     (reply["success"] == true || request["type"] == "InstallSnapshot").then_some(*from)
 }
 
-/// If a leader commits in `calls[at]`: the acknowledgements up to there that the sentence would otherwise omit.
+/// If a leader commits in `calls[at]`, lists the followers that have acknowledged its requests by then. Omits those
+/// whose storing of entries the sentence already mentions.
 fn confirmation(calls: &[Call], at: usize) -> Option<Consequence> {
     let commit = &calls[at];
     if !commit.after.leads() || applications(commit).is_empty() {

@@ -29,7 +29,8 @@ const GAP_US: u64 = 1_000;
 /// the number of firings and their total time.
 const FIRINGS_MAX: u32 = 100;
 const FIRINGS_US_MAX: u64 = 600_000;
-/// The timeout limit of a closing step. A server may need one to step down, one to learn the term, and one to win.
+/// The maximum number of timeouts in a step that makes a server lead after the story's end (`closing.rs`). The server
+/// may need one to step down, one to learn the term, and one to win.
 const CLOSING_TIMEOUTS: u32 = 3;
 /// A quiet period with more events than this is judged after `BUSY_TIMEOUTS`, before the event limit ends the run.
 const BUSY_EVENTS: usize = 15_000;
@@ -392,7 +393,7 @@ impl<'a> Player<'a> {
         self.world.apply(Input::Hold { message })
     }
 
-    /// A server that has crashed or thrown restarts at once, so an exception cannot hide harm.
+    /// Restarts the servers that have crashed or thrown, except those in `down`, so an exception cannot hide harm.
     fn restart_servers(&mut self) -> Done {
         for server in self.servers() {
             if self.world.host(server).phase == Phase::Down && !self.down.contains(&server) {

@@ -18,7 +18,7 @@ use crate::hosted::program::ProgramError;
 /// The workshop uses only clusters of this size, so a correct solution may hard-code a majority of three.
 const COURSE_SERVERS: u32 = 5;
 const SIZES_MAX: u64 = 8;
-/// The speed is measured after this number of runs, by when most harm has been found.
+/// The two Rafts' speeds are compared after this number of runs, unless a more severe problem was found by then.
 const SPEED_RUN: u64 = 300;
 /// From this run on, one run in `RUNS_PER_SAMPLE` is checked for violations that do no harm.
 const SAMPLES_FROM_RUN: u64 = 2_000;
@@ -27,7 +27,8 @@ const RUNS_PER_SAMPLE: u64 = 25;
 const SEEDS_PER_STORY: u32 = 3;
 /// The search stops looking for stalls, or for errors, once replays have refuted this number of them.
 const REFUTED_MAX: u32 = 20;
-/// The maximum number of answers for one run. Shrinking a story takes one answer per attempt.
+/// The maximum number of answers that the interpreter's search may give for one run. Shrinking a story takes one answer
+/// per attempt.
 const ANSWERS_PER_RUN_MAX: u32 = 200_000;
 
 /// The results of a search so far.
@@ -47,7 +48,7 @@ pub struct Findings {
     /// The `kind`, `text` and `line` of a failure that ended the search, but that no replay reproduces.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub problem: Option<Value>,
-    /// The gaps in the search, which may hide a more severe verdict.
+    /// The reasons why the search may have missed a more severe verdict.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub doubts: Vec<Doubt>,
 }
@@ -79,8 +80,8 @@ struct Unconfirmed {
 }
 
 impl Unconfirmed {
-    /// Lists the gaps that could hide a verdict more severe than `verdict`. A few refuted stalls and errors are normal:
-    /// the search waits less than the replay, and has other delays.
+    /// Lists the reasons why the search may have missed a verdict more severe than `verdict`. A few refuted stalls and
+    /// errors are normal: the search waits less than the replay, and has other delays.
     fn doubts(&self, verdict: Verdict) -> Vec<Doubt> {
         let may_be_unsafe = verdict < Verdict::Unsafe;
         let doubts = [
@@ -322,7 +323,7 @@ impl<G: Guest> WhatIf<G> {
             let run = player::play(&mut self.changed, &story, self.pace, 0)?;
             Ok::<_, ProgramError>(matches!(Reached::of(&story, &run).ending, Ending::Progress { .. }))
         };
-        // Try five first: a run without progress is slow, and a change that stalls at every size then needs only one.
+        // Try five servers first. A stalled run is slow, and a Raft that always stalls then costs only one.
         Ok(works(COURSE_SERVERS)? && !works(size)?)
     }
 }

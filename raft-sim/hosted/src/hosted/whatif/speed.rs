@@ -8,7 +8,8 @@ use super::{Comparison, Ending, Side, Verdict, WhatIf, narration, player};
 use crate::hosted::handlers::Guest;
 use crate::hosted::program::ProgramError;
 
-/// Enough seeds for nine servers, of which the last is the first to time out with about one seed in eight.
+/// The maximum number of seeds to try. One trial can use a seed only if the last server times out first, which with
+/// nine servers is about one seed in eight.
 const SEEDS_MAX: u32 = 100;
 
 /// A wait that is timed after S1 has won an election.
@@ -40,7 +41,7 @@ impl Trial {
         Story { version: VERSION, servers, seed, steps, quiet: Some(Quiet { down, measure: Some(self.measure) }) }
     }
 
-    /// An old log matters in a failover only if its server is the first candidate.
+    /// Whether to use only seeds with which the lagging server is the first candidate. Otherwise its log delays nobody.
     fn needs_outdated_candidate(&self) -> bool {
         self.measure == Measure::Failover && self.missed_commands > 0
     }

@@ -153,7 +153,7 @@ impl Story {
         check_ids("quiet.down", down, self.servers)
     }
 
-    /// The story without a step. `None` if a later step needs one of its messages.
+    /// The story without the step at position `at`. `None` if a later step needs a message that the removed step sent.
     pub(super) fn without(&self, at: usize) -> Option<Self> {
         let (mut story, number) = (self.clone(), at as u32 + 1);
         story.steps.remove(at);

@@ -44,7 +44,7 @@ pub(super) struct Director<'a> {
     timeout_us: u64,
     goal: Goal,
     pub(super) rule: Option<Rule>,
-    /// The highest number of a message that the rule has seen.
+    /// The highest message number to which `rule` was already applied.
     seen: u64,
     /// The latest message of each server.
     latest: BTreeMap<u32, Outgoing>,

@@ -16,7 +16,7 @@ use crate::hosted::search::Search;
 const SEED: u64 = 1;
 const CANDIDATE: u32 = 1;
 const VOTER: u32 = 2;
-/// The request is sent when a quarter of the voter's timeout remains.
+/// The vote request is sent when a quarter of the voter's election timeout remains.
 const EARLY_DIVISOR: u64 = 4;
 /// A server that polls may start its election a tenth of its timeout later, without having restarted the timer.
 const DRIFT_DIVISOR: u64 = 10;

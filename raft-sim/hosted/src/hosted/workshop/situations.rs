@@ -146,7 +146,7 @@ pub(super) fn ask_follower(d: &mut Director<'_>) {
     d.propose(2, 1);
 }
 
-/// S5's vote arrives late. A leader that wins again on it sets S5's nextIndex beyond an entry that S5 lacks.
+/// S5's vote arrives after the win. A leader that then resets nextIndex again skips an entry that S5 lacks.
 pub(super) fn vote_after_win(d: &mut Director<'_>) {
     d.rule = Some(Rule::Hold(|from, message| from == 5 && message.vote == Some(message.to)));
     d.elect(1, ALL);
@@ -232,7 +232,7 @@ pub(super) fn different_end(d: &mut Director<'_>) {
     d.copy(2, &[3, 4, 5], 3);
 }
 
-/// S1 has four entries of its own, where S2 has one.
+/// S1 has four uncommitted entries of its old term. From the same index on, the new leader S2 has only one command.
 pub(super) fn longer_log(d: &mut Director<'_>) {
     begin(d);
     d.split(&[]);

@@ -12,7 +12,8 @@ pub(super) struct Pair<'a> {
 /// A pass of either Raft that may have caused the difference.
 struct Candidate<'a> {
     pair: Pair<'a>,
-    /// The numbers of outcomes and of passes before this pass. Up to the difference, they order both Rafts' passes.
+    /// The numbers of outcomes and of passes before this pass. Until the Rafts differ, this pair orders the passes of
+    /// both Rafts in time.
     moment: (usize, usize),
     differs: bool,
 }
@@ -61,12 +62,13 @@ fn candidates<'a>(
     early.enumerate().map(candidate).collect()
 }
 
-/// Whether a pass did something. A true condition counts, because it may act without an outcome, as by `return`.
+/// Whether a pass changed a field, had an effect, or had a true condition, which may lead to a `return`.
 fn acts(pass: &Pass<'_>) -> bool {
     pass.result() == Some(true) || !pass.outcomes.is_empty()
 }
 
-/// Whether two passes have the same outcomes. Without outcomes, only a false condition in `twin` is a difference.
+/// Whether `twin`, the other Raft's pass, changes the same fields and has the same effects as `acting`. If both have
+/// none, `acting` had a true condition, so they differ only if the condition of `twin` was false.
 fn acts_alike(acting: &Pass<'_>, twin: &Pass<'_>) -> bool {
     acting.outcomes == twin.outcomes && (!twin.outcomes.is_empty() || twin.result() != Some(false))
 }
@@ -86,7 +88,8 @@ fn is_idle(pass: &Pass<'_>, call: &Passes<'_>) -> bool {
     pass.outcomes.is_empty() && call.all.iter().any(|it| it.line.number == pass.line.number && !it.outcomes.is_empty())
 }
 
-/// The most similar line that the other Raft runs in the same visit of the edit, and in the nearest iteration.
+/// The other Raft's pass that corresponds to `pass`. It has the same edit and the same `visit` number, the nearest loop
+/// iteration, and among those the most similar text.
 fn counterpart<'a>(pass: &Pass<'_>, other: &'a Passes<'a>) -> Option<&'a Pass<'a>> {
     let in_visit = other.all.iter().filter(|it| it.line.edit == pass.line.edit && it.visit == pass.visit);
     let round = in_visit.clone().map(|it| it.round).min_by_key(|round| round.abs_diff(pass.round))?;

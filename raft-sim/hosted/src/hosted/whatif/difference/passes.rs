@@ -9,11 +9,11 @@ const VALUES_MAX: usize = 8;
 
 pub(super) struct Pass<'a> {
     pub(super) line: &'a EditedLine,
-    /// The number of times that the call had entered this line's edit before.
+    /// The number of times that the handler call has already entered the block of edited lines that contains this line.
     pub(super) visit: usize,
     /// The iteration, from 0, of a loop that begins inside the edit, counted within this visit.
     pub(super) round: usize,
-    /// The number of the call's outcomes before this pass.
+    /// The number of changed fields and effects in the handler call before this pass.
     pub(super) outcomes_before: usize,
     /// The outcomes of the line and of the methods that it calls. `None` is an outcome of a nested edited line.
     pub(super) outcomes: Vec<Option<Outcome<'a>>>,
