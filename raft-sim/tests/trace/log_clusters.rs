@@ -120,7 +120,7 @@ fn check_except(cluster: &str, causes: &[(&str, ChangeCause)], unseen: Option<Te
         assert!(at_most_ms >= end_ms - truth.action.1, "{truth:?} {row:?}");
         found_causes.push((&*truth.action.0, outage.cause));
     }
-    // Only the terms show that a cluster is new.
+    // The first outage counts as the cluster's start only if the log has terms. Nothing else shows a new cluster.
     let start = table.rows[0].term.map(|_| ("start", ChangeCause::Start));
     assert_eq!(found_causes, [start.as_slice(), causes].concat());
 }
@@ -220,7 +220,7 @@ fn the_name_and_the_node_id_of_a_nats_server_are_one_server() {
     assert_eq!(excerpt(lines), (vec![("n1".to_owned(), None)], None));
 }
 
-/// The stage shows the leaders of the events, which `hearsay.rs` infers. `leaders.rs` lists those of the table.
+/// Separate code finds the leaders for the page's animation (`hearsay.rs`) and for the table (`leaders.rs`).
 #[test]
 fn the_events_and_the_table_name_the_same_leader_for_each_term() {
     for cluster in ["etcd", "etcd-text", "kraft-3", "kraft-4"] {

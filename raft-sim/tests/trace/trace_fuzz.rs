@@ -139,7 +139,7 @@ fn try_all(count: u64, from: u64) -> [u64; 3] {
             _ => counts[0] += 1,
         }
         if number % 8 == 0 {
-            // Both modes agree, except after an invalid line. `Refuse` then reports only an earlier violation.
+            // `LeaveOut` and `Refuse` agree up to an invalid line. `Refuse` then fails, unless a violation came first.
             let whole = read(text.as_slice(), small, OnError::Refuse, false).ok();
             let is_cut_off = |kept: &TraceReport| kept.left_out[0].why.starts_with("the last line is cut off");
             let outcome = |checked: &TraceReport| (checked.facts, checked.evidence.clone());

@@ -82,8 +82,8 @@ impl<'a> Excerpt<'a> {
         excerpt
     }
 
-    /// Whether to paste `log` into the previous file. The boundary must be detectable, or the text could be one
-    /// server's.
+    /// Whether to append `log` to the file that holds another server's lines `before`. The loader must be able to
+    /// detect the boundary, or the whole text could be one server's log.
     fn pastes(&self, before: &[&Line], log: &[&Line]) -> bool {
         let end = before[before.len() - 1].at / SECOND;
         let rises_and_falls = before[0].at / SECOND < end && log[0].at / SECOND + 1 < end;

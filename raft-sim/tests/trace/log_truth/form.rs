@@ -46,7 +46,7 @@ pub(super) struct Form {
 }
 
 impl Form {
-    /// A random form, which is the default for half of the seeds. It is independent of the run and the cut.
+    /// A random form, independent of the run and the excerpt. Half of the seeds give `Form::default()`.
     pub(super) fn random(seed: u64) -> Self {
         use Pasting::{WithMarkdown, WithTail, WithoutHeadings};
         let mut dice = Dice::new(seed ^ (1 << 62));

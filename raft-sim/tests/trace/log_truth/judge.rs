@@ -148,7 +148,8 @@ impl Judge<'_> {
         }
     }
 
-    /// The latest leadership in the rows so far, ignoring a paused candidate's win after a higher term was won.
+    /// The index of the latest leadership that the report has listed so far. Ignores a paused candidate's late win,
+    /// which came after a higher term was won.
     fn previous(&self) -> Option<usize> {
         self.verdict.named.iter().copied().rfind(|&number| !self.truth.is_overtaken(number))
     }
@@ -189,7 +190,7 @@ impl Judge<'_> {
         let begun = || (0..reigns.len()).filter(|&it| Some(reigns[it].server) == server && reigns[it].elected <= at);
         let mut fitting = begun().filter(|&it| row.term.is_none_or(|term| term.0 == reigns[it].term));
         let previous = self.previous();
-        // Replayed announcements list several leaders at one time, and each may refer to any earlier election.
+        // Consul replays old leader announcements with one timestamp, so each may refer to any earlier election.
         let is_listed = |row: &TableRow| row.kind == RowKind::ElectedEarlier && self.at(row.place) == at;
         let is_replay = is_listed(row) && self.table.rows.get(self.row + 1).is_some_and(is_listed);
         let earliest = fitting.clone().find(|&it| is_replay && Some(it) > previous);
@@ -283,7 +284,7 @@ impl Judge<'_> {
             Ending::NoLeader => {
                 let witness =
                     self.table.rows.last().and_then(|row| self.server(row.seen_by.or(self.table.only_witness)?));
-                // A winner that is deposed before anyone follows it does not end the gap in which it won.
+                // A winner that is deposed before anyone follows it does not end the time without a working leader.
                 let winner = last_win.and_then(|at| self.truth.reign_at(at));
                 let is_deposed = winner.is_some_and(|number| self.truth.reigns[number].ended <= end);
                 let is_open = |gap: &Range<u64>| {

@@ -11,7 +11,7 @@ use crate::log_cases::try_load;
 
 type Lie = fn(&mut LeadershipTable);
 
-/// The cluster's start, which takes over a second.
+/// The table's first row: the outage from the cluster's start to its first leader, which lasts over a second.
 fn start(table: &mut LeadershipTable) -> &mut TableRow {
     &mut table.rows[0]
 }

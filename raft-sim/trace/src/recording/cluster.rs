@@ -154,7 +154,7 @@ impl Server {
         let disk = &mut self.disk;
         (disk.term, disk.vote) = written.term.unwrap_or((disk.term, disk.vote));
         disk.last = written.last.unwrap_or(disk.last);
-        // A trace does not say when a snapshot is saved. It counts as saved with its last entry.
+        // A trace does not say when a snapshot is saved. Treat it as saved once the disk has the snapshot's last entry.
         disk.base = [self.base, disk.base].into_iter().find(|&base| logs.contains(disk.last, base)).unwrap_or(START);
     }
 }
@@ -166,7 +166,7 @@ pub(super) struct Cluster {
     pub(super) commits: u64,
     /// The entry with the highest index that any server has reported as committed.
     pub(super) committed: Place,
-    /// For an ordinary log, the knowledge about each server. `elected` is the latest election.
+    /// For an ordinary log, what its lines have revealed about each server. `elected` is the latest election.
     pub(super) sights: Vec<Sight>,
     pub(super) elected: Elected,
 }

@@ -20,7 +20,7 @@ pub(super) fn is_log(trace: &Trace) -> bool {
     trace.format.is_log() || (trace.format == Format::RaftTrace && trace.content == Content::Elections)
 }
 
-/// Whether a note with this statement can change how a server is shown.
+/// Whether a line with this statement can change how a server is shown, even if it yields no state change.
 pub(super) const fn changes_display(statement: Statement) -> bool {
     matches!(statement, Statement::Became(..) | Statement::LeaderIs(..) | Statement::VoteFrom(..))
 }
@@ -89,7 +89,8 @@ impl LogImport {
         self.numbers.push(recording.total);
     }
 
-    /// Ends the leadership of each server whose lines have ended or paused, once the log shows that it is over.
+    /// Adds an inferred step-down for each leader that has stopped logging, once other lines show a successor or a
+    /// final outage.
     pub(super) fn end_unseen_leaders(&self, recording: &mut Recording, trace: &Trace, position: usize) {
         let final_outage = self.table.rows.last().filter(|row| row.kind == RowKind::End).map(|row| row.place.position);
         let is_leaderless = final_outage.is_some_and(|start| start <= position);

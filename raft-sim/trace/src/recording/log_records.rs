@@ -51,7 +51,7 @@ impl Recording {
         if let Some(&reason) = self.reasons_of(number, event).first().filter(|_| event.cause == 0) {
             fields = fields.replace("cause", ValueTree::Whole(reason.into()));
         }
-        // A self-vote or the start of a gap in the log does not count as a further event of the same line.
+        // `line_continues`: this line has a further event, other than a self-vote or an inferred crash or step-down.
         let adds =
             |next: &Event| !next.starts_gap() && !matches!(next.kind, Kind::Vote(_, voted) if voted == next.server);
         let is_of_line = |next: &Event| next.source == event.source && adds(next);

@@ -101,7 +101,7 @@ pub enum MessageState {
     Held,
     /// Lost.
     Lost,
-    /// Blocked by the wall with this number; 0 for a cut link.
+    /// Blocked by a network partition, drawn as the wall with this number; 0 for a cut link.
     Blocked(u32),
     /// The trace shows no arrival.
     Unknown,
@@ -235,7 +235,8 @@ impl Recording {
         })
     }
 
-    /// Infers messages from wins and appends. Each arrives at that event, and is not sent before the event's cause.
+    /// Infers the message behind each vote of an election win, and behind each follower's append. It arrives at the
+    /// time of that win or append, and is sent no earlier than the event that caused it.
     fn inferred_messages(&self) -> Vec<RecordedMessage> {
         let mut messages = Vec::new();
         for number in self.position..self.position + IN_FLIGHT_MAX {

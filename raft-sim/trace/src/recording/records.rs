@@ -151,8 +151,8 @@ impl Recording {
         }
     }
 
-    /// Whether an append directly follows a snapshot. A trace records entries kept after a conflicting snapshot that
-    /// way.
+    /// Whether an append directly follows a snapshot. If a server keeps entries that conflict with a new snapshot, a
+    /// trace records them as such an append.
     fn follows_snapshot(&self, number: Number, event: &Event) -> bool {
         let previous = self.event(number.saturating_sub(1));
         previous

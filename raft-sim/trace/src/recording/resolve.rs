@@ -105,7 +105,7 @@ impl Recording {
 
     fn append(&mut self, id: ServerId, from: Index, entries: &[Entry]) -> Option<Kind> {
         let server = self.latest.get(id)?;
-        // An append after a gap is a violation, and leaves the log as it is.
+        // An append that starts beyond the end of the log is a violation, and leaves the log as it is.
         let before = self.logs.tree.at(server.last, from.previous());
         let last = before.map_or(server.last, |before| self.logs.append(before, entries, self.total + 1));
         let removed = self.logs.index(server.last).since(self.logs.shared(server.last, last)) as u32;
@@ -157,7 +157,7 @@ impl Recording {
             }
             Kind::Apply(index) if index <= server.commit => Some(server.origins.commit),
             Kind::Send(ref message) if message.label.vote != NO_SERVER => vote(message.label.term, message.label.vote),
-            // An acknowledgement of less than the whole log may answer an earlier request.
+            // A reply that acknowledges only part of the log may answer an earlier request than the latest one.
             Kind::Send(ref message) if message.matched.is_none_or(|index| index == self.logs.index(server.last)) => {
                 received(&|label| label.from == message.to && label.kind.reply() == Some(message.label.kind))
             }

@@ -84,7 +84,7 @@ impl Cluster {
             logged.statement,
             Some(Statement::Became(..) | Statement::Started(_) | Statement::LeaderIs(..) | Statement::Voted(..))
         );
-        // A note event changes no role, so it can only confirm that the server is a follower.
+        // A line without a state change can only confirm that the server is a follower.
         let follows = match logged.statement {
             Some(Statement::Became(role, _)) => role == ServerRole::Follower,
             Some(Statement::LeaderIs(leader, _)) => leader != id,

@@ -17,7 +17,7 @@ use crate::trace::{self, Departure, Finding, Source, Statement};
 /// The number of events between two checkpoints.
 const BLOCK_EVENTS: u32 = 1_024;
 
-/// If the first event is later than this, the clock has another origin such as 1970, and times start at that event.
+/// A first event later than this implies a clock that counts from, say, 1970. That event is then shown as time 0.
 const FIRST_EVENT_US_MAX: u64 = 10_000_000;
 
 /// A change of role that has no event of its own, as when a candidate hears from the leader.

@@ -113,7 +113,8 @@ impl Gap {
         }
     }
 
-    /// Whether the check gave up on events in the input. The other gaps are data that the input lacks.
+    /// Whether the check gave up on events that the input has. The other variants mean that the input lacks data, or
+    /// that a check was disabled.
     #[must_use]
     pub const fn is_undecided(self) -> bool {
         matches!(

@@ -107,10 +107,10 @@ pub(super) fn write(log: &mut Log<'_>, memory: &mut Memory, step: &Step) {
         Act::Decides(ref event) => {
             decision(log, memory, step, event);
             if step.after.role == RoleName::Follower && step.before.role != RoleName::Follower {
-                // The heartbeat thread sets the role, and then the leader. The line can be logged in between.
+                // The heartbeat thread sets the role before the leader, so this line sometimes lacks the leader.
                 enter_follower(log, step.after.leader.filter(|_| !step.at.is_multiple_of(3)));
                 if leads {
-                    // Consul's `monitorLeadership` thread also writes "acquired", so the two stay in order.
+                    // One Consul thread (`monitorLeadership`) logs both "acquired" and "lost", so they stay in order.
                     log.later(MS, |log| server(log, "cluster leadership lost"));
                 }
             }

@@ -56,7 +56,7 @@ pub(super) fn write(log: &mut Log<'_>, memory: &mut Memory, step: &Step) {
         }
         Act::FailsClient => {
             let failure = r#"Healthcheck failed: "JetStream has not established contact with a meta leader""#;
-            // No two processes are asked in the same microsecond.
+            // Stagger the health checks, so that no two servers log this line in the same microsecond.
             log.later(step.server.0.into(), |log| log.push(format!("[{}] {TIME} [WRN] {failure}", memory.process)));
         }
         Act::Decides(ref event) => {

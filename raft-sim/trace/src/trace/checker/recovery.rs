@@ -117,7 +117,7 @@ impl TraceChecker {
         };
         match violated(&check) {
             None => {}
-            // A leader may adopt the commit index of a follower. That is safe, and counts no copies.
+            // A leader may adopt a follower's commit index. That is safe: it commits no older entry by counting copies.
             Some(Property::OwnTermCommit) if self.heard_commit.get(&server) >= Some(&index) => check = Ok(()),
             Some(_) if !self.recovery.enabled => return check,
             Some(Property::OwnTermCommit) => {

@@ -104,7 +104,8 @@ impl EtcdTla {
             for &(.., send) in sends {
                 self.set_number(send, send);
             }
-            // Match the latest receive first, so that an earlier one cannot take the only send that precedes it.
+            // Match the receives from last to first. Each takes the latest free send before it, but leaves one send for
+            // each earlier receive.
             for (earlier, &(.., receive)) in receives.iter().enumerate().rev() {
                 let in_time =
                     sends.partition_point(|&(.., send)| self.rows[send].time_us <= self.rows[receive].time_us);

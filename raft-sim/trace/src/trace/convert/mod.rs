@@ -59,7 +59,7 @@ pub(super) trait Converter {
     /// Converts a line that is not blank. Returns `false` if the line does not belong to the format.
     fn line(&mut self, line: &[u8], out: &mut Builder) -> Result<bool, LoadError>;
 
-    /// Completes the events after the last file, and returns their header. The default suits text.
+    /// Completes the events after the last file, and returns their header. The default is the one for `Format::Text`.
     fn finish(self: Box<Self>, out: &mut Builder) -> Result<FullHeader, LoadError> {
         out.sort_servers();
         out.header()
@@ -98,7 +98,8 @@ impl Format {
         !self.is_log() && self != Self::Text
     }
 
-    /// The format of `line`, if it should replace `current`. Text often surrounds a JSON trace, so JSON is final.
+    /// The format of `line`, if it should replace `current`. A JSON format is never replaced, because other text often
+    /// surrounds a JSON trace.
     pub(super) fn detect(line: &[u8], current: Option<Self>) -> Option<Self> {
         if current.is_some_and(Self::is_json) {
             return None;

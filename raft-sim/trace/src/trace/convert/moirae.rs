@@ -57,7 +57,7 @@ impl Moirae {
             self.has_terms = true;
             out.set_term(server, Term(term));
         }
-        // A protocol without terms may have several leaders.
+        // Record votes and roles only if there are terms. A protocol without terms may have several leaders at once.
         if self.has_terms && out.state(server).term > Term::ZERO {
             vote.iter().for_each(|&candidate| out.set_vote(server, candidate));
             out.set_role(server, *role);
@@ -102,7 +102,8 @@ impl Converter for Moirae {
             "send" => {
                 let (number, to) = (number.number()?, to?);
                 self.receivers.insert(number, to);
-                // The state patch with a new term follows that term's messages, so take the term from here.
+                // moirae records a node's new term only after the messages that it sends in it, so take the term from
+                // the message.
                 if let Some(term) = sender_term(record.get("msg")).filter(|&term| term > out.state(server).term) {
                     out.set_term(server, term);
                 }

@@ -9,7 +9,7 @@ use super::dialect::Parsed;
 use super::{time, wording};
 use crate::trace::{Clue, Source, Statement};
 
-/// The number of leading words that are searched for a log level. A level in capitals has the larger limit below.
+/// The number of leading words that are searched for a log level. `PREFIXED_HEAD_WORDS` applies to a level in capitals.
 const HEAD_WORDS: usize = 5;
 const PREFIXED_HEAD_WORDS: usize = 16;
 /// Limits the memory for a log in which every line is different.

@@ -252,7 +252,8 @@ fn of_json(line: &str) -> Option<Stamp> {
     usual.or_else(|| ["\"time", "\"timestamp", "\"T"].iter().find_map(|key| of_column(of_key(key)?)))
 }
 
-/// The time of a log line, from a JSON field or its start. A full date is preferred to an unknown prefix's time.
+/// The time of a log line, from a JSON field or the line's start. If an unknown prefix has a time without a full date,
+/// a later timestamp with one is preferred.
 ///
 /// A date inside a message is not the line's time. `is_message` tests whether a text contains the line's message.
 pub(super) fn of_line(line: &str, is_message: impl Fn(&str) -> bool) -> Option<Stamp> {

@@ -32,7 +32,7 @@ pub struct Effect {
 #[derive(Clone, Copy, PartialEq, Eq, Default)]
 #[doc(hidden)]
 pub enum Reach {
-    /// A fitting step of the failure's own servers, in its term or at its index.
+    /// A fitting step of one of `Effect::servers`, in the failure's term or at the failure's index.
     #[default]
     OwnServer,
     /// A fitting step of any server.
@@ -71,7 +71,7 @@ impl Effect {
             _ if is_out_of_order => (Consequence::WrongApply, Reach::OwnServer),
             _ => (Consequence::WrongLog, Reach::Anywhere),
         };
-        // With `OwnServer`, the first server broke the rule. The others are bystanders, such as its candidates.
+        // With `OwnServer`, only the first listed server broke the rule. Others may be the candidates it voted for.
         let count = if reach == Reach::OwnServer { 1 } else { servers.len() };
         Self {
             kinds: vec![kind],
@@ -118,7 +118,8 @@ impl Effect {
         if is_about_term {
             return self.terms.overlaps(step.terms);
         }
-        // A step in the entry's term or a later one can harm it. So can an earlier step that damaged this server's log.
+        // A step in the affected entry's term or later can harm that entry. So can an earlier step that damaged the log
+        // of a server at which the failure appears.
         let has_damaged = step.leads_to.contains(&Consequence::StuckServer) && self.servers.contains(&step.server);
         step.terms.last >= self.terms.first || has_damaged
     }
@@ -155,9 +156,11 @@ impl Effect {
     /// A key that orders the occurrences of one kind of fault. The greatest key is closest to the failure.
     fn closeness(&self, step: &WrongStep) -> (bool, bool, bool, Term, usize) {
         let is_in_term = step.terms.overlaps(Span::at(self.terms.last));
-        // Logs get repaired, so the latest damage counts. A vote is lost only once per term, so there the first counts.
+        // Prefer the latest step, because earlier damage to a log may have been repaired. For two leaders, prefer the
+        // first: a vote is lost only once per term.
         let recency = if step.leads_to.contains(&Consequence::TwoLeaders) { 0 } else { step.position };
-        // A leader commits up to the last index in the reply that it counts. Later replies may still be in flight.
+        // A leader commits up to the last index of the reply that it counts. So prefer a false reply that ends at the
+        // failure's index. Later replies may still be in flight.
         let ends_there = self.indexes.zip(step.indexes).is_some_and(|(failed, claimed)| failed.last == claimed.last);
         let is_counted = ends_there && step.leads_to.contains(&Consequence::Miscount);
         (is_in_term, self.servers.contains(&step.server), is_counted, step.terms.last, recency)

@@ -45,7 +45,7 @@ impl WrongSteps {
     /// Checks the next event. `position` is its index in the trace.
     pub fn take(&mut self, position: usize, event: &Event) {
         let Some(mut found) = self.rules.take(position, event, self.aside.take()) else { return };
-        // A follower commits before it replies. If the reply is wrong too, report it in place of that commit.
+        // A follower commits before it replies. If the reply shows a log conflict, report that instead of the commit.
         let is_its_commit = |last: &mut WrongStep| {
             (last.server, last.at) == (found.server, found.at)
                 && matches!(last.fault, Fault::Departure(Kind::CommitBeyondMatch { .. }))
@@ -93,7 +93,7 @@ impl WrongSteps {
         Some(*misleading.filter(|earlier| earlier.position <= step.position).unwrap_or(step))
     }
 
-    /// Describes `step` as a failure with its own cause, if another server's false message could have provoked it.
+    /// Treats `step` as a failure whose cause must be found, if another server's false message could have provoked it.
     fn misled(&self, step: &WrongStep) -> Option<Effect> {
         let (kind, servers, indexes) = match step.departure()?.kind {
             Kind::VoteForOlderLog { candidate, .. } => (Consequence::UndeservedVote, vec![candidate], None),

@@ -309,7 +309,7 @@ impl Rules {
             return None;
         }
         if let Some((_, sent)) = server.received.filter(|&(when, sent)| when == at && sent.term < term) {
-            // A message has no entry newer than its term. Such entries come from other work that waited for a lock.
+            // Entries of a later term cannot come from this message. They come from other work that waited for a lock.
             let is_from_message = entries.iter().all(|entry| entry.term <= sent.term);
             return is_from_message.then_some(Kind::OlderTermAccepted { term, sender_term: sent.term });
         }

@@ -55,7 +55,8 @@ impl Trace {
         self.untimed(line).is_none()
     }
 
-    /// Restores a line's own timestamp. Its event was delayed if another thread logged a later time before it.
+    /// Gives `line` the timestamp that it has in the log. Its event was moved to a later time if an earlier line,
+    /// written by another thread, has a later timestamp.
     pub(super) fn with_own_time(&self, mut line: Place) -> Place {
         let delays_us = &self.notable.delays_us;
         let delay_us = delays_us.binary_search_by_key(&line.source, |delay| delay.0).map_or(0, |at| delays_us[at].1);

@@ -48,7 +48,7 @@ impl Gap<'_> {
     fn logged_cause(&self, election: Option<Cause>) -> Option<Cause> {
         let office = self.office()?;
         let is_in_time = |&(_, line): &(ChangeCause, Place)| line.at_us <= self.to.at_us;
-        // A transfer succeeded if the leader then stepped down. In a trace, only the sender records it.
+        // A trace records a transfer only at the old leader. It counts as successful if that leader then steps down.
         let has_yielded = matches!(office.end, Some((ChangeCause::HigherTerm | ChangeCause::Unknown, _)));
         let is_refuted =
             self.facts.logging.format == Format::EtcdLog && election.is_some_and(|it| it.kind == ChangeCause::Timeout);

@@ -1,4 +1,4 @@
-//! The facts that the lines of all servers prove. Rows, outages and causes are derived only from these facts.
+//! The facts that the lines of all servers prove. The table of leaderships is derived only from these facts.
 
 use std::collections::BTreeMap;
 

@@ -77,7 +77,7 @@ impl Gap<'_> {
         self.size().is_some_and(|size| self.facts.servers.values().filter(|it| test(it)).count() >= size.servers)
     }
 
-    /// The first start of a server, if the new leader is the cluster's first.
+    /// The earliest line in which any server starts, provided that `new` is the cluster's first leader.
     pub(super) fn first_start(&self) -> Option<Place> {
         let new = self.new.filter(|_| self.old.is_none())?;
         let first = Term(details::first_term(self.facts.logging.format).0 + 1);
@@ -104,7 +104,8 @@ impl Gap<'_> {
         self.terms().is_some_and(|(old, new)| new < old)
     }
 
-    /// Whether no unknown leader can lie between `old` and `new`: the terms are consecutive, or all logs cover the gap.
+    /// Whether no unknown leader can lie between `old` and `new`: their terms are consecutive, or every server's log
+    /// covers the time between them.
     pub(super) fn hides_no_leader(&self) -> bool {
         let until =
             self.win().and_then(|win| self.facts.servers[&self.new?.line.leader].rounds_in(self.from, win).last());
@@ -133,7 +134,7 @@ impl Gap<'_> {
         by_itself.into_iter().chain(by_majority).reduce(earlier).filter(|line| line.position <= self.to.position)
     }
 
-    /// The periods in this gap in which individual servers have no leader.
+    /// The periods between the leaders `old` and `new` in which individual servers have no leader.
     pub(super) fn views(&self) -> Vec<Span> {
         let mut views = Vec::new();
         for (&server, history) in &self.facts.servers {
@@ -149,7 +150,7 @@ impl Gap<'_> {
         views
     }
 
-    /// Clips a server's leaderless period to this gap.
+    /// Clips a server's leaderless period to the interval from `self.from` to `self.to`.
     fn cut(&self, history: &History, mut period: LeaderlessPeriod) -> Option<LeaderlessPeriod> {
         let times = &self.facts.times;
         let is_last_line = |line: Place| line == period.last || times.are_equal(line, period.last);
@@ -158,7 +159,8 @@ impl Gap<'_> {
                 && (period.holds || period.first == period.last || period.last_report == Some(period.last)));
         period.holds = is_open && period.found.is_none() && self.new.is_none();
         if period.first.position < self.from.position {
-            // Servers learn of a new leader late. Keep an earlier period only if a line in this gap continues it.
+            // A server may learn late of the leader at `from`. So keep a period that began before `from` only if the
+            // server campaigns, or reports having no leader, after `from`.
             let last_round = history.rounds_in(self.from, period.last).last().map(|round| round.line);
             last_round.into_iter().chain(period.last_report).find(|&line| times.are_in_order(self.from, line))?;
             (period.first, period.lost) = (later(self.from, times.at_or_after(period.first)?), None);
@@ -226,7 +228,7 @@ impl Gap<'_> {
     /// The highest number of elections that one server started in a span, excluding its last, which may have succeeded.
     pub(super) fn failed_elections(&self, Span { period, seen_by }: Span) -> u32 {
         let times = &self.facts.times;
-        // The start of a cluster's outage is uncertain by the clock's error, so ignore elections that close to it.
+        // Ignore elections within the clock's error of the start of a cluster-wide outage. They may precede it.
         let error_us = if seen_by.is_some() { 0 } else { self.facts.trace.clock.error_us(1) };
         let of_server = |(_, history): (_, &History)| {
             let rounds = history.rounds_in(period.first, period.last).iter();

@@ -174,7 +174,7 @@ impl History {
                 self.rounds.last_mut().into_iter().for_each(|it| it.is_repeat = true);
                 self.join_election_to_period(line);
             }
-            // Trust this only for hashicorp/raft. In etcd, a candidate can also refuse votes under a lease.
+            // A vote refusal proves a leader only in hashicorp/raft. An etcd candidate can also refuse under a lease.
             Sign::Proves(Proof::HasLeader(leader), _) if is_hashicorp => {
                 self.close_period();
                 leader.into_iter().for_each(|leader| self.add_mention(line, leader, None, false));
@@ -327,7 +327,7 @@ impl History {
     }
 
     fn add_mention(&mut self, line: Line<'_>, leader: ServerId, term: Option<Term>, is_past: bool) {
-        // The line that names a lost leader can follow the first lines of the election. Use the start of the outage.
+        // A server may name its lost leader only after starting an election. Date that mention to the outage's start.
         let place = self.period().filter(|_| is_past).map_or(line.place, |period| period.first);
         let mention = Mention { place, witness: line.writer, leader, term, is_past };
         self.mentions.push(mention);
@@ -387,7 +387,8 @@ impl History {
         if step == Step::Candidate && term.is_some() && self.office().is_some_and(|office| office.term == term) {
             return;
         }
-        // If the server still counts as leader, its step-down line is missing. End the leadership without a new proof.
+        // If the server still counts as leader, its step-down line is missing. End the leadership here, but do not add
+        // this line to `proofs`.
         self.office().into_iter().for_each(|office| office.end = Some((ChangeCause::Unknown, place)));
         self.resume_period_after_return(line);
         if self.step.is_none_or(|before| step <= before.max(Step::Campaign)) {
@@ -407,7 +408,7 @@ impl History {
         self.extend_period_to_step_down(term.map(|term| Term(term.0.saturating_add(is_pre_vote.into()))));
     }
 
-    /// Splits the leaderless period before the latest round. The candidate has skipped a term, so lines are missing.
+    /// Splits the leaderless period before the latest election. The candidate skipped a term, so lines are missing.
     fn split_period(&mut self) {
         if let ([.., before, latest], Some(period)) = (&self.rounds[..], self.periods.last_mut()) {
             let line = latest.line;
@@ -430,7 +431,8 @@ impl History {
         }
     }
 
-    /// Creates a round with its trigger, a timeout or a request. Each system logs one of the two just before the round.
+    /// Describes the election or Pre-Vote that starts in this line. Its trigger is a timeout or a transfer request, and
+    /// each system logs one of the two just before.
     fn round(&mut self, Line { place, logging, .. }: Line<'_>, step: Step) -> Round {
         let is_repeat = self.period().is_some();
         let (line, kind, is_stated) = match (step, self.latest[0]) {
@@ -438,7 +440,7 @@ impl History {
             (_, Some((request, Sign::Clue(Clue::Transfer, _)))) => (request, ChangeCause::Transfer, true),
             _ if self.last_line.is_none() => (place, ChangeCause::Unknown, false),
             (Step::Candidate, _) if logging.logs_timeouts && !is_repeat => (place, ChangeCause::Transfer, false),
-            // No request precedes the election. A log filter that kept this line would have kept the request too.
+            // No transfer request precedes, so infer a timeout. A filter that keeps this line also keeps requests.
             _ if is_repeat || (logging.logs_requests && (step == Step::Campaign || !logging.is_log)) => {
                 (place, ChangeCause::Timeout, false)
             }

@@ -16,7 +16,7 @@ pub(super) struct Leader<'a> {
     pub(super) line: Mention,
     /// The leadership as the leader's own lines show it, if they do.
     pub(super) office: Option<&'a Office>,
-    /// Whether `line.place` was copied from the next leader, because no earlier line names this one.
+    /// Whether this leader is first named only after its successor appears. `line.place` is then the successor's.
     pub(super) has_line_of_successor: bool,
 }
 
@@ -69,7 +69,7 @@ fn claims<'a>(facts: &'a Facts<'_>) -> Vec<Leader<'a>> {
     claims
 }
 
-/// Merges the claims into one entry per leadership, in order of time.
+/// Merges `claims`, the lines that show a leader, into one entry per leadership, in order of time.
 fn distinct<'a>(facts: &Facts<'_>, mut claims: Vec<Leader<'a>>) -> Vec<Leader<'a>> {
     // If two leaders have the same timestamp, the one that steps down earlier comes first.
     let end =
@@ -95,9 +95,9 @@ fn wins_again(facts: &Facts<'_>, known: Leader<'_>, claim: Leader<'_>) -> bool {
     next_start.is_some_and(|start| start.position < second.position)
 }
 
-/// Whether a win that follows the leader of a `higher` term belongs to the same cluster. A paused candidate can count
-/// its votes late, or its clock can be ahead. In both cases it campaigned before that leader appeared, or its next term
-/// is at least that leader's.
+/// Whether the win `late`, logged after the leader of a `higher` term appeared, belongs to the same cluster. A paused
+/// candidate can count its votes late, or its clock can be ahead. Such a candidate campaigned before the higher leader
+/// appeared, or its next term is at least that leader's.
 fn is_overtaken(facts: &Facts<'_>, late: Mention, higher: Mention) -> bool {
     let history = &facts.servers[&late.leader];
     let next_term = history.terms.get(history.terms.partition_point(|&(_, term)| Some(term) <= late.term));
@@ -143,7 +143,7 @@ fn in_order<'a>(facts: &Facts<'_>, by_time: Vec<Leader<'a>>) -> (Vec<Leader<'a>>
     (leaders, overtaken)
 }
 
-/// Whether a line without a term must mean an earlier leadership than `next`.
+/// Whether a line that shows a leader without its term must refer to a leadership before `next`.
 fn precedes(facts: &Facts<'_>, Leader { line, office, .. }: Leader<'_>, next: Leader<'_>) -> bool {
     let terms = &facts.servers[&line.witness].terms;
     let later_term = terms.get(terms.partition_point(|(place, _)| place.position < line.place.position));
@@ -160,7 +160,7 @@ struct List<'a> {
     leaders: Vec<Leader<'a>>,
     /// For each server, the indexes of its entries in `leaders`.
     numbers: BTreeMap<ServerId, Vec<usize>>,
-    /// For each server, the index of the latest leadership that it has seen. It never returns to an earlier one.
+    /// For each server, the index of the latest leadership it has seen. Its later lines cannot mean an earlier one.
     reached: BTreeMap<ServerId, usize>,
 }
 
@@ -171,7 +171,7 @@ impl<'a> List<'a> {
         self.leaders.push(leader);
     }
 
-    /// The term that the witness had reached before it followed the leader that it names.
+    /// The term that the writer of `line` had reached before it followed the leader named there.
     fn least_term(&self, line: Mention) -> Option<Term> {
         let history = &self.facts.servers[&line.witness];
         let earlier = &history.periods[..history.periods.partition_point(|it| it.first.position < line.place.position)];
@@ -197,8 +197,8 @@ impl<'a> List<'a> {
         possible.is_some() || own.is_some_and(|(history, since)| self.facts.covers(history, since, line.place))
     }
 
-    /// Whether the last listed leadership certainly precedes the line's. A disconnected server can name an older
-    /// leader.
+    /// Whether the last entry of `leaders` certainly precedes the leadership that `line` shows. The order of lines does
+    /// not prove that, because a disconnected server can name an older leader.
     fn ends_before(&self, Leader { line, office, .. }: Leader<'_>) -> bool {
         let Some(last) = self.leaders.last().map(|last| last.line) else { return true };
         let rounds = self.facts.servers[&line.witness].rounds_in(last.place, line.place);

@@ -11,7 +11,7 @@ use crate::trace::Clue;
 const REASONS_MAX: usize = 6;
 /// The maximum distance of a related line from an outage. It is longer than any usual election timeout.
 pub(crate) const NEAR_US: u64 = 30_000_000;
-/// The maximum number of hints searched on each side of a row, so that many consecutive outages take linear time.
+/// The maximum number of [`Hint`]s searched on each side of an outage, so that many outages take linear time.
 const OUTER_HINTS_MAX: usize = 200;
 
 /// A line that may explain an outage.
@@ -60,14 +60,14 @@ impl Hints {
 /// The reasons for an outage from `first` to `end`, the most direct first. `since` is the previous row's last line.
 pub(super) fn find(gap: &Gap<'_>, row: &TableRow, outage: &Outage, [since, first, end]: [Place; 3]) -> Vec<Reason> {
     let (trace, all) = (gap.facts.trace, &gap.facts.hints);
-    // If the old leader's election is not logged, its first line can follow the trouble that ends its leadership.
+    // Without a logged election, the old leader may first appear after the fault that deposes it. So start earlier.
     let earlier = if since == gap.from && gap.old.is_some_and(|old| old.win().is_none()) { OUTER_HINTS_MAX } else { 0 };
     let hints = &all.0[all.before(since).saturating_sub(earlier)..];
     let (until_end, late) = hints.split_at(hints.partition_point(|hint| hint.place.position <= end.position));
     let near = until_end.iter().skip_while(|hint| since_us(first, hint.place) > NEAR_US);
     let late = late.iter().take(OUTER_HINTS_MAX).take_while(|hint| since_us(hint.place, end) <= NEAR_US);
     let old = gap.old.map(|old| old.line.leader);
-    // A stalled process reports its delay when it runs again.
+    // After the outage, use only the old leader's lines: a stalled process reports its delay when it runs again.
     let late = late.filter(|hint| Some(hint.server) == old);
     let restart = late.clone().find(|hint| hint.kind == ReasonKind::Restarted).filter(|_| gap.own_end().is_none());
     let late = late.take_while(|hint| hint.kind != ReasonKind::Restarted);
@@ -114,7 +114,7 @@ fn of_silence(gap: &Gap<'_>, first: Place) -> Option<Hint> {
     let (office, server) = (gap.office()?, gap.old?.line.leader);
     let has_logged_end = office.notice.is_some() || (gap.own_end().is_some() && office.has_stepped_down);
     let hint = Hint { place: office.last_line, server, kind: ReasonKind::LastLine, other: None };
-    // A skipped line of the same file may be the leader's.
+    // If a line of this file was skipped, it may be a later line of the leader, so the silence is not proven.
     let is_whole = gap.facts.trace.skipped.iter().all(|line| line.source.file != hint.place.source.file);
     (!has_logged_end && is_whole && hint.place.position < first.position).then_some(hint)
 }

@@ -11,7 +11,8 @@ use crate::trace::duration::SECOND_US;
 /// The followers of a failed leader time out within this time of each other: 5 to 10 s in Consul and Vault.
 const SAME_LOSS_US: u64 = 10 * SECOND_US;
 
-/// Spans that overlap, or in which several servers lose the same leader. `shown` represents them in the table.
+/// One outage, merged from spans that overlap or in which several servers lose the same leader. `shown` is the span
+/// whose length the table shows.
 #[derive(Clone, Copy)]
 struct Group {
     first: Place,
@@ -61,7 +62,7 @@ impl Gap<'_> {
         let mut groups = self.groups();
         let last = self.take_last(&mut groups);
         let hides_no_leader = self.hides_no_leader();
-        // If the old leader logged its own end, keep the group that contains that line.
+        // An outage that only one server saw may be omitted, but keep the one in which the old leader logged its end.
         let mut end = self.shown_end().filter(|_| !hides_no_leader).or(self.own_end().filter(|_| last.is_none()));
         groups.retain(|group| {
             let has_end = end.take_if(|end| end.position <= group.last.position).is_some();
@@ -76,7 +77,8 @@ impl Gap<'_> {
             (Some(new), _) => {
                 let kind = if new.win().is_some() { RowKind::Elected } else { RowKind::ElectedEarlier };
                 let row = TableRow::led(kind, new.line, new.office.is_none());
-                // If the line was copied from the next leader, the outage before it belongs to that leader's row.
+                // If this leader is only named after its successor appears, the preceding outage goes in the
+                // successor's row.
                 let last = last.filter(|_| !new.has_line_of_successor);
                 rows.push(if let Some(group) = last { self.with_outage(row, group, since) } else { row });
             }
@@ -113,8 +115,8 @@ impl Gap<'_> {
         groups
     }
 
-    /// The line that ends the old leadership or begins its final shutdown, unless a later outage already covers that
-    /// end.
+    /// The line that ends the old leadership or begins that leader's final shutdown, to show as an outage of its own.
+    /// `None` if a later line already shows the loss of this leader, such as a follower's timeout.
     fn shown_end(&self) -> Option<Place> {
         let history = self.facts.servers.get(&self.old?.line.leader)?;
         let stop = self.office()?.notice.filter(|_| self.new.is_none() && history.is_stopping);
@@ -130,7 +132,8 @@ impl Gap<'_> {
         (!has_successor && !self.facts.servers.values().any(misses_it) && !stays_without).then_some(end)
     }
 
-    /// Whether the old leader kept running while this server had no leader. False for a span at the end of the log.
+    /// Whether the old leader kept running while the server `view.seen_by` had no leader, so that this server was only
+    /// cut off. False if `view` lasts until the end of the log.
     fn is_only_cut_off(&self, view: Span) -> bool {
         let Some(office) = self.office().filter(|_| !view.period.holds) else { return false };
         let (first, last) = (view.period.first, view.period.last);
@@ -145,7 +148,8 @@ impl Gap<'_> {
         }
     }
 
-    /// Chooses the span to show. Prefers an outage of the cluster, unless one server has campaigned for twice as long.
+    /// Chooses which of two spans of one outage to show. A span of the whole cluster is preferred, unless the other is
+    /// one server's repeated elections and twice as long. A span that lasts until the end of the log comes first.
     fn better(&self, one: Span, other: Span) -> Span {
         let rank = |span: &Span| match span.seen_by {
             None => (span.period.holds, true, span.us().saturating_mul(2)),
@@ -159,13 +163,14 @@ impl Gap<'_> {
         seen_by.map_or(&[], |server| self.facts.servers[&server].rounds_in(period.first, period.last))
     }
 
-    /// Whether a span deserves a row: the server loses a leader or an election, or keeps reporting no leader.
+    /// Whether one server's outage is worth listing: it loses a leader or an election, or keeps reporting no leader.
     fn deserves_row(&self, shown: Span) -> bool {
         let is_stated = shown.period.last_report.is_some() && shown.us() > 0;
         is_stated || shown.period.lost.is_some() || !matches!(self.rounds(shown), [] | [Round { is_repeat: true, .. }])
     }
 
-    /// Removes and returns the group that the new leader ends, or the group at the end of the trace.
+    /// Removes and returns the outage that lasts until the new leader appears, or the trace's final outage if there is
+    /// no new leader. If the old leader is followed by a logged win without an outage, returns one of length zero.
     fn take_last(&self, groups: &mut Vec<Group>) -> Option<Group> {
         if self.new.is_none() {
             let open = groups.iter().rposition(|group| group.shown.period.holds);
@@ -181,7 +186,7 @@ impl Gap<'_> {
         let (old, found) = (self.old?.line, span.period.found?);
         let is_same = found.leader == old.leader && found.term.is_none_or(|term| Some(term) == old.term);
         let is_in_time = match self.new {
-            // With equal timestamps, the line can refer to the same server's next leadership.
+            // The old leader is re-elected. A line with that election's timestamp may already mean the new leadership.
             Some(new) if new.line.leader == old.leader => self.facts.times.are_in_order(found.place, self.to),
             Some(_) => found.place.position < self.to.position,
             None => true,
@@ -206,7 +211,7 @@ impl Gap<'_> {
         }
     }
 
-    /// Adds a group's outage to `row`. `since` is the last line of the previous outage in this gap.
+    /// Adds an outage to `row`. `since` is the last line of the previous outage between the same two leaders.
     fn with_outage(&self, mut row: TableRow, Group { first, last, shown }: Group, since: Option<Place>) -> TableRow {
         let shown = if row.kind == RowKind::Elected && self.is_trivial(shown) {
             Span::of_cluster(self.to, self.to)

@@ -12,7 +12,7 @@ use crate::trace::{Clue, Content, Event, Format, Proof, ServerRole, Stated, Stat
 /// The meaning of a line for the leadership. "The server" is the writer of the line.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Sign {
-    /// The server is running. This sign follows the other signs of each line.
+    /// The server is running. Every line yields this last, after its other meanings.
     Alive,
     Started(Option<Term>),
     /// Nothing is known about the server until it starts again.
@@ -117,7 +117,7 @@ fn winners_without_place(trace: &Trace) -> Vec<ServerId> {
     wins().filter(has_no_place).map(|(_, winner, _)| winner).collect()
 }
 
-/// Passes the signs of all servers but those `left_out` to `take`, in order.
+/// Passes the meaning of each line to `take`, in order. Skips the lines of the servers in `left_out`.
 pub(super) fn for_each(trace: &Trace, left_out: &[ServerId], mut take: impl FnMut(Place, ServerId, Sign)) {
     let mut take = |place, server, sign| {
         if !left_out.contains(&server) {

@@ -229,8 +229,9 @@ impl TableRow {
         (self.length, self.length_max) = rounded(&[bounds], clock);
     }
 
-    /// The length by which outages are ranked: the lower bound, or the upper bound if the row is `unwatched`. A timeout
-    /// starts before any line shows it, so it adds a second, as far as the upper bound allows.
+    /// The length by which outages are ranked: the lower bound, or the upper bound if the row is `unwatched`. An outage
+    /// that a timeout reveals began before its first line, so its lower bound gets an extra second, up to the upper
+    /// bound.
     #[must_use]
     pub fn weight_us(&self) -> u64 {
         let lower_us = self.bounds.at_least.map_or(0, |bound| bound.us);
@@ -255,7 +256,7 @@ fn rounded(all: &[Bounds], clock: Clock) -> (Option<RoundedDuration>, Option<Rou
         return (Some(clock.measured(lower_us)), None);
     }
     let upper_us = all.iter().try_fold(0, |sum, bounds| Some(bounds.at_most?.us.saturating_add(sum)));
-    // Skip lower bounds within the clock's error, because subtracting that error would reduce the rest of the sum.
+    // `at_least` subtracts the clock's error once per bound. So skip smaller bounds, which would only reduce the sum.
     let proved = || lower().filter(|bound| bound.us > clock.error_us(1));
     (
         clock.at_least(proved().fold(0, |sum, bound| bound.us.saturating_add(sum)), proved().count() as u64),

@@ -61,7 +61,7 @@ struct Group<'a> {
     last: Option<Place>,
     servers: BTreeSet<ServerId>,
     example: Option<(Source, &'a str)>,
-    /// Whether a row quotes one of its lines.
+    /// Whether the table of leaderships already quotes a line of this wording as a reason for an outage.
     is_reason: bool,
 }
 

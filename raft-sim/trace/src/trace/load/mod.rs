@@ -30,7 +30,8 @@ pub struct LoadOptions {
     pub limits: Limits,
     /// The handling of an invalid line.
     pub on_error: OnError,
-    /// Whether foreign output is invalid in a file that starts with a `raft_trace` line. Other files may have it.
+    /// Whether a line that is not `raft_trace` is invalid in a file that starts with a `raft_trace` line. Other files
+    /// may always have such lines.
     pub strict: bool,
     /// The format; `None` detects it from the content.
     pub format: Option<Format>,

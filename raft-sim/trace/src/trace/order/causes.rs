@@ -56,7 +56,7 @@ impl Causes {
 
     fn add_lane(&mut self, events: &Events, lane: &[EventId], header: &Header) {
         let saves = header.observed.contains(&Observed::Save);
-        // A log excerpt can begin long after the server entered the first term that it shows, so that line is no cause.
+        // An excerpt can begin long after the server entered its first visible term, so no event waits for that line.
         let mut may_be_late = header.observed.len() <= 1;
         let mut leads = None;
         // The last entry of each term in each append that is not saved yet.

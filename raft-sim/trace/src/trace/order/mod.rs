@@ -129,7 +129,8 @@ impl TraceCheck {
         self.input.builder.clock.resolution_us as i64
     }
 
-    /// Whether a log's `Term` event comes from a later line than the candidacy, whose own line is missing.
+    /// Whether a log's `Term` event comes from a line other than a candidacy. The server may then have entered the term
+    /// earlier, in a line that is missing.
     fn is_shown_late(&self, id: EventId) -> bool {
         let statements = &self.input.builder.statements;
         let of_line = statements[..statements.partition_point(|&(first, ..)| first <= id)].last();

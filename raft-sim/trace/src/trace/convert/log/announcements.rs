@@ -63,7 +63,7 @@ pub(super) fn resolve(lines: &mut [Line], names: &mut Names) -> BTreeSet<NameId>
             let server = *resolved.entry(node).or_insert_with(|| nodes.server(names.server(node), &identified));
             line.set_statement(match (role, server) {
                 _ if copies.contains(&line.source) => IGNORED,
-                // Either the writer's own lines show this election, or the announcement names an earlier leader.
+                // A leader or candidate hears of its own win, which its lines show anyway, or of an earlier leader.
                 (Some(ServerRole::Leader | ServerRole::Candidate), _) => IGNORED,
                 (Some(_), _) if server == line.writer => IGNORED,
                 (_, Some(server)) => Some(Statement::LeaderIs(server, None)),
@@ -86,7 +86,7 @@ fn drop_replays(own: &mut [Line]) {
     }
 }
 
-/// Ignores announcements just after a leader's first, which is its own. They may be late ones of its predecessor.
+/// A new leader's first announcement names itself. Ignores those just after it, which may name its predecessor late.
 fn drop_overtaken(own: &mut [Line]) {
     let (mut leads, mut own_us) = (false, None);
     for line in own {
@@ -105,7 +105,8 @@ fn drop_overtaken(own: &mut [Line]) {
 fn copies(lines: &[Line]) -> BTreeSet<Source> {
     let mut in_order: Vec<&Line> = lines.iter().filter(|line| announced(line).is_some() || line.is_start()).collect();
     in_order.sort_by_key(|line| line.time_us);
-    // Distinct announcements are numbered from 1. Track the latest number of each node and of each listener.
+    // Number the distinct announcements from 1. Track the latest number that names each node, and the latest that each
+    // server has heard.
     let (mut of_nodes, mut of_servers) = (BTreeMap::new(), BTreeMap::new());
     let (mut news, mut copies) = (0_usize, BTreeSet::new());
     for line in in_order {

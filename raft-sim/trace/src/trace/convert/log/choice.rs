@@ -35,7 +35,8 @@ fn is_violated(out: &mut Builder, header: FullHeader) -> bool {
     (0..out.events.len()).any(|id| check.take(&mut out.events[id]).is_ok() && !check.findings().is_empty())
 }
 
-/// Lists the runs of all Raft groups of one cluster. If there are several to choose from, each is checked on trial.
+/// Lists the runs of all Raft groups of one cluster. If there are several, each is checked for a violation, which
+/// decides the run to show.
 pub(super) fn list_runs(
     clusters: &[Cluster],
     cluster: usize,
@@ -57,7 +58,8 @@ pub(super) fn list_runs(
             _ => {}
         }
     }
-    // A clue alone creates no group. Add those that distinguish hashicorp/raft's servers, or show that a server joins.
+    // A `Clue` alone creates no Raft group. Add to the existing groups only the clues that distinguish hashicorp/raft's
+    // servers, or show that a server joins.
     let is_evidence = |line: &&Line| match line.statement() {
         Some(Statement::Clue(clue, _)) => places.format == Format::Hashicorp || clue == Clue::HigherTerm,
         _ => false,

@@ -35,9 +35,10 @@ struct Context {
     /// The start of a line that a container runtime has split.
     partial: String,
     streams: BTreeMap<(String, Option<u64>), u32>,
-    /// The origins of the prefixes so far. In a line without a timestamp, only a known prefix can be recognised.
+    /// The hosts and pods named in line prefixes so far. A line without a timestamp is only tested for these prefixes.
     origins: BTreeSet<String>,
-    /// The wordings with an example line, by stream and Raft group. A start clears the set, so each run gets examples.
+    /// The wordings that already have an example line, by stream and Raft group. A server's start clears the set, so
+    /// that each run gets its own examples.
     examples: BTreeSet<(WordingId, u32, Option<NameId>)>,
 }
 

@@ -82,7 +82,8 @@ fn number_servers(
         let Some(statement) = line.statement() else { continue };
         line.set_statement(statement.rename(|name| Some(names.server(name))));
         named.extend(match statement {
-            // A timeout names the leader. Other clues can name clients, or servers that have long been removed.
+            // A timeout's clue names the lost leader. Other clues can name clients or long-removed servers, so take
+            // from them only the leader that a vote refusal names.
             Statement::Clue(clue, _) if clue != Clue::Timeout => {
                 peers::kept_leader(line, names).map(|leader| names.server(leader))
             }
@@ -335,7 +336,8 @@ impl Events<'_> {
         self.out.set_term(server, term);
         let process = &mut self.processes[index_of(server)];
         process.term_is_old = false;
-        // A term is logged before it is saved, so a crash may lose it. The previous term with a leader must be on disk.
+        // A term is logged before it is saved, so a crash may lose it. But once the server enters another term with a
+        // leader, the previous such term must be on its disk.
         if term > process.led_term && self.led_terms.contains(&term) {
             process.saved = process.saved.max(process.led_term).max(Term(1).min(Term(term.0 - 1)));
             process.led_term = term;

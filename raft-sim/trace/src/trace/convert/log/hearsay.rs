@@ -37,7 +37,7 @@ struct FirstLeader {
     from_us: u64,
 }
 
-/// hashicorp/raft names a leader only when it times out. That leader is assumed to lead for at most this long before.
+/// A hashicorp/raft follower may name its leader only on a timeout. That leadership is backdated by at most this.
 const BEFORE_TIMEOUT_US: u64 = 30 * SECOND_US;
 
 pub(super) struct Hearsay {
@@ -109,7 +109,8 @@ impl Hearsay {
         self.servers[index_of(server)].has_changed
     }
 
-    /// Adds the initial leader's event before its own first line, or before its witness's first line from `from_us` on.
+    /// Adds the event for `first_leader` if it is due: before that leader's own first line, or before the first line
+    /// from `from_us` on of the server that names it.
     pub(super) fn before_line(&mut self, writer: ServerId, line: &Line, out: &mut Builder) {
         let is_due = |first: &mut FirstLeader| {
             writer == first.leader || (writer == first.witness && line.time_us >= first.from_us)

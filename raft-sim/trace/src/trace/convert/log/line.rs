@@ -66,7 +66,7 @@ pub(super) struct Voters {
 }
 
 impl Line {
-    /// Identifies the original file by input file and heading. Line order shows event order only within such a file.
+    /// Identifies the original file by input file and `tail` heading. Line order is event order only within that file.
     pub(super) const fn file(&self) -> (u32, u16) {
         (self.source.file, self.heading)
     }

@@ -27,7 +27,7 @@ pub(super) fn within_servers(lines: &mut Vec<Line>, places: &Places<'_>) -> Vec<
     lines.sort_unstable_by_key(|line| (line.writer, line.time_us, line.hash, position(line)));
     lines.dedup_by(|later, kept| {
         let is_copy = (later.writer, later.time_us, later.hash) == (kept.writer, kept.time_us, kept.hash);
-        // A line without a timestamp has a borrowed time, so an equal line further away may be a separate event.
+        // Lines without a timestamp borrow their time. Two equal ones that are not adjacent may be separate events.
         if later.timed == Timed::Not && later.place == kept.place && later.rank.abs_diff(kept.rank) > 1 {
             return false;
         }
@@ -105,7 +105,8 @@ fn follows(places: &Places<'_>, earlier: u32, end_us: u64, first: &Line) -> bool
     if places.origin(earlier) == places.origin(first.place) {
         !segment.goes_back && (first.time_us + DISORDER_US >= end_us || continues(before, segment))
     } else {
-        // Different files may be concurrent. Accept only a time that seems earlier because it is cut to whole seconds.
+        // Different files may be concurrent. Treat them as consecutive only if their overlap comes from a timestamp
+        // that is cut to whole seconds.
         !first.has_fraction && first.time_us < end_us && first.time_us / SECOND_US == end_us / SECOND_US
     }
 }
@@ -116,7 +117,7 @@ fn follows(places: &Places<'_>, earlier: u32, end_us: u64, first: &Line) -> bool
 fn make_times_rise(own: &mut [Line], places: &Places<'_>, delays_us: &mut Vec<(Source, u64)>) {
     let mut before: Option<(u32, u64, u32)> = None;
     for part in own.chunk_by_mut(|one, other| one.place == other.place) {
-        // A collector reads a line after it was written, so its time must not delay the program's next line.
+        // A collector's timestamp is later than the real time of writing. Cap it at the program's next own timestamp.
         let mut next_us = u64::MAX;
         for line in part.iter_mut().rev() {
             if line.timed == Timed::Own { next_us = line.time_us } else { line.time_us = line.time_us.min(next_us) }

@@ -100,7 +100,8 @@ impl Origins<'_> {
         self.taken.insert((self.places.stream(place).file, self.places.full_origin(place)), writer);
     }
 
-    /// Finds a segment's writer: the only server of its section that was not running elsewhere then, or a new server.
+    /// Finds the writer of the segment whose lines are `own`. It is a new server, unless exactly one known writer of
+    /// the same `Section` was not writing another segment at that time.
     fn server_of(&mut self, own: &[Line], names: &mut Names) -> Result<Option<NameId>, LoadError> {
         let (places, place) = (self.places, own[0].place);
         let (segment, path) = (&places.segments[place as usize], places.full_origin(place));

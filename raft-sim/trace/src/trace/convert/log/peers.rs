@@ -58,7 +58,7 @@ impl Peers {
             }
         }
         lines.iter_mut().for_each(|line| line.writer = line.writer.map(|name| names.server(name)));
-        // In hashicorp/raft, only an address identifies a writer. With just an id, it can still have any address.
+        // In hashicorp/raft, only an address identifies a writer. A writer known only by its id may have any address.
         used.retain(|&name| !is_hashicorp || names.is_address(name));
         used.into_iter().for_each(|name| _ = peers.unidentified.remove(&names.server(name)));
         peers

@@ -30,7 +30,7 @@ struct Process {
     first_voters: Option<Voters>,
 }
 
-/// The state of the current run before a process starts.
+/// What the current run's lines show up to the start of a process that may begin a new run.
 #[derive(Default)]
 struct RunState {
     term: Term,
@@ -124,7 +124,7 @@ impl Boundaries {
             return Self::default();
         }
         let mut found = Self::default();
-        // For each server: its first line in the current run, and its first line that `past` does not cover yet.
+        // For each server: `begun` is its first line in the current run, and `read` is its next line to add to `past`.
         let (mut begun, mut read) = (vec![0; servers.len()], vec![0; servers.len()]);
         let mut past = RunState::default();
         for first in candidates {

@@ -12,7 +12,8 @@ pub(super) const DISORDER_US: u64 = SECOND_US;
 /// The artificial time between lines in a file without timestamps.
 pub(super) const UNTIMED_STEP_US: u64 = 1_000;
 
-/// A run of lines in one stream whose times do not jump back. Files that were joined with `cat` have several.
+/// Consecutive lines of one [`Stream`](super::line::Stream) whose times do not jump back. Files that were joined with
+/// `cat` have several segments.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Segment {
     pub(super) stream: u32,
@@ -126,7 +127,7 @@ fn resolution_us(lines: &[Line]) -> u64 {
         let counts = |statement| !only_roles || matches!(statement, Statement::Became(..) | Statement::LeaderIs(..));
         let steps_us =
             lines.iter().filter(|line| line.timed == timed && line.statement().is_some_and(counts)).map(step_us);
-        // Otherwise take the finest step, because a time in microseconds can end with three zeros by chance.
+        // Prefer whole seconds, and then the finest unit: a time in microseconds can end with three zeros by chance.
         steps_us.min_by_key(|&us| (us != SECOND_US, us))
     };
     let choices = [(true, Timed::Own), (true, Timed::ByCollector), (false, Timed::Own), (false, Timed::ByCollector)];

@@ -22,7 +22,8 @@ pub(super) fn place(lines: &mut [Line]) -> Vec<Untimed> {
     }
     let start_us = lines.iter().filter(|line| has_time(line)).map(|line| line.time_us).min().unwrap_or_default();
     for own in by_server(lines) {
-        // Place leading lines early. An early line waits for its causes, but a late one would delay timestamped lines.
+        // Give the lines before a server's first timestamp the log's earliest time. If that is too early, they still
+        // wait for their causes. A time that is too late would delay the timestamped lines after them.
         let first_timed = own.iter().position(has_time).unwrap_or_default();
         own[..first_timed].iter_mut().for_each(|line| line.time_us = start_us);
         enclose(own, &mut found);

@@ -35,7 +35,7 @@ pub(super) fn assign(
     origins::name_segments(lines, places, names)
 }
 
-/// Clears writers that occur in no line with a statement, because such a word may only look like an id.
+/// Clears each writer that wrote no line with a statement, because its name may be a word that only looks like an id.
 fn drop_unknown_names(lines: &mut [Line], format: Format, names: &mut Names) {
     lines.iter_mut().for_each(|line| line.writer = line.writer.map(|name| names.server(name)));
     // NATS and Kafka are exempt. NATS names its server only once, at the start, and Kafka's prefixes are unambiguous.

@@ -36,13 +36,13 @@ impl History {
     /// Handles a line that reports having no leader without changing the role.
     pub(super) fn on_no_leader_report(&mut self, Line { place, logging, .. }: Line<'_>) {
         let is_late = |(line, sign)| matches!(sign, Sign::Names(..)) && since_us(place, line) < THREAD_DELAY_US;
-        // A log of only warnings hides restarts. There, an error extends a period only if that also ended with an
-        // error.
+        // A log filtered to warnings hides restarts. In such a log, a "No cluster leader" error extends a leaderless
+        // period only if that period's last line is such an error too.
         let may_continue = |period: &LeaderlessPeriod| logging.logs_roles || period.last_report == Some(period.last);
         match logging.format {
             // A server that is shutting down logs this error for every request.
             Format::Hashicorp if self.is_stopping => return,
-            // Without role lines, the candidate may have won in between, so do not extend the period.
+            // The log omits role changes, so this candidate may have won unseen. Do not extend its leaderless period.
             Format::Hashicorp if self.first_role.is_none() && self.period().is_some() => return,
             Format::Hashicorp
                 if self.periods.last().is_some_and(|period| may_continue(period) && self.reaches(period, place)) => {}
@@ -59,15 +59,16 @@ impl History {
         }
     }
 
-    /// Whether a leaderless period of hashicorp/raft extends to `line`. A timeout that names a leader starts a new
-    /// period. A transfer or the leader's own candidacy can remove a leader without a line, so the pause must be short.
+    /// Whether a hashicorp/raft server stayed without a leader from the end of `period` to `line`. No line in between
+    /// may show a leader or a start. The interval must also be short, because a server can find a leader and lose it
+    /// without a line: in a transfer, or when that leader campaigns.
     fn reaches(&self, period: &LeaderlessPeriod, line: Place) -> bool {
         self.interrupted_at < Some(period.last.position) && since_us(line, period.last) <= REPEAT_US
     }
 
-    /// Handles an election by a server that already had no leader: joins it to the period of its last error or
-    /// step-down. This needs role lines, because a log of only warnings would hide a restart, after which there is no
-    /// leader either.
+    /// Handles an election by a server that already had no leader: extends the leaderless period of its last error or
+    /// step-down to that election. The log must have role changes. A log filtered to warnings could hide a leader and
+    /// then a restart, after which the server also has no leader.
     pub(super) fn join_election_to_period(&mut self, Line { place, logging, .. }: Line<'_>) {
         if let [.., before, latest] = self.periods[..]
             && logging.logs_roles

@@ -103,7 +103,8 @@ fn completed(found: Found<'_>) -> Reading<'_> {
     }
 }
 
-/// Detects a leader that sees a higher epoch. The "Completed" line that follows already yields another statement.
+/// Detects in an "Attempting" line a leader that sees a higher epoch. The "Completed" line that follows has the same
+/// facts, but its one statement is the change of role.
 fn attempting(found: Found<'_>) -> Reading<'_> {
     let (new, old) = states(found);
     clue(Clue::HigherTerm, None).filter(|_| old.name == "Leader" && new.epoch() > old.epoch())

@@ -66,6 +66,6 @@ fn debug_lines_have_node_ids_and_groups() {
 #[test]
 fn a_node_id_is_the_hash_of_the_name() {
     assert_eq!(["n1", "n2", "n3"].map(super::node_id), ["fjFyEjc1", "44jzkV9D", "BXScrY9i"]);
-    // A generated name has 56 characters, and so needs a second block.
+    // A name that NATS generates has 56 characters, so its SHA-256 needs a second block.
     assert_eq!(super::node_id(&"N".repeat(56)), "l1Lp68Tl");
 }
