@@ -30,8 +30,12 @@
 //!     assert_eq!(node.store().values()["color"], "blue");
 //! }
 //!
-//! Replay the run. let mut again = World::new(world.scenario())?; again.advance(2_000_000, u64::MAX);
-//! assert_eq!(again.fingerprint(), world.fingerprint()); # Ok::<(), Box<dyn std::error::Error>>(()) ```
+//! // Replay the run.
+//! let mut again = World::new(world.scenario())?;
+//! again.advance(2_000_000, u64::MAX);
+//! assert_eq!(again.fingerprint(), world.fingerprint());
+//! # Ok::<(), Box<dyn std::error::Error>>(())
+//! ```
 #![forbid(unsafe_code)]
 
 mod deprecated;

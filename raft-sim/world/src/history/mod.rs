@@ -111,12 +111,17 @@ impl std::error::Error for HistoryError {}
 /// history.advance(3_000_000, u64::MAX);
 /// let first = history.world().fingerprint();
 ///
-/// Go back two seconds and crash a server. This starts a new branch. history.seek(Moment::end_of(1_000_000))?;
-/// history.apply(Input::Crash { server: ServerId(1), written: 0 })?; history.advance(2_000_000, u64::MAX);
+/// // Go back two seconds and crash a server. This starts a new branch.
+/// history.seek(Moment::end_of(1_000_000))?;
+/// history.apply(Input::Crash { server: ServerId(1), written: 0 })?;
+/// history.advance(2_000_000, u64::MAX);
 /// assert_ne!(history.world().fingerprint(), first);
 ///
-/// The earlier branch is kept. history.switch(0)?; assert_eq!(history.world().fingerprint(), first); # Ok::<(), Box<dyn
-/// std::error::Error>>(()) ```
+/// // The earlier branch is kept.
+/// history.switch(0)?;
+/// assert_eq!(history.world().fingerprint(), first);
+/// # Ok::<(), Box<dyn std::error::Error>>(())
+/// ```
 #[derive(Debug)]
 pub struct History {
     world: World,

@@ -14,12 +14,20 @@ use crate::scenario::schema::Server;
 /// ```
 /// # use raft_sim_world as raft_sim;
 /// use raft_sim::{Scenario, World};
-/// Figure 6: the leader of term 3, and its four followers. let figure: Scenario = serde_json::from_str( r#"{"initial":
-/// {"servers": [ {"server": 1, "role": "leader", "log": [[1, 3], 2, [3, 4]], "commit_index": 7}, {"server": 2, "log":
-/// [[1, 3], 2, 3]}, {"server": 3, "log": [[1, 3], 2, [3, 4]], "commit_index": 7}, {"server": 4, "log": [1, 1]},
-/// {"server": 5, "log": [[1, 3], 2, [3, 3]]} ]}}"#, )?; let world = World::new(figure)?;
-/// assert!(world.servers()[0].server().is_some_and(|server| server.is_leader() && server.current_term().0 == 3)); #
-/// Ok::<(), Box<dyn std::error::Error>>(()) ```
+/// // Figure 6: the leader of term 3, and its four followers.
+/// let figure: Scenario = serde_json::from_str(
+///     r#"{"initial": {"servers": [
+///         {"server": 1, "role": "leader", "log": [[1, 3], 2, [3, 4]], "commit_index": 7},
+///         {"server": 2, "log": [[1, 3], 2, 3]},
+///         {"server": 3, "log": [[1, 3], 2, [3, 4]], "commit_index": 7},
+///         {"server": 4, "log": [1, 1]},
+///         {"server": 5, "log": [[1, 3], 2, [3, 3]]}
+///     ]}}"#,
+/// )?;
+/// let world = World::new(figure)?;
+/// assert!(world.servers()[0].server().is_some_and(|server| server.is_leader() && server.current_term().0 == 3));
+/// # Ok::<(), Box<dyn std::error::Error>>(())
+/// ```
 #[derive(Clone, PartialEq, Eq, Debug, Default, serde::Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(deny_unknown_fields))]
 pub struct Initial {

@@ -8,9 +8,10 @@
 //! use raft_sim::{History, Scenario};
 //! let mut history = History::new(Scenario::default())?;
 //! history.advance(1_000_000, u64::MAX);
-//! The first message asks for a vote, and its receiver first adopts the candidate's term. let reception =
-//! history.message(MessageId::Server(1)).and_then(|reading| reading.reception).unwrap(); assert_eq!(reception.steps[0],
-//! Step::Reason { reason: Reason::TermAdopted { term: 1, own_term: 0 } }); # Ok::<(), Box<dyn std::error::Error>>(())
+//! // The first message asks for a vote, and its receiver first adopts the candidate's term.
+//! let reception = history.message(MessageId::Server(1)).and_then(|reading| reading.reception).unwrap();
+//! assert_eq!(reception.steps[0], Step::Reason { reason: Reason::TermAdopted { term: 1, own_term: 0 } });
+//! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 
 mod content;
