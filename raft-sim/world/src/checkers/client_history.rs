@@ -28,8 +28,8 @@ pub struct Linearizability {
     /// Number of operations that ended without an answer.
     pub unknown: u64,
     /// Number of times that the search for a linearization was too large to finish. Each time, one key's earlier
-    /// operations stop constraining its later ones. With 0, either all answers so far are linearizable or
-    /// the run's violation reports the one that is not.
+    /// operations stop constraining its later ones. If this is 0, either all answers so far are linearizable, or
+    /// the run's violation reports the first answer that is not.
     pub undecided: u64,
     /// The time of the first such unfinished search.
     pub undecided_since_us: Option<Time>,
@@ -51,7 +51,7 @@ impl Key {
 
 /// The maximum number of operations in [`Key::latest`].
 const LATEST: usize = 8;
-/// Each time this many operations have been abandoned, `open` is cleared of those that their key has discarded.
+/// After every this many abandoned operations, `open` drops the operations that their key's history no longer stores.
 const ABANDONED_PER_SWEEP: u64 = 32;
 
 /// The client operations that the linearizability check still needs.
@@ -84,8 +84,8 @@ impl ClientHistory {
         Self { limits, ..Self::default() }
     }
 
-    /// The run's first violation in the form that fingerprints hash. For Linearizability, that form names the read and
-    /// the last write or append completed before it, even if that operation is not part of the contradiction.
+    /// The run's first violation in the form that fingerprints hash. For Linearizability, that form names the bad read
+    /// and the last write or append completed before it, even if that operation is irrelevant to the violation.
     pub(crate) fn for_fingerprint<'a>(&'a self, first: &'a Violation) -> &'a Violation {
         self.released.as_deref().filter(|_| first.property == Property::Linearizability).unwrap_or(first)
     }

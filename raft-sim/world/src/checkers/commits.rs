@@ -138,8 +138,8 @@ impl Checkers {
         let term = self.chain.term(lost).unwrap_or_default();
         let voters = members.members().into_iter().filter(|&server| members.is_voter(server));
         let without: Vec<ServerId> = voters.filter(|&server| lacks(lost)(server)).collect();
-        // Blame this server only if the entry was once on a quorum. That is checked for leaders' commits, but an entry
-        // that a follower committed first may never have been.
+        // Report that this server lost the entry only if a quorum once had it on disk. The checkers verify that for a
+        // leader's commit, but not for an entry that a follower committed first.
         let compared = self.committed_in.last().map_or(self.begun, |&(_, index)| index.max(self.begun));
         let has_lost = lost <= compared.max(self.acknowledged) && lacks(lost)(server);
         let is_acknowledged = lost <= self.acknowledged;

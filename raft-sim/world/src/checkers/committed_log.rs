@@ -18,7 +18,7 @@ pub(super) struct Chunks {
     in_full: usize,
     last: Vec<u64>,
     gaps: Vec<Gap>,
-    /// Number of indexes in all gaps.
+    /// The total number of indexes that the [`Gap`]s cover.
     in_gaps: u64,
 }
 
@@ -37,7 +37,7 @@ impl Chunks {
         size_of_val(self.last.as_slice()) + size_of_val(self.gaps.as_slice())
     }
 
-    /// The bytes of the full chunks, and of their list, that `other` does not hold.
+    /// The bytes of the full chunks, and of the list of chunks, that are not shared with `other`.
     pub(super) fn shared_bytes_not_in(&self, other: &Self) -> usize {
         if Arc::ptr_eq(&self.full, &other.full) {
             return 0;

@@ -45,7 +45,8 @@ impl HashCache {
         (prefix, payloads.len())
     }
 
-    /// Caches a result of [`extend`](super::extend). Configurations are not cached, so that each write is checked.
+    /// Caches a result of [`extend`](super::extend). Configuration entries are not cached, because a cached entry skips
+    /// the checks that every server's write of a configuration needs.
     pub(super) fn note(&mut self, before: u64, index: Index, term: Term, payload: &Payload, prefix: u64) {
         let Some(place) = place(payload) else { return };
         if self.0.is_empty() {

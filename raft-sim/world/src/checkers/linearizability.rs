@@ -101,7 +101,7 @@ pub(crate) enum Verdict {
 #[doc(hidden)]
 pub struct Limits {
     appends: Appends,
-    /// The number of operations before the oldest pending one that can still be reordered.
+    /// The number of operations that can still be reordered although they precede the oldest pending operation.
     window: usize,
     /// The maximum number of abandoned writes and appends to keep. After one is discarded, a read that no order
     /// explains is undecided instead of a violation.

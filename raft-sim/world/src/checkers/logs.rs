@@ -48,7 +48,7 @@ impl Checkers {
             return Violation::new(Property::StateMachineSafety, now, kind, &[server], &[index], &[base.term]);
         }
         let shadow = &mut self.shadows[index_of(server)];
-        // A server that joined later may have had entries without the initial configuration. A snapshot supplies it.
+        // A server that joined later does not know the initial configuration. Its snapshot supplies a configuration.
         shadow.base = if index == Index::ZERO { shadow.first.clone() } else { self.chain.configuration(index).clone() };
         if index > Index::ZERO && shadow.log.is_committed_upto(index, &self.chain) {
             return Ok(());

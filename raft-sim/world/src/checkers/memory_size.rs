@@ -14,7 +14,8 @@ impl Checkers {
             + size_of_val(self.committed_in.as_slice())
     }
 
-    /// The bytes of shareable chunks that `other` does not hold. The committed log has one hash per state, hence the 2.
+    /// The bytes of the chunks of hashes that are not shared with `other`. The committed log stores as many hashes as
+    /// `states`, hence the factor 2.
     pub(crate) fn shared_bytes_not_in(&self, other: &Self) -> usize {
         2 * self.states.shared_bytes_not_in(&other.states)
     }

@@ -81,8 +81,8 @@ struct ServerShadow {
     vote: (Term, Option<ServerId>),
     /// The latest term in which the server acknowledged entries, and the highest index acknowledged in that term.
     acknowledged: (Term, Index),
-    /// The latest term whose acknowledged entries the server lost in a restart. Leaders up to that term may lower their
-    /// matchIndex for this server.
+    /// The latest term in which the server acknowledged entries that it then lost in a restart. Leaders up to that term
+    /// may lower their matchIndex for this server.
     lost_entries_in: Term,
     /// The last entry of the log on the server's disk.
     on_disk: EntryId,

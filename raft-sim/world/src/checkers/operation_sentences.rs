@@ -34,7 +34,8 @@ pub fn describe_with_names(operations: &[ClientOperation], name: &dyn Fn(u32) ->
     text + &remark_on_value(read, earlier, excerpt).unwrap_or_default()
 }
 
-/// Whether the first operation is still pending when a later sentence says "then". If so, it is described as "started".
+/// Whether the first operation is still pending at a later operation whose sentence says "then". The first operation's
+/// sentence must then say "started" instead of "completed".
 fn is_overtaken(operations: &[ClientOperation]) -> bool {
     operations.windows(2).any(|pair| pair[0].precedes(&pair[1]) && !operations[0].precedes(&pair[1]))
 }
@@ -81,7 +82,7 @@ fn remark_on_value(read: &ClientOperation, earlier: &[ClientOperation], excerpt:
     }
 }
 
-/// Two operations which show that the key had the value of `read`, and then another one before `read` began.
+/// Two operations which show that the key once had the value that `read` returned, but got another before `read` began.
 fn replacement<'a>(
     read: &ClientOperation,
     earlier: &'a [ClientOperation],

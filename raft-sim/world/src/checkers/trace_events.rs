@@ -33,7 +33,8 @@ impl ServerShadow {
         self.configurations[..count].last().map_or((Index::ZERO, &self.base), |(at, members)| (*at, members))
     }
 
-    /// The configuration in effect. If the trace allows two, the earlier one is chosen when it `fits`.
+    /// The configuration in effect. With `UnobservedApply`, the latest committed configuration may not be applied yet,
+    /// so the previous one is chosen if `fits` accepts it.
     fn effective_configuration(
         &self,
         from: ConfigurationFrom,
@@ -188,7 +189,7 @@ impl Checkers {
     ) -> Check {
         let term = self.shadows[index_of(leader)].term;
         self.examined.add(Property::IndexesNeverFall);
-        // A trace without `send` lines shows acknowledgements only here.
+        // In a trace without `send` lines, the leader's matchIndex is the only evidence of an acknowledgement.
         self.shadows[index_of(follower)].record_acknowledgement(term, knows.0);
         self.knows(now, (leader, term), follower, before, knows)
     }

@@ -1,7 +1,8 @@
 //! The kinds of violations, with their sentences.
 //!
-//! `Violation` has only public fields, so it cannot gain one, and fingerprints hash its `text`. A checker therefore
-//! writes the kind into `text` in the wording of the first release, and `Violation::kind` parses it from there.
+//! `Violation` has only public fields, so a new field for the kind would break existing programs. Fingerprints hash its
+//! `text`, so that cannot change either. A checker therefore writes the kind into `text` in the wording of the first
+//! release, and `Violation::kind` parses it from there.
 
 use raft_core::{Index, ServerId, Term};
 use serde::{Deserialize, Serialize};

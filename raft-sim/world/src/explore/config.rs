@@ -192,7 +192,7 @@ impl SearchConfig {
             Rule::EachVoteCountsOnce => configs = vec![plain(5, true, 8), plain(5, false, 8)],
             Rule::AppendReplyTermChecked | Rule::MatchStartsAtZero => {
                 configs = vec![plain(5, true, 8), plain(5, false, 8)];
-                // The bug needs one server to lead twice, with another leader in between.
+                // Allow long runs: a violation needs one server to lead twice, with another leader in between.
                 each(&mut configs, &|config| config.actions_max = 300);
             }
             Rule::QuorumIsMoreThanHalf => configs = vec![plain(2, true, 8), plain(4, true, 8)],
@@ -253,7 +253,8 @@ impl SearchConfig {
         self.servers + self.spares
     }
 
-    /// The duration of a step in microseconds. Steps are shorter if waiting is allowed, so that the waits dominate.
+    /// The duration of a step in microseconds. If `Action::Wait` is allowed, steps are short, so that time passes
+    /// mostly in waits.
     pub(crate) const fn step_us(&self) -> u64 {
         if self.weights.wait > 0 { 1_000 } else { 20_000 }
     }

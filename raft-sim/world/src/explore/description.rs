@@ -14,7 +14,7 @@ use crate::world::record::EventKind;
 pub(super) fn title(goal: &str, rules_off: &[Rule]) -> String {
     let [rule] = rules_off else { return goal.to_owned() };
     let rule = rule.name().replace('_', " ");
-    // A rule can have the name of the property that it protects.
+    // A rule can have the name of the property that it protects. The title then has that name only once.
     let title = if goal.eq_ignore_ascii_case(&rule) {
         format!("Without “{rule}”")
     } else {
@@ -92,7 +92,7 @@ fn describe_violation(violation: &Violation) -> (Priority, Kind) {
     (9, Kind::Violated { property: property.name(), text, servers, indexes, terms, operations, details })
 }
 
-/// `voters` collects the servers that have voted since the latest election started.
+/// The sentence for an event, and its priority. `voters` collects the servers that have voted in the latest election.
 fn describe_event(event: &EventKind, voters: &mut Vec<ServerId>) -> Option<(Priority, Kind)> {
     Some(match *event {
         EventKind::Decision { server, ref event, .. } => describe_decision(server, event, voters)?,

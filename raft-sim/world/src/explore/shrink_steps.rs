@@ -182,7 +182,8 @@ impl Shrinking<'_> {
         }
     }
 
-    /// Removes two or three timeouts at once, because a timeout that compensates for another is only removable with it.
+    /// Removes two or three timeouts at once. Each timeout raises a term, so removing only one can change which server
+    /// has the higher term.
     fn without_time_outs(&mut self) {
         let is_time_out = |action: &Action| matches!(action, Action::TimeOut(_));
         let all: Vec<usize> = (0..self.best.len()).filter(|&at| is_time_out(&self.best[at])).collect();

@@ -29,7 +29,7 @@ pub(crate) struct SteppedWorld {
     read: u32,
     /// The time spent in waits, in microseconds.
     waited_us: u64,
-    /// The duration of the latest step. The next field sums the durations of rejected steps that are not reported yet.
+    /// The duration of the latest step. `wasted_us` is the time spent on rejected steps since `take_wasted_time`.
     latest_us: u64,
     wasted_us: u64,
     /// The id of the message that the latest step acted on.

@@ -95,7 +95,7 @@ impl Chooser {
             for weight in &mut weights {
                 *weight = *weight * [3, 10, 30][rng.below(3)] / 10;
             }
-            // Disable some kinds of actions at random. A run without losses, duplicates or crashes gets further.
+            // Disable some kinds of actions at random. A run without losses, duplicates or crashes makes more progress.
             for (class, permille) in [(DROP, 400), (CRASH, 400), (DUPLICATE, 500), (COMPACT, 300), (TRANSFER, 300)] {
                 if rng.permille(permille) {
                     weights[class] = 0;

@@ -363,8 +363,8 @@ pub fn one_named<T: Copy>(found: &ValueTree, names: &[(&'static str, T)]) -> Res
 #[doc(hidden)]
 pub const EXACT: u64 = (1 << 53) - 1;
 
-/// `at_most` is the limit of the type. Most fields have a narrower range, which is checked later, so no error here
-/// presents the type's range as the allowed one.
+/// Parses an integer from 0 to `at_most`, the limit of the Rust type. Most fields have a narrower range, which is
+/// checked later, so the errors here do not claim that the whole range of the type is allowed.
 fn whole(found: &ValueTree, at_most: u64) -> Result<u64, Box<FieldError>> {
     let ValueTree::Whole(number) = *found else { return Err(FieldError::unlike(found, "a whole number")) };
     match u64::try_from(number) {

@@ -92,7 +92,8 @@ impl History {
     }
 }
 
-/// The gap that discarding a checkpoint would leave, in 65,536ths of its age. A branch's last one gets the maximum.
+/// The distance between a checkpoint's two neighbors, in 65,536ths of the checkpoint's age. Both are measured in
+/// events. A branch's last checkpoint gets `u64::MAX`.
 fn usefulness(checkpoints: &[Checkpoint], at: usize) -> u64 {
     let last = checkpoints.len() - 1;
     if at == last {

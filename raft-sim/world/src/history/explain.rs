@@ -112,8 +112,8 @@ struct Search<'a> {
     reasons: Vec<Reason>,
     /// The positions in `reasons` whose causes have not been added yet.
     open: Vec<usize>,
-    /// The record that appended the committed entry, and the commit's position in `reasons`. The record is added last,
-    /// unless the chain of an acknowledgement already includes it.
+    /// The record in which the committed entry was appended, and the position of its commit in `reasons`. That record
+    /// is added last, unless it has already been added as a cause of an acknowledgement.
     entry: Option<(u64, usize)>,
 }
 
@@ -132,7 +132,8 @@ impl Search<'_> {
         }
     }
 
-    /// Searches a server's decisions backwards from the record `before` for one that matches `is`. Stops at `ends`.
+    /// Searches a server's decisions backwards from the record `before` for one that matches `is`. Returns `None` if a
+    /// decision that matches `ends` comes first.
     fn latest(
         &self,
         server: ServerId,
@@ -186,7 +187,8 @@ impl Search<'_> {
                 cause_is(self, appended);
             }
             EventKind::ClientRequested { .. } => {
-                // Follow only a cause that has no cause itself, such as an input. The previous answer explains nothing.
+                // Follow only a cause that has no cause itself, such as an input. The answer to the client's previous
+                // request does not explain this request.
                 let by_hand = cause.and_then(|cause| self.get(cause)).filter(|record| record.cause.is_none());
                 let by_hand = by_hand.map(|record| record.number);
                 self.add(by_hand, Some(at), true);
@@ -256,7 +258,7 @@ impl Search<'_> {
         }
     }
 
-    /// Whether to follow the causes of a decision of a kind at which explanations normally end.
+    /// Whether to add the causes of `reasons[at]`. Its `event` is of a kind at which an explanation normally ends.
     fn is_followed(&self, at: usize, event: &Event) -> bool {
         let explained = self.reasons[at].explains.map(|of| &self.reasons[of].record.happening);
         match event {

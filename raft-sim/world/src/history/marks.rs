@@ -9,7 +9,7 @@ use crate::util::index_of;
 use crate::world::World;
 use crate::world::record::{EventKind, Record};
 
-/// The first this many commits of a branch all get a mark.
+/// The number of commits at the start of a branch that all get a mark on the timeline.
 #[doc(hidden)]
 pub const COMMITS_ALL_MARKED: u64 = 1_000;
 

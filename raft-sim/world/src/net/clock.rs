@@ -75,7 +75,7 @@ impl Clock {
     }
 }
 
-/// Computes `(us * times + more) / by` without overflow. `times` and `by` must be at most 2 million.
+/// Computes `(us * times + addend) / by` without overflow. `times` and `by` must be at most 2 million.
 const fn scaled(us: u64, times: u64, by: u64, addend: u64) -> u64 {
     (us / by) * times + ((us % by) * times + addend) / by
 }

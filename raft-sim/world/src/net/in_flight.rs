@@ -13,7 +13,8 @@ pub const SEEN_AFTER_END_US: u64 = 40_000;
 /// The point at which a manual cut blocks messages: the middle of the path, in 65,536ths.
 pub(super) const CUT_AT: u32 = WHOLE_WAY / 2;
 
-/// The maximum time between `sent_at` and `arrives_at` after a change of delay. It prevents overflow in products.
+/// The maximum time between `sent_at` and `arrives_at` after a change of delay. Multiplying it by a fraction of the
+/// path, in 65,536ths, must not overflow.
 const PACED_US_MAX: u64 = 1 << 40;
 
 /// The outcome of a message, given the current state of the network.

@@ -28,7 +28,7 @@ pub struct Link {
     pub wall: Option<Crossing>,
     /// Whether a wall on the link's path blocks only some of the messages.
     pub sifted: bool,
-    /// The number of messages sent so far. It is part of the address of the next message's random draws.
+    /// The number of messages sent so far. It is hashed into the next message's random draws.
     pub(super) sent: u64,
     /// Precomputed hashes for this link's delay and loss draws. Each message only mixes in `sent`, which is faster.
     pub(super) delays: u64,

@@ -400,7 +400,7 @@ impl<M: Packet> Network<M> {
         }
     }
 
-    /// Recomputes the fate of a message that is not held, and reschedules its end if the time has changed.
+    /// Recomputes whether a message arrives, is lost or is blocked, and reschedules that event. Skips a held message.
     fn recompute_fate(&mut self, slot: u32, now: Time, stage: &Stage, queue: &mut Queue) {
         let Slot { generation, flight: Some(flight) } = &mut self.slots[slot as usize] else { return };
         if flight.held_at.is_some() {

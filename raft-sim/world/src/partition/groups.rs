@@ -85,8 +85,8 @@ impl Connections<'_> {
         groups
     }
 
-    /// Treats each follower that a leader reaches as having that leader's log and configuration. It would get them
-    /// before it times out, so its current log could predict an election that never happens.
+    /// Treats each follower that a leader reaches as having that leader's log and configuration. The follower would get
+    /// both before it times out, so judging by its current log could predict an election that never happens.
     fn copy_leaders_logs(&mut self) {
         for place in 0..self.servers.len() {
             let Some(leader) = self.servers[place].filter(|server| server.leads) else { continue };

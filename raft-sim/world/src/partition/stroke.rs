@@ -142,7 +142,8 @@ impl<'a> Reader<'a> {
     }
 
     fn encloses(&self, centre: Pixel) -> bool {
-        // A straight line close to a server also sweeps about 180 degrees, so it must return or sweep 270 degrees.
+        // A straight stroke that passes close to a server also sweeps about 180 degrees round it. Such a stroke
+        // encloses the server only if it returns to its start or sweeps over 270 degrees.
         let is_loop = !self.is_line || self.is_closed() || centre.has_acute_angle(self.start, self.end);
         is_loop && sweeps_round(self.path, centre)
     }
@@ -205,7 +206,8 @@ impl<'a> Reader<'a> {
         vec![self.axis.at(span.from), self.axis.at(span.to)]
     }
 
-    /// Interprets a line as cutting one link, if it crosses only that link and less than half of the link's group.
+    /// Interprets a straight stroke as cutting one link. It must cross only that link, and cover less than half of the
+    /// interval in which its axis crosses the links of that link's group.
     fn single_link(&self, drawn: Span) -> Option<Stroke> {
         let [one, other] = self.links_across(drawn)[..] else { return None };
         let span = self.span(one.group)?;

@@ -5,7 +5,7 @@ use std::fmt;
 use raft_core::{Index, ServerId};
 use serde::{Deserialize, Serialize};
 
-/// The first goal that the servers did not achieve.
+/// The first kind of progress, such as an election or a commit, that the servers failed to make.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[serde(tag = "kind", rename_all = "snake_case")]
 #[non_exhaustive]

@@ -64,7 +64,7 @@ fn a_long_run_keeps_only_undecided_operations() {
             "seed {seed}: {asked} asked, {answered} answered, {unknown} unknown; {kept} kept, {undecided} undecided"
         );
         assert!(asked > 2_000 && asked - answered - unknown <= 8, "seed {seed}: {asked} {answered} {unknown}");
-        // Each of the two keys has two windows of 64 operations, and up to 400 abandoned ones.
+        // Each of the two keys stores about twice `Limits::window` (64) operations, and up to 400 abandoned ones.
         assert!(kept <= 300 + (unknown as usize).min(800), "seed {seed}: {kept}");
         assert!(open <= 40 + kept, "seed {seed}");
         assert_eq!(undecided, 0, "seed {seed}");

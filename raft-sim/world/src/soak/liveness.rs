@@ -1,5 +1,5 @@
-//! Liveness checks. Raft guarantees no progress while servers crash and messages are lost. Once the faults end, there
-//! must be a leader, answers and agreement (P§5.4.3's timing requirement, P§5.6).
+//! Liveness checks. Raft guarantees no progress while servers crash and messages are lost. Once the faults end, a
+//! leader must be elected, clients must get answers, and all members must apply the committed entries (P§5.6).
 
 use std::fmt;
 

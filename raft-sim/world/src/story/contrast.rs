@@ -22,7 +22,7 @@ impl Contrast {
         all.into_iter().filter(|it| it.values[0] != it.values[1]).min_by_key(rank)
     }
 
-    /// Adds the variable's value to the step of each run, unless that step already has a consequence the other lacks.
+    /// Adds the variable's value to both runs' steps. Skips a step that already has a consequence that the other lacks.
     pub fn add_to(self, steps: [&mut StoryStep; 2]) {
         let has_news = |own: &StoryStep, other: &StoryStep| {
             own.consequences.iter().any(|it| is_notable(it) && !other.consequences.contains(it))

@@ -94,7 +94,7 @@ impl PendingCauses {
         self.of(server).held.push_back(by);
     }
 
-    /// Takes the cause of the oldest message that waited for a save. `waiting` counts the waiting messages, with it.
+    /// Takes the cause of the oldest message that waited for a save. `waiting` counts that message and all later ones.
     pub(crate) fn release_message(&mut self, server: ServerId, waiting: usize) {
         let held = &mut self.of(server).held;
         // Messages that started to wait while recording was off have no stored cause. They are the oldest.

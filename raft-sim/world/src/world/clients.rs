@@ -72,8 +72,8 @@ struct CurrentRequest {
 pub(crate) struct Client {
     /// The server that gets the next request: the presumed leader.
     target: ServerId,
-    /// The server that last failed to answer. Hints to it are ignored, because a deposed leader and its followers could
-    /// otherwise keep the client among themselves forever.
+    /// The server that last failed to answer. Leader hints that name it are ignored. Otherwise the followers of a
+    /// deposed leader could send the client back to that leader forever.
     silent: Option<ServerId>,
     /// The number of "not leader" answers since the last successful request.
     refusals: u32,
@@ -84,7 +84,7 @@ pub(crate) struct Client {
     /// Whether a `Due::ClientGivesUp` event is queued. Most answers arrive in time, so a client keeps one such event
     /// and postpones it, instead of scheduling one per attempt.
     has_timeout_event: bool,
-    /// The number of messages to and from this client. It is part of the address of the next delay's random draw.
+    /// The number of messages to and from this client. It is hashed into the random draw of the next delay.
     messages: u64,
 }
 

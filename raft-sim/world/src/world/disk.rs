@@ -20,7 +20,7 @@ pub struct Disk {
     under_way: VecDeque<Save>,
     /// The time at which the last pending save completes.
     free_at: Time,
-    /// The number of saves started so far. It is part of the address of the next duration's random draw.
+    /// The number of saves started so far. It is hashed into the random draw of the next save's duration.
     begun: u64,
 }
 

@@ -39,7 +39,8 @@ impl World {
         }
     }
 
-    /// Reports an acknowledged request to `HarmJudge`. For a skipped duplicate, it reports the request's first entry.
+    /// Reports an acknowledged request to `HarmJudge`. If the state machine skipped `entry` as a duplicate, it reports
+    /// the earlier entry at which the request took effect.
     pub(super) fn judge_acknowledged(&mut self, node: usize, entry: EntryId, payload: &Payload, request: Which) {
         let (Some(judge), Some(server)) = (&mut self.harm, self.nodes[node].server()) else { return };
         match (judge.first_effect(request), payload) {

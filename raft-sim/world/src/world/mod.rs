@@ -122,7 +122,7 @@ pub struct World {
     /// Custom quorum sizes for commits and elections. They are not part of the scenario or the fingerprint.
     pub(crate) quorum_sizes: Option<[std::num::NonZeroU8; 2]>,
     pub(crate) leader_changes: u64,
-    /// A statistic that does not affect the run, and is not in the fingerprint.
+    /// The number of elections won. It does not affect the run, and is not in the fingerprint.
     pub(crate) elections_won: u64,
     pub(crate) commits: u64,
 

@@ -75,7 +75,7 @@ impl World {
         key: &str,
         answered: Index,
     ) -> Result<(), Rejected> {
-        // The read is registered first, because a leader with a lease releases it within the same step.
+        // The read is registered first, because a leader with a lease reports it as ready within the same step.
         let read = self.register_read(server, key.to_owned(), answered, client, asked);
         if let Err(rejected) = self.pass_to_server(index_of(server), CoreInput::Read(read), None) {
             self.reads.remove(&read);

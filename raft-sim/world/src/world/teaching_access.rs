@@ -50,7 +50,7 @@ impl World {
         self.journal.input_error(record)
     }
 
-    /// Keeps an input that was just refused in the scenario, so that a replay shows the refusal.
+    /// Adds an input that was just refused to the run's scenario, so that a replay shows the refusal.
     pub fn keep_refused_input(&mut self, input: Input) {
         let refused = TimedInput { at_us: self.now.0, after_events: self.events_at_now, input };
         Arc::make_mut(&mut self.applied).push(refused);

@@ -76,7 +76,7 @@ pub enum RequestMessage {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct RecentRequests {
     pub(crate) list: Vec<UserRequest>,
-    /// Set by a figure, which draws every answer and removes the finished requests itself.
+    /// Whether the list may exceed `KEPT`. A teaching figure sets this, and removes the finished requests itself.
     pub(crate) keeps_all: bool,
 }
 

@@ -113,7 +113,7 @@ impl fmt::Display for Harm {
                 )
             }
             HarmKind::StaleRead { key, value, acknowledged } => {
-                // A command is the key, a sign and the value.
+                // A command is `key=value` or `key+=value`, so its value follows the first `=`.
                 let write = acknowledged.as_deref().and_then(|command| command.split_once('='));
                 let values = [write.unwrap_or_default().1, value.as_deref().unwrap_or_default()];
                 let excerpt = Excerpt::for_values(&values);

@@ -88,7 +88,7 @@ impl HarmJudge {
             + self.requests.len() * size_of::<(Which, Index)>()
     }
 
-    /// After harm to a client nothing can change the verdict, so nothing more is stored.
+    /// Whether a client has been harmed. No harm is more severe, so nothing more needs to be stored.
     fn is_final(&self) -> bool {
         self.harm.as_ref().is_some_and(|harm| harm.severity() == Severity::Client)
     }

@@ -26,8 +26,8 @@ pub(super) fn contradiction(problem: &Problem<'_>, read: u64, work: &mut Work) -
         let sort_key = if item.asked == read { NEVER } else { item.asked };
         named.add(Item { answered: sort_key, ..item });
     }
-    // If an append was applied twice, name only it and the read. The other operations merely rule out that the unknown
-    // starting value already had the same text.
+    // If an append was applied twice, name only that append and the read. The other operations merely show that the
+    // key's unknown starting value did not already contain the append's text.
     if let [earlier @ .., read] = &named.items[..]
         && let Some(append) = earlier.iter().find(|append| is_applied_twice(problem, append, read, work))
     {
@@ -51,7 +51,7 @@ fn is_applied_twice(problem: &Problem<'_>, append: &Item<'_>, read: &Item<'_>, w
     is_impossible(&Problem { items: problem.items.clone(), start_meets: &lacks_text, ..*problem }, &is_named, work)
 }
 
-/// Whether the named operations have no order, whatever the others do.
+/// Whether the operations marked in `is_named` have no valid order, whatever the other operations do.
 fn is_impossible(problem: &Problem<'_>, is_named: &[bool], work: &mut Work) -> bool {
     let order = relaxed(problem, is_named, work).and_then(|relaxed| find_order(&relaxed, work));
     matches!(order, Err(Failure::Impossible))
@@ -75,7 +75,7 @@ fn drop_irrelevant(problem: &Problem<'_>, suspects: &[usize], is_named: &mut [bo
     }
 }
 
-/// The problem in which only the named operations constrain the order.
+/// A version of `problem` in which only the operations marked in `is_named` constrain the order.
 fn relaxed<'a>(problem: &Problem<'a>, is_named: &[bool], work: &mut Work) -> Result<Problem<'a>, Failure> {
     work.spend(problem.items.len())?;
     let reads = problem.positions(&|at, item| is_named[at] && item.operation.is_read());
@@ -88,7 +88,7 @@ fn relaxed<'a>(problem: &Problem<'a>, is_named: &[bool], work: &mut Work) -> Res
             relaxed.add(Item { is_required: false, ..item });
             let shown_by = |&read: &usize| occurrences(problem.items[read].operation.text(), item.operation.text());
             let shown: usize = reads.iter().map(shown_by).sum();
-            // Among equal writes or appends, only the latest needs the freely placed copies.
+            // Add copies that may take effect at any time. Of several equal writes or appends, only the last gets them.
             let is_repeated =
                 || problem.items[at + 1..].iter().any(|later| later.operation.has_effect_of(item.operation));
             if shown > 0 && !is_repeated() {

@@ -64,9 +64,10 @@ pub(crate) struct KeyHistory {
     order: Vec<u64>,
     /// The value before the first operation of `order`.
     base: Value,
-    /// Whether every valid order has the same fixed operations first, and `base` after them.
+    /// Whether every valid order starts with the same `Place::Fixed` operations, and has the value `base` after them.
     is_base_certain: bool,
-    /// Every operation that may take effect after this tick is stored. [`NEVER`] once an abandoned one was discarded.
+    /// Every operation that may take effect after this tick is stored. [`NEVER`] once an abandoned operation has been
+    /// discarded, because it may take effect at any time.
     complete_after: u64,
     restarted_at: u64,
     /// The number of operations that may still take effect.
@@ -99,7 +100,7 @@ impl KeyHistory {
         self.operations.len()
     }
 
-    /// Records a request, and returns its number.
+    /// Records a request. Returns its tick on `clock`, which the other methods take as the operation's `number`.
     pub(crate) fn ask(&mut self, operation: ClientOperation) -> u64 {
         if self.operations.len() >= self.discard_at {
             self.fix_old_order();
@@ -276,7 +277,7 @@ impl KeyHistory {
         for &number in &self.order[kept..] {
             let at = self.position(number);
             let stored = &mut self.operations[at];
-            // An answered operation stays out of the new order only if it took effect before a restart.
+            // The new order omits an answered operation only if it took effect before the check's last `restart`.
             stored.place = if stored.answered == NEVER { Place::Pending } else { Place::Fixed };
         }
         self.order.truncate(kept);
@@ -298,7 +299,7 @@ impl KeyHistory {
         self.complete_after = self.complete_after.max(self.clock);
     }
 
-    /// Moves the part of the order that precedes the window into `base`.
+    /// Removes the operations that are too old to be reordered from `order`, and applies them to `base`.
     fn fix_old_order(&mut self) {
         let Limits { window, appends, .. } = self.limits;
         let oldest_open = self.operations.iter().find(|stored| stored.answered == NEVER && !stored.is_abandoned);

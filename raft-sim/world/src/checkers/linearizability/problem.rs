@@ -53,13 +53,14 @@ impl<'a> Problem<'a> {
         self.items.insert(at, item);
     }
 
-    /// Finds a read's sources by stripping suffixes off its value, as long as each has only one possible producer.
+    /// Finds the writes and appends that can have produced a read's value. It works backwards from the value's end,
+    /// and strips each suffix that only one operation can have produced.
     pub(super) fn sources(&self, read: &Item<'a>, work: &mut Work) -> Result<Sources, Failure> {
         let mut changes = self.positions(&|_, item| !item.operation.is_read() && item.asked < read.answered);
         work.spend(self.items.len() / 4)?;
         let (mut sources, mut need, mut deadline) = (Sources::default(), Need::of_read(read.operation), read.answered);
         while !matches!(need, Need::Any) {
-            // A change completed before the read rules out, as the last change, any that was answered before it began.
+            // If change A was answered before change B began, and B before the read began, A is not the last change.
             let mut hidden_before = None;
             let (mut producer, mut has_append) = (None, false);
             for (slot, &at) in changes.iter().enumerate().rev() {

@@ -46,7 +46,8 @@ impl Point<'_> {
         item.answered > self.last_optional
     }
 
-    /// Whether two operations have the same effect, and can swap places in any order that has `worse` here.
+    /// Whether trying `better` at this point makes trying `worse` unnecessary. Both must have the same effect, and be
+    /// able to swap positions in any order that has `worse` here.
     fn prefers(&self, better: &Item<'_>, worse: &Item<'_>) -> bool {
         better.asked >= worse.asked
             && (better.is_required || !worse.is_required)

@@ -20,7 +20,7 @@ use crate::world::node::log_of;
 pub struct Expression {
     text: String,
     condition: Box<Part>,
-    /// The state-dependent operands outside folds, each with its source text.
+    /// The operands that depend on the state, each with its source text. Those inside a fold such as `any` are omitted.
     operands: Box<[(String, Typed)]>,
     servers_named: u32,
 }

@@ -62,7 +62,7 @@ impl Unmet {
         Self { reading, relation, wanted, other: None }
     }
 
-    /// False for a condition such as `S != S5`, which only selects the servers that the other conditions apply to.
+    /// Whether the condition is about the state of the run. One such as `S != S5` is not: it only selects servers.
     fn is_state(&self) -> bool {
         self.reading.name != SERVER
     }
@@ -139,8 +139,8 @@ impl Scene<'_> {
         self.each_server(depth, each).filter_map(|each| self.unmet(inner, wanted, each)).find(Unmet::is_state)
     }
 
-    /// For a fold that one server could satisfy: the unmet condition of the server that meets the most leading
-    /// conditions.
+    /// For a fold that one server could satisfy, such as `any`: the unmet condition of the server that comes closest.
+    /// That is the server with the most true conditions at the start of `inner`'s chain of `and`.
     fn closest(&self, inner: &Part, wanted: bool, depth: usize, each: Variables) -> Option<Unmet> {
         let best = self.each_server(depth, each).rev().max_by_key(|&each| self.leading_truths(inner, each))?;
         let unmet = self.unmet(inner, wanted, best)?;

@@ -153,7 +153,8 @@ impl Chooser {
     }
 }
 
-/// A message as its receiver would see it: its kind and outcome, the role, and how terms and indexes compare.
+/// Classifies a message by its kind, its size or outcome, its receiver's role, and how its term and index compare with
+/// the receiver's. `None` if the receiver is down.
 fn situation(run: &Run, message: &InFlight) -> Option<[u8; 5]> {
     let MessageSignature { kind, to, term, place, size, .. } = MessageSignature::of(message.message());
     let receiver = run.server(to)?;

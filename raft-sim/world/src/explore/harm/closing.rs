@@ -43,7 +43,7 @@ pub(super) fn close(start: &Run, moves: &[Move], told: &NarratedRun) -> Result<O
     Ok(None)
 }
 
-/// Crashes each server other than `leader` that would still lead after the closing read has reached everyone.
+/// Crashes for the servers other than `leader` that would still lead after `moves` and a read that reaches all servers.
 fn crashes_of_rivals(start: &Run, moves: &[Move], leader: ServerId) -> Vec<Cue> {
     let mut run = start.clone();
     for &next in moves {

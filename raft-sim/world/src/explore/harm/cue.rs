@@ -7,7 +7,8 @@ use raft_core::{Server, ServerId};
 use super::moves::{Move, Run, Servers, Trigger};
 use crate::world::node::Node;
 
-/// A candidate may lose one election to learn the current term, and another because the votes of that term are taken.
+/// The maximum number of elections that a server starts in one step. It may lose one because its term is outdated, and
+/// a second because the other servers have already voted in that term.
 const ELECTION_TRIES: u8 = 3;
 
 /// An instruction for one step.
@@ -15,7 +16,7 @@ const ELECTION_TRIES: u8 = 3;
 pub(super) enum Cue {
     /// A move at a named server, and its command if it is a write.
     Named(Move, Option<String>),
-    /// A leader reaches all running servers. If none can, a server is elected.
+    /// A leader sends a heartbeat to all running servers. If no leader would survive that, a server is elected.
     AnyLead,
     /// A client sends this command to the latest leader.
     AnyWrite(String),
@@ -35,7 +36,7 @@ impl Cue {
     /// The move that this cue means as the next one of `run`.
     pub(super) fn resolve(&self, run: &Run) -> Move {
         let ranked = by_claim_to_lead(run);
-        // Without a running server, the move is impossible at any server, and its sentence says so.
+        // If all servers are down, choose S1 arbitrarily. The move is then narrated as impossible.
         let first = ranked.first().map_or(ServerId(1), |server| server.id());
         match self {
             Self::Named(named, _) => *named,

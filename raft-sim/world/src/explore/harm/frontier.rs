@@ -18,7 +18,7 @@ use crate::world::node::Node;
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 enum Danger {
     None,
-    /// A write was acknowledged, and a leader of an earlier term does not know that yet.
+    /// A write was acknowledged, and a server still leads a term earlier than that write's.
     StaleLeader,
     /// A property was violated.
     Violation,
@@ -93,7 +93,7 @@ impl Frontier {
         }
     }
 
-    /// Picks a state to continue from, or `None` for a new run. A new run is as likely as each danger level.
+    /// Picks a state to continue from, or `None` for a new run. `None` and each stored `Danger` have the same chance.
     pub(super) fn pick(&mut self, rng: &mut Rng) -> Option<&Run> {
         let danger = rng.below(self.starts.len() + 1);
         let starts = self.starts.values_mut().nth(danger)?;

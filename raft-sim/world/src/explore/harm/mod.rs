@@ -12,10 +12,10 @@
 //!   conflict. Only after an empty heartbeat does the follower commit its stale entry, so this search uses version 2.
 //! - `overwritten_write_marks_nothing`: the server wrongly marks an index beyond its log as saved. As a leader, it then
 //!   counts an unsaved entry, and loses it in a crash. The search for this rule has no crashes.
-//! - `progress_fresh_on_re_adding`: a removal is overwritten, and its leader wins again with the removed server's old
-//!   `matchIndex`. That takes five voters, and the search starts with four. The rule also covers a replaced disk,
-//!   which the simulator cannot produce.
-//! - `term_and_vote_in_one_write`: the switch splits only writes of a granted vote. The harm needs the cleared vote to
+//! - `progress_fresh_on_re_adding`: a leader's entry that removes a server is overwritten. That leader wins again, and
+//!   reuses the server's old `matchIndex`. That takes five voters, and the search starts with four. The rule also
+//!   covers a replaced disk, which the simulator cannot produce.
+//! - `term_and_vote_in_one_write`: disabling it splits only saves of a granted vote. The harm needs the cleared vote to
 //!   be saved before the new term. After a crash in between, the server votes twice in the old term.
 //! - `ack_bounded_by_log`: the harm needs a faulty or corrupted reply, and the simulator sends none.
 //! - `snapshot_edge_checked`: the server keeps entries that never followed the snapshot. No client seems to notice,
@@ -55,12 +55,13 @@ use moves::{Move, Run};
 pub use narrated_run::NarratedRun;
 pub use story::HarmStory;
 
-/// The maximum number of moves in a run. The next two limit the draws of a new run and of a continued run.
+/// The maximum number of moves in a run. The next two constants limit the random moves tried in a new run, and in a run
+/// that continues from an earlier state.
 const MOVES_MAX: usize = 18;
 const DRAWS_FROM_START: usize = 20;
 const DRAWS_FROM_FRONTIER: usize = 8;
 
-/// The number of runs in an attempt. An epoch that finds harm, but none to a client, makes further attempts.
+/// The number of runs per call of `attempt`. An epoch calls it again if it has found harm, but none to a client.
 const RUNS: u64 = 4_000;
 const ATTEMPTS_MAX: u64 = 6;
 

@@ -275,7 +275,7 @@ impl Narrator<'_> {
         self.ids().filter_map(timeouts).collect()
     }
 
-    /// Each server's latest refusal of a candidate that has not won.
+    /// For each server, the latest vote or Pre-Vote that it refused to a candidate that has not won in this step.
     fn refused_votes(&self) -> Vec<Consequence> {
         let has_won = |id| self.has_decided(id, |event| matches!(event, Event::BecameLeader { .. }));
         let latest = |server| {
@@ -291,7 +291,7 @@ impl Narrator<'_> {
         self.ids().filter_map(latest).collect()
     }
 
-    /// The refusals of servers that have accepted no append in this step.
+    /// The refused appends of this step, at most one per server. A server that also accepted an append is omitted.
     fn refused_appends(&self) -> Vec<Consequence> {
         let accepts = |event: &Event| matches!(event, Event::AppendAccepted { .. } | Event::SnapshotInstalled { .. });
         let refusal = |server| {
@@ -350,7 +350,7 @@ impl Narrator<'_> {
         (term || vote).then_some(Consequence::Forgets { server: id, term, vote })
     }
 
-    /// The changes of logs, except for the new entries of their `author`.
+    /// The changes to the servers' logs in this step, except for those of the server `author` if its log only grew.
     fn logs(&self, author: Option<ServerId>) -> Vec<Consequence> {
         let mut consequences: Vec<Consequence> = Vec::new();
         for (server, event) in decisions(self.events()) {

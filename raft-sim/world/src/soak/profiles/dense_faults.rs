@@ -51,8 +51,8 @@ impl Hunt {
         let delay_us_max = self.one_of(2, &[1_500, 5_000]);
         let delay_tail_us = self.one_of(3, &[0, 0, 3_000]);
         let disk_us_max = self.one_of(4, &[300, 2_000, 10_000]);
-        // Raft guarantees progress only if messages and saves take far less time than an election timeout (P§5.6). The
-        // ratio decides how much can happen before a leader is replaced or a lease expires.
+        // Raft guarantees progress only if messages and saves take far less time than an election timeout (P§5.6).
+        // `slack`, the ratio of timeout to delay, decides how much can happen before a leader or its lease times out.
         let slack = self.one_of(27, &[4, 12, 40]);
         let election_timeout_us_min = (slack * (delay_us_max + delay_tail_us) + 4 * disk_us_max).max(20_000);
         // 0 enables neither CheckQuorum nor leases, 1 enables CheckQuorum, and 2 enables both.

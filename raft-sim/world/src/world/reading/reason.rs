@@ -6,7 +6,8 @@ use raft_core::{
 };
 use serde::{Deserialize, Serialize};
 
-/// One decision of a server. `first` and `last` are indexes, and `own` marks the server's own values.
+/// One decision of a server. Fields named `first` and `last` are log indexes. Fields with `own` in their names hold
+/// the deciding server's values.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(tag = "kind", rename_all = "snake_case")]
 #[non_exhaustive]

@@ -86,7 +86,7 @@ fn in_figure_2(
         | (Event::TimerReset { reason: TimerReset::NoLongerLeads | TimerReset::StartedElection, .. }, _) => {
             Some(Vec::new())
         }
-        // This refusal's higher term has deposed the leader. That the rest of it is ignored needs no step.
+        // The reply's higher term has deposed the leader. That the leader then ignores the reply needs no extra step.
         (Event::ReplyIgnored { reason: Ignored::AnsweredAlready, .. }, _) if message.term > before.current_term() => {
             Some(Vec::new())
         }

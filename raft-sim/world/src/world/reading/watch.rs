@@ -55,8 +55,9 @@ impl World {
 
     pub(crate) fn watch_client_message(&mut self, number: u64, message: &ClientMessage, seen: Seen) {
         let (own, records) = (MessageId::Client(number), self.journal.count());
-        // Match a sought record number to its message. A request is sent just after its record. An answer's record
-        // follows its arrival, but an outdated answer has none, so a later answer may replace this match.
+        // The watch may seek a message by the number of its event record. A request is sent just after its record, and
+        // an answer arrives just before its record. An outdated answer gets no record, so a later answer may match
+        // the same number and replace it.
         let id = match (message, seen) {
             _ if self.seeks(own) => own,
             (ClientMessage::Request { .. }, Seen::InFlight) if self.seeks(MessageId::Event(records)) => own,
