@@ -173,7 +173,7 @@ impl Language {
         let runs: Vec<Rules> = (0..2).filter_map(|run| figure.scenario(run)).map(|run| rules_off(&run)).collect();
         let mut words = without_spaces(&written.words);
         let mut claims = self.take_claims(&mut words, rules_before);
-        // Ignore claims of a switch in nearby paragraphs, where "with Pre-Vote" need not be about the figure.
+        // Ignore `Switched` claims in nearby paragraphs, where "with Pre-Vote" need not be about the figure.
         let nearby = self.take_claims(&mut without_spaces(&written.neighbours.join("|")), rules_before);
         claims.extend(nearby.into_iter().filter(|&(_, state)| state != State::Switched));
 

@@ -57,7 +57,7 @@ fn a_held_reply_and_a_learner_commit_nothing() {
 
 #[test]
 fn a_lease_answers_reads_until_it_ends_on_the_clock_of_the_leader() {
-    // The lease lasts 150 ms / 1.1 from the heartbeat.
+    // The lease lasts 150 ms / 1.1 from the heartbeat: the shortest election timeout, reduced for 10 % clock drift.
     for (percent, wait_ms, answer) in [(101, 70, Some("x=1")), (101, 80, None), (50, 200, Some("x=1"))] {
         let script = format!(
             "elect S1; write x=1; clock S1 {percent}%, heartbeat, wait 60, cut S1, wait {wait_ms}, read x at S1"

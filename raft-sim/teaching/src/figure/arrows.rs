@@ -10,7 +10,7 @@ use super::commits::text_of;
 pub(super) const CLIENT: ServerId = ServerId(0);
 /// The maximum length of each list of arrows, notes, phases or elections. The oldest items are dropped.
 pub(super) const KEPT_MAX: usize = 300;
-/// How long a heartbeat's arrow is kept after it arrives, so that the reply can be matched to it.
+/// How long a heartbeat's arrow is kept after it arrives, so that the heartbeat's reply can be matched to it.
 const HEARTBEAT_KEPT_US: u64 = 100_000;
 
 /// The kind of message that an arrow shows.
@@ -210,7 +210,7 @@ impl Arrows {
     pub(super) fn observe(&mut self, world: &World, records_seen: u64) {
         // `heal` and `restart` make every leader send heartbeats. They stay hidden: the author did not ask for them.
         let mut implied_heartbeats = 0;
-        // The first heartbeats of a leader in the initial state count as requested by the command `heartbeat`.
+        // A leader in the initial state sends heartbeats at time 0. Draw them as if the script had asked for them.
         let mut is_asked_for = world.now() == Time::ZERO;
         for Record { number, cause, happening, .. } in world.events_since(records_seen) {
             match happening {
@@ -261,7 +261,7 @@ impl Arrows {
     }
 
     fn observe_decision(&mut self, records_seen: u64, number: u64, cause: Option<u64>, event: &Event) {
-        // Ignore a cause from an earlier call: that message only set a timer or began a save.
+        // Ignore a message that arrived before `records_seen`: it caused this event only through a timer or a save.
         let Some(arrow) = self.handled_in(cause.filter(|&cause| cause > records_seen)) else { return };
         arrow.handled_in.1 = number;
         arrow.tells_commit |= matches!(event, Event::Committed { reason: CommitReason::LeaderCommitted { .. }, .. });
@@ -288,7 +288,7 @@ impl Arrows {
         }
     }
 
-    /// Makes a whole round of heartbeats visible, with its replies. A single one would look like all the leader sent.
+    /// Shows all heartbeats that `leader` sent at `at`, with their replies. One alone would seem the only one sent.
     fn show_heartbeats(&mut self, leader: ServerId, at: Time) {
         let is_of_round = |arrow: &Arrow| arrow.from == leader && arrow.sent_us == at;
         for place in 0..self.list.len() {

@@ -72,7 +72,7 @@ fn has_pairs(row: &str) -> bool {
 }
 
 impl Tag {
-    /// Lists what the figure ignores or may misread. These are warnings, so that published tags still draw.
+    /// Lists what the figure ignores or may misread. These are only warnings, so that published figures keep working.
     pub(super) fn notices(&self, servers: u32, has_values: bool) -> Vec<Mistake> {
         let mut notices = Vec::new();
         for (name, value) in &self.attributes {

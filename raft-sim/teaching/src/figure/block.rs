@@ -84,7 +84,7 @@ struct Reader {
 impl Reader {
     fn read(&mut self, line: &str) -> Result<(), Mistake> {
         let indent = split_while(line, char::is_whitespace).0.chars().count();
-        // Quarto and MyST prefix options with `#|` or `:`. As a comment, `#| servers: 3` would be silently dropped.
+        // Strip the option prefixes of Quarto (`#|`) and MyST (`:`). Otherwise `#| servers: 3` would be a comment.
         let line = line.trim();
         let line = line.strip_prefix("#|").or(line.strip_prefix(':')).unwrap_or(line).trim();
         if line.is_empty() || line.starts_with('#') {
@@ -141,7 +141,7 @@ impl Reader {
             if boolean(name, without_comment(value))? {
                 self.append(name, "");
             } else if name == "next-index" {
-                // For this attribute, false differs from absent: if it is absent, a row's `match` is still drawn.
+                // Keep an explicit false, because it hides the `match` values in `logs`. They are drawn by default.
                 self.append(name, "false");
             }
         } else if !matches!(content(name, value), "" | "|" | ">") {

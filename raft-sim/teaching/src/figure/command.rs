@@ -119,8 +119,8 @@ impl Command {
     }
 }
 
-/// Whether the first word is a command other than `mark`. Version 1 of the script language allows `mark` as a server's
-/// name, and at the start of a caption's second line.
+/// Whether the first word is a command other than `mark`. That word is excluded because version 1 of the script
+/// language allows it as a server's name, and at the start of a caption's second line.
 pub(super) fn starts_with_command(text: &str) -> bool {
     let (word, _) = split_while(text.trim_start(), |sign| sign.is_ascii_alphanumeric() || has_sign("-_", sign));
     COMMANDS.find(&keyword(word)).is_some_and(|command| command != "mark")

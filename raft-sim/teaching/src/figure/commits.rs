@@ -54,7 +54,7 @@ impl Commits {
             if !node.is_up() {
                 self.crashed.insert(node.id(), ());
             }
-            // The checkers also know of commits by a leader that crashed or compacted the entry in the same event.
+            // Also ask the checkers: they record a commit even if the leader crashes or compacts in the same event.
             let checked = if world.violation().is_none() { world.committed_up_to(node) } else { Index::ZERO };
             let commit = node.server().map_or(Index::ZERO, Server::commit_index).max(checked);
             let seen = std::mem::replace(&mut self.servers[at].0, commit);
@@ -98,7 +98,7 @@ impl Commits {
 
     pub(super) fn membership(&self, world: &World, server: ServerId) -> Membership {
         let mut membership = self.servers[index_of(server)].1;
-        // Only a log with the last committed entry can have a change that may still be committed.
+        // A pending membership change can still be committed only if its log has the last committed entry.
         for log in world.servers().iter().map(log_of).filter(|log| log.has(self.last)) {
             for pending in log.iter_from(self.last.index.next()).filter_map(|entry| configuration_of(entry.2)) {
                 if membership != Membership::Voter && pending.is_member(server) {

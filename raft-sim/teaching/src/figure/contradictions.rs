@@ -1,5 +1,5 @@
-//! Proves that Raft cannot produce typed logs, by the solver's rules and rules for values, commits, matchIndex and
-//! votes.
+//! Proves that Raft cannot produce the logs that an author typed. Uses the solver's rules, and further rules for
+//! values, commit indexes, matchIndex and votes.
 //!
 //! The solver's search would refute a few more logs, but it would enlarge the download for every reader.
 

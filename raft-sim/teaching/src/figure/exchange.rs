@@ -100,7 +100,8 @@ fn claim(word: &str) -> Option<bool> {
     is_among(&word, "yes true no false").then(|| is_among(&word, "yes true"))
 }
 
-/// Whether a step's name is the rest of its arrow, as in Mermaid's `S1->>S2: AppendEntries` and `S2-->>S1: false`.
+/// Whether the `name` after a colon is the message or reply of the arrow in `text`, and not the name of a step.
+/// Mermaid writes arrows this way: `S1->>S2: AppendEntries` and `S2-->>S1: false`.
 pub(super) fn is_completed_by(text: &str, name: &str) -> bool {
     let Some((_, way, rest)) = split(text) else { return false };
     let is_keyword = |word: &str| request_kind(word).is_some() || claim(word).is_some();
@@ -110,9 +111,9 @@ pub(super) fn is_completed_by(text: &str, name: &str) -> bool {
 }
 
 impl Exchange {
-    /// Takes the expected reply from a step name such as `accepted`, so that a misleading name is reported.
+    /// Takes the expected reply from a step name such as `accepted`, so that a different real reply is reported.
     pub(super) fn take_claim_from(&mut self, name: &str) {
-        // A question mark is not trimmed, so `accepted?` implies no reply.
+        // A question mark is not trimmed, so the name `accepted?` sets no expected reply.
         let name = keyword(name.trim_matches(any_of(" .!()。！（）")));
         let (says_yes, says_no) = (is_among(&name, YES_NAMES), is_among(&name, NO_NAMES));
         if (says_yes || says_no) && matches!(self.way, Way::Delivered | Way::RoundTrip) {
@@ -124,7 +125,7 @@ impl Exchange {
 impl Parser<'_> {
     pub(super) fn exchange(&self) -> Result<Command, Mistake> {
         let (senders, way, rest) = split(self.text).ok_or_else(|| self.like(EXAMPLE))?;
-        // In `S1 <-x S2` and `S1 ->x S2`, a leftover of the arrow would be reported as an unknown server.
+        // In `S1 <-x S2` and `S1 ->x S2`, blame the arrow. Its extra characters would be reported as an unknown server.
         let is_in_arrow = |mistake: &Mistake| mistake.found.starts_with(any_of("<>-=")) || mistake.found == "x";
         let blame_arrow = |mistake: Mistake| if is_in_arrow(&mistake) { self.lacks_arrow() } else { mistake };
         let senders = self.list("", senders).map_err(blame_arrow)?;

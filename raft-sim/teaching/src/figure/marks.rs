@@ -58,7 +58,7 @@ impl Mark {
         Ok(Self { servers, entries, text, from_us: 0, until_us: None, after_steps, line })
     }
 
-    /// Shows the mark from `us` until the next named step. An unnamed step was only added to show a violation's harm.
+    /// Shows the mark from `us` until the next named step. A final step added to show a violation's harm has no name.
     fn show_from(&mut self, us: u64, steps: &[Step]) {
         let next = steps.iter().find(|step| step.at_us > us && !step.name.is_empty());
         (self.from_us, self.until_us) = (us, next.map(|step| step.at_us));
@@ -82,12 +82,12 @@ fn indexes(text: &str) -> Option<[u32; 2]> {
 /// Adds the script's marks to the outline, with their times. `ends_us` has the end time of each step from `start` on.
 /// It is empty if the script has only marks, whose times [`pin_marks`] then sets.
 pub(super) fn place_marks(script: &Script, ends_us: &[u64], outline: &mut Outline) -> Result<(), Mistake> {
-    // The view `terms` has no other room for the names of steps, so they become marks.
+    // The view `terms` has nowhere else to show the names of steps, so add each name as a mark.
     let titled = script.steps.iter().rev().zip(ends_us.iter().rev()).rev().filter(|(step, _)| !step.title.is_empty());
     for (step, &from_us) in titled.filter(|_| outline.view == View::Terms) {
         outline.marks.push(Mark { text: step.title.clone(), from_us, ..Mark::default() });
     }
-    // nextIndex may be one past the longest log.
+    // A mark may point at a nextIndex, which can be one past the longest log.
     let is_about_progress = outline.shows_next_index || outline.typed.iter().any(|typed| typed.has_match);
     let last_column = outline.columns + u64::from(is_about_progress);
     for mut mark in script.marks.iter().cloned() {
@@ -107,8 +107,8 @@ pub(super) fn place_marks(script: &Script, ends_us: &[u64], outline: &mut Outlin
     Ok(())
 }
 
-/// Attaches the marks of a script without steps to the step that the still picture shows. The view `logs` then stays at
-/// that step, because the notes could be false at another.
+/// Attaches the marks of a script that has only marks to the step that the still picture shows. The view `logs` then
+/// stays at that step, because the marks' texts could be false at another step.
 pub(super) fn pin_marks(outline: &mut Outline) {
     let us = outline.steps.get(outline.telling_step).map_or(outline.first_us, |step| step.at_us);
     for mark in &mut outline.marks {

@@ -221,7 +221,7 @@ impl Figure {
         }
     }
 
-    /// Drops the script's remaining inputs, because they could cut and restore links against the reader's choice.
+    /// Drops the script's remaining inputs, because they could undo the reader's cutting or restoring of a link.
     fn discard_planned_inputs(&mut self) {
         for run in &mut self.runs {
             let mut scenario = run.world.scenario();
@@ -240,7 +240,7 @@ impl Figure {
         self.advance_until(&is_settled, 0);
     }
 
-    /// Performs the action that the controls offer, for a picture or animation that has no reader to press a button.
+    /// Acts in place of a reader, for a still picture or an animation: presses the button that the controls offer.
     pub fn demonstrate(&mut self) {
         let Controls { crash_leader, crash, write, destroy, wall, .. } = self.outline.controls;
         self.go_to(self.outline.steps.last().map_or(0, |step| step.at_us).max(self.place.0));

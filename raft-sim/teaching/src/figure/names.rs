@@ -106,7 +106,8 @@ impl Names {
         let number = digits.parse().ok()?;
         let name = self.unique(number).map_or("", |name| name);
         let (own_word, own_digits) = split_while(name, |sign| !sign.is_ascii_digit());
-        // With the names `n0 n1 n2`, `S1` is ambiguous. But `Follower 1` numbers only some servers, so `S2` is clear.
+        // Reject `S1` if server 1 is named `n0`, as in `n0 n1 n2`. But accept `S2` for a server named `Follower 1` if
+        // some names lack that prefix, because its number then counts only the followers.
         let counts_some =
             self.list.iter().any(|other| !other.starts_with(own_word)) && !is_among(&keyword(own_word), "s server");
         let is_clear = own_digits.is_empty() || own_digits == digits || (*word == "s" && counts_some);

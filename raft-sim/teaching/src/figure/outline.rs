@@ -125,7 +125,7 @@ pub struct Step {
     pub(super) interest: Interest,
 }
 
-/// Why a step of a manual figure deserves a panel: it has the author's words, or new entries.
+/// Why a step of a manual figure should get its own panel: the author named it, or it adds entries.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Interest {
     Words,
@@ -212,7 +212,7 @@ fn typed_indexes(logs: &TypedLogs) -> Vec<TypedIndexes> {
     (0..logs.rows.len()).map(of_row).collect()
 }
 
-/// Checks that the view and the controls support the extras that the tag enables.
+/// Checks that `next-index`, `timeline`, `clocks` and the control `cut` are compatible with the rest of the tag.
 fn check_additions(tag: &Tag, controls: &Controls, servers: u32) -> Result<(), Mistake> {
     for (name, view, written) in [
         ("next-index", View::Logs, "view=\"logs\""),

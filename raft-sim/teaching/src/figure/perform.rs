@@ -178,7 +178,8 @@ fn ask(world: &mut World, input: Input) -> Result<(), InputError> {
     }
 }
 
-/// The servers that still have a link, or all if none has. Healing one server must not reconnect an isolated one.
+/// The servers that have an uncut link, or all servers if none has. Restoring one server's links connects it only to
+/// these, so that other isolated servers stay isolated.
 fn not_cut_off(world: &World, all: &[ServerId]) -> Vec<ServerId> {
     let has_link =
         |&one: &ServerId| all.iter().any(|&to| to != one && world.link(one, to).is_some_and(|link| !link.cut));
@@ -234,7 +235,7 @@ fn send_heartbeats(world: &mut World) {
 fn elect(world: &mut World, servers: &[ServerId]) -> Result<(), InputError> {
     for &server in servers {
         let leads = |world: &World| world.leader().is_some_and(|leader| leader.id() == server);
-        // A server with an old term may need two attempts: the first only teaches it the current term.
+        // A server with an old term may need two elections: the first only raises its term to the current one.
         let attempts = if is_behind(world, server) { 2 } else { 1 };
         for _ in 0..attempts {
             if !leads(world) {

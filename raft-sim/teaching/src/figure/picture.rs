@@ -197,7 +197,7 @@ impl Picture {
         let server = |node: &Node| {
             let (mut log, mut is_replaced) = (Vec::new(), false);
             let own_commit = node.server().map_or(Index::ZERO, Server::commit_index);
-            // A single `commit` in `logs` applies to every server until it crashes. The simulator sets it for only one.
+            // If only one row of `logs` has `commit`, draw that index for every server that has never crashed.
             let shared_commit = single_commit.filter(|_| !past.commits.has_crashed(node.id())).unwrap_or_default();
             let typed = outline.typed.get(index_of(node.id())).copied().unwrap_or_default();
             let commit_index =
@@ -223,7 +223,7 @@ impl Picture {
             let Phase { server: id, term, role, .. } = Phase::of(node, world.now());
             let membership = past.commits.membership(world, id);
             let progress = progress_of(world, id).filter(|_| outline.shows_next_index);
-            // The simulator starts a leader from `logs` as if just elected, so its typed matchIndex is added here.
+            // The simulator starts a leader as if just elected, so add the matchIndex values that `logs` gives.
             let is_typed_leader = world.leader().is_some_and(|leader| leader.current_term() == typed.leaders_term);
             let matched_before = if is_typed_leader { typed.matched } else { Index::ZERO };
             let own_time = node.clock().shows(world.now());
@@ -252,7 +252,7 @@ impl Picture {
                     && counts_majorities
                     && !hidden.terms
                     && !hidden.winners
-                    // Once diverged configurations have caused harm, this would be true for nearly every server.
+                    // After a membership change has caused harm, nearly every server would qualify, so mark none.
                     && !(outline.shows_voters && world.harm().is_some())
                     && could_overwrite(world, node),
             }
@@ -317,7 +317,7 @@ impl Picture {
 
 /// The log that will replace all others: that of the latest term's leader, if there is exactly one.
 fn prevailing_log(world: &World) -> Option<&Log> {
-    // Without the consistency check, a follower keeps an entry that differs.
+    // Without the consistency check of AppendEntries, a follower may keep entries that differ from the leader's.
     if world.options().rules_off.contains(&Rule::PreviousEntryChecked) {
         return None;
     }
@@ -363,7 +363,7 @@ fn side(world: &World, nodes: &[Node]) -> Side {
 }
 
 pub(super) fn could_overwrite(world: &World, node: &Node) -> bool {
-    // Without the consistency check, the end of a log says nothing about the rest.
+    // Without the consistency check of AppendEntries, a log's last entry implies nothing about its earlier entries.
     if world.options().rules_off.contains(&Rule::PreviousEntryChecked) {
         return false;
     }

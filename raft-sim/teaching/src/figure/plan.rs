@@ -134,7 +134,7 @@ fn scenarios(
     let mut script = script;
     if let Some(steps) = &mut script {
         let waits = steps.iter().any(|step| matches!(step.only(), Some(Command::Wait { .. })));
-        // These options act only when an election timeout has passed.
+        // These options have an effect only after an election timeout has passed, so they need running timers.
         let is_about_timers = matches!(
             controls.rule,
             Some(Switch::PreVote | Switch::CheckQuorum | Switch::LeaseReads | Switch::StickyLeader)
@@ -143,7 +143,7 @@ fn scenarios(
         prepare_for_script(&mut base, steps, controls.cause_elections() || (needs_timers && !tag.hidden()?.timers));
     }
     if let Some(timeout) = controls.timeout {
-        // The slider for the timeout needs running timers. Two heartbeats fit into the shortest election timeout.
+        // Use the slider's timeouts, even if the timers were stopped above. Two heartbeats fit into the shortest one.
         base.options.election_timeout_us_min = timeout.min_ms * 1_000;
         base.options.election_timeout_us_max = timeout.ms * 1_000;
         base.options.heartbeat_us = timeout.min_ms * 500;
@@ -260,9 +260,10 @@ fn complete_outline(tag: &Tag, outline: &mut Outline, mut runs: Vec<Run>, may_ex
         outline.steps.push(Step::new(after(outline.last_us), String::new()));
     }
     let last_step = outline.steps.len().saturating_sub(1);
-    // If the logs were repaired, prefer the first step, which still shows how they differed.
+    // If the logs were repaired, the still picture prefers the first step, which shows how they differed.
     let before_repair = (differed_at_first && !runs.iter().any(|run| logs_differ(&run.world))).then_some(0);
-    // Prefer the step at which a server could overwrite an entry, or the last step if that danger passes (Figure 8e).
+    // The still picture prefers the step at which a server could overwrite an entry. If that server has not become
+    // leader and can no longer overwrite the entry, it shows the last step instead (Figure 8e).
     let world = &runs[0].world;
     let has_passed = |node: &Node| !could_overwrite(world, node) && !node.server().is_some_and(Server::is_leader);
     let danger = danger.map(|(step, server)| if has_passed(&world.servers()[server]) { last_step } else { step });

@@ -91,7 +91,7 @@ impl ScriptStep {
         }
         self.title = single_spaced(name);
         let name = match name.trim() {
-            // The page translates this name.
+            // An unnamed `start` step gets the fixed name "start", which the page translates.
             "" if self.only() == Some(&Command::Start) => "start",
             "" => parser.text,
             name => name,

@@ -15,7 +15,8 @@ use super::{DURATION_US_MAX, SERVERS_MAX};
 const CONTROLS: &str = "steps, time, crash-leader, crash, write, destroy, wall, cut, timeout:A..B, \
                         write-quorum, election-quorum, rule:NAME, compare:NAME";
 const CONTROLS_MAX: usize = 3;
-/// Each control with the controls that it excludes. A slider replays a fixed run, which an input would change.
+/// Each control with the controls that it excludes. For example, the sliders `steps` and `time` move through a fixed
+/// run, which a reader's input would change.
 const CONFLICTS: [(&str, &[&str]); 5] = [
     ("steps", &["time", "crash-leader", "crash", "write", "destroy", "wall"]),
     ("time", &["crash-leader", "crash", "write", "destroy", "wall"]),

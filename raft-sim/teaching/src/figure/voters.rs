@@ -2,7 +2,8 @@
 //!
 //! The answers come from raft-core. For a crashed server, they are based on the state that a restart would load.
 //!
-//! The view `logs` shows the voters in the column "its voters". They also decide whether a server "could still win".
+//! The view `logs` shows the voters in the column "its voters". They also decide whether a server is marked as one that
+//! "could still win" an election.
 
 use raft_sim_world::internal::index_of;
 use raft_sim_world::{Node, World};

@@ -69,7 +69,8 @@ fn check_laboratory(step: &Step) -> Result<()> {
     Err(step.error("until", &found, "a goal that only the last range of `laboratory` meets"))
 }
 
-/// Applies the task's inputs like a learner, and judges the run. `when` maps past and next inputs to a moment.
+/// Applies the task's inputs like a learner, and judges the run. `when` is passed the inputs made so far and the next
+/// one, and returns the moment at which to apply it.
 fn play(step: &Step, script: &Script, when: &dyn Fn(&[TimedInput], &TimedInput) -> Moment) -> Option<Verdict> {
     let mut world = World::new(script.plan.scenario.clone()).ok()?;
     world.observe(false);

@@ -18,7 +18,7 @@ use super::{Lesson, Result, at_most, error};
 const LOOK_AHEAD_US: u64 = 3_000_000;
 /// How long to run after a learner's input if the scene gives no time until its next input.
 const SETTLE_US: u64 = 200_000;
-/// How far before the step's start an input may be. Undo goes back to just before an input, and so past the start.
+/// How far before the step's start a learner's input may be. Undoing an input at the start rewinds to just before it.
 const EARLY_US: u64 = 1_000;
 /// The maximum number of refused inputs to replay. The latest ones are used.
 const REFUSED_MAX: usize = 10;
@@ -90,7 +90,7 @@ impl Lesson {
         Ok(script.judge(step, run, refused, now_us))
     }
 
-    /// Whether a range meets the goal of a laboratory step.
+    /// Whether a range of election timeouts meets the goal of a laboratory step.
     pub fn measure(&self, step: usize, range: TimeoutRange) -> Result<bool> {
         Ok(self.step(step)?.0.laboratory_goal.as_ref().is_some_and(|goal| goal.holds(Some(range))))
     }
@@ -174,7 +174,7 @@ impl Script {
         for earlier in self.start.run.world().applied() {
             remove(earlier)?;
         }
-        // An automatic input is absent if it was refused.
+        // Also remove the inputs that the lesson applies automatically. One may be missing, because it was refused.
         for auto in &self.auto {
             remove(auto);
         }
@@ -223,7 +223,7 @@ impl Script {
             let Moment { time_us, events } = shift(moment_of(timed));
             TimedInput { at_us: time_us, after_events: events, input: timed.input.clone() }
         }));
-        // If the scene ends in a violation, allow extra time for it. The violation stops the run anyway.
+        // If the scene ends in a violation, give the learner's run extra time to reach it. The violation stops the run.
         let (mut to, scripted) = (shift(self.end.moment()), self.end.run.world());
         to.time_us += if scripted.is_stopped() { SETTLE_US } else { 0 };
         inputs.retain(|timed| moment_of(timed) <= to);

@@ -40,9 +40,9 @@ pub struct StepPicture {
     pub timers: bool,
     /// The value that each server has applied.
     pub values: bool,
-    /// The commands in entries. If false, a narrow table leaves all commands out.
+    /// The commands in log entries. If false, the table of logs omits them when it is narrow.
     pub commands: bool,
-    /// The copies that a leader has counted.
+    /// The number of copies of an entry that a leader has counted.
     pub counts: bool,
     /// The entries that a leader has just replaced.
     pub replaced: bool,
@@ -137,12 +137,12 @@ impl<'a> Clues<'a> {
     fn is_about_ring(&self) -> bool {
         let is_on_ring =
             |point| matches!(point, Point::Link { .. } | Point::Vote { .. } | Point::Timer { .. } | Point::Term { .. });
-        // A laboratory step is about elections, and its picture stays on the page if it is the last step.
+        // A laboratory step is about elections, so it gets the ring of servers. The ring stays if the lesson ends here.
         let measures = !self.step.ranges.is_empty();
         measures || self.names(RING_NAMES) || self.points(is_on_ring) || self.view.is_some_and(|view| view != "logs")
     }
 
-    /// Whether the step's prose contains `text`. Use it only for untranslated texts: commands and the paper's names.
+    /// Whether the step's prose contains `text`. Pass only words that translations keep, such as `x=1` or `nextIndex`.
     fn says(&self, text: &str) -> bool {
         let section = &self.step.section;
         let answers = section.answers.iter().flat_map(|answer| answer.reveal.iter().chain([&answer.text]));
@@ -221,8 +221,8 @@ impl StepRun<'_> {
         self.start.servers().windows(2).any(|pair| log_of(&pair[0]).last() != log_of(&pair[1]).last())
     }
 
-    /// Whether the logs are worth showing: they differ or gain commands. With `lacks_hints`, meaning that the lesson
-    /// gives no hint about the subject, any entry from the author is enough.
+    /// Whether the logs are worth showing: they differ or gain commands. If the step does not indicate its subject
+    /// (`lacks_hints`), any entry that the author put into a log is enough.
     fn has_relevant_logs(&self, lacks_hints: bool) -> bool {
         if self.changes().any(|(before, after)| count_writes(before) != count_writes(after)) {
             return true;

@@ -14,7 +14,7 @@ use super::run::{self, count_before, with_inputs};
 use super::scene::time_text;
 use super::{Result, error};
 
-/// How long a goal may take after the scene's last input.
+/// How long to wait for a step's goal to hold after the scene's last input.
 const GOAL_WAIT_US: u64 = 20_000_000;
 
 /// The learner's activity in a step, apart from answering its question.

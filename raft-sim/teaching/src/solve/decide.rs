@@ -60,14 +60,15 @@ fn verified(rows: &[Row], mut history: Vec<TermStep>) -> Verdict {
     if is_valid { Verdict::Possible(history) } else { Verdict::Undecided }
 }
 
-/// Whether an entry that no row shows may explain a commit index, which needs a majority of unknown rows. The search
-/// misses such histories, because it writes only entries that a row shows.
+/// Whether a commit index may be explained by an entry that no row shows. That is possible only if a majority of the
+/// logs are unknown. The search misses such histories, because it writes only entries that a row shows.
 fn may_hide_commit(rows: &[Row]) -> bool {
     let unknown = rows.iter().filter(|row| row.log.is_none()).count();
     unknown >= majority(rows.len()) && rows.iter().any(|row| row.commit > 0)
 }
 
-/// Tries to explain the commit indexes by giving the unknown rows an entry of a new term. A failure proves nothing.
+/// Tries to explain the commit indexes by giving the unknown logs an entry of a new term. If that finds no history, the
+/// verdict is undecided, unless the rows are impossible even without their commit indexes.
 fn with_hidden_commit(rows: &[Row], steps: &mut usize) -> Verdict {
     if decide(&without_commits(rows), steps).possible() == Some(false) {
         return Verdict::Exhausted;

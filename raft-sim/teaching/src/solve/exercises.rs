@@ -21,7 +21,7 @@ const LENGTH_MAX: usize = 7;
 const VARIATIONS_TRIED: usize = 200;
 const TERM_MAX: u32 = 9;
 const CHANGES_TRIED: usize = 40;
-/// The effects to draw from. `Possible` is listed twice, so that "possible" is the right answer half of the time.
+/// The effects of replacing a log. `Possible` is listed twice, so that half of the changed logs are possible.
 pub(super) const CHANGES: [Change; 4] = [Change::Possible, Change::Possible, Change::Conflicts, Change::LacksVotes];
 
 /// The kind of question.
@@ -178,7 +178,7 @@ impl Case {
         self.copies_of_open_entries().any(|copies| copies == 1)
     }
 
-    /// In half of the cases one server is down, so that the number of winners varies.
+    /// Returns the logs as rows, half of the time with one server down, so that the number of election winners varies.
     fn with_one_down(&self, rng: &mut Rng) -> Vec<Row> {
         let down = rng.below(2 * SERVERS);
         self.rows.iter().enumerate().map(|(server, row)| Row { down: server == down, ..row.clone() }).collect()

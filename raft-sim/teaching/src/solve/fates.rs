@@ -24,26 +24,26 @@ pub enum Outcome {
     Lost,
 }
 
-/// The rank of the least up-to-date log that can win now.
+/// The rank of the least up-to-date log that can win the next election.
 fn winning_rank(logs: &[Log]) -> (u32, usize) {
     let mut ranks: Vec<_> = logs.iter().map(|log| rank(log)).collect();
     ranks.sort_unstable();
-    // A candidate gets the vote of each log that is not more up to date, so it must match the lowest-ranked majority.
+    // A winner's log must be at least as up to date as each log of a majority, so take the lowest-ranked majority.
     ranks[majority(logs.len()) - 1]
 }
 
-/// The servers whose log can win now or later.
+/// The servers whose log can win the next election or a later one.
 fn able_servers(logs: &[Log]) -> Vec<usize> {
     let mut bar = winning_rank(logs);
     loop {
         let able: Vec<usize> = (0..logs.len()).filter(|&server| rank(&logs[server]) >= bar).collect();
-        // All these logs agree on their first `fork` entries, so no leader replaces those.
+        // All logs that can win an election agree on their first `fork` entries, so no leader replaces those entries.
         let fork = able.iter().map(|&server| shared(&logs[server], &logs[able[0]])).min().unwrap_or(0);
-        // Leaders on two branches can truncate each other's followers to the first entry after the fork.
+        // Leaders with different logs can overwrite each other's followers, leaving only one entry after the fork.
         let rank_when_cut = |log: &Log| rank(log.get(..=fork).unwrap_or(log));
         let lowest = able.iter().map(|&server| rank_when_cut(&logs[server])).min();
         match lowest {
-            // Truncated followers vote for less up-to-date logs, which may fork earlier. So repeat with the lower bar.
+            // Truncated followers vote for less up-to-date logs, so more servers may win. Repeat with the lower rank.
             Some(lower) if lower < bar => bar = lower,
             _ => return able,
         }
@@ -57,8 +57,8 @@ struct Start {
     steps: Vec<TermStep>,
 }
 
-/// The typed logs, and all logs that stale leaders can still turn them into. A stale leader can append, and can
-/// truncate the servers that have seen no later term. A leader that can win again needs no special handling.
+/// The given logs, and all logs that stale leaders can still turn them into. A stale leader still leads its term, but
+/// could not win a new election. It can append, and can truncate the servers that have seen no later term.
 fn starts(rows: &[Row], logs: &[Log]) -> Vec<Start> {
     let is_deposed = |&at: &usize| rows[at].leader && !rows[at].down && rank(&logs[at]) < winning_rank(logs);
     let mut deposed: Vec<usize> = (0..rows.len()).filter(is_deposed).collect();
@@ -92,7 +92,7 @@ fn steps_of_deposed(rows: &[Row], logs: &[Log], leader: usize) -> Vec<TermStep> 
                 continue;
             }
             let leader_log = [logs[leader].clone(), vec![term; writes]].concat();
-            // The first entry that differs removes the rest of the follower's log (P§5.3).
+            // Send the leader's entries up to the first that differs, which truncates the follower's log (P§5.3).
             let cut_back = |&to: &usize| Delivery { to: id(to), up_to: shared(&logs[to], &leader_log) + 1 };
             let sends = reached.iter().map(cut_back).collect();
             steps.push(TermStep { term, leader: id(leader), voters: None, writes, sends, commits: 0 });
@@ -113,13 +113,13 @@ fn subsets(servers: &[usize]) -> Vec<Vec<usize>> {
     subsets
 }
 
-/// A server with a log that can win in some future.
+/// A server, and a log with which it can win the next election or a later one.
 struct Winner<'a> {
     server: usize,
     log: &'a Log,
 }
 
-/// Returns a letter for each entry's fate, and the servers that can become leader with their current log.
+/// Returns each entry's fate (`c` certain, `o` open, `d` doomed), and the servers that can be elected with their log.
 pub(super) fn fates(rows: &[Row], logs: &[Log]) -> (Vec<String>, Vec<ServerId>) {
     let starts = starts(rows, logs);
     let mut winners = Vec::new();
@@ -137,7 +137,7 @@ pub(super) fn fates(rows: &[Row], logs: &[Log]) -> (Vec<String>, Vec<ServerId>) 
 
 /// A letter per entry: `c` if it is certain to survive, `o` if that is open, and `d` if it is doomed to be lost.
 fn letters_of(log: &Log, winners: &[Winner<'_>]) -> String {
-    // A winner keeps a prefix of the log, so certain entries come first, then open ones, then doomed ones.
+    // Each possible leader keeps a prefix of `log`, so certain entries come first, then open ones, then doomed ones.
     let kept = winners.iter().map(|winner| shared(log, winner.log));
     let kept_by_all = kept.clone().min().unwrap_or(0);
     let kept_by_any = kept.max().unwrap_or(0);
@@ -161,7 +161,7 @@ pub fn future(rows: &[Row], history: &[TermStep], entry: Cell, outcome: Outcome)
     let mut budget = STEPS_MAX;
     starts(rows, &logs).into_iter().find_map(|Start { logs: start, mut steps }| {
         let fitting = able_servers(&start).into_iter().filter(|&server| is_wanted(&start[server]));
-        // The most up-to-date log has the most votes already. Among equals, this takes the first.
+        // Choose the most up-to-date log, because it gets the most votes. Among equal logs, this takes the first.
         let winner = fitting.min_by_key(|&server| Reverse(rank(&start[server])))?;
         steps.extend(takeover(&start, winner, first_term, &mut budget)?);
         let end = logs_after(&logs, &steps)?;
@@ -197,7 +197,7 @@ fn takeover(logs: &[Log], winner: usize, first_term: u32, budget: &mut usize) ->
         let is_elected = shorter.last().is_some_and(|last| last.leader == leader);
         is_elected && logs_after(logs, shorter).is_some_and(|end| end[index_of(leader)] == logs[winner])
     });
-    // Removed steps leave gaps between the terms.
+    // Renumber the terms, because `shorten` may have removed some.
     for (term, step) in (first_term..).zip(&mut steps) {
         step.term = term;
     }

@@ -35,7 +35,7 @@ pub(crate) fn shared(a: &[u32], b: &[u32]) -> usize {
     a.iter().zip(b).take_while(|(a, b)| a == b).count()
 }
 
-/// The highest term in which a server can have taken part. It can reach a higher current term by timing out alone.
+/// The highest term in which a server can have voted, led or received entries: its current term, if the row gives one.
 pub(super) fn term_limit(row: &Row) -> u32 {
     row.term.unwrap_or(ANY_TERM)
 }

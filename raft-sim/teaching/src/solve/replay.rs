@@ -57,7 +57,7 @@ pub fn playback(rows: &[Row], history: &[TermStep], future: &[TermStep]) -> Opti
     let rows_us = director.bookmark("The typed logs".into());
     director.world.advance(if future.is_empty() { 0 } else { MESSAGE_US }, u64::MAX);
     for step in future {
-        // A leader from the typed rows stays up only while the steps still continue existing terms.
+        // Keep a leader from the typed rows running only until the first step that has a new election.
         let continues = |leader: &ServerId| step.voters.is_none() && *leader != step.leader;
         let waiting: Vec<ServerId> = director.isolated.iter().copied().filter(continues).collect();
         director.crash_all(|server| waiting.contains(&server) || (step.voters.is_none() && server == step.leader));

@@ -76,7 +76,8 @@ fn count_votes(rows: &[Row], all: &[Election], election: &Election) -> Option<Pr
         return Some((Impossibility::TooFew { term, need, absent: ids(absent) }, cells));
     }
 
-    // The tip of each more up-to-date branch was stored on a different server, and none of those can have voted.
+    // Logs of earlier terms that are more up to date than `base` form branches. The last entry of each branch was on a
+    // different server, and none of those servers can have voted for this candidate.
     let is_newer = |log: &Log| last_term(log) < term && rank(log) > rank(base);
     let newer = || all.iter().filter(|other| other.top != other.base && is_newer(&other.top));
     let is_tip = |tip: &&Election| !newer().any(|other| other.term > tip.term && other.top.starts_with(&tip.top));
@@ -88,7 +89,7 @@ fn count_votes(rows: &[Row], all: &[Election], election: &Election) -> Option<Pr
         return Some((Impossibility::Branches { term, base: base.clone(), need, branches: tops(&tips), left }, cells));
     }
 
-    // If no later leader can have sent a server its more up-to-date log, the server had it at this election.
+    // A server with a more up-to-date log cannot have voted either, unless a later leader can have sent it that log.
     let later = || all.iter().filter(|other| other.term > term);
     let has_free_term = rows.iter().any(|row| term_limit(row).saturating_sub(term) as usize > later().count());
     let can_come_later = |log: &Log| has_free_term || later().any(|other| other.top.starts_with(log));

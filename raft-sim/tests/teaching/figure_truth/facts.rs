@@ -210,7 +210,7 @@ impl Facts {
         }
     }
 
-    /// Adds a refused request, which a trace omits, at position `asked`, and counts the requests in `asked`.
+    /// Inserts a refused request, which a trace omits, at position `asked`. Increments `asked` for every request.
     fn read_refusal(&mut self, record: &Record, asked: &mut usize) {
         let text_of = |input: &raft_sim::Input| match input {
             raft_sim::Input::Propose { value, server: Some(_) } => Some(value.clone()),

@@ -107,7 +107,7 @@ fn as_file(tag: &Tag, dice: &mut Dice) -> Tag {
     tag_of(scenario)
 }
 
-/// The scenario with all inputs. It is taken at the start, because a run drops a refused input once it is past it.
+/// The scenario with all inputs. It is read before the run advances, because a run drops each input that it refuses.
 fn whole_scenario(tag: &Tag) -> Scenario {
     Figure::new(&with(tag, "range", "0 1")).unwrap().scenario(0).unwrap()
 }
@@ -170,7 +170,7 @@ fn compare_random_figures(seeds: impl Iterator<Item = u64>) {
 #[test]
 #[ignore = "slow"]
 fn random_figures_agree_with_their_traces() {
-    // In the last three seeds, two attempts of one request are both answered.
+    // With the last three seeds, a client sends a request twice, and both attempts are answered.
     compare_random_figures((0..150).chain(MORE_STEPS_FROM..MORE_STEPS_FROM + 50).chain([424, 1_032, 2_445]));
 }
 

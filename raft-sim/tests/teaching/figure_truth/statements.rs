@@ -148,7 +148,7 @@ fn writes(picture: &Picture, facts: &Facts, _: Time) -> Verdict {
 fn client(picture: &Picture, facts: &Facts, start: Time) -> Verdict {
     let (now, delay_us) = (facts.world.now(), facts.world.options().delay_us_max);
     let answers: Vec<_> = picture.arrows.iter().filter(|arrow| arrow.kind == ArrowKind::Answer).collect();
-    // A figure dates an answer by its sending, and a trace by its arrival. Without a session, the two are equal.
+    // A figure records when an answer is sent, and a trace when it arrives. These differ only for a session's client.
     let is_drawn_by = |ended, answer: &Option<String>, arrow: &Arrow| {
         [Some(arrow.sent_us), Some(arrow.arrives_us)].contains(&ended) && answer.as_ref() == Some(&arrow.text)
     };

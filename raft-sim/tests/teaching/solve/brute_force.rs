@@ -210,7 +210,8 @@ impl Model {
         count
     }
 
-    /// Compares which entries survive. Future leaders' logs decide that, as a leader can overwrite all other logs.
+    /// Compares the solver with the model on which entries survive. In the model, the logs of all possible future
+    /// leaders decide that, because a leader can overwrite all other logs.
     fn compare_fates(self, future_entries: u32) -> usize {
         let mut reached = HashSet::from([State::default()]);
         (1..=self.terms).for_each(|term| self.run_term(&mut reached, term));

@@ -117,7 +117,7 @@ fn sender_row(GameRound { sender_log: log, played, .. }: &GameRound) -> String {
         Action::AppendEntries { term, prev_log_index, prev_log_term, ref entries, leader_commit, .. } => {
             let (start, rest) = log.split_at(prev_log_index as usize);
             assert!(rest.starts_with(entries) && *start.last().unwrap_or(&0) == prev_log_term);
-            // If the request is late, S1 may already have entries that its sender wrote after it. Add those.
+            // If the request is late, S1 may already have entries that the sender wrote later. Add those to `log`.
             let own = &played.before.log;
             if let Some(last) = own.iter().rposition(|&its| its == term).filter(|&last| last >= log.len()) {
                 assert!(own.starts_with(log));

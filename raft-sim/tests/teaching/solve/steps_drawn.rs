@@ -31,7 +31,8 @@ impl Model {
         for _ in 0..model.dice.roll(0, 150) {
             model.act(true);
         }
-        // Reset what rows cannot express: counted votes, matchIndex, and a leader's commit that implies one.
+        // Reset what rows cannot express: counted votes and matchIndex. Also undo a leader's commits in its own term,
+        // because a figure would infer matchIndex values from them.
         for (at, Paper { state, .. }) in model.servers.iter_mut().enumerate() {
             state.votes.retain(|&voter| voter as usize == at + 1);
             if state.role == Leader {

@@ -120,7 +120,7 @@ impl Cluster {
             Command::Restart(servers) => (servers, ConsequenceKind::Restarts),
             _ => return Err(Expected::ByHand.into()),
         };
-        // Merge `timeout S1, timeout S2` into one turn, like `timeout S1 S2`.
+        // Record `timeout S1, timeout S2` as a single `Turn`, like `timeout S1 S2`.
         let is_alike = |one: &Consequence| one.kind == kind && !servers.contains(&one.server);
         if !self.turns.last().is_some_and(|last| last.content.is_none() && last.consequences.iter().all(is_alike)) {
             self.begin_turn(servers[0], None);
@@ -178,7 +178,7 @@ impl Cluster {
         });
     }
 
-    /// Records a message. Identical requests from one server to several receivers share one turn.
+    /// Records a message. Identical requests from one server to several receivers are recorded as a single [`Turn`].
     pub(super) fn draw_arrow(&mut self, from: ServerId, to: ServerId, content: Content, is_lost: bool) {
         let is_request = matches!(content, Content::Append { .. } | Content::RequestVote { .. });
         let content = Some(content);
@@ -193,8 +193,8 @@ impl Cluster {
         }
     }
 
-    /// Adds `cause` and the server's state changes to the last turn, checks the guarantees, and answers the client's
-    /// writes that the server has committed.
+    /// Adds `cause` and the server's state changes to the last [`Turn`]. Then checks Raft's safety properties, and
+    /// answers the client's writes that the server has committed.
     pub(super) fn observe(&mut self, server: ServerId, cause: Option<ConsequenceKind>) -> Result<(), Refusal> {
         let member = self.member(server)?;
         let changes = member.sync_state();
@@ -217,7 +217,7 @@ impl Cluster {
         Ok(())
     }
 
-    /// The picture of the current state, with the turns since the previous picture, `before`.
+    /// The picture of the current state. It lists the actions ([`Turn`]s) since the previous picture, `before`.
     pub(super) fn picture(&mut self, outline: &Outline, before: Option<&Picture>) -> Picture {
         let down = self.members.iter().filter(|member| member.is_down).count();
         let mut picture = Picture {

@@ -37,7 +37,7 @@ impl Guarantees {
         self.committed.get(at).is_some_and(|first| member.entry(at) == Some((first.term, &first.payload)))
     }
 
-    /// Checks the guarantees. Call it after each change to a server.
+    /// Checks the safety properties of the paper's Figure 3. Call it after each change to a server.
     pub(super) fn check(&mut self, changed: &Member, all: &[Member]) {
         self.remember(changed);
         let has_rival = self.leaders.iter().any(|&(term, leader)| term == changed.state.term && leader != changed.id);

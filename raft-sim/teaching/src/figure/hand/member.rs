@@ -20,8 +20,8 @@ pub(super) struct Member {
     /// A leader's nextIndex for each server. raft-core's own value is unusable: it advances with each message that
     /// raft-core sends, and the figure discards those.
     pub(super) next_index: Vec<u32>,
-    /// Each server's matchIndex from `logs`. raft-core gets these only with the first successful reply, because it
-    /// might otherwise commit before the script sends anything.
+    /// A leader's matchIndex for each server, from the attribute `logs`. They are passed to raft-core only with the
+    /// first successful reply, because it might otherwise commit before the script sends anything.
     pub(super) deferred_matches: Vec<u32>,
     /// The log indexes of the client writes that this server has not answered yet.
     pub(super) unanswered: Vec<u32>,
@@ -40,8 +40,8 @@ pub(super) fn text_of(payload: &Payload) -> String {
     }
 }
 
-/// Guesses who won a term: its typed leader, or else the server with the most entries of that term. Servers are assumed
-/// to have voted for it, because otherwise the term could be won a second time.
+/// Guesses who won a term: the leader that `logs` names, or else the server with the most entries of that term. The
+/// other servers are assumed to have voted for the winner, because otherwise the term could be won a second time.
 fn likely_winner(logs: &TypedLogs, term: u32) -> Option<u32> {
     let claim = |&(at, log): &(usize, &[u32])| {
         (logs.rows[at].row.leader && logs.term(at) == term, log.iter().filter(|&&own| own == term).count())

@@ -15,7 +15,8 @@ use crate::solve::server::{Action, Reason as Decision, ServerRole};
 pub(super) struct WaitingReply {
     message: Message,
     content: Content,
-    /// The sender's [`age`](super::member::Member::age) when it replied. A higher age at delivery makes the reply late.
+    /// The sender's [`age`](super::member::Member::age) when it replied. The reply is drawn as late if the sender has
+    /// handled further inputs before the reply is delivered.
     age: u32,
 }
 
@@ -172,7 +173,7 @@ impl Cluster {
         self.observe(server, result.is_err().then_some(ConsequenceKind::Drops))?;
         let age = self.member(server)?.age;
         let Ok(Some(message)) = result else { return Ok(None) };
-        // Handling the leader's next pipelined request does not make an earlier reply count as late.
+        // An earlier reply does not become late just because its sender now answers the same leader's next request.
         let way = |one: &Message| (one.from, one.to, one.term);
         for earlier in &mut self.waiting {
             if way(&earlier.message) == way(&message) && earlier.age == age_before {

@@ -134,7 +134,7 @@ impl Player {
                 }
                 command => self.cluster.execute(&command).map_err(|refusal| refusal.of(text))?,
             }
-            // The check of `logs` misses a few impossible ones. Report those as impossible, not as a violation by Raft.
+            // With all rules enabled, a violation means that `logs` was impossible, although it passed validation.
             if let Some(property) = self.cluster.guarantees.violated.filter(|_| self.outline.without.is_empty()) {
                 return Err(Mistake::new("do", text, Expected::Reachable, "").because(Reason::Broken { property }));
             }
@@ -149,7 +149,7 @@ impl Player {
         Ok(())
     }
 
-    /// Runs `repairs`. Each round trip is a separate step, and the caller ends the last one.
+    /// Runs the command `repairs`. Each round trip is a separate step of the figure. The caller ends the last step.
     fn repair(&mut self, text: &str, repair: &Exchange) -> Result<(), Mistake> {
         let mut is_first = true;
         for &leader in &repair.senders {

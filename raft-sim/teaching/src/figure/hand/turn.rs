@@ -11,7 +11,7 @@ use crate::figure::past::Phase;
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
 pub struct Turn {
-    /// The author's name for the step. Set only on the step's first turn.
+    /// The author's name for the step. Set only on the first `Turn` of the step.
     pub title: String,
     /// The message, or `None` for a timeout, a crash or a restart.
     pub content: Option<Content>,

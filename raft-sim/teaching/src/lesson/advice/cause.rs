@@ -50,7 +50,7 @@ pub enum Cause {
         /// The number of voters that it can reach, and the number that it needs.
         voters: Majority,
     },
-    /// The learner's wall crosses no link.
+    /// The learner has drawn a partition wall that cuts no link.
     IdleWall,
     /// The scene's inputs no longer reach the goal, although the learner has made no others.
     TooLate,

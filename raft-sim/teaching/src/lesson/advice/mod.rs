@@ -50,7 +50,7 @@ impl Lesson {
         Ok(Advice { missing, cause, next: way.next, timers_held })
     }
 
-    /// The part of a laboratory step's goal that a range fails.
+    /// The part of a laboratory step's goal that is false for this range of election timeouts, if any.
     pub fn advise_on_range(&self, step: usize, range: TimeoutRange) -> Result<Option<Unmet>> {
         Ok(self.step(step)?.0.laboratory_goal.as_ref().and_then(|goal| goal.unmet(range)))
     }

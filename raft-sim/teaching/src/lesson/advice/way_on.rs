@@ -32,7 +32,7 @@ impl Script {
             let inputs: Vec<_> = own.iter().cloned().chain(moved).collect();
             self.attempt(step, &inputs, now.time_us).is_ok_and(|(reached, _)| reached)
         };
-        // First try all of the task's remaining inputs, as its text asks, even though fewer may reach the goal.
+        // First try all inputs that the learner has not made yet. The task asks for all, even if fewer reach the goal.
         let matchings: [(&[Test], bool); 2] = [(&[is_same, is_like], true), (&[is_same], false)];
         for (tests, keeps_choices) in matchings {
             let (rest, unmatched) = without(asked, own, tests);
@@ -84,8 +84,8 @@ fn first_action(inputs: &[TimedInput]) -> Vec<Input> {
     first.iter().map(|timed| timed.input.clone()).collect()
 }
 
-/// Whether `rest` would replace a wall of the learner that has the same number. The learner could not reproduce that,
-/// because drawing a new wall leaves the old one standing.
+/// Whether an input in `rest` has the id of a partition wall that the learner drew in `own`, and so would replace it.
+/// The learner could not make such an input, because drawing a new wall on the page keeps the old one.
 fn moves_a_wall(rest: &[TimedInput], own: &[TimedInput]) -> bool {
     let number = |timed: &TimedInput| if let Input::Wall { wall, .. } = timed.input { Some(wall) } else { None };
     let removes_walls = |timed: &&TimedInput| matches!(timed.input, Input::Heal {} | Input::RemoveWall { .. });

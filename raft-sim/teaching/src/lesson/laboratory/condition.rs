@@ -102,7 +102,7 @@ impl Condition {
 
 fn is_true((left, orderings, right): &Comparison, measured: Option<TimeoutRange>) -> bool {
     let (Some(left), Some(right)) = (left.bounds_us(measured), right.bounds_us(measured)) else { return false };
-    // A run that hit the time limit gives only bounds, so the comparison must hold for all values within them.
+    // If a run hit the time limit, a statistic is only an interval. The comparison must hold for all values in it.
     orderings.contains(&left.0.cmp(&right.1)) && orderings.contains(&left.1.cmp(&right.0))
 }
 

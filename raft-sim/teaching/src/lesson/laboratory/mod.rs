@@ -134,7 +134,8 @@ impl TimeoutRange {
                 election_timeout_us_min: u64::from(self.min_ms) * 1_000,
                 election_timeout_us_max: u64::from(self.max_ms) * 1_000,
                 heartbeat_us: self.heartbeat_us(),
-                // With one save, the slowest of four round trips takes about 15 ms: the paper's broadcast time.
+                // With these delays, a round trip to all four followers, including a disk write, takes about 15 ms.
+                // That is the paper's broadcast time.
                 delay_us_min: 200,
                 delay_us_max: 10_000,
                 disk_us_min: 200,

@@ -8,7 +8,7 @@ use serde::Serialize;
 
 use super::ticks::{self, BEGINNING};
 
-/// The search budget of each of the three phases. Beyond it, the explanation is longer than needed, or has no cause.
+/// The budget of each search phase. If it runs out, the contradiction is longer than needed, or lacks its `cause`.
 const WORK: usize = 2_000_000;
 
 /// Operations on one key that cannot be linearized, whether or not the other writes and appends take effect.
@@ -35,7 +35,7 @@ pub enum ContradictionCause {
 }
 
 impl HistoryContradiction {
-    /// Finds a small contradiction in `of_key`, the operations on one key, which must not be linearizable.
+    /// Finds a small contradiction among the operations on one key. The caller ensures that they are not linearizable.
     pub(super) fn find(of_key: &[ClientOperation]) -> Option<Self> {
         let (reads, mut changes): (Vec<_>, Vec<_>) = of_key.iter().partition(|operation| operation.is_read());
         let reads = fewest_reads(&reads, &changes).unwrap_or(reads);

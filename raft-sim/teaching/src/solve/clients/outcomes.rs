@@ -120,7 +120,8 @@ impl Outcomes {
         let mut outcomes = Self::default();
         outcomes.is_cut = outcomes.list(keys, orders.clone(), &mut reads, 0, searcher).is_err();
         if outcomes.values.is_empty() {
-            // Fall back to one outcome. A read changes nothing, so it fits into any order at the time of its request.
+            // The search hit its limit before finding an outcome, so build one without searching. A read changes
+            // nothing, so it fits into any linearization at the time of its request.
             let alone: Vec<_> = reads.iter().map(|read| vec![read.asked_us]).collect();
             let order = ticks::join_orders(&mut orders.values().chain(&alone));
             outcomes.values.push(history.unknown_reads().into_iter().map(|at| replay(history, &order, at)).collect());

@@ -12,7 +12,7 @@ const COLUMNS_LOST: &str = "No verdict. The bars seem to have lost their columns
     Restore them with spaces, or give times. If they are right, add the line `aligned`.";
 
 impl HistoryAnswer {
-    /// The contradiction, or the first order, in English. It is empty without a verdict.
+    /// Explains the verdict in English, by the contradiction or by the first linearization. Empty without a verdict.
     #[must_use]
     pub fn reason(&self) -> String {
         let Some(contradiction) = &self.contradiction else {

@@ -10,7 +10,7 @@ use raft_sim_world::{ClientOperation, OperationKind};
 
 use super::history::{OPERATIONS_MAX, TypedHistory};
 
-/// The distance between the ticks of two operations. The tick in between is left free for [`copy`].
+/// The distance between the ticks of two operations. The tick in between is for a duplicate made by [`copy`].
 const SPACING: u64 = 2;
 const BLOCK: u64 = 2 * SPACING * OPERATIONS_MAX as u64;
 /// A tick after the initial values are written, and before the first request.

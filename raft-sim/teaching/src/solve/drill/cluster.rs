@@ -86,7 +86,7 @@ impl Cluster {
         self.send(server, Action::RequestVote { from, term, last_log_index, last_log_term });
     }
 
-    /// Whether the candidate wins, given that its vote requests arrive before those of its rival.
+    /// Records the votes of `others`, and returns whether the candidate wins. The first candidate to ask gets a vote.
     fn wins(&mut self, candidate: usize, others: &[usize]) -> bool {
         let (term, end) = (self.servers[candidate].term, log_end(&self.servers[candidate].log));
         let vote = Some(candidate as u32 + 1);
@@ -104,7 +104,7 @@ impl Cluster {
         self.servers[leader].role = ServerRole::Leader;
         let room = LOG_MAX - self.servers[leader].log.len();
         let extra = usize::from(rng.permille(400));
-        // Term 1 gives all logs a common start. Term 2 reaches S1 and few others, so its entries conflict later.
+        // Term 1 gives all logs a common start. Entries of term 2 reach S1 and few others, so they can conflict later.
         let (writes, reach_permille) = match self.term {
             1 => return self.write(leader, 2 + extra, others),
             2 => (2, 100),

@@ -43,7 +43,7 @@ pub enum Topic {
 
 pub(super) const ROUNDS: usize = 10;
 
-/// A game has one topic from each row. Topics that are rarely possible have high weights, so that they get chosen.
+/// A game has one topic from each of these lists. A rarely possible topic has a high weight, so that it gets chosen.
 const GAME: [&[(Topic, u32)]; ROUNDS] = [
     &[(Topic::OldLeader, 8)],
     &[(Topic::Gap, 2), (Topic::Mismatch, 4)],
@@ -57,7 +57,7 @@ const GAME: [&[(Topic, u32)]; ROUNDS] = [
     &[(Topic::Append, 2), (Topic::SameCandidate, 1)],
 ];
 
-/// The rows of `GAME` that have no round yet.
+/// The lists in `GAME` from which no topic has been chosen yet.
 pub(super) struct Topics(Vec<&'static [(Topic, u32)]>);
 
 impl Default for Topics {
@@ -67,7 +67,7 @@ impl Default for Topics {
 }
 
 impl Topics {
-    /// Picks one of the offered topics at random by weight, and removes its row.
+    /// Picks one of the offered topics at random by weight, and removes the list that contains it.
     pub(super) fn take(&mut self, is_offered: impl Fn(Topic) -> bool, rng: &mut Rng) -> Option<Topic> {
         let (topics, weights): (Vec<_>, Vec<_>) = self.0.concat().into_iter().filter(|&(it, _)| is_offered(it)).unzip();
         let topic = topics[rng.weighted(&weights)?];

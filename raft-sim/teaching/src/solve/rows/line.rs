@@ -69,8 +69,8 @@ fn at_server_names(mut rest: &[Token]) -> Vec<&[Token]> {
     }
 }
 
-/// Splits a line at `;`, `|` or `]` if a part has several entries. Otherwise these separate the cells of one row.
-/// Returns the separator as an error if a one-line text could mean either.
+/// Splits a line into rows at `;`, `|` or `]` if a part has several entries. Otherwise these characters separate the
+/// cells of one row. Returns the separator as an error if a one-line text could mean either.
 fn at_marks(tokens: &[Token], is_only_row: bool) -> Result<Vec<&[Token]>, &Token> {
     for mark in [";", "|", "]"] {
         let parts: Vec<_> = tokens.split_inclusive(|token| token.is(mark)).collect();

@@ -8,7 +8,7 @@ use crate::solve::logs::ANY_TERM;
 
 /// A search state in canonical form: interchangeable servers are sorted.
 pub(super) struct Key {
-    /// All sets folded into one bit mask, for a quick first comparison.
+    /// All of `sets` folded into one bit mask, for a quick first comparison of two keys.
     summary: Set,
     sets: Sets,
     term: u32,
@@ -38,7 +38,8 @@ impl Key {
             && (0..SERVERS_MAX).all(|server| self.sets[server] & !other.sets[server] == 0)
     }
 
-    /// Normalizes the term. After the last election, it matters only if a remaining server has a term limit.
+    /// Normalizes the term if no server has a term limit at or after it. Call it only after the last required election,
+    /// because the term then makes no difference to the search.
     pub(super) fn ignore_term_if_unlimited(&mut self, problem: &Problem) {
         if problem.limits.iter().all(|&limit| limit == ANY_TERM || limit < self.term) {
             self.term = problem.limits.iter().filter(|&&limit| limit != ANY_TERM).max().map_or(0, |last| last + 1);

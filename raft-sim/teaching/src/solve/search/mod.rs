@@ -30,8 +30,8 @@ type Found<T> = Result<Option<T>, OutOfSteps>;
 
 /// Returns a history, or `None` if there is none. Subtracts the steps it used from `steps`.
 ///
-/// Allowing few spare leaders (leaders that write nothing) gives short histories, but ruling out a limit can be slow.
-/// So the search cycles through several limits, with a growing budget for each.
+/// A low limit on spare leaders (leaders that write nothing) gives short histories, but proving a limit too low can be
+/// slow. So the search cycles through several limits, with a growing budget for each.
 pub(super) fn search(problem: &Problem, steps: &mut usize) -> Found<Vec<TermStep>> {
     if !problem.has_room() {
         return Ok(None);
@@ -113,7 +113,7 @@ impl<'a> Attempt<'a> {
         self.spend(1)?;
         let problem = self.problem;
         let next = problem.required.get(state.past);
-        // Give up if a required commit is overdue, or if no election is left: only a leader that writes can commit.
+        // Give up if a required commit is overdue, or no required election is left: only those winners write entries.
         let is_unmet = |claim: &&problem::Claim| problem.tree.logs[claim.log].len() > state.committed;
         if problem.claims.iter().filter(is_unmet).any(|claim| claim.by < state.term || next.is_none()) {
             return Ok(None);
@@ -140,7 +140,7 @@ impl<'a> Attempt<'a> {
             Some(next) => self.visit(State { term: next.term, ..state })?,
             None => None,
         };
-        // Record the failure before trying spare leaders, so that it also prunes paths on which they change nothing.
+        // Cache this state as failed before trying leaders that write nothing. That prunes those that change no log.
         self.failures[state.past].add(key);
         if found.is_some() || next.is_some_and(|next| next.term == state.term) {
             return Ok(found);
@@ -180,7 +180,7 @@ impl<'a> Attempt<'a> {
         if able.len() <= votes {
             return Ok(None);
         }
-        // Try as voters last the servers that cannot both vote and already hold their final log.
+        // Prefer other voters to a server that may already hold its final log, if that log is too up to date to vote.
         let loses_goal =
             |server: usize| problem.goal[server] != Set::MAX && sets[server] & problem.goal[server] > older;
         able.sort_by_key(|&server| loses_goal(server));

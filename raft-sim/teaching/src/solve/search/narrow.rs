@@ -76,7 +76,8 @@ impl Attempt<'_> {
         }
     }
 
-    /// The logs that only a spare leader, which writes nothing, can deliver. `None` if no term is free for it.
+    /// The needed logs that only a spare leader, which writes nothing, can deliver. `None` if one of them is needed
+    /// before any term is free for such a leader.
     fn wanted(&self, state: &State, offered: &Sets) -> Option<Set> {
         let problem = self.problem;
         let (mut wanted, mut available) = (0, 0);

@@ -13,7 +13,8 @@ pub(super) struct Required {
     pub(super) base: usize,
     pub(super) top: usize,
     pub(super) leader: Option<usize>,
-    /// The minimum number of later spare leaders, needed to give voters newer logs that no required leader can send.
+    /// The minimum number of later leaders that write nothing ("spare leaders"). They must deliver the voters' final
+    /// logs that are more up to date than `base`, and that no winner of a required election can send.
     pub(super) reserve: u32,
 }
 
@@ -41,7 +42,7 @@ pub(in crate::solve) struct Problem {
 }
 
 impl Problem {
-    /// The problem of reaching `rows`, which must pass `refute`, from empty logs. `None` if too many logs matter.
+    /// The problem of reaching `rows`, which must pass `refute`, from empty logs. `None` if a `Set` has too few bits.
     pub(in crate::solve) fn of_rows(rows: &[Row]) -> Option<Self> {
         Self::new(rows, &elections(rows), Vec::new())
     }

@@ -62,8 +62,8 @@ impl Tree {
         tips
     }
 
-    /// The logs that a follower with the possible logs `set` can have after a leader with the log `top`. It can keep
-    /// its log, or receive any prefix of `top` that it lacks.
+    /// The logs that a follower can have after a leader with the log `top` has replicated to it. `set` has the logs
+    /// that the follower can have before. It can keep its log, or receive any prefix of `top` that it lacks.
     pub(super) fn after_leader(&self, set: Set, top: usize) -> Set {
         let (mut rest, mut held) = (set, self.prefixes[top]);
         while rest != 0 && held & !set != 0 {

@@ -142,8 +142,8 @@ impl Machine {
         Ok(sent)
     }
 
-    /// Passes a message or a timeout to the server, and returns the reply. A message that is split into several parts
-    /// may have partly taken effect after an error.
+    /// Passes a message or a timeout to the server, and returns the reply. An AppendEntries is split into one message
+    /// per term of its entries, so after an error its earlier parts may have taken effect.
     pub(crate) fn receive(&mut self, action: &Action, payloads: &[Payload]) -> Result<Option<Message>, Rejected> {
         let mut reply = None;
         for input in inputs(self.id(), action, payloads) {
@@ -170,7 +170,7 @@ fn inputs(to: ServerId, action: &Action, payloads: &[Payload]) -> Vec<Input> {
         Action::Success { from, term, match_index } => {
             (from, term, append_reply(AppendOutcome::Success { match_index: Index(match_index.into()) }))
         }
-        // `StaleTerm` models a failure of Figure 2, because it carries nothing but the term.
+        // Figure 2's `success = false` carries only a term. `StaleTerm` is the outcome that has no further data either.
         Action::Failure { from, term } => (from, term, append_reply(AppendOutcome::StaleTerm)),
         Action::TimesOut => return vec![Input::TimeOut],
         Action::Restarts | Action::Repairs { .. } => return Vec::new(),

@@ -91,7 +91,7 @@ impl Cluster {
         place.ok_or_else(|| StepsProblem::NoSuchServer { servers }.of_server(server))
     }
 
-    /// Clones a server. A step works on clones, so that a split message whose later part is rejected changes nothing.
+    /// Clones a server. A step works on clones, so that a message that is rejected halfway through changes nothing.
     fn copy(&mut self, server: u32) -> Result<Machine, StepsError> {
         self.place(server)?.clone().ok_or_else(|| StepsProblem::UnknownState.of_server(server))
     }

@@ -28,7 +28,7 @@ pub(super) fn of_rejection(rejected: Rejected) -> Reason {
 /// The reasons of one step, in the order of Figure 2.
 pub(super) fn reasons(action: &Action, events: &[Event], before: &Server, after: &Server) -> Vec<Reason> {
     let mut reasons: Vec<Reason> = events.iter().flat_map(|event| of_event(event, before.log().last())).collect();
-    // Each part of a split AppendEntries resets the timer.
+    // An AppendEntries may be split into several messages, which each reset the timer. Report the reset once.
     reasons.dedup();
     let own_term = before.current_term().0 as u32;
     match *action {

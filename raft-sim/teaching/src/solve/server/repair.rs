@@ -37,7 +37,7 @@ pub(super) fn one_by_one(leader: &Machine, follower: &Machine) -> Result<Vec<u32
         return Err(StepsProblem::NotLeader.of_server(leader.id().0));
     }
     let match_index = own.match_index[follower.id().0 as usize - 1];
-    // A success sets nextIndex to matchIndex + 1.
+    // The first prevLogIndex is nextIndex - 1: matchIndex after a successful reply, or else the leader's last index.
     let first = if match_index > 0 { match_index } else { own.log.len() as u32 };
     if other.term > own.term {
         return Ok(vec![first]);

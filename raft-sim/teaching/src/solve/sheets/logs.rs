@@ -49,7 +49,8 @@ impl LogsExercise {
 
 /// Exercises with the size and pitfalls of [`exercises`](crate::solve::exercises), but harder to guess.
 ///
-/// One to four servers can win. Half of the changed logs are possible, and refuting a quarter takes counting votes.
+/// One to four servers can win the next election. Half of the changed logs are possible. A quarter of them can be
+/// refuted only by counting votes.
 pub fn logs_exercises(seed: u64) -> impl Iterator<Item = LogsExercise> {
     let mut seen = BTreeSet::new();
     sequence(seed, Kind::Logs, move |rng| {

@@ -69,7 +69,8 @@ fn request(rng: &mut Rng, is_wanted: impl Fn(&GameRound) -> bool) -> Option<Play
     PlayedCase::of(played.before.clone(), vec![played.step.action.clone()])
 }
 
-/// Generates replies to a leader. At one, a majority stores an older term's entry, which must not commit (P Fig. 8).
+/// Generates replies to a leader. After one of them, a majority stores an entry of an older term, which the leader must
+/// not commit yet (P Fig. 8).
 fn replies_to_leader(rng: &mut Rng) -> Option<PlayedCase> {
     let old_term = 2 + rng.below(2) as u32;
     let term = old_term + 1 + rng.below(3) as u32;

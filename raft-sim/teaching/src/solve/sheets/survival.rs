@@ -65,7 +65,7 @@ struct Proof<'a> {
 }
 
 impl Proof<'_> {
-    /// Explains why the losing logs can never win, even after leaders have truncated their followers.
+    /// Explains why some logs can never win an election, even after leaders have truncated their followers.
     fn losers(&self) -> Option<String> {
         let able = &self.answer.future_leaders;
         let losers: Vec<ServerId> = (0..self.logs.len()).map(id).filter(|server| !able.contains(server)).collect();
@@ -84,8 +84,8 @@ impl Proof<'_> {
         })
     }
 
-    /// Explains an open entry by naming a next leader that keeps it and one that deletes it. If an outcome takes
-    /// several elections, lists their terms.
+    /// Explains an entry that may survive or be lost, by naming a next leader that keeps it and one that deletes it. If
+    /// an outcome takes several elections, lists their terms.
     fn both_futures(&self, span: &Span) -> Vec<String> {
         let prefix = &self.logs[span.server][..span.last];
         let mut terms = Vec::new();

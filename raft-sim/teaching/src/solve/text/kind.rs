@@ -14,7 +14,7 @@ pub(super) enum Kind {
 }
 
 impl Kind {
-    /// The kinds of question that a text may be, the likeliest first. Prose that mentions a step can add a false one.
+    /// The kinds of question that a text may be, the likeliest first. Prose that mentions a step can add a wrong kind.
     pub(super) fn candidates(text: &str) -> Vec<Self> {
         let signs = [has_steps(text).then_some(Self::Steps), is_history(text).then_some(Self::History)];
         signs.into_iter().flatten().chain([Self::Logs]).collect()

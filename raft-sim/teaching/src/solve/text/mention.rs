@@ -2,7 +2,7 @@
 
 use crate::solve::server::{StepsError, StepsProblem};
 
-/// Each request's name and fields. The first two fields occur in no other context.
+/// Each request's name and fields. The first two fields belong only to that request, and so identify it.
 const REQUESTS: [(&str, &[&str]); 2] = [
     ("AppendEntries", &["prevLogIndex", "prevLogTerm", "term", "entries", "leaderCommit"]),
     ("RequestVote", &["lastLogIndex", "lastLogTerm", "term"]),

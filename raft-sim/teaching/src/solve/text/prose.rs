@@ -53,7 +53,7 @@ pub(super) fn without_prose(kind: Kind, text: &str) -> Option<SolvedText> {
         Kind::Logs if parse_rows(&text).is_err() && parse_rows_with_votes(&text).is_ok() => return None,
         Kind::Logs => parts.lines.len(),
     };
-    // Strip the rows' prose up front. Rows are parsed together, so a sentence could cause an error in another line.
+    // Strip prose from the rows first. They are parsed together, so a sentence could cause an error in another line.
     for at in 0..lines_of_rows {
         let line = parts.lines[at];
         if let Some(kept) = before_remark(line).or_else(|| has_foreign_words(line).then(|| rows_in(line))?) {

@@ -73,7 +73,7 @@ fn words_that_are_quoted_or_were_stored_are_literal() {
         ("put(x,undefined) 0..1; get(x)=undefined 2..3", Some(true)),
         ("start x=-1\nget(x)=-1 0..1", Some(true)),
         ("append(x,n) 0..1; append(x,a) 2..3; get(x)=na 4..5", Some(true)),
-        // No interpretation is offered, because it would turn the shifted columns into times.
+        // These bars look misaligned by copying. A rewritten text would have wrong times, so none is offered.
         ("|-WX1-|\n|-Rx1-|", None),
     ] {
         assert_eq!(verdict(text), expected, "{text}");

@@ -22,7 +22,7 @@ pub fn move_operation(text: &str, operation: usize, from: u32, to: u32) -> Optio
     let changed = changed_line(lane, placed, from, to);
     let mut moved: String =
         lines(text).map(|line| if line.line == placed.start.line { &changed } else { line.text }).collect();
-    // If the move made the bars look like a misaligned copy, add the line that confirms the columns.
+    // If the moved bars look misaligned by copying, append the line `aligned`, which confirms their columns.
     if parse(&moved).ok()?.history.columns_lost && !parsed.history.columns_lost {
         moved = format!("{}\n{ALIGNED}", moved.trim_end());
     }

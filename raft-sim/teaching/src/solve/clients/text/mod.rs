@@ -57,7 +57,7 @@ fn parse_literally(text: &str) -> Result<Parsed<'_>, HistoryError> {
         return Err(Problem::TooLong { at_most: BYTES_MAX }.at(1, &text.len().to_string()));
     }
     let Lines { mut lanes, start, is_aligned } = Lines::read(text)?;
-    // A name on a line of its own suggests a table that was copied cell by cell.
+    // A client's name on a line of its own suggests a table that was copied cell by cell, and has lost its columns.
     let has_lone_name = lanes.windows(2).any(|pair| pair[0].operations.is_empty() && pair[1].name.is_none());
     lanes.retain(|lane| !lane.operations.is_empty());
     let placed: Vec<_> = lanes.iter().flat_map(|lane| &lane.operations).collect();
@@ -194,7 +194,8 @@ fn check_overlaps(placed: &[&Placed<'_>], clients: &[usize]) -> Result<(), Histo
     Ok(())
 }
 
-/// Rejects a read of 0 that nothing explains. Many courses start keys at 0, but say so only outside the history.
+/// Rejects a read of 0 that no write or initial value explains. Many courses start keys at 0 without stating that in
+/// the history.
 fn check_initial_values(
     operations: &[TypedOperation],
     placed: &[&Placed<'_>],

@@ -51,7 +51,8 @@ fn unexplained<'a>(parsed: &Parsed<'_>, operation: &'a TypedOperation, atom: Opt
     stored(parsed, &operation.key, value).all(|(part, stored)| part != stored).then_some(value)
 }
 
-/// Pairs each text stored under `key` with the part of `value` to compare it to: the end for an append, else all.
+/// Pairs each text stored under `key` with the part of `value` that it could explain. An appended text is paired with
+/// the end of `value`, and a written or initial value with all of it.
 fn stored<'a>(parsed: &'a Parsed<'_>, key: &'a str, value: &'a str) -> impl Iterator<Item = (&'a str, &'a str)> {
     let changes = parsed.history.operations.iter().filter(move |change| change.kind != Read && change.key == key);
     let changes = changes.filter_map(move |change| {

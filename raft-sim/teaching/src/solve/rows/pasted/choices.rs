@@ -18,7 +18,7 @@ pub(super) struct Choices {
 }
 
 impl Choices {
-    /// Returns the option that this attempt assumes. If there is none, records the options and fails with `doubt`.
+    /// Returns the one of `options` that this attempt assumes. If it assumes none, records them and fails with `doubt`.
     pub(super) fn choose(&mut self, options: &[Meaning], doubt: RowsError) -> Result<Meaning, RowsError> {
         options.iter().copied().find(|option| self.assumed.contains(option)).ok_or_else(|| {
             self.open = options.to_vec();
@@ -35,7 +35,7 @@ pub(crate) fn readings(text: &str, has_votes: bool) -> Vec<Reading> {
         let mut choices = Choices { assumed, open: Vec::new() };
         let text = read_with(text, tokens, &mut choices).ok().and_then(|mut rows| {
             let reads_back = |text: &String| read(text, tokens).is_ok();
-            // Retry without the labels, because names in mixed styles would be ambiguous again.
+            // If the rewritten text does not parse, drop the rows' labels: names in mixed styles are ambiguous.
             Some(written(&rows)).filter(reads_back).or_else(|| {
                 rows.iter_mut().for_each(|typed| typed.row.label = None);
                 Some(written(&rows)).filter(reads_back)

@@ -80,7 +80,7 @@ pub(super) fn unify(lines: &mut [String]) -> Result<(), RowsError> {
         if is_one_line && is_bare && line.matches('(').count() > 1 {
             *line = line.replace('(', "[").replace(')', "]");
         }
-        // In `1,1,2, 1,1`, only the space separates the groups, so turn that into the only comma.
+        // In `1,1,2, 1,1`, only the space marks where a log may end. Rewrite it as `1 1 2, 1 1` to keep that boundary.
         let stands_between_digits = |gap: &str| {
             let is_digit = |sign: char| sign.is_ascii_digit();
             line.match_indices(gap)

@@ -49,7 +49,7 @@ fn is_like_server(draft: &Draft, drafts: &[Draft]) -> bool {
     match draft.name.style {
         Style::Server => true,
         Style::Unnamed => false,
-        // Another such row must have a log. Otherwise `Logs:` and `Answer:` would both count as servers.
+        // Another row named by a word must have a log. Otherwise `Logs:` and `Answer:` would both count as servers.
         Style::Word => alike.any(has_log),
         _ => alike.next().is_some(),
     }
@@ -89,7 +89,7 @@ pub(super) fn join_lines(drafts: Vec<Draft>, choices: &mut Choices) -> Result<Ve
 /// Resolves each name without a log, which is either an empty log (`S3:`) or a title (`Logs:`).
 pub(super) fn settle_lone_names(drafts: &mut Vec<Draft>, choices: &mut Choices) -> Result<(), RowsError> {
     let is_server = |draft: &Draft| {
-        // `S3 crashed` does not say that its log is empty.
+        // Reject `S3 crashed` as ambiguous, because it does not state whether the log of S3 is empty.
         if !draft.has_log() && draft.says(Keyword::Down) && !draft.has(":") {
             return Err(draft.error(RowsProblem::Ambiguous));
         }

@@ -109,7 +109,7 @@ pub(super) fn read<'a>(
 
 impl<'a> Parts<'a> {
     fn read_one(&mut self, cursor: &mut Cursor<'a>, token: Token<'a>) -> Result<(), StepsError> {
-        // `success` names the message the first time, and its field afterwards.
+        // The word `success` is the kind of message if none has been read yet, and otherwise the name of a field.
         if self.kind.is_none()
             && let Some(kind) = cursor.choose(MESSAGES)
         {

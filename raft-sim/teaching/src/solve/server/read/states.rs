@@ -47,7 +47,7 @@ pub(super) fn case(mut rows: Vec<(Row, Vote)>, steps: Vec<Step>) -> Result<Typed
     Ok(TypedCase { case: Case { servers, steps }, rows: rows.into_iter().map(|(row, _)| row).collect(), without_term })
 }
 
-/// The number of servers. This is the number of rows, but senders may add to it if no step counts a majority.
+/// The number of servers: one per row. Steps and votes may name further servers, if no step depends on a majority.
 fn cluster_size(rows: &[(Row, Vote)], steps: &[Step]) -> Result<usize, StepsError> {
     let needs_no_majority =
         |step: &Step| step.action.is_request() || matches!(step.action, Action::Restarts | Action::Failure { .. });
@@ -63,7 +63,7 @@ fn cluster_size(rows: &[(Row, Vote)], steps: &[Step]) -> Result<usize, StepsErro
     Ok(size)
 }
 
-/// Rejects a row label with another number. If the first row is `S0`, then `S1` in a step is ambiguous.
+/// Rejects a row whose label has a number other than `server`. If the first row is `S0`, a step's `S1` is ambiguous.
 fn check_label(server: u32, row: &Row) -> Result<(), StepsError> {
     let Some(label) = &row.label else { return Ok(()) };
     match label.trim_start_matches(|c: char| !c.is_ascii_digit()).parse::<u32>() {

@@ -56,7 +56,7 @@ pub(super) fn keep_terms(
     let first_index = match form {
         Form::Keyed if all(&runs).all(|pair| pair.index.is_none()) => None,
         Form::Keyed => Some(counts_from(&runs, |pair| pair.index).ok_or(doubt)?),
-        // Do not take these for indexes: commands such as 101, 102, and the numbers within a term, also count up.
+        // The other part is no index here, even if it counts up: it may be a command, or a position within the term.
         Form::Bracketed('{') => None,
         Form::Joined('.') if side == 0 && counts_within_terms(&runs) => None,
         _ => counts_from(&runs, |pair| pair.number(1 - side)),
@@ -79,7 +79,7 @@ fn is_in_list(run: &Run, lines: &[String]) -> bool {
     lines[run.line][..run.bytes.start].trim_end().ends_with('[')
 }
 
-/// Whether a run must be pairs. A single `(1,2)` may be a log of two entries, and `1:2` a name and an entry.
+/// Whether a [`Run`] can only be pairs. A single `(1,2)` may be a log of two entries, and `1:2` a name and an entry.
 fn must_be_pairs(run: &Run, lines: &[String]) -> bool {
     let first = &run.pairs[0];
     run.pairs.len() > 1
@@ -94,7 +94,7 @@ fn must_be_pairs(run: &Run, lines: &[String]) -> bool {
 fn rows_around(runs: &[Run], lines: &[String], tokens: Tokenizer) -> Option<Vec<Draft>> {
     let (mut rest, mut has_pairs) = (lines.to_vec(), vec![false; lines.len()]);
     for run in runs.iter().rev() {
-        // In `[1,1], [1,1], []`, the empty list is a sibling of the pairs, so the pairs are logs.
+        // In `[1,1], [1,1], []`, the empty list can only be a log, so the lists beside it are logs too, and not pairs.
         let line = &lines[run.line];
         let before = line[..run.bytes.start].trim_end_matches([' ', ',']);
         let after = line[run.bytes.end..].trim_start_matches([' ', ',']);
@@ -121,7 +121,7 @@ fn term_sides(runs: &[Run], form: Form, numeric: Vec<usize>) -> (Vec<usize>, boo
     }
     match (form, &numeric[..]) {
         (Form::Keyed, _) => (vec![0], true),
-        // In `(1,x) (2,y)`, the numbers can be indexes. A single `(2,x)` would be a log without its first entry.
+        // In `(1,x) (2,y)`, the numbers may be indexes. In a lone `(2,x)`, 2 is a term: index 1 would be missing.
         (_, &[side]) if runs.iter().all(|run| run.pairs.len() == 1) => (numeric, !is_index(side)),
         (_, &[side]) => (numeric, first_index(side).is_none()),
         _ if all(runs).all(|pair| pair.number(0) == pair.number(1)) => (vec![0], true),
