@@ -172,7 +172,7 @@ mod signals {
         files.filter_map(|file| std::fs::File::open(file.ok()?.path()).ok()).any(|file| file.try_lock_shared().is_err())
     }
 
-    /// Requests a change of the voters until the change is still in effect after a later write.
+    /// Changes the voters. A new leader may overwrite the change, so it is repeated until it outlasts a later write.
     fn set_voters(cluster: &Cluster, voters: &[u32]) {
         wait_for("the change of the voters", || {
             cluster.call("POST", "input", &json!({"kind": "set_members", "voters": voters}).to_string());

@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 use crate::lessons::{definition, file, shipped};
 
 const FACTS: &str = include_str!("fixtures/lesson-facts.txt");
-/// The delay of a learner who presses Play first.
+/// How late a learner acts who first lets the simulation run for a moment.
 const LATE_US: u64 = 333_000;
 
 /// Inputs as JSON, in which a server or a value is easy to replace.
@@ -35,7 +35,7 @@ impl Task<'_> {
         &self.lesson.plan(self.step).unwrap().script
     }
 
-    /// Applies the actions as a learner would, one at each pause, until the goal. Returns `None` if the goal is missed.
+    /// Applies the actions as a learner would, one each time the lesson pauses. Returns `None` if they miss the goal.
     fn play(&self, actions: &[Value], delay_us: u64) -> Option<Ending> {
         let plan = self.lesson.plan(self.step).unwrap();
         let mut world = World::new(plan.scenario.clone()).unwrap();
@@ -62,7 +62,7 @@ impl Task<'_> {
         verdict.unwrap_or_else(|| self.lesson.judge(self.step, &world.scenario(), &[], world.now().0).unwrap()).ending
     }
 
-    /// Whether `fact` holds at the end of the clip, and the last read returns what it does in the lesson's own run.
+    /// Whether `fact` holds at the end of `clip`, and its last read returns the same value as in the lesson's solution.
     fn is_true(&self, fact: Option<&Expression>, clip: &Clip) -> bool {
         let mut run = Replay::new(clip.scenario.clone()).unwrap();
         run.advance_to(clip.to, u64::MAX);

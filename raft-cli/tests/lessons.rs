@@ -101,8 +101,8 @@ fn every_shipped_lesson_is_graded_without_its_files() {
     }
 }
 
-/// Tasks name no controls, because the page adds them for the user's device, and a printed worksheet has none. "Let" is
-/// banned because "Let S1 time out" sounds like waiting.
+/// Tasks name no buttons, keys or gestures: the page adds those for the user's device, and a worksheet has none. "Let"
+/// is banned because "Let S1 time out" sounds like waiting.
 #[test]
 fn tasks_and_hints_say_what_to_do_and_name_no_control() {
     let english = "press click right-click tap long-press drag type key keys button buttons menu shift let";

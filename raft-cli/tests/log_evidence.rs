@@ -4,7 +4,8 @@ use serde_json::{Value, json};
 
 use crate::support::{assert_contains, raft_sim};
 
-/// Builds a merged log. A line of `script` has seconds (`-` for none), a server, and a shorthand for `word`.
+/// Builds one log of several servers. Each line of `script` has a time in seconds (`-` for none), a server and a
+/// shorthand. `word` expands the shorthand to a message, and `frame` formats that message as a log line.
 fn log(script: &str, word: fn(&str, &[&str]) -> Option<String>, frame: fn(&str, &str, &str) -> String) -> String {
     let lines = script.split(['\n', ';']).map(|line| line.split_whitespace().collect::<Vec<_>>());
     let write = |words: Vec<&str>| {
@@ -129,7 +130,7 @@ const A1_LEADS: &str = "1 a1 candidate 2; 1 a1 a1 received MsgVoteResp from b2 a
 const A_LEADS: &str =
     "0 b follower; 0 c follower; 1 a timeout; 1 a candidate 2; 1.01 a raft: election won: tally=2; 1.01 a leader";
 
-/// A Pre-Vote of Kafka 4 that fails, after which the server returns to its leader.
+/// Script lines for a failed Pre-Vote of Kafka 4 at second `at`. Two seconds later, `server` follows its leader again.
 fn returns(server: u32, at: u32) -> String {
     let back = at + 2;
     format!(
@@ -258,7 +259,7 @@ fn no_leader_errors_a_minute_apart_do_not_prove_one_long_outage() {
     assert_eq!(last_row(&elected), "9|S1 a:1|unknown|at least 20.0 s");
     assert_eq!(rows(&hashicorp(&errors)), ["-|none|unknown|?"]);
     assert_eq!(rows(&hashicorp(&format!("{errors} 5000 a agent: Synced node info"))), ["?|?|unknown|?"]);
-    // KRaft would have logged any leader between these two lines, so the outage spans both.
+    // KRaft logs every new leader, so there was none between these two lines, and they belong to one outage.
     let backs_off = each([0, 180], |at| format!("{at} 2 Election has timed out, backing off for 100ms"));
     assert_eq!(rows(&kraft(&backs_off)), ["-|none|unknown|at least 3 min 0 s"]);
 }
@@ -366,7 +367,8 @@ fn an_outage_in_the_log_of_one_server_is_called_its_view() {
     }
 }
 
-/// The log reader recognises saved reports by its own copy of these headings, because it cannot depend on raft-cli.
+/// The log reader recognises a saved report of `check` by its headings. It cannot depend on raft-cli, so it has its own
+/// copy of them, which this test checks.
 #[test]
 fn each_headline_and_heading_marks_a_saved_report() {
     let after_election = |script: &str| etcd(&format!("{A1_LEADS}; {script}"));

@@ -103,7 +103,7 @@ fn a_finding_shows_the_last_lines_of_standard_error_of_its_own_run() {
     let log = ("self.votes.add(sender)", "print('vote from', sender, file=__import__('sys').stderr); 1 / 0");
     let finished = test_python("--servers 3 --json", &[log]);
     let summary: Value = serde_json::from_str(&finished.out).unwrap();
-    // Each run fails at its first vote, so one line shows that the output of the many other runs is left out.
+    // Each run prints one line and then fails. A single line therefore shows that only one run's output is reported.
     let lines = summary["findings"][0]["stderr"].as_array().unwrap();
     assert!(matches!(&lines[..], [line] if line.as_str().unwrap().starts_with("vote from ")), "{lines:?}");
     let finished = test_python("--servers 3", &[log]);
@@ -140,7 +140,7 @@ fn both_python_adapters_use_utf8_whatever_the_code_page_is() {
     let class = Path::new(env!("CARGO_TARGET_TMPDIR")).join("code-page.py");
     std::fs::write(&class, format!("import sys\nclass Raft(Server):\n def onPropose{handler}")).unwrap();
     let adapter = concat!(env!("CARGO_MANIFEST_DIR"), "/src/own_raft/new/python/adapter.py");
-    // These lines have the fields of both protocols.
+    // Each request has the fields of both the general protocol and the handler protocol, so both adapters accept it.
     let requests = ["start", "start", "propose"].map(|action| {
         let request = json!({
             "do": action, "command": TEXT, "server": 1, "step": 1, "servers": 1, "seed": 1, "fresh": true,

@@ -39,7 +39,7 @@ fn the_damage_of_each_rule_is_the_ending_of_its_story() {
     }
 }
 
-/// The rule that `check` can name. For some rules, a trace shows only that a more general rule is broken.
+/// The rule that `check` blames when `rule` is disabled. A trace may show only that a more general rule is broken.
 fn general_rule(rule: &str) -> &str {
     match rule {
         "last_term_compared_first" | "then_length_compared" => "vote_only_for_up_to_date_log",

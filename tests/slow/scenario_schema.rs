@@ -192,7 +192,7 @@ fn omitted_fields_have_the_defaults_of_the_schema() {
                 let (mut with, mut without) = (json.clone(), json.clone());
                 with.pointer_mut(&pointer).unwrap()[name] = default.clone();
                 drop(without.pointer_mut(&pointer).unwrap().as_object_mut().unwrap().remove(name));
-                // Only parse the scenario. With the default, it need not be valid as a whole.
+                // Parse without validating, because the field's default may contradict other fields of this scenario.
                 let read = |json: &Value| {
                     serde_json::from_str::<Scenario>(&json.to_string()).map_err(|error| error.to_string())
                 };

@@ -149,7 +149,7 @@ impl World {
 
     fn in_flight(&self, choice: u8) -> Option<usize> {
         let count = self.cluster.network.len();
-        // Squaring favours old messages, so that some exchanges complete.
+        // Squaring favours old messages, so that some requests and their replies both get delivered.
         (count > 0).then(|| usize::from(choice) * usize::from(choice) * count / (256 * 256))
     }
 
@@ -274,7 +274,7 @@ impl World {
     fn restart(&mut self, id: u32) {
         if self.up.insert(id) {
             self.cluster.restart(id).unwrap();
-            // A restart may lower the term, because a term that was not yet saved had no visible effect.
+            // A restart may lower the term. That is safe, because no message was sent in a term that was not yet saved.
             self.reached.insert(id, (self.cluster.server(id).current_term(), Index::ZERO));
         }
     }

@@ -153,7 +153,7 @@ fn upward_imports(package: &str, layers: &[&str]) -> Vec<String> {
         }
         let own =
             layer_of(module[0]).unwrap_or_else(|| panic!("add `{}` to a layer of {package} in this test", module[0]));
-        // A public module re-exports its own deprecated names.
+        // Ignore a module's re-export of its own deprecated names, which would count as an import from `deprecated`.
         let source =
             read_to_string(&path).unwrap().replace(&format!("pub use crate::deprecated::{}_names::*;", module[0]), "");
         for name in names_from_root(&source, module.len()) {
@@ -182,7 +182,7 @@ fn dependents(name: &str) -> Vec<String> {
     packages.map(|package| package.split('"').nth(1).unwrap().to_owned()).collect()
 }
 
-/// With two branches, an edit in `teaching` or `hosted` recompiles no other part of the simulator.
+/// Only the crate raft-sim depends on `teaching` and `hosted`, so an edit in one of them does not recompile the other.
 #[test]
 fn the_crates_of_the_simulator_form_two_branches() {
     assert_eq!(dependents("raft-sim-teaching"), ["raft-sim"]);
@@ -201,7 +201,7 @@ fn no_crate_is_too_large() {
     }
 }
 
-/// `cargo xtask play` compiles xtask and raft-wasm.
+/// `cargo xtask play` compiles xtask and raft-wasm, so neither may depend on raft-node or axum.
 #[test]
 fn playing_compiles_neither_raft_node_nor_axum() {
     assert_eq!(dependents("axum"), ["raft-cli", "raft-node"]);
@@ -233,7 +233,7 @@ fn the_architecture_lists_the_folders_in_the_order_of_their_layers() {
     assert_eq!(listed, SIM_LAYERS.map(|(_, folders)| folders).concat());
 }
 
-/// The page can translate only the reasons that are constants in the module `unchanged`.
+/// The page can translate the reason of a `NothingToChange` error only if it is a constant in the module `unchanged`.
 #[test]
 fn the_world_builds_nothing_to_change_errors_only_from_the_listed_reasons() {
     for path in sources(&root().join("raft-sim/world/src/world")) {

@@ -36,7 +36,7 @@ impl Explored {
     }
 }
 
-/// Runs a scenario until the harm that its text ends with occurs. Returns that harm, or else the worst harm of the run.
+/// Runs a scenario until it shows the harm named at the end of its `text`. Returns that harm, or else the worst one.
 fn harm_of(scenario: Scenario) -> Option<Harm> {
     let text = scenario.text.clone().unwrap();
     let mut world = World::new(scenario).unwrap();

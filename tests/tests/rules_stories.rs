@@ -77,7 +77,7 @@ impl Script {
     }
 }
 
-/// Shortens the search's very long timers, so that they expire soon after the story for a user who continues the run.
+/// Shortens the very long timeouts that searches use. A user who plays on after the story then soon sees timers fire.
 fn with_short_timers(mut run: NarratedRun) -> NarratedRun {
     if !run.steps.iter().any(|step| matches!(step.opening, Some(Opening::Wait { .. }))) {
         let (end_us, options) = (run.steps.last().unwrap().at.0, &mut run.scenario.options);
@@ -273,7 +273,8 @@ fn mark_difference(off: &mut NarratedRun, on: &mut NarratedRun) -> usize {
     panic!("nothing differs without {:?}", off.scenario.options.rules_off)
 }
 
-/// Adds later violations of the paper's properties to the steps. A world reports only its first, so check its trace.
+/// Notes each violation of a property of Figure 3 at the step where it occurs. A `World` reports only its first
+/// violation, so this checks the run's trace instead.
 fn add_later_violations(run: &mut NarratedRun) {
     let (mut world, header) = World::traced(run.scenario.clone()).unwrap();
     world.continue_after_violation();

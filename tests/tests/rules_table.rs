@@ -84,7 +84,7 @@ fn every_rule_has_its_row() {
     assert_rows("docs/rules.md", "| rule |", &rows);
 }
 
-/// The row for one file of results. A search has succeeded if it has the field `finding`.
+/// The table row for one file of results. `finding` is the name of the JSON field that only a successful search has.
 fn summary(title: &str, file: &str, finding: &str) -> String {
     let (mut always, mut sometimes, mut never) = (0, 0, 0);
     let mut runs = Vec::new();

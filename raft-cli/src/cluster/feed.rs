@@ -8,7 +8,7 @@ use futures_util::{Stream, StreamExt, stream};
 use raft_sim::cluster::Chunk;
 use tokio::sync::broadcast;
 
-/// A reader is disconnected when it is this many chunks behind. At two chunks per tick, that is about 6 seconds.
+/// A reader is disconnected when it is this many chunks (batches of lines) behind, which takes about 6 seconds.
 const BEHIND_MAX: usize = 256;
 
 pub(super) struct Feed {
@@ -37,7 +37,7 @@ impl Feed {
         let _ = self.readers.send(bytes);
     }
 
-    /// Streams the kept windows, then all later lines. If the reader falls behind, the stream ends, so it has no gap.
+    /// Streams the kept windows, then all later lines. For a slow reader, the stream ends rather than skip lines.
     pub(super) fn subscribe(&self) -> impl Stream<Item = Bytes> + use<> {
         let kept = [&self.previous_window[..], &self.current_window[..]].concat();
         let next = |mut reader: broadcast::Receiver<Bytes>| async { Some((reader.recv().await.ok()?, reader)) };

@@ -20,7 +20,8 @@ use super::links;
 use super::state::Cluster;
 
 const START_TIME_MAX: Duration = Duration::from_secs(60);
-/// The log length that forces a snapshot even of a large store, because a trace's `begin` line holds the whole log.
+/// The log length that forces a snapshot, however large the key-value store is. Logs must stay short, because a trace's
+/// `begin` line holds a server's whole log.
 const LOG_ENTRIES_MAX: u64 = 8 * SNAPSHOT_ENTRIES;
 
 /// The settings that all server processes of a cluster share.
@@ -191,7 +192,8 @@ impl Process {
     }
 }
 
-/// Writes each new slowdown to a server's standard input. Closing that pipe ends the server, so only errors return.
+/// Writes each new slowdown factor to a server's standard input. Returning closes that pipe and so ends the server.
+/// This function therefore returns only after an error.
 async fn pass_slowdowns(mut input: ChildStdin, mut slowdown: watch::Receiver<u32>) {
     loop {
         let line = format!("{}\n", *slowdown.borrow_and_update());

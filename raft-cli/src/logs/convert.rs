@@ -16,7 +16,7 @@ pub(crate) fn convert(input: &TraceInput, out: &mut impl Write) -> Result<(), Er
     for line in check::describe_input(&trace, &files) {
         note!("{line}");
     }
-    // Refuse, because the converted trace would show the violation without any warning that lines were skipped.
+    // A violation may be due only to the skipped lines. The converted trace would not show that doubt, so refuse.
     if !input.keep_going && trace.findings.iter().any(|finding| finding.doubt == Some(Gap::SkippedLines)) {
         let why = "the skipped lines may cause a false violation. Repair them, or pass --keep-going";
         return Err(Error::unreadable(&input.files[0], why));

@@ -17,9 +17,9 @@ pub(crate) trait Detection: Send {
     fn has_detected(&self) -> bool;
 }
 
-/// Runs one search per rule and number, and reports the results grouped by rule. An empty `rules` means all rules.
+/// Calls `search` for each rule with each of `numbers`, and reports the results by rule. Empty `rules` means all rules.
 ///
-/// The verdict is `Fails` if a search reached its limit. Searches that Ctrl+C has cut short are left out.
+/// The verdict is `Fails` if a search ended without a finding. Searches that Ctrl+C has cut short are left out.
 pub(crate) fn search_each<D: Detection>(
     rules: &[Rule],
     numbers: Range<u64>,

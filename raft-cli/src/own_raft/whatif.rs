@@ -107,7 +107,8 @@ fn read(path: &Path) -> Result<String, Error> {
     load::text(path)
 }
 
-/// Starts an interpreter in one of the runner's roles. Without a source, it loads the base Raft and returns its source.
+/// Starts a JavaScript interpreter for `role` ("search" or "replay"), and loads `source`, or else the unchanged Raft.
+/// Returns the process and the loaded source.
 fn start(runner: &[OsString], role: &str, source: Option<&str>) -> Result<(Process, String), Stop> {
     let unusable = |error: ProgramError| Stop::Other(Error::Program(error.to_string()));
     let mut process = Process::start(runner, PATIENCE).map_err(unusable)?;

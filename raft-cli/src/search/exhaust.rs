@@ -214,7 +214,7 @@ pub(crate) fn exhaust(args: &Exhaust, out: &mut impl Write) -> Result<Verdict, E
     };
     let story = write_result(args, &search, (ended, tally, found), since, out)?;
     let verdict = match ended {
-        // Scripts rely on the documented exit code 0 for a search that ends at the limit which they set.
+        // Exit code 0 is documented for a search that ends at `--memory` or `--time`, and scripts rely on it.
         Ended::Memory | Ended::Time => Verdict::Holds,
         _ => ended.conclusion().into(),
     };

@@ -32,8 +32,9 @@ impl Drop for ProcessGroup {
 
 /// Adds a guard to the group: a shell that kills the group when its input closes, that is, when raft-sim ends.
 ///
-/// A separate group gets no Ctrl+C from the terminal. Unlike a signal handler, the guard also works after SIGKILL. It
-/// also keeps the group's id from being reused after the leader has ended. If it fails to start, there is no guard.
+/// The guard is needed because a separate process group gets no Ctrl+C from the terminal. Unlike a signal handler, it
+/// works even after SIGKILL. It also keeps the group's id from being reused after the group's first process, `leader`,
+/// has ended. Returns `None` if the shell fails to start.
 #[cfg(unix)]
 fn spawn_guard(leader: &Child) -> Option<Child> {
     use std::os::unix::process::CommandExt;

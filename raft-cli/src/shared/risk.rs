@@ -2,7 +2,7 @@
 
 use raft_sim::trace::Risk;
 
-/// The sentence for a risk, followed by the command that shows an example, if the rule has one.
+/// Describes the possible harm of a finding. If the broken rule has an example story, adds the command that shows it.
 pub(crate) fn risk_text(risk: Risk) -> String {
     match risk.rule.filter(|_| risk.has_story) {
         Some(rule) => format!("{risk} To see how: raft-sim open --story {rule}"),

@@ -48,7 +48,8 @@ fn deliveries(logs: Logs, leader: Log, mut add: impl FnMut(Logs)) {
     }
 }
 
-/// The states reachable through elections and deliveries alone. A delivery never costs the sending leader a vote.
+/// The states reachable by elections and deliveries, without new entries. A leader can still win after a delivery, so
+/// it is enough to let any server that could win make the next delivery.
 fn futures(mut states: HashSet<Logs>) -> HashSet<Logs> {
     let mut open = Vec::from_iter(states.clone());
     while let Some(logs) = open.pop() {

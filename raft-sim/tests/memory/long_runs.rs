@@ -37,7 +37,7 @@ fn bytes_of<T>(value: T) -> usize {
     usize::try_from(before - LIVE.get()).unwrap()
 }
 
-/// Allocations, summed over moments at different distances from a checkpoint.
+/// The allocations for advancing and for stepping back, summed over moments at various distances from a checkpoint.
 #[derive(Debug, Default)]
 struct Costs {
     advance: usize,
@@ -56,9 +56,9 @@ fn costs_at(history: &mut History, minute: u64) -> Costs {
     costs
 }
 
-/// Asserts that a history needs at most its budget more than a plain world. Its size estimates may be 25% off.
+/// Asserts that a history uses at most `budget` bytes more than a plain `World`, with 25% slack for its size estimates.
 fn assert_memory_within(mut history: History, budget: usize) {
-    // A step back discards most event records, and the plain world makes none.
+    // Make the two comparable: stepping back discards most event records, and the plain world below records none.
     history.step_back();
     let mut plain = World::new(history.world().scenario()).unwrap();
     plain.observe(false);

@@ -81,7 +81,7 @@ fn link_takes(bytes: &[u8]) -> (usize, Result<Scenario, String>) {
     peak_of(|| Scenario::from_bytes(bytes).map_err(|wrong| wrong.to_string()))
 }
 
-/// The number of places in a scenario at which lists are tried.
+/// The number of positions in a scenario's JSON at which `check_lists` inserts a list.
 const PLACES: usize = 9;
 
 /// A JSON list that repeats `value`.
@@ -92,7 +92,7 @@ fn list(value: &str, times: usize) -> String {
 #[test]
 #[ignore = "slow"]
 fn json_needs_bounded_memory_per_byte() {
-    // To save time, try long lists for only some pairs, which still cover each place and each value.
+    // To save time, use long lists for only some pairs of position and value. Each position and value still gets one.
     check_lists(|place, value| value % PLACES == place);
 }
 

@@ -83,7 +83,8 @@ fn fits(effect: &Record, cause: &Record) -> bool {
             EventKind::Decision { server: before, .. },
         ) => server == before,
         (EventKind::ReadAnswered { server, .. }, EventKind::Delivered { label }) => label.to == *server,
-        // A client's request is caused by its previous answer. Answers and retries follow a request or a server event.
+        // A client's new request is caused by the answer to its last one. An answer or a retry is caused by a request
+        // or a server event.
         (EventKind::ClientRequested { client, .. }, EventKind::ClientAnswered { client: before, .. }) => {
             client == before
         }

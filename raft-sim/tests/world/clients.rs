@@ -174,7 +174,7 @@ fn a_client_finds_its_way_out_of_a_minority_whose_leader_cannot_answer() {
     let leader = leads(&world)[0];
     world.apply(ask("x=1")).unwrap();
     world.advance(1_000_000, u64::MAX);
-    // The leader's minority includes the follower that the client tries next. That follower still names the old leader.
+    // Cut off the leader with the follower that the client will try next. That follower keeps naming the old leader.
     let other = ServerId(leader.0 % 5 + 1);
     world.apply(Input::Partition { groups: vec![vec![leader, other]] }).unwrap();
     world.advance(2_000_000, u64::MAX);

@@ -101,7 +101,7 @@ fn removing_promised_state_from_disks_violates_a_property() {
     restart(&mut world, server.0);
     assert_eq!(world.violation().map(|violation| violation.property), Some(Property::OneAuthorPerTerm));
 
-    // Erase committed entries. Two remaining copies are still a majority, but one is not.
+    // Erase both followers' logs. The committed entries are on a majority until the second log is erased.
     let (mut world, leader) = settled();
     for server in (1..=3).filter(|&id| id != leader) {
         assert_eq!(world.violation(), None);

@@ -90,7 +90,7 @@ fn symmetry_changes_only_the_number_of_states() {
     let apart = |small: SmallWorld| SmallWorld { symmetry: false, ..small };
     let correct = small(&[], (2, 1, 1));
     let (one, all) = (unique(correct.clone(), 6), unique(apart(correct), 6));
-    // The three servers start out identical. Later, almost every state represents six renumberings.
+    // Symmetry merges states that differ only in server ids. Three ids have six orders, so it merges up to six states.
     assert_eq!((one[0], all[0]), (3, 7), "nothing, a timeout of one of three, a crash of one of three");
     assert!(one[5] * 5 < all[5] && all[5] <= one[5] * 6, "{one:?} against {all:?}");
     for &(rule, bounds, property, steps) in SHORTEST {
@@ -165,7 +165,7 @@ fn an_unfinished_level_does_not_raise_the_depth() {
     assert_eq!(search.tally(None), before, "one step more would be too much to say");
 }
 
-/// Runs a search in slices of `chunks` chunks. Returns the tally after each level, and the finished search.
+/// Runs a search, `chunks` batches of states at a time. Returns the counts after each depth, and the finished search.
 fn in_slices(bounds: Bounds, chunks: u32) -> (Vec<Tally>, IncrementalSearch) {
     let mut pieces = IncrementalSearch::new(bounds).unwrap();
     let mut levels = Vec::new();

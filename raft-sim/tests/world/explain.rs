@@ -24,7 +24,7 @@ fn told(happening: &EventKind) -> String {
     }
 }
 
-/// An explanation as an indented tree. A side cause is indented by two spaces; the main cause keeps its effect's level.
+/// Formats an explanation, one event per line. An event's side causes follow it indented, its main cause unindented.
 fn outline(reasons: &[Reason]) -> Vec<String> {
     fn walk(reasons: &[Reason], at: usize, depth: usize, lines: &mut Vec<String>) {
         lines.push(format!("{:depth$}{}", "", told(&reasons[at].record.happening), depth = depth * 2));

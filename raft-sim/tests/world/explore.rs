@@ -97,7 +97,7 @@ fn a_disabled_rule_gives_a_short_playable_counterexample() {
     }
 }
 
-/// A rejected step still takes time, which matters with slow disks. A replay must reproduce that time.
+/// Even a step that the simulator rejects advances the clock, so a slow save may complete. A replay must do the same.
 #[test]
 #[ignore = "slow"]
 fn runs_found_with_slow_disks_replay() {
@@ -204,7 +204,7 @@ fn an_invalid_configuration_is_refused_with_its_field() {
     assert!(Search::new(0, Vec::new()).unwrap_err().to_string().starts_with("grounds is empty; expected at least one"));
 }
 
-/// A signature with only a kind and a link. The replay picks the most similar message in flight.
+/// Describes a message by only its kind, sender and receiver. A replay picks the most similar message in flight.
 fn message(kind: Kind, from: u32, to: u32) -> MessageSignature {
     MessageSignature { kind, from: ServerId(from), to: ServerId(to), term: Term(0), place: 0, size: 0, more: [0; 2] }
 }
@@ -232,7 +232,8 @@ fn the_counterexample_keeps_its_losses_duplicates_and_waits() {
         let of_kind = scenario.inputs.iter().filter(|timed| timed.input.kind() == kind);
         of_kind.map(|timed| timed.at_us).collect::<Vec<_>>()
     };
-    // The request to S3 is dropped in its own step. Messages without a step are dropped after half a step.
+    // Each action takes 1 ms. `Drop` discards the request to S3 at 2 ms. No action mentions the request to S4, so it is
+    // dropped half an action after it was sent.
     assert!(at("drop").contains(&2_000) && at("drop").contains(&1_500), "{:?}", at("drop"));
     assert_eq!((at("duplicate"), at("time_out")), (vec![3_000], vec![1_000]));
     // The duplicate stays in flight during the wait.

@@ -260,7 +260,7 @@ fn past_values_are_counted_once_per_evaluation() {
     live(&mut world, cut(1, 3), 0);
     live(&mut world, propose, 1_000_000);
     assert_eq!(live(&mut world, Input::Crash { server: ServerId(1), written: 0 }, 1_000), [true, false, true, false]);
-    // The crash does not count as overwriting, because S1's disk has its whole log.
+    // The goal `overwritten = 1` is still not reached, because S1 restarts with its whole log.
     assert_eq!(live(&mut world, Input::Restart { server: ServerId(1) }, 1_000), [true, false, true, false]);
     // S3 wins term 5 with S2's vote. S1 is cut off from both, so its second entry differs from theirs.
     let uncut = |from, to| Input::Uncut { from: ServerId(from), to: ServerId(to) };

@@ -16,8 +16,8 @@ fn disk(world: &World, server: ServerId) -> &Durable {
     world.servers()[server.0 as usize - 1].durable()
 }
 
-/// S1 starts an election and crashes with up to `written` pieces of the save on disk. Returns the term and vote on
-/// disk, and the number of pieces that were written.
+/// S1 starts an election, and crashes when up to `written` pieces (separate disk writes) of its save are complete.
+/// Returns the term and vote on disk, and the number of pieces that were written.
 fn vote_after(written: u32, rules_off: Vec<Rule>) -> (u64, Option<ServerId>, u32) {
     let options = WorldOptions { rules_off, ..crate::common::calm_options() };
     let mut world = World::new(Scenario { servers: 3, options, ..Scenario::default() }).unwrap();

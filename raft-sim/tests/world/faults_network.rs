@@ -267,7 +267,8 @@ fn no_message_takes_longer_than_a_minute() {
     until(&mut world, 1_000);
     let way = |message: &raft_sim::InFlight| message.arrives_at().since(message.sent_at());
     let longest = world.messages().map(way).filter(|&us| us == 60_000_000).count();
-    // The tail exceeds its mean with probability e^-1 = 0.37, so about 900 of the 2,450 messages hit the limit.
+    // The random extra delay has a mean of one minute, and exceeds it with probability 1/e. So about 900 of the 2,450
+    // messages are capped at a minute.
     assert!((800..1_000).contains(&longest), "{longest}");
     assert!(world.messages().all(|message| way(message) <= 60_000_000));
 }
@@ -350,7 +351,7 @@ fn set_delay_sets_the_remaining_time_and_keeps_the_position() {
     world.apply(Input::SetDelay { message: 1, us: 90_000 }).unwrap();
     let slow = world.messages().find(|message| message.id() == 1).unwrap();
     let (gone, whole) = (world.now().0.abs_diff(slow.sent_at().0), slow.arrives_at().0 - slow.sent_at().0);
-    // The send time is moved back to keep the message's position, but not to before time zero.
+    // The send time moves back so that the message stays at the same point of the link, but not to before time zero.
     assert_eq!((slow.ends_at(), slow.sent_at()), (Time(96_000), Time(0)));
     assert!(gone * 4 <= whole);
     until(&mut world, 50_000);

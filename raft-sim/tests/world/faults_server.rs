@@ -141,7 +141,7 @@ fn a_slow_server_delays_each_event_and_queues_the_rest() {
     world.apply(Input::Slow { server: S2, step_us: 3_000 }).unwrap();
     let before = deliveries(&world, S2).len();
     until(&mut world, 131_000);
-    // The four appends queue up with the completions of their saves, which take 1 ms each.
+    // S2 handles one event every 3 ms. The four appends share its queue with the completions of their saves.
     assert_eq!(deliveries(&world, S2)[before..], [123_000, 126_000, 129_000]);
     until(&mut world, 140_000);
     assert_eq!(deliveries(&world, S2)[before..], [123_000, 126_000, 129_000, 132_000]);

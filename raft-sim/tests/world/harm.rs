@@ -58,7 +58,7 @@ fn the_trace_of_a_story_shows_the_same_harm() {
         loader.push(text.join("\n").as_bytes()).unwrap();
         assert_eq!(loader.finish().unwrap().finish().unwrap().harm(), Some(story.harm.clone()), "without {rule}");
 
-        // A hosted run and a real cluster are growing recordings.
+        // `Mode::Growing` is how the page records a user's own Raft or a real cluster, whose trace arrives bit by bit.
         for mode in [Mode::File, Mode::Growing] {
             let mut options = Options::default();
             options.mode = mode;

@@ -277,7 +277,7 @@ fn jumps_find_the_same_records_forward_and_back() {
             (Mark::Input, &|happening: &EventKind| matches!(happening, EventKind::InputApplied { .. })),
         ] {
             let mut history = History::with_budget(stormy(seed), 3_000_000).unwrap();
-            // Advance one extra microsecond, because a jump back skips events at the moment where it starts.
+            // Advance one extra microsecond, because `jump` going backwards ignores events at the current time.
             history.advance(UNTIL_US + 1, u64::MAX);
             // Several inputs in one step are a single jump target, identified by the last of them.
             let mut expected: Vec<u64> = Vec::new();

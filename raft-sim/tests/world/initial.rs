@@ -286,7 +286,7 @@ fn an_invalid_state_is_refused_at_its_field() {
             servers(r#"{"server": 1, "log": [1], "commit_index": 1}, {"server": 2, "log": [1]}"#),
             "initial.servers[0].commit_index is 1; expected an entry that every electable server has; S3 lacks it",
         ),
-        // Figure 8 (c): on a majority, but S5 could be elected.
+        // Figure 8 (c): entry 2 is on a majority, but cannot be committed, because S5 could be elected without it.
         (
             servers(
                 r#"{"server": 1, "term": 4, "role": "leader", "log": [1, 2, 4], "commit_index": 2}, {"server": 2, "log": [1, 2]}, {"server": 3, "log": [1, 2]}, {"server": 4, "log": [1], "term": 3, "voted_for": 5}, {"server": 5, "log": [1, 3], "term": 3}"#,

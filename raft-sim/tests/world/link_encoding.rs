@@ -38,7 +38,7 @@ fn any_input(seed: u64, number: u64) -> Input {
             stays_joint: draw(6, 0, 1) == 1,
         },
         7 => Input::LeaveJoint { server: maybe },
-        // Some texts are words of the format, and some are not ASCII.
+        // Some texts equal keywords of the encoding, such as "crash", and some are not ASCII.
         8 => {
             Input::Propose { value: ["x=1", "crash", "größe=∞", ""][draw(4, 0, 3) as usize].into(), server: maybe }
         }

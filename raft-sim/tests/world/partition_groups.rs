@@ -112,7 +112,7 @@ fn random_partition(seed: u64) -> World {
     }
     groups.retain(|group| !group.is_empty());
     let [voters, learners, _removed] = kinds;
-    // An input that would change nothing is refused, which leaves a valid case too.
+    // An input that would change nothing is refused. The cluster is still a valid test case, so ignore the error.
     let _ = world.apply(members(voters, learners, below(2) == 0));
     world.advance(below(100_000), u64::MAX);
     let _ = world.apply(Input::Partition { groups });

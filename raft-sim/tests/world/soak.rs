@@ -134,8 +134,8 @@ fn correct_servers_keep_every_property_while_members_change_and_logs_are_compact
         let in_the_storm = world.committed();
         world.advance(5_000_000, u64::MAX);
         assert_eq!(world.violation(), None, "seed {seed}");
-        // Progress is required only with both options. Without a no-op, reads wait for a write, and all clients may be
-        // reading. Without CheckQuorum, removed servers keep disrupting the others (D§4.2.3).
+        // Progress needs both `noop_on_election` and `check_quorum`. Without a no-op, reads wait for a write, which may
+        // never come. Without CheckQuorum, removed servers keep disrupting the others (D§4.2.3).
         let owed = world.options().noop_on_election && world.options().check_quorum;
         if owed && world.committed().0 < in_the_storm.0 + 10 {
             stuck.push(seed);
@@ -208,8 +208,8 @@ fn servers_that_break_a_rule_are_found_out() {
     let mut unnoticed = Vec::new();
     for &rule in Rule::ALL {
         match rule {
-            // Scenario version 1 hides this rule. Conflict hints take a leader straight to where the logs diverge, so
-            // the first append that a follower accepts also truncates its stale entries.
+            // In these runs (scenario version 1), disabling this rule has no effect. Conflict hints take a leader
+            // straight to where the logs diverge, so the first accepted append also removes the stale entries.
             Rule::CommitOnlyWhatWasVerified => {}
             // These rules protect liveness, so disabling them violates no safety property.
             Rule::CandidateYieldsToLeader | Rule::TimerResetOnlyByLeaderOrVote | Rule::PreVoteIsNoContact => {}

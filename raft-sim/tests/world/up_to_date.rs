@@ -13,8 +13,8 @@ fn holds_committed_of(one: &Server, other: &Server) -> bool {
     one.base().index >= index || other.term_at(index).is_some_and(|term| one.term_at(index) == Some(term))
 }
 
-/// Runs random faults until a server lacks an entry that another has committed, although its log is as up-to-date.
-/// Returns the number of events so far and the other's commit index.
+/// Runs random faults until a server A lacks an entry that B has committed, although A's log is as up-to-date as B's.
+/// Returns the number of events so far, and B's commit index.
 fn first_pair(seed: u64, rules_off: Vec<Rule>) -> Option<(u64, Index)> {
     let options = WorldOptions {
         loss_ppm: 200_000,

@@ -32,7 +32,7 @@ struct Node {
     paxos: OmniPaxos<Shared, MemoryStorage<Shared>>,
     outgoing: Vec<Message<Shared>>,
     applied: usize,
-    /// Whether entries are collected into a batch (`batch_size`) until the end of the server's turn.
+    /// Whether entries are collected into a batch (`batch_size`) until the end of each call of `turn`.
     batches: bool,
 }
 

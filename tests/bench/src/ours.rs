@@ -81,7 +81,7 @@ impl Ours {
                     Effect::Apply { entries, .. } => self.tally.apply_all(at, entries),
                     _ => {}
                 }
-                // Queueing before the save is safe, because no server takes a turn until the save is reported below.
+                // Queueing the message early is safe, because no server receives it before the save is reported below.
                 if let Effect::Send { message, .. } = effect {
                     self.network.send(message.to.0 as usize - 1, message, &mut self.tally);
                 }

@@ -44,7 +44,7 @@ impl ReadCase {
         (0..count).for_each(|read| cluster.step(reader, Input::Read(ReadId(read))));
         if self == Self::LaggingFollower {
             cluster.step(LEADER, Input::Propose("x".into()));
-            // The third server commits the entry before the requests reach the leader.
+            // The leader commits the entry with the other follower's help, and only then receives the read requests.
             cluster.deliver(|message| message.from != FOLLOWER && message.to != FOLLOWER);
             cluster.deliver(|message| message.to != FOLLOWER);
             cluster.network.make_contiguous().reverse();

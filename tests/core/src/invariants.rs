@@ -21,7 +21,7 @@ pub(crate) fn assert_still_committed(server: &Server, entry: EntryId) {
     assert!(entry.index < log.base().index || log.has(entry), "{id} replaced the committed {entry}");
 }
 
-/// Asserts that a vote or an acknowledgement is on disk when its message is sent, which is after the save `after`.
+/// Asserts that the vote or the entries that `message` confirms are on disk once the save `after` has completed.
 pub(crate) fn assert_durable_when_sent(message: &Message, after: Option<SaveNumber>, disk: &Durable, pending: &[Save]) {
     let (vote, acknowledged) = match message.body {
         Body::RequestVote { .. } => (Some(message.from), Index::ZERO),

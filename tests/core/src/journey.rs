@@ -255,7 +255,7 @@ impl Journey {
             Action::Compact => {
                 let (base, applied) = (cluster.server(id).log().base().index, cluster.server(id).last_applied());
                 if cluster.compact(id, base.0 + 1 + draws.below(applied.since(base))).is_err() {
-                    // Discard this rejection, so that it is not taken for a rejected message.
+                    // Discard this rejection, which `refused_messages` would mistake for the rejection of a message.
                     cluster.refused.pop();
                 }
             }
@@ -308,7 +308,7 @@ impl Journey {
         let some = draws.some(servers) | draws.some(servers);
         let voters = (1..=servers).filter(|id| some >> id & 1 == 1).map(ServerId);
         let change = Change { catch_up: draws.below(4) == 0, ..Change::to_voters(voters) };
-        // Skip an empty set of voters, whose rejection would be taken for a rejected message.
+        // Skip an empty set of voters. `refused_messages` would mistake its rejection for that of a message.
         if some > 0 {
             let _ = cluster.step(leader, Input::Reconfigure(change));
         }

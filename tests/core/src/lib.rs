@@ -40,7 +40,8 @@ pub struct Cluster {
     pub told: Vec<(u32, Effect)>,
     leaders: BTreeMap<Term, u32>,
     applied: BTreeMap<Index, Entry>,
-    /// For each server and read id, the index that the read must see: the highest applied anywhere at its request.
+    /// For each server and read id, the highest index that any server had applied when the read was requested. A read
+    /// that is answered at a lower index is stale.
     asked: BTreeMap<(u32, u64), Index>,
     /// Descriptions of the violated properties of Figure 3, and of stale reads.
     pub violations: Vec<String>,

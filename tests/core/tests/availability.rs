@@ -93,7 +93,7 @@ fn a_learner_is_not_abandoned_while_its_snapshot_or_log_advances() {
             cluster.compact(1, 61).unwrap();
         }
         cluster.change(1, promoting(&[1, 2, 3, 4])).unwrap();
-        // With one round trip per heartbeat, the first catch-up round takes 4.5 s. A stalled round ends after 3 s.
+        // At one round trip per heartbeat, S4 needs 4.5 s to catch up. The legacy limits give up after 3 s regardless.
         for _ in 0..80 {
             cluster.wake(1);
             cluster.deliver(|message| message.from.0 != 4);

@@ -78,7 +78,8 @@ fn a_refusal_overtaken_by_an_acknowledgement_starts_no_repair() {
     let mut cluster = four_committed();
     cluster.propose(1, "b").unwrap();
     let delayed_appends = std::mem::take(&mut cluster.network);
-    // Heartbeats overtake the appends, so the refusals carry a later round than the acknowledgements.
+    // The heartbeats overtake the appends and are refused. The appends' acknowledgements then reach S1 before the
+    // refusals, although the refusals answer a later heartbeat round.
     cluster.wake(1);
     cluster.deliver(|message| !is_refusal(message));
     cluster.network.extend(delayed_appends);
@@ -95,7 +96,7 @@ fn a_duplicated_refusal_starts_no_second_repair() {
     cluster.wake(1);
     cluster.deliver(|message| !is_refusal(message));
     let refusal = cluster.network[0].clone();
-    // One copy arrives during the repair, and one after it.
+    // One copy of S2's refusal reaches S1 while it repairs S2's log, and one afterwards.
     for _ in 0..2 {
         cluster.network.push(refusal.clone());
         cluster.deliver(|_| true);

@@ -127,7 +127,7 @@ fn members_change_only_after_an_entry_of_the_leaders_own_term_is_committed() {
 }
 
 /// The bug in single-server changes that was found in 2015 (D§4.1). S1 adds S5 in term 1, S2 removes S4 in term 2, and
-/// S1 returns in term 3. Each new majority overlaps the original majorities, but the two need not overlap each other.
+/// S1 returns in term 3. A majority of S1's configuration need not overlap a majority of S2's.
 fn the_bug_of_2015(options: &Options) -> (Vec<Rejected>, Vec<String>) {
     let mut cluster = Cluster::with_logs(0, &[&[], &[], &[], &[]], options).unwrap();
     cluster.join(5).unwrap();

@@ -203,7 +203,8 @@ fn who_decides_alone(options: &Options, seed: u64) -> Vec<(bool, bool)> {
 
 #[test]
 fn figure_11_at_no_instant_can_old_and_new_voters_both_decide_alone() {
-    // The old voters can decide until most of them have C_old,new. Then neither side can, until the new have C_new.
+    // The old voters alone can elect a leader until most of them have C_old,new. Then neither set can do so alone,
+    // until the new voters have C_new.
     let (old, neither, new, both) = ((true, false), (false, false), (false, true), (true, true));
     for seed in 0..worlds(40) {
         assert_eq!(who_decides_alone(&Options::default(), seed), [old, neither, new], "seed {seed}");

@@ -54,7 +54,8 @@ fn a_learner_is_sent_the_log_and_counts_neither_for_commits_nor_for_elections() 
     cluster.restart(1).unwrap();
     cluster.restart(3).unwrap();
     assert!(!cluster.elect(1, &[1, 4]));
-    // No candidate asks the learner S4 for a vote. If asked, S4 grants it, as it may have been promoted. S1 ignores it.
+    // No candidate asks the learner S4 for a vote, so the test redirects a request. S4 grants it, because it may have
+    // been promoted without knowing. S1 ignores that vote.
     cluster.time_out(1);
     let mut request = cluster.network.iter().find(|message| message.to.0 == 2).unwrap().clone();
     cluster.lose_all();
@@ -440,7 +441,7 @@ fn figure_4_7_pre_vote_or_check_quorum_stops_a_removed_server_while_the_leader_i
             cluster.time_out(1);
             cluster.deliver(|message| message.from.0 == 1 || message.to.0 == 1);
         }
-        // S1's log is good enough. S2 and S3 refuse it only because they have heard from S4.
+        // S1's log is up to date, so S2 and S3 refuse their votes only because they have heard from the leader S4.
         let refusals = cluster.events.iter().filter_map(|(id, event)| match *event {
             Event::VoteRefused { reason, .. } | Event::PreVoteRefused { reason, .. } if *id != 4 => Some(reason),
             _ => None,

@@ -286,7 +286,8 @@ fn every_random_run_keeps_the_properties_and_converges() {
 
 const WORLDS: u64 = worlds(10_000);
 
-/// For each rule, a seed whose run violated a property without it. If the runs change, the search continues from there.
+/// For each rule, a seed whose run violates a property with that rule disabled. If a code change alters that run, the
+/// test tries the following seeds.
 /// Two rules are absent: [`Rule::ProgressFreshOnReAdding`] alone protects no property of Figure 3, and
 /// [`Rule::PromotedLearnerVotes`] protects only liveness.
 const FAILING_SEEDS: [(Rule, u64); 6] = [

@@ -124,8 +124,8 @@ fn a_removed_leader_that_counts_itself_commits_what_a_minority_holds() {
     assert_guards("State Machine Safety", Rule::RemovedLeaderCountsNot, &Options::default(), story);
 }
 
-/// S5 acknowledges five entries that are later overwritten. It is then removed, wiped and added again. Returns the
-/// number of copies of that last change at its commit: as the leader counted them, and as they are on disk.
+/// S5 acknowledges five entries that are later overwritten. It is then removed, wiped and added again. When the entry
+/// that adds it commits, returns the copies of that entry that the leader counted, and the copies really on disk.
 fn holders_of_a_re_adding(options: &Options) -> (usize, usize) {
     let mut cluster = led(5, 0, options);
     cluster.propose_all(1, &["a", "b", "c", "d", "e"]).unwrap();

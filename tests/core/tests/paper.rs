@@ -314,7 +314,8 @@ fn section_5_4_3_every_later_leader_has_a_committed_entry() {
             }
         }
     }
-    // There are 10 × 10 × 3 attempts. For each of the 10 commits, the 3 holders win in each of their 6 majorities.
+    // 10 sets of holders × 10 sets of voters × 3 candidates make 300 attempts. Only holders of the entry win: for each
+    // set of holders, 3 servers win in each of the 6 sets of voters that include them.
     assert_eq!((won, lost), (180, 120));
 }
 

@@ -219,8 +219,8 @@ fn a_lease_does_not_return_after_an_aborted_transfer() {
     assert_eq!(cluster.violations, Vec::<String>::new());
 }
 
-/// Simulates a slow clock on S1. Since S1's last round, the other clocks advance by an election timeout, and S1's by
-/// only `on_s1`. The others elect S3 and write, and then S1 gets a read.
+/// Simulates a slow clock on the leader S1. After its last heartbeats, the other clocks advance by an election timeout,
+/// but S1's by only `on_s1` microseconds. The others elect S3 and write, and then S1 gets a read.
 fn on_a_slow_clock(options: &Options, on_s1: u64) -> Cluster {
     let (mut cluster, began) = with_lease(options);
     for id in [2, 3] {
@@ -481,7 +481,8 @@ fn no_read_is_stale_in_random_runs() {
     }
 }
 
-/// Each rule has a seed whose run violates a property without it. If the runs change, the following seeds are tried.
+/// Each rule has a seed whose run violates a property with that rule disabled. If a code change alters that run, the
+/// following seeds are tried.
 #[test]
 #[ignore = "slow"]
 fn random_runs_detect_each_disabled_rule() {

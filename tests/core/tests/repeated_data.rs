@@ -26,7 +26,7 @@ fn commit_without_s3(cluster: &mut Cluster) -> u64 {
     entry.index.0
 }
 
-/// S3 has missed a command. Only the probe or the first chunk that repairs this is in flight.
+/// S3 has missed a command. Only S1's first message with the missing data is in flight: an append or a snapshot chunk.
 fn lagging(needs_snapshot: bool, mut limits: Limits) -> Cluster {
     let mut cluster = led(3, 0, &Options { snapshot_chunk_bytes: 8, ..Options::default() });
     limits.tail_entries = 0;
@@ -112,7 +112,7 @@ fn the_reply_to_an_earlier_probe_does_not_repeat_the_one_in_flight() {
     let mut cluster = led(3, 0, &Options::default());
     cluster.restart(1).unwrap();
     cluster.time_out(1);
-    // The first probe has only the no-op. The read's round sends the second, with the command.
+    // S1's first append to S3 has only the no-op. The heartbeat round for the read sends a second, with the command.
     cluster.deliver(|message| message.to.0 != 3);
     cluster.propose(1, COMMAND).unwrap();
     read_without_s3(&mut cluster, 1);

@@ -447,7 +447,8 @@ fn random_runs_violate_no_property() {
     }
 }
 
-/// Each rule has a seed whose run violates the named property without it. If the runs change, later seeds are tried.
+/// Each rule has a seed whose run violates the named property with that rule disabled. If a code change alters that
+/// run, the following seeds are tried.
 #[test]
 #[ignore = "slow"]
 fn random_runs_detect_each_disabled_rule() {

@@ -60,7 +60,7 @@ const WHATIF: Target = Target {
         ("Ending.detail", "ErrorDetail | null"),
         ("Difference.note", "StepNote | null"),
         ("Findings.problem", "CodeProblem"),
-        // Optional, because the page creates initial findings before the code is measured.
+        // Optional, because the page creates a `Findings` before it knows whether the code assumes five servers.
         ("Findings.assumes_five", "?"),
     ],
 };

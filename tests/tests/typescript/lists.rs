@@ -124,7 +124,7 @@ fn harm(data: &Value) -> String {
     shown::<Harm>(&timed)
 }
 
-/// The sentence for the risk of a fault whose rule is unknown.
+/// The sentence that warns of `damage`, for a finding that identifies no single broken rule.
 fn risk(damage: &Value) -> String {
     shown::<Risk>(&json!({ "damage": damage, "has_story": false }))
 }

@@ -7,7 +7,8 @@ use super::declarations::{Shape, serde_attributes};
 use super::generator::{name_and_argument, snake_case};
 use super::sources::Sources;
 
-/// How the numbers in a sample's fields are chosen. Together, the variants cover each comparison that picks a wording.
+/// How the numbers in a sample's fields are chosen. A sentence's wording can depend on how its numbers compare, so
+/// together the variants produce every wording.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Numbering {
     Rising,
@@ -103,7 +104,7 @@ impl<'a> Sampler<'a> {
     }
 }
 
-/// Violations and their operations have samples of their own.
+/// Whether the type is a violation or a client operation. These are sampled separately.
 fn is_violation(rust: &Type) -> bool {
     matches!(name_and_argument(rust).0.as_str(), "ViolationKind" | "ClientOperation")
 }

@@ -113,7 +113,7 @@ struct Evidence<'a> {
     #[serde(flatten)]
     source: Source,
     violation: &'a Violation,
-    /// The line numbers of `related`.
+    /// The line number of each source in `related`.
     lines: Vec<u32>,
     related: Vec<Source>,
     doubt: Option<Gap>,
@@ -122,7 +122,7 @@ struct Evidence<'a> {
     risk: Option<Risk>,
 }
 
-/// The step that probably led to a violation.
+/// The server's action that probably led to a violation, and the input line that records that action.
 #[derive(Clone, Serialize)]
 struct Cause {
     #[serde(flatten)]

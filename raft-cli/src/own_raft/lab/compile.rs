@@ -11,7 +11,8 @@ use crate::shared::error::Error;
 use crate::shared::output::{note, stderr};
 use crate::shared::require::require;
 
-/// The overlay's levels of instrumentation, highest first, each with the warning to print if it does not compile.
+/// The levels to which overlay/main.go can adapt a lab, highest first. Each has the warning to print if the tests
+/// compile only at a lower level.
 const LEVELS: [(&str, &str); 3] = [
     ("traced", "The tests do not compile with tracing, so they run without it"),
     ("timed", "The tests do not compile with interruptible loops, so a loop that never waits stops the clock"),
@@ -86,8 +87,8 @@ impl Go {
     }
 }
 
-/// Runs `go test` with capture.mjs in place of the test binary, so that Go separates build flags from test flags. With
-/// `-trimpath`, a seed gives the same run in any folder.
+/// Runs `go test`, but executes capture.mjs instead of the test binary. Go itself then separates build flags from test
+/// flags. `-trimpath` keeps folder names out of the binary, so a seed gives the same run in any folder.
 fn capture(folder: &Path, overlay: &Path, arguments: &[String]) -> Result<Output, Error> {
     let mut go = Command::new("go");
     go.args(["test", "-trimpath", "-vet=off", "-exec", &format!("node \"{}\"", folder.join("capture.mjs").display())]);

@@ -216,7 +216,7 @@ impl TestOutput {
         match (exit.limit, self.limit) {
             _ if exit.passed => Tests::Passed,
             (Some(limit), None) if failures.is_empty() => Tests::Limited(limit),
-            // The limit came after these failures, so it cannot have caused them.
+            // The run hit the limit only after these tests had failed, so the limit cannot have caused the failures.
             (Some(_), None) => Tests::Failed(failures),
             (_, Some(limit)) if failures.is_empty() => Tests::Limited(limit),
             (_, Some(limit)) => Tests::Limited(format!("{limit}; this may be the cause of {failures}")),

@@ -136,7 +136,7 @@ impl Grade {
             None => writeln!(out, "Schedule {seed} fails. The faults and commands that it needs: {inputs}")?,
         }
         write_inputs(&story(&finding.failure), SENTENCES_SHOWN, out)?;
-        // A mark whose clue describes a possibly correct step does not locate the cause.
+        // A mark points to a step of the tested code. If its clue says that the step may be correct, it is no cause.
         let is_at_cause =
             |mark: &Mark| mark.kind == MarkKind::Failure || mark.clue.as_ref().is_none_or(StepClue::is_cause);
         let step_of =

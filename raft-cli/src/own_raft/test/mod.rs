@@ -116,7 +116,7 @@ fn keep_trace(args: &Test, file: OutputFile, failure: &Failure, out: &mut impl W
     }
 }
 
-/// Whether a trace header comes from `raft-sim test`. These headers name no origin, so the whole header is compared.
+/// Whether `raft-sim test` wrote this trace header. No field names that command, so the whole header is compared.
 pub(crate) fn is_own_header(header: &Value) -> bool {
     let Some(servers) = header["servers"].as_u64().and_then(|servers| servers.try_into().ok()) else { return false };
     // The header of a stage's trace equals the header of a random search with `checks_disks`, so two cases suffice.

@@ -80,8 +80,8 @@ impl<'a> Pool<'a> {
         Duration::from_millis(self.args.step_timeout)
     }
 
-    /// Replays `failure` in a new copy, because pooled copies have printed for other schedules, and returns the end of
-    /// its standard error. Returns nothing for a tested file, or if the replay does not fail in the same way.
+    /// Replays `failure` and returns the end of the program's standard error. It uses a new process, because a pooled
+    /// one has output of other schedules. Returns nothing for a tested file, or if the replay does not fail alike.
     pub(super) fn stderr_at(&self, search: &Search, failure: &Failure) -> Vec<String> {
         let repeat = || {
             let process = self.start_process().ok()?;

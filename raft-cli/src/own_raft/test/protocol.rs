@@ -52,7 +52,7 @@ impl Connection {
         }
     }
 
-    /// Returns the inner program. Implementing `Program` for this enum could forget to forward a default method.
+    /// Returns the inner program. A forwarding `impl Program` for this enum could silently miss a default method.
     pub(super) fn program(&mut self) -> &mut dyn Program {
         match self {
             Self::General(process) => process,

@@ -54,7 +54,7 @@ pub(super) fn run(args: &Test, pool: &Pool<'_>, out: &mut impl Write) -> Result<
         }
     }
     if let Some(workshop) = workshop.filter(|_| grade.highest_passed == stages.len()) {
-        // If collecting the notes fails, the stages still count as passed.
+        // The notes list harmless departures from Figure 2. If collecting them fails, the stages still count as passed.
         grade.notes = pool.with(|program| workshop.notes(program, stages.len())).unwrap_or_default();
     }
     if args.json { write_line(out, &grade) } else { grade.write_end(out) }?;

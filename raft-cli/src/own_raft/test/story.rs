@@ -70,7 +70,8 @@ fn input_sentences(failure: &Failure) -> Vec<Sentence> {
     let sent = events::<Sent>(failure).map(|it| (it.message, it)).collect();
     let mut sentences: Vec<Sentence> = Vec::new();
     for new in failure.schedule.inputs.iter().map(|timed| sentence(timed, &sent)) {
-        // Heartbeats are too many to list. Within a series of message inputs, repeats join the earlier sentence.
+        // Heartbeats are too many to list. So while consecutive inputs act on messages, an input that an earlier
+        // sentence already describes only raises that sentence's count.
         let mut about_messages = sentences.iter_mut().rev().take_while(|old| old.messages > 0);
         if let Some(old) = about_messages.find(|old| old.includes(&new)) {
             old.messages += new.messages;

@@ -13,7 +13,7 @@ use super::sentences;
 /// A client's or a server's column in the diagram.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(super) enum Lane {
-    /// A client. Client 0 sends the writes and reads that name their target server.
+    /// A client. Client 0 stands for the user's writes and reads that are addressed to a particular server.
     Client(u32),
     Server(ServerId),
 }
@@ -81,7 +81,7 @@ impl Sequence {
         self.arrivals.extend(arrival.map(|arrival| (record.number, arrival)));
         match &record.happening {
             EventKind::Sent { label } | EventKind::Duplicated { label, .. } => {
-                // A ReadIndex is answered after a round of heartbeats, so its reply is not caused by the request.
+                // A ReadIndex reply is caused by a later round of heartbeats, so its request must be looked up by name.
                 let asked = (Lane::Server(label.to), Lane::Server(label.from), READ_INDEX);
                 let request =
                     if label.name.starts_with(READ_INDEX) { self.requests.get(&asked).copied() } else { arrival };

@@ -51,7 +51,7 @@ impl Settings {
         request.search().map_err(|why| why.to_string())
     }
 
-    /// The effective settings. They are read from the search, so passing a default explicitly changes nothing.
+    /// The effective settings. They come from the built `Search`, so an omitted flag equals one set to its default.
     pub(super) fn experiment(&self) -> Result<Experiment, String> {
         let search = self.search()?;
         let values = |field: fn(&SearchConfig) -> u32| {

@@ -13,7 +13,7 @@ pub(crate) struct Coverage {
     fingerprints: BTreeMap<u64, String>,
     /// The seed or epoch ranges that the results were planned to cover.
     planned: BTreeSet<[u64; 2]>,
-    /// The span of numbers in each file of old results, which record no range. A gap in a span shows a missing shard.
+    /// The span of seeds or epochs in each old file that records no planned range. Holes in it reveal a missing shard.
     old_spans: BTreeMap<PathBuf, [u64; 2]>,
 }
 

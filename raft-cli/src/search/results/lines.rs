@@ -16,7 +16,8 @@ const CHUNK_BYTES: usize = 65_536;
 /// The prefixes of the result lines of `soak` and `explore`, each with the command that merges those lines.
 const LINE_STARTS: [(&[u8], &str); 2] = [(br#"{"plan":""#, "merge"), (br#"{"search":""#, "explore --merge")];
 
-/// Whether a last line is a result that a killed process left unfinished. Other invalid JSON may be a user's data.
+/// Whether a file's last line is a result that a killed process left unfinished. The line must start like a result,
+/// because other invalid JSON may be a user's data, which must not be discarded.
 pub(crate) fn is_cut_off(line: &[u8]) -> bool {
     let line = without_mark(line);
     let starts_as_result = LINE_STARTS.iter().any(|(start, _)| line.starts_with(start) || start.starts_with(line));

@@ -19,7 +19,8 @@ pub(super) fn read(text: &str, path: &Path) -> Result<ScenarioFile, String> {
     tag.scenario = named_scenario(&block, path)?;
     let figure = Figure::new(&tag).map_err(|mistake| located(&mistake))?;
     let outline = figure.outline();
-    // Most notices are errors here. Unreachable logs are not: `Source::load` warns about them for every scenario.
+    // A figure's notices are errors here, except those about logs that Raft cannot produce. `Source::load` warns about
+    // such logs itself.
     if let Some(slip) =
         outline.notices.iter().find(|one| !matches!(one.expected, Expected::Reachable | Expected::MoreRows))
     {

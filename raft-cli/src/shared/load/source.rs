@@ -12,7 +12,7 @@ use crate::shared::output::note;
 
 /// The default duration of `run` and `shrink`.
 pub(crate) const MINUTE_US: u64 = 60_000_000;
-/// The latest time that a link can run to without `--until`.
+/// The latest virtual time that a link to the page may request. A longer run needs `--until`.
 const LINK_MOMENT_US_MAX: u64 = 60 * MINUTE_US;
 
 #[derive(clap::Args, Debug)]

@@ -39,7 +39,7 @@ pub(crate) enum Kind {
 }
 
 impl Kind {
-    /// Whether missing folders are created. They are if the user names a folder and the command names the files.
+    /// Whether missing parent folders are created. This holds for outputs whose file names the command chooses itself.
     pub(super) const fn creates_folders(&self) -> bool {
         matches!(self, Self::Picture { .. } | Self::LabTrace | Self::LabFile | Self::Skeleton)
     }
@@ -93,7 +93,7 @@ fn is_simulated(header: &Value) -> bool {
     header["about"].as_str().is_some_and(|about| about.starts_with("raft-sim ")) || test::is_own_header(header)
 }
 
-/// Whether raft-sim generated this scenario. A scenario with expectations was edited, because only people add them.
+/// Whether raft-sim generated this scenario. One with an `expect` field counts as edited, as raft-sim never adds it.
 fn is_generated_scenario(text: &str) -> bool {
     serde_json::from_str(text).is_ok_and(|scenario: Value| {
         RARE_OPTIONS.iter().all(|name| scenario["options"].get(name).is_some()) && scenario.get("expect").is_none()

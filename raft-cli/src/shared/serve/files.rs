@@ -4,9 +4,10 @@ use std::path::{Path, PathBuf};
 
 use hyper::{Method, StatusCode, header};
 
-/// The security headers that a host should send with the page. The Trusted Types policies are lit's `lit-html`, and two
-/// that start workers and, in frames without an origin, the classic script. WebAssembly needs `'wasm-unsafe-eval'`.
-/// There is no `frame-ancestors`: even `*` blocks notes opened from disk and frames without an origin.
+/// The security headers that a web server should send with the page. WebAssembly needs `'wasm-unsafe-eval'`.
+///
+/// The Trusted Types policies let lit render, let workers start, and let frames without an origin load their script.
+/// `frame-ancestors` is omitted: even `*` would keep local files and frames without an origin from embedding the page.
 const SECURITY_HEADERS: [(&str, &str); 3] = [
     (
         "Content-Security-Policy",
@@ -26,7 +27,7 @@ const CACHE_FOREVER: &str = "public, max-age=31536000, immutable";
 /// Identifies the single-file build under any file name. That page sets its own policy, with the hashes of its scripts.
 const SINGLE_FILE_MARK: &str = r#"<script type="text/plain" id="raft-playground-script">"#;
 
-/// Pages that set their own security policy. In a sandboxed frame, WebKit matches nothing with a header's `'self'`.
+/// Pages that set their own security policy, because in a sandboxed frame WebKit lets a header's `'self'` match no URL.
 const FRAME_PAGES: [&str; 2] = ["embed.html", "figure.html"];
 
 /// A request without its body, which static files do not need.
@@ -130,7 +131,8 @@ pub(crate) fn has_content_hash(name: &str) -> bool {
     hash.len() == 8 && hash.bytes().all(|byte| byte.is_ascii_uppercase() || byte.is_ascii_digit())
 }
 
-/// Whether a file can be cached forever. A source map has its script's hash, and a page's date can look like a hash.
+/// Whether a file can be cached forever. Only scripts and WebAssembly qualify: a source map is named after its script's
+/// hash rather than its own, and a date in an HTML file's name can look like a hash.
 fn never_changes(path: &str) -> bool {
     has_content_hash(path) && [".js", ".wasm"].iter().any(|end| path.ends_with(end))
 }

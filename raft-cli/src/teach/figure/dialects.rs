@@ -13,7 +13,7 @@ pub(super) fn from_markdown(text: &str) -> String {
     let mut common = String::with_capacity(text.len());
     for line in body(text).split_inclusive('\n') {
         let content = line.trim_start_matches([' ', '\t', '>']);
-        // Without a title, `===` underlines a heading.
+        // Trim the end, so that a bare `=== `, which underlines a heading, is not taken for the marker of a tab.
         match BOX_SIGNS.into_iter().find(|signs| content.trim_end().starts_with(signs)) {
             Some(signs) => {
                 let indent = &line[..line.len() - content.len()];

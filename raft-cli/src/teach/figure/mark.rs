@@ -11,7 +11,7 @@ use crate::shared::output_file::paths::{is_same, resolve};
 const NOTES: &str = "data-notes";
 const CHECKSUM: &str = "data-checksum";
 
-/// Adds the marks to an SVG, and returns the content of the file `picture`.
+/// Returns the content for the file `picture`: `svg` with attributes for the path of `notes` and for a checksum.
 pub(super) fn marked(svg: &str, picture: &Path, notes: &Path) -> io::Result<String> {
     let body = svg.strip_prefix("<svg").unwrap_or(svg);
     let notes = relative_path(picture, notes)?;
@@ -23,7 +23,8 @@ pub(crate) fn is_marked(text: &str) -> bool {
     text.starts_with(&still::marked("<svg"))
 }
 
-/// The reason, if any, not to replace this marked picture. Pictures from 0.1.3 lack both attributes, and are replaced.
+/// The reason, if any, not to replace a saved picture: it was edited, or belongs to other notes. Pictures from
+/// version 0.1.3 record neither their notes nor a checksum, and are always replaced.
 pub(crate) fn objection(picture: &Path, text: &str, notes: &Path) -> Option<String> {
     let (owner, rest) = attribute(text, NOTES)?;
     if attribute(rest, CHECKSUM).is_none_or(|(stored, body)| stored != checksum(body)) {

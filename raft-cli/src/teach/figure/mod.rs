@@ -110,7 +110,7 @@ pub(crate) fn figure(args: &Args, out: &mut impl Write) -> Result<(), Error> {
             "found no <raft-figure> tag or raft block outside of comments and code",
         ));
     }
-    // Open the output files before drawing if their names are known. A block's id is known only after drawing.
+    // Open the output files early, unless there is a `raft` block: its id names its file, and only drawing reveals it.
     let has_blocks = figures.iter().any(|figure| matches!(figure.form, Form::Block(_)));
     let opened = (!has_blocks).then(|| open_pictures(args, &figures, &[])).transpose()?;
     let drawings = draw_all(args, &figures)?;

@@ -41,7 +41,8 @@ pub(super) fn reads_the_same(text: &str, figures: &[Found], changed: &str, synta
         && (syntax == Syntax::Html || outline(text) == outline(changed))
 }
 
-/// The line break to add after a start tag that is alone on its line. Only then does it start an HTML block.
+/// The line break to put between a start tag and its picture, if the tag is alone on its line. The tag must stay alone,
+/// or Markdown would no longer read it as the start of an HTML block.
 fn line_break(text: &str, start_tag: &Range<usize>) -> Option<String> {
     let after = text[start_tag.end..].trim_start_matches([' ', '\t']);
     let mut result = ["\r\n", "\n", "\r"].into_iter().find(|end| after.starts_with(end))?.to_owned();

@@ -8,7 +8,7 @@ use crate::shared::error::Error;
 use crate::shared::output_file::OutputFile;
 use crate::{Verdict, write_line};
 
-/// Prints the answer. The verdict is `Fails` only for a message that no correct server sends, not for a refusal.
+/// Prints the answer. The verdict is `Fails` only if a step has a message that no correct server would send.
 pub(super) fn write(
     answer: &StepsAnswer,
     is_json: bool,

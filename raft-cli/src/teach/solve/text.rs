@@ -25,7 +25,7 @@ pub(super) fn verdict(answer: &Answer) -> String {
     }
 }
 
-/// The row's label if it ends in a digit, such as `S0`. It replaces the server's id, as two numbers would confuse.
+/// The user's label for a log, if it ends in a digit, like `S0`. It replaces the server's id, to avoid two numbers.
 fn numbered_label(row: &Row) -> Option<&str> {
     row.label.as_deref().filter(|label| label.ends_with(|sign: char| sign.is_ascii_digit()))
 }
@@ -49,7 +49,8 @@ pub(super) fn with_labels(rows: &[Row], sentences: &str) -> String {
     })
 }
 
-/// Writes the logs as a grid. An entry is marked certain, open or doomed, or with `!` if it makes the logs impossible.
+/// Writes the logs as a grid. Each entry is marked as certain to survive (`c`), open (`o`) or certain to be lost (`d`).
+/// If Raft cannot produce the logs, `!` marks the entries that show this.
 pub(super) fn write_grid(rows: &[Row], answer: &Answer, out: &mut impl Write) -> io::Result<()> {
     let logs = || rows.iter().filter_map(|row| row.log.as_ref());
     let longest = logs().map(Vec::len).max().unwrap_or(0);

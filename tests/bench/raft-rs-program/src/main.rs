@@ -15,7 +15,8 @@ const TICK_US: u64 = 25_000;
 const HEARTBEAT_TICKS: usize = 2;
 const ELECTION_TICKS: usize = 6;
 
-/// A server's stable storage. raft-rs's `MemStorage` would discard the term of a compacted entry, and fake snapshots.
+/// A server's stable storage. raft-rs's `MemStorage` is unsuitable: it discards the term of a compacted entry, and
+/// makes up its snapshots.
 #[derive(Default)]
 struct Saved {
     hard_state: HardState,
@@ -126,7 +127,8 @@ impl RaftRs {
         for message in self.sent.iter().filter(|message| message.msg_type == MessageType::MsgSnapshot) {
             self.node.report_snapshot(message.to, SnapshotStatus::Finish);
         }
-        // Replace raft-rs's random timeout by a seeded one. Time is part of the key, because Pre-Vote keeps the term.
+        // Replace raft-rs's random election timeout by one drawn from the seed, the term and the time. Without the
+        // time, repeated Pre-Votes would all get the same timeout, because they keep the term.
         let address = [self.seed, self.node.raft.term, self.timer_us / 1_000_000];
         let ticks = ELECTION_TICKS + draw_between(0, ELECTION_TICKS as u64 - 1, &address) as usize;
         self.node.raft.set_randomized_election_timeout(ticks);

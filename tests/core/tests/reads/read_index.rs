@@ -134,7 +134,7 @@ fn a_fresh_leader_answers_reads_once_an_entry_of_its_own_term_is_committed() {
 
 #[test]
 fn a_commit_alone_answers_no_read_of_a_fresh_leader() {
-    // The replies that commit the leader's first entry belong to an earlier round. The read needs a later round.
+    // The replies that commit the leader's first entry answer appends sent before the read, so they cannot confirm it.
     let mut cluster = fresh_leader(true);
     cluster.read(1, 1).unwrap();
     cluster.deliver_one(|message| message.to.0 == 2);

@@ -146,7 +146,7 @@ fn a_conflicts_hint_goes_back_to_the_snapshots_edge_and_no_further() {
 
 #[test]
 fn a_leader_sends_its_snapshot_only_if_the_hint_points_into_it() {
-    // S1's log is [1 1 | 2 4 4]. S3's hint points into S1's log, at the end of the snapshot, or into the snapshot.
+    // S1's log is [1 1 | 2 4 4], with a snapshot up to the bar. S3's conflict hint points after, at or before that bar.
     for (log, by_snapshot) in [(&[1, 1, 2, 3, 3][..], false), (&[1, 1, 1, 1], false), (&[1, 1], false), (&[1], true)] {
         let mut cluster = Cluster::with_logs(4, &[&[1, 1, 2, 4, 4], &[1, 1, 2, 4, 4], log], &in_chunks()).unwrap();
         assert!(cluster.elect(1, &[1, 2]));
@@ -356,7 +356,7 @@ fn invalid_snapshots_and_replies_are_rejected_with_a_reason_and_change_nothing()
 #[test]
 fn an_abandoned_snapshot_is_freed() {
     const CHUNK_BYTES: usize = 100_000;
-    // The debug output lists the bytes of a partly received snapshot.
+    // A server's `Debug` text lists every byte of a partly received snapshot, so it is long while the chunk is held.
     let holds_chunk = |cluster: &Cluster| format!("{:?}", cluster.server(2)).len() > CHUNK_BYTES;
     let next_leader = message(3, 2, 4, append((1, 1), Entries::NONE, 1));
     let delayed_append = message(1, 2, 3, append((1, 1), entries_of(2, 2..=3), 3));

@@ -2,7 +2,8 @@
 
 use super::*;
 
-/// Like [`behind`], but heartbeats repeat the data, as in version 1 scenarios. `repeated_data.rs` tests empty ones.
+/// Like [`behind`], but each heartbeat resends unacknowledged data, as in version 1 scenarios. `repeated_data.rs` tests
+/// heartbeats without data.
 fn behind_with_repeating_heartbeats() -> Cluster {
     let (mut cluster, mut limits) = (behind(&in_chunks()), raft_core::Limits::PAPER);
     limits.heartbeats_repeat_data = true;
@@ -153,7 +154,7 @@ fn chunks_of_an_older_snapshot_do_not_discard_those_of_a_newer_one() {
     cluster.deliver(|_| true);
     assert_eq!(installed(&cluster, 3), [EntryId::new(6, 1)]);
 
-    // The same holds for an old snapshot that is ignored because all its entries are already committed.
+    // An old snapshot whose entries are all committed is ignored, and must not discard a partly received one either.
     write_without_s3(&mut cluster, &["eta"]);
     cluster.compact(1, 7).unwrap();
     cluster.crash(1);

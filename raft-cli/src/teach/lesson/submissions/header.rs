@@ -69,7 +69,8 @@ fn in_table(records: &[Record]) -> Option<usize> {
     let candidates = || (0..first_code.unwrap_or(records.len())).filter(|&at| may_be_header(&records[at]));
     let is_known = |cell: &String| asks_for_name(&cell.to_lowercase()) || mentions_code(cell);
     candidates().find(|&at| records[at].cells.iter().any(is_known)).or_else(|| {
-        // Guess only if a cell holds just a code. Otherwise "Berg, Jon" above "Okafor, Mira CODE" is a learner.
+        // No heading is known, so guess, but only if some cell holds just a code. Otherwise the text may be a list, in
+        // which "Berg, Jon" above "Okafor, Mira CODE" is a learner without a code.
         let is_code = |cell: &String| !cell.is_empty() && codes::split(cell).0.trim().is_empty();
         records.iter().flat_map(|record| &record.cells).find(|cell| is_code(cell))?;
         let guess = candidates().find(|&at| !records[at].is_comment())?;

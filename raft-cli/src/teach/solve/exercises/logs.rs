@@ -20,7 +20,7 @@ const FATES: [&str; 3] = [
 
 pub(super) struct SolvedLogs {
     drawn: LogsExercise,
-    /// The answer with the exercise's down servers. They affect who can win, but not which entries survive.
+    /// The solution when the exercise's crashed servers cannot vote. That affects who can win, but not what survives.
     answer: Answer,
     changed: Answer,
 }
