@@ -6,6 +6,8 @@ import { CLUSTER } from '../texts/en';
 
 /** The input that an action sends, where the names differ. */
 const INPUT_OF: Partial<Record<Operation, Input['kind']>> = {
+  'crash-leader': 'crash',
+  'heal-all': 'heal',
   part: 'wall',
   'remove-wall': 'remove_wall',
   snapshot: 'compact',

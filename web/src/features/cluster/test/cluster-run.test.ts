@@ -211,7 +211,16 @@ test('cuts stay on their links while a server joins', () => {
 
 test('only what the cluster can do is offered', () => {
   const { run } = new Page();
-  for (const what of ['crash', 'part', 'add-server', 'leave', 'faults', 'step-back'] as const)
+  for (const what of [
+    'crash',
+    'crash-leader',
+    'heal-all',
+    'part',
+    'add-server',
+    'leave',
+    'faults',
+    'step-back',
+  ] as const)
     assert.equal(run.refusal(what), null, what);
   for (const what of ['timeout', 'set_disk', 'split-vote', 'hold', 'undo', 'reset', 'copy-link', 'hunt'] as const)
     assert.ok(run.refusal(what), what);
