@@ -332,3 +332,9 @@ test('on a phone, long names stay outside the ring', () => {
   assert.ok(boxOf('Copenhagen-3').left > boxOf('C').left);
   assert.ok(boxOf('Frankfurt-06').right < boxOf('F').right);
 });
+
+test('a figure with its own quorum has no link, because the Playground counts only majorities', () => {
+  const tag = { servers: '3', do: 'elect S1', playground: 'https://example.org/' };
+  assert.match(still(tag).link, /^https:\/\/example\.org\/#r=/);
+  assert.equal(still({ ...tag, 'write-quorum': '2' }).link, '');
+});

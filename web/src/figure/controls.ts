@@ -258,7 +258,7 @@ export class FigureControls {
   private tools(): HTMLElement[] {
     const { figure } = this;
     const words = this.texts.controls;
-    const { moves, is_live, quorums } = figure.playback.outline;
+    const { moves, is_live } = figure.playback.outline;
     const again = button(
       { ...named(words.again), class: 'unused' },
       () => {
@@ -280,6 +280,6 @@ export class FigureControls {
       again.classList.toggle('unused', !figure.hasInput);
       if (!figure.isPlaying || !link.hasAttribute('href')) renewLink();
     });
-    return [...(is_live ? [again] : []), ...(moves ? [pause] : []), ...(quorums || !figure.link ? [] : [link])];
+    return [...(is_live ? [again] : []), ...(moves ? [pause] : []), ...(figure.link ? [link] : [])];
   }
 }

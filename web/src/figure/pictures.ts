@@ -170,7 +170,7 @@ class Camera {
       height,
       elementHeight: format.size.total,
       sentence,
-      link: outline.is_by_hand ? '' : (options.playground ?? attributes['playground'] ?? '') + fragment,
+      link: fragment && (options.playground ?? attributes['playground'] ?? '') + fragment,
       fragment,
       notices: outline.notices.map((mistake) => ({ mistake, message: mistakeText(mistake, format.texts) })),
     };

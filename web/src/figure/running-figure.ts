@@ -48,10 +48,11 @@ export class RunningFigure implements Controlled {
     this.goToStart();
   }
 
-  /** Empty without a Playground, and by hand. */
+  /** Empty without a Playground, or if the Playground cannot show this run. */
   get link(): string {
     const { playground } = this.around;
-    return !playground || this.playback.outline.is_by_hand ? '' : playground + this.playback.fragment;
+    const fragment = playground && this.playback.fragment;
+    return fragment && playground + fragment;
   }
 
   /** The present step, unless the figure has no steps or plays them by itself. */
