@@ -139,6 +139,14 @@ fn a_soak_without_a_version_keeps_its_runs_and_names_the_version_of_raft_node() 
 }
 
 #[test]
+fn a_soak_says_so_if_it_is_too_short_for_faults() {
+    for (duration, has_note) in [("6s", true), ("7s", false)] {
+        let soak = raft_sim(&["soak", "--seeds", "0..1", "--faults", "hunt", "--duration", duration]);
+        assert_eq!(err(&soak).contains("No faults are injected"), has_note, "{duration}");
+    }
+}
+
+#[test]
 fn rules_searches_each_disabled_rule_until_a_run_fails() {
     // No simulated server acknowledges entries that it lacks, so the search for `ack_bounded_by_log` finds nothing.
     let words = ["rules", "one_vote_per_term", "ack_bounded_by_log", "--searches", "2", "--runs-max", "3"];

@@ -152,6 +152,14 @@ fn a_run_can_continue_after_a_violation_and_says_so() {
 }
 
 #[test]
+fn a_diagram_that_starts_late_lasts_two_seconds_and_cannot_end_before_its_start() {
+    let show = |interval: &str| raft_sim(&format!("show - --continue-after-violation {interval}"), VIOLATING);
+    assert_contains(&show("--from 4s").out, "x=5");
+    assert_eq!(show("--from 4s").out, show("--from 4s --until 6s").out);
+    assert_contains(&show("--from 4s --until 3s").err, "--from is 4000000us; expected at most --until");
+}
+
+#[test]
 fn a_diagram_that_starts_after_a_violation_names_it() {
     for format in ["text", "mermaid"] {
         let show = format!("show - --from 4s --until 5s --as {format}");

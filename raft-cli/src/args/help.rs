@@ -79,7 +79,7 @@ const GROUPS: &[Group] = &[
         entries: &[
             Entry::new("explore", &["explore --rules-off one_vote_per_term"]),
             Entry::new("exhaust", &["exhaust --servers 3 --depth 6"]),
-            Entry::new("soak", &["soak --seeds 0..10 --duration 10s"]),
+            Entry::new("soak", &["soak --seeds 0..10 --duration 20s"]),
             Entry::new(
                 "merge",
                 &[

@@ -26,10 +26,10 @@ pub(crate) struct Show {
     /// Override the seed of the scenario.
     #[arg(long, value_parser = clap::value_parser!(u64).range(..1 << 53))]
     seed: Option<u64>,
-    /// Start of the interval to draw. Default: 0s, or without --until, 2s before a link's moment.
+    /// Start of the interval to draw. Default: 0s. For a shared run's URL without --until, 2s before its time.
     #[arg(long, value_parser = duration_us)]
     from: Option<u64>,
-    /// End of the interval to draw. Default: 2s, or a link's moment if that is later.
+    /// End of the interval to draw. Default: 2s, or 2s after a later --from, or a URL's time if that is later.
     #[arg(long, value_parser = duration_us)]
     until: Option<u64>,
     /// Output format.
@@ -54,10 +54,17 @@ enum As {
 /// The default length of the interval.
 const INTERVAL_US: u64 = 2_000_000;
 
+fn default_end_us(from_us: Option<u64>) -> u64 {
+    from_us.filter(|&from_us| from_us >= INTERVAL_US).unwrap_or(0).saturating_add(INTERVAL_US)
+}
+
 pub(crate) fn show(args: &Show, out: &mut impl Write) -> Result<(), Error> {
     let loaded = args.source.load(args.seed)?;
-    let until_us = loaded.until_us(args.until, INTERVAL_US)?;
+    let until_us = loaded.until_us(args.until, default_end_us(args.from))?;
     let from_us = args.from.unwrap_or(if args.until.is_some() { 0 } else { until_us - INTERVAL_US });
+    if from_us > until_us {
+        return Err(Error::Scenario(format!("--from is {from_us}us; expected at most --until, which is {until_us}us")));
+    }
     let mut world = World::new(loaded.file.scenario).map_err(|why| Error::unreadable(loaded.name, why))?;
     if args.continue_after_violation {
         world.continue_after_violation();

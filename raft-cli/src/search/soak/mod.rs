@@ -108,6 +108,11 @@ pub(crate) fn soak(args: &Soak) -> Result<Verdict, Error> {
     if args.scenario_version.is_none() {
         note!("{DEFAULT_VERSION_NOTE}");
     }
+    let quiet_us = args.faults.quiet_period_us();
+    if args.faults != Plan::Calm && args.duration <= quiet_us {
+        let seconds = quiet_us / 1_000_000;
+        note!("No faults are injected, because each run ends with {seconds} quiet seconds. Raise --duration.");
+    }
     let (count, seeds) = stored.remaining(&args.seeds, args.shard);
     let progress = Progress::start(count, "runs");
     let work = |seed| run_seed(args, seed);
