@@ -71,8 +71,8 @@ pub struct InitialServer {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub term: Option<u64>,
     /// The server's vote in its term, or 0 for none. By default, leaders and candidates have voted for themselves. A
-    /// follower has voted for the candidate that lists it in `votes`, or else for the term's leader if that log was
-    /// up-to-date enough. In a term without a leader, the server with most of its entries counts as its former leader.
+    /// follower has voted for the candidate that lists it in `votes`, or else for the term's leader, if the leader's log
+    /// was up-to-date enough. In a term without a leader, the server with most entries of that term counts as leader.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "schema", schemars(with = "Option<Server>"))]
     pub voted_for: Option<ServerId>,

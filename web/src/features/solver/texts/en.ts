@@ -50,7 +50,7 @@ export const SOLVER = translatable({
     possible: 'Possible.',
     impossible: 'Impossible.',
     undecided: 'Undecided.',
-    limit: 'The search reached its limit before it found a history or a proof.',
+    limit: 'The search found neither a history nor a proof within its limits.',
     fewRows: 'The solver treats these rows as the whole cluster. Add a row “?” for each other server.',
     dueToTerms: 'With other current terms, the logs are possible.',
     laterTerm: (term: number) => `This needs a leader in a later term, such as term ${term}.`,

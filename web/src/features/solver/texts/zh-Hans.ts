@@ -44,7 +44,7 @@ export const SOLVER: typeof en.SOLVER = {
     possible: '可能出现。',
     impossible: '不可能出现。',
     undecided: '无法判定。',
-    limit: '在步数上限内，既没有找到形成过程，也没有找到证明。',
+    limit: '在搜索的限度内，既没有找到形成过程，也没有找到证明。',
     fewRows: '这些行被视为整个集群。如果还有其他服务器，请各加一行“?”。',
     dueToTerms: '如果当前任期不同，这些日志是可能出现的。',
     laterTerm: (term) => `前提是更晚的任期有过领导者，这里是任期 ${term}。`,
