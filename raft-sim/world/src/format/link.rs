@@ -19,15 +19,15 @@ use crate::util::kv_store::push_number;
 
 /// The types of values: the lowest three bits of a value's first number. "The rest" is that number's remaining bits.
 mod kind {
-    /// A non-negative integer, which is the rest.
+    /// A non-negative integer. The bits above the three type bits are its value.
     pub(super) const WHOLE: u64 = 0;
-    /// A negative integer, which is -1 minus the rest.
+    /// A negative integer. Its value is -1 minus the number in the bits above the three type bits.
     pub(super) const NEGATIVE: u64 = 1;
-    /// A string. The rest is the number of UTF-8 bytes that follow.
+    /// A string. The bits above the three type bits give the number of UTF-8 bytes that follow.
     pub(super) const TEXT: u64 = 2;
-    /// A known string. The rest is its index in `WORDS`.
+    /// A known string. The bits above the three type bits give its index in `WORDS`.
     pub(super) const WORD: u64 = 3;
-    /// A list. The rest is the number of values that follow.
+    /// A list. The bits above the three type bits give the number of values that follow.
     pub(super) const LIST: u64 = 4;
     /// An object. The rest is the index of its shape, and the values that are not part of the shape follow.
     ///
@@ -36,17 +36,18 @@ mod kind {
     /// - if `name` is 0, the name's length and bytes;
     /// - if `has_word` is 1, the index in `WORDS` of the field's value.
     pub(super) const FIELDS: u64 = 5;
-    /// A constant. The rest is 0 for null, 1 for false and 2 for true.
+    /// A constant. The bits above the three type bits are 0 for null, 1 for false and 2 for true.
     pub(super) const SIMPLE: u64 = 6;
 }
 
-/// The field whose values are written as differences.
+/// The name of the time field. Each of its values is encoded as the difference from the previous one.
 const TIME: &str = "at_us";
 
 /// The largest magnitude of an integer that can be encoded.
 const LARGEST: u64 = (1 << 60) - 1;
 
-/// An object's field names. A value that is a known word, such as an input's kind, is part of the shape too.
+/// The part of an object that is encoded once and then referred to by index: its field names, and each value that is in
+/// `WORDS`, such as an input's kind.
 type Shape = Vec<(Text, Option<Text>)>;
 
 /// Encodes a value after a version byte.

@@ -1,4 +1,4 @@
-//! The dictionary of strings that a link encodes as numbers.
+//! The dictionary of strings that a scenario's shareable URL (a "link") encodes as numbers.
 
 /// Field names, kinds and rules. Existing links refer to them by index, so never move or remove one. Add new words at
 /// the end, in a group of their own.

@@ -125,7 +125,8 @@ pub fn check_range(field: &str, found: u64, at_least: u64, at_most: u64) -> Resu
     }
 }
 
-/// Checks a field named `*_max`, and names its `*_min` in the error, because the user may have set only that one.
+/// Checks that a field named `*_max` lies in `minimum..=at_most`. If it is too small, the error also names the matching
+/// `*_min` field, because the user may have set only that one.
 pub(crate) fn check_maximum(field: &str, found: u64, minimum: u64, at_most: u64) -> Result<(), Box<FieldError>> {
     if found < minimum {
         let stem = field.trim_end_matches("max");
@@ -145,7 +146,7 @@ pub struct SizeLimit {
 impl SizeLimit {
     /// Maximum size of a file, and of the plain data in it, in bytes.
     pub const FILE_BYTES_MAX: usize = 5_000_000;
-    /// Maximum size of the plain data in a link, in bytes.
+    /// Maximum size of the decoded data in a shareable URL, in bytes.
     pub const LINK_BYTES_MAX: usize = 256_000;
     /// Maximum nesting depth of lists and objects.
     pub const DEPTH_MAX: u32 = 16;
@@ -160,7 +161,7 @@ impl SizeLimit {
         Self::new(Self::FILE_BYTES_MAX)
     }
 
-    /// The limits for the data in a link.
+    /// The limits for the data in a shareable URL.
     #[must_use]
     pub const fn for_links() -> Self {
         Self::new(Self::LINK_BYTES_MAX)

@@ -13,8 +13,8 @@ const LATEST_KEPT: usize = 3;
 #[derive(Debug)]
 pub(super) struct Checkpoint {
     pub(super) world: World,
-    /// The bytes that this checkpoint does not share with the branch's next one, or with the current world if it is the
-    /// last. The current logs thus count for no checkpoint, since discarding one would not free them.
+    /// The bytes that this checkpoint does not share with the branch's next checkpoint, or with the current world if
+    /// there is none. Entries still in the current logs do not count, since discarding a checkpoint cannot free them.
     pub(super) weight: usize,
 }
 
@@ -66,7 +66,7 @@ impl History {
         }
     }
 
-    /// Updates the weight of the checkpoint before a position, if there is one.
+    /// Recomputes the memory size (`weight`) of the branch's checkpoint just before the index `at`, if there is one.
     fn reweigh_before(&mut self, Position { branch, at }: Position) {
         let (earlier, later) = self.branches[branch].checkpoints.split_at_mut(at);
         let Some(checkpoint) = earlier.last_mut() else { return };
@@ -92,8 +92,8 @@ impl History {
     }
 }
 
-/// The distance between a checkpoint's two neighbors, in 65,536ths of the checkpoint's age. Both are measured in
-/// events. A branch's last checkpoint gets `u64::MAX`.
+/// Scores a checkpoint; the lowest score is discarded first. The score is the gap that discarding it would leave, in
+/// 65,536ths of its age, both measured in events. A branch's last checkpoint gets `u64::MAX`.
 fn usefulness(checkpoints: &[Checkpoint], at: usize) -> u64 {
     let last = checkpoints.len() - 1;
     if at == last {

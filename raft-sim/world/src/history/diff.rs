@@ -36,7 +36,7 @@ pub enum Aspect {
     Store,
     /// The deadline of the next timer.
     Timer,
-    /// The position on the stage.
+    /// The server's position in the picture of the cluster.
     Place,
 }
 

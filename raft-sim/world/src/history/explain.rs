@@ -8,7 +8,7 @@ use super::find_event::Sought;
 use crate::world::World;
 use crate::world::record::{EventKind, Record};
 
-/// One step of an explanation.
+/// One event record in the chain of causes that explains an event.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 pub struct Reason {
     /// The event record, with the values that were compared.
@@ -20,7 +20,7 @@ pub struct Reason {
     pub main: bool,
 }
 
-/// The number of earlier records that are searched for causes.
+/// The maximum number of event records before an event that are searched for its causes.
 pub(super) const RECORDS_SEARCHED: u64 = 10_000;
 
 /// The maximum number of records in an explanation.
@@ -60,8 +60,8 @@ impl History {
         self.why_entry(commit.record, index)
     }
 
-    /// Like `why`, for the entry at `index` among those that the event covers. The explanation follows the origin of
-    /// that entry, whichever append carried it.
+    /// Like [`why`](Self::why), for a record about several entries, such as a commit: explains it for the entry at
+    /// `index`. An AppendEntries among the causes is traced back to the point where its sender appended that entry.
     #[must_use]
     pub fn why_entry(&self, number: u64, index: Index) -> Option<Vec<Reason>> {
         if number == 0 || number > self.world.event_count() {
@@ -82,7 +82,8 @@ impl History {
             while let Some(at) = search.open.pop() {
                 let before = search.open.len();
                 search.explain(at);
-                // Explain the main cause first, so that a record that several chains share appears in the main chain.
+                // A record that causes several others is listed only once. Explain the `main` cause first, so that such
+                // a record is listed under it.
                 let main = |&at: &usize| search.reasons[at].main;
                 if let Some(main) = search.open[before..].iter().position(main) {
                     let last = search.open.len() - 1;
@@ -112,8 +113,8 @@ struct Search<'a> {
     reasons: Vec<Reason>,
     /// The positions in `reasons` whose causes have not been added yet.
     open: Vec<usize>,
-    /// The record in which the committed entry was appended, and the position of its commit in `reasons`. That record
-    /// is added last, unless it has already been added as a cause of an acknowledgement.
+    /// For a commit: the number of the record in which the leader appended the entry, and the commit's position in
+    /// `reasons`. The append is added as the commit's last cause, unless it is in `reasons` by then.
     entry: Option<(u64, usize)>,
 }
 
@@ -161,7 +162,8 @@ impl Search<'_> {
         ((found.at, found.cause) == (of_record.at, of_record.cause)).then_some(number)
     }
 
-    /// Adds the votes (events that match `is`) as causes of `reasons[at]`, back to the election's start (`begins`).
+    /// Adds the counted votes as causes of `reasons[at]`. `is` matches a vote, and `begins` the election's start, at
+    /// which the backward search ends.
     fn votes(&mut self, at: usize, server: ServerId, is: &dyn Fn(&Event) -> bool, begins: &dyn Fn(&Event) -> bool) {
         let (mut before, mut main) = (self.reasons[at].record.number, true);
         while let Some(vote) = self.latest(server, before, is, begins) {
@@ -181,7 +183,7 @@ impl Search<'_> {
         let (cause, asked) = (record.cause, at == 0);
         let cause_is = |this: &mut Self, number: Option<u64>| this.add(number.or(cause), Some(at), true);
         match &record.happening {
-            // When explaining a commit, the cause of any AppendEntries is the entry, even if a heartbeat carried it.
+            // When explaining a commit, trace any AppendEntries, even a heartbeat, to the entry's append.
             EventKind::Sent { label } if self.index > Index::ZERO && label.name == "AppendEntries" => {
                 let appended = self.written(label.from, self.index, record.number);
                 cause_is(self, appended);
@@ -258,14 +260,15 @@ impl Search<'_> {
         }
     }
 
-    /// Whether to add the causes of `reasons[at]`. Its `event` is of a kind at which an explanation normally ends.
+    /// An explanation normally ends at an event such as an acknowledgement or a leader's commit. Returns whether it
+    /// continues with the causes of `event`, the event of `reasons[at]`.
     fn is_followed(&self, at: usize, event: &Event) -> bool {
         let explained = self.reasons[at].explains.map(|of| &self.reasons[of].record.happening);
         match event {
             Event::FollowerMatches { .. } => {
                 matches!(explained, Some(EventKind::Decision { event: Event::Committed { .. }, .. }))
             }
-            // A follower's commit is explained by the leader's commit, so follow the first such record.
+            // If a follower's commit is being explained, continue with the causes of the first leader's commit found.
             Event::Committed { reason: CommitReason::QuorumHolds { .. }, .. } => {
                 let asked = &self.reasons[0].record.happening;
                 let learned = matches!(
@@ -306,7 +309,8 @@ impl Search<'_> {
                 first.push((follower, record.number));
             }
         }
-        // If the commit's step has an acknowledgement, it completed the quorum. Otherwise the leader's own save did.
+        // If the leader handled an acknowledgement in the step in which it committed, that completed the quorum.
+        // Otherwise the leader's own save did.
         let deciding_ack =
             self.in_step(&self.reasons[at].record, leader, &|event| matches!(event, Event::FollowerMatches { .. }));
         let mut main = deciding_ack.is_some();

@@ -34,7 +34,7 @@ impl History {
     }
 
     fn next_of_kind(&self, kind: Mark) -> Option<Found> {
-        // In a long run, not every commit has a mark, so commits are found by replay.
+        // In a long run, the timeline marks only some of the commits, so commits are found by replay.
         if kind == Mark::Commit {
             return self.first_after_now(COMMITS);
         }
@@ -52,7 +52,7 @@ impl History {
         self.marked(kind).filter(|found| found.moment < self.moment()).last()
     }
 
-    /// The marked events of a kind, oldest first.
+    /// The events of this kind that have a mark on the timeline, oldest first.
     fn marked(&self, kind: Mark) -> impl Iterator<Item = Found> {
         let of_kind = self.marks().iter().filter(move |mark| mark.kind == kind);
         of_kind.map(|mark| Found { moment: mark.moment, record: mark.record.number })
@@ -66,7 +66,8 @@ impl History {
             let checkpoint = self.checkpoint_after(start);
             let end = checkpoint.map_or(simulated, |(moment, _)| moment);
             let mut world = self.replay(self.current, start);
-            // The last interval ends without a checkpoint, so it has no counter to compare.
+            // Skip the interval if the counter is the same at both ends. After the last checkpoint, the counter at the
+            // end is unknown, so that interval is always searched.
             let may_have_one =
                 checkpoint.is_none_or(|(_, at_end)| (sought.counter)(at_end) != (sought.counter)(&world));
             if may_have_one && let Some(found) = step_to_next(&mut world, sought, end) {

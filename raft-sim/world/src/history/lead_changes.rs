@@ -48,7 +48,7 @@ impl LeadChanges {
         &self.list
     }
 
-    /// The changes up to the record with this number.
+    /// A copy for a new branch, with the leadership changes up to the event record with this number.
     pub(super) fn fork(&self, number: u64) -> Self {
         let mut fork = Self::default();
         for change in self.list.iter().take_while(|change| change.number <= number) {

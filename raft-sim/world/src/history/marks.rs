@@ -13,7 +13,8 @@ use crate::world::record::{EventKind, Record};
 #[doc(hidden)]
 pub const COMMITS_ALL_MARKED: u64 = 1_000;
 
-/// Later commit marks are at least 1/256 of the elapsed time apart. Doubling the run's length adds at most 180 marks.
+/// After the first [`COMMITS_ALL_MARKED`] commits, the timeline's commit marks are at least 1/256 of the elapsed time
+/// apart. Doubling the run's length then adds at most 180 marks.
 #[doc(hidden)]
 pub const COMMIT_RESOLUTION: u64 = 256;
 
@@ -46,7 +47,7 @@ impl Mark {
     }
 }
 
-/// A marked event.
+/// An event that the timeline shows, such as an election or a commit.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
 pub struct TimelineMark {
@@ -67,7 +68,7 @@ pub(super) struct Marks {
     lead_changes: LeadChanges,
     /// The number of the last record that was examined. Replayed records are not marked again.
     examined: u64,
-    /// Commits since the fork, marked or not.
+    /// The number of commits since this branch forked, including those without a mark on the timeline.
     commits: u64,
     last_commit_mark_us: u64,
 }
@@ -116,7 +117,8 @@ impl History {
         }
     }
 
-    /// Marks the records of the last step. With `manual`, the first input among them is a manual one.
+    /// Adds timeline marks for the event records of the last step. With `manual`, the first input among them is marked
+    /// as applied by the user, not by the scenario.
     pub(super) fn mark_new_records(&mut self, mut manual: bool) {
         let (marks, moment) = (&mut self.branches[self.current].marks, self.world.moment());
         for record in self.world.events_since(marks.examined) {

@@ -32,7 +32,8 @@ impl World {
             + self.reads.len() * 128
     }
 
-    /// The bytes that this world shares with its clones, but not with `other`: entries, their hashes, and inputs.
+    /// The bytes of log entries, entry hashes and applied inputs that this world holds and `other` does not. Clones of
+    /// a world share this memory, so `own_bytes` omits it.
     pub(super) fn shared_bytes_not_in(&self, other: &Self) -> usize {
         let empty = Log::default();
         let (mut entries, mut texts) = (0, 0);
@@ -44,7 +45,7 @@ impl World {
                 entries += 2 * ENTRY;
                 node_texts += payload.bytes() + 2 * ALLOCATION;
             }
-            // All servers share an entry's text.
+            // An entry's text is in memory once for all servers, so take the maximum over the servers, not the sum.
             texts = node_texts.max(texts);
         }
         let inputs = if Arc::ptr_eq(&self.applied, &other.applied) { 0 } else { self.applied.len() };

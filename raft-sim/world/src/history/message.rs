@@ -28,7 +28,7 @@ impl History {
         let Replayed { watch: Watch { sought, message, before, .. }, sent, end } = self.replay_message(id)?;
         let (content, arrival) = message?;
         let (status, world) = match &before {
-            // `id` named a record, which the replay has resolved to a client's message. Look that message up.
+            // `id` was a record's number, and the replay found the client message of that record. Inspect that message.
             _ if sought != id => return self.message(sought),
             _ if self.world.is_queued(id) => (Status::Waiting, Some(&self.world)),
             Some(before) if content.receiver().is_none_or(|to| before.nodes[index_of(to)].is_up()) => {
@@ -60,7 +60,7 @@ impl History {
         Some(Reading { content, status, sent, end: None, reception })
     }
 
-    /// Replays from before the sending until the message has ended, or up to the current moment.
+    /// Replays the run to capture a message: from before it was sent until it is delivered or lost, or up to now.
     fn replay_message(&self, id: MessageId) -> Option<Replayed> {
         if id == MessageId::Server(0) || !self.world.has_sent(id) {
             return None;
@@ -70,7 +70,7 @@ impl History {
         while checkpoint.world.has_sent(id) && checkpoint.moment() > Moment::default() {
             checkpoint = self.checkpoint_before(self.current, checkpoint.moment().just_before());
         }
-        // The first checkpoint already includes the inputs of time 0, so their messages need a new world.
+        // The first checkpoint is taken after the inputs of time 0. To capture their messages, start a new world.
         let mut world =
             if checkpoint.world.has_sent(id) { self.before_all_inputs()? } else { checkpoint.world.clone() };
         world.watch = Some(Box::new(Watch::new(id)));

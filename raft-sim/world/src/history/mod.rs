@@ -377,7 +377,8 @@ impl History {
         self.replay_from(self.checkpoint_before_record(branch, to, number), branch, to)
     }
 
-    /// Replays the current branch until the record `number` exists. The world has all records after the record `after`.
+    /// Replays the current branch until the event record `number` exists. The replay starts early enough that the
+    /// returned world holds all records after the record `after`.
     fn replayed_to_record(&self, number: u64, after: u64) -> World {
         let checkpoint = self.checkpoint_before_record(self.current, self.moment(), after);
         let mut world = self.replay_from(checkpoint, self.current, checkpoint.moment());
@@ -447,7 +448,7 @@ impl World {
         self.planned_done
     }
 
-    /// Replaces the list of inputs. The new list must equal the old one in its first `planned_done` inputs.
+    /// Replaces the planned inputs. The new list must start with the `planned_done` inputs that were already handled.
     fn set_plan(&mut self, plan: Arc<Vec<TimedInput>>) {
         self.planned = plan;
     }

@@ -6,7 +6,7 @@ use super::History;
 use super::explain::{RECORDS_SEARCHED, appends};
 use crate::world::record::EventKind;
 
-/// Something whose [origin](History::origin) can be found.
+/// A message or a part of a server's state, for which [`History::origin`] finds the event record that produced it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum Subject {

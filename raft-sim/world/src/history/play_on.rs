@@ -1,4 +1,4 @@
-//! Lets a history continue after a violation, to show its harm.
+//! Lets a history continue after a violation, to show the damage that follows, such as a lost write.
 
 use super::{History, Moment};
 
@@ -20,7 +20,7 @@ impl History {
         beginning.world.continue_after_violation();
         self.weight = beginning.weight;
 
-        // Reset `lived` during the replay, because `advance` only adds checkpoints beyond that moment.
+        // `advance` only adds checkpoints after the latest simulated moment (`lived`), so reset that for the replay.
         self.branches[self.current].lived = Moment::default();
         self.world = self.replay(self.current, Moment::default());
         if let Some(before) = here.time_us.checked_sub(1) {

@@ -30,7 +30,7 @@ impl History {
     fn refusal(&self, branch: u32, number: u64, time_us: u64, why: &str) -> Option<ValueTree> {
         let find = |world: &World| {
             let (message, value) = world.journal.input_error(number)?.message_and_value();
-            // Compare the messages, because another branch may have a different refusal with the same record number.
+            // Compare the error texts, because another branch may have a different refusal with the same record number.
             (message == why).then_some(value)
         };
         let branch = self.known(branch).ok()?;

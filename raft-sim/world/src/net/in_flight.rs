@@ -13,8 +13,8 @@ pub const SEEN_AFTER_END_US: u64 = 40_000;
 /// The point at which a manual cut blocks messages: the middle of the path, in 65,536ths.
 pub(super) const CUT_AT: u32 = WHOLE_WAY / 2;
 
-/// The maximum time between `sent_at` and `arrives_at` after a change of delay. Multiplying it by a fraction of the
-/// path, in 65,536ths, must not overflow.
+/// When a message's remaining delay changes, `sent_at` is moved so that the message keeps its position. This limits the
+/// resulting `arrives_at - sent_at`, so that multiplying it by 65,536 cannot overflow.
 const PACED_US_MAX: u64 = 1 << 40;
 
 /// The outcome of a message, given the current state of the network.
@@ -68,7 +68,8 @@ impl<M> InFlight<M> {
         self.is_copy
     }
 
-    /// The send time. After a hold, it is shifted to the time that would give the same position without the hold.
+    /// The send time. When a held message is released, this moves forward by the time held, so that the message
+    /// continues from the same position.
     #[must_use]
     pub const fn sent_at(&self) -> Time {
         self.sent_at

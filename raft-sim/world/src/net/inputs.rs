@@ -209,7 +209,7 @@ pub trait NetworkInputs<M: Packet + 'static> {
         }
     }
 
-    /// Removes a message from the network, and ends it with this fate.
+    /// Carries out an input that drops or delivers a message: takes the message out of the network and sets its `fate`.
     fn take(&mut self, input: &Input, message: u64, fate: Fate) -> Result<InFlight<M>, InputError> {
         let (slot, _) = self.find(message)?;
         let mut taken = self.net().network.take(slot).ok_or(InputError::NoSuchMessage(message))?;

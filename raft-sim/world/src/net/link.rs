@@ -30,7 +30,8 @@ pub struct Link {
     pub sifted: bool,
     /// The number of messages sent so far. It is hashed into the next message's random draws.
     pub(super) sent: u64,
-    /// Precomputed hashes for this link's delay and loss draws. Each message only mixes in `sent`, which is faster.
+    /// The hash of the values that all random delays on this link share; `losses` is the same for its random losses.
+    /// Each message then only has to mix in `sent`.
     pub(super) delays: u64,
     pub(super) losses: u64,
     /// The latest arrival time of any message that is not lost. With `in_order`, the next message arrives after it.

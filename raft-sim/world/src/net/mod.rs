@@ -1,4 +1,5 @@
-//! Parts that simulated and hosted runs share: links, messages in flight, network inputs, the event queue and clocks.
+//! Links, messages in flight, network inputs, the event queue and clocks. Both the simulation of raft-core's servers
+//! and the runs of other Raft implementations use them.
 
 pub(crate) mod clock;
 pub(crate) mod event_queue;

@@ -82,7 +82,8 @@ impl<M: Packet> Network<M> {
         let before = self.servers as usize;
         self.servers += 1;
         for sender in 0..before {
-            // Insert at the end of this sender's row. The earlier rows have already grown by one link.
+            // `links` is a matrix with one row per sender. Insert at the end of this sender's row; the earlier rows
+            // have already grown by one link.
             self.links.insert(sender * (before + 1) + before, self.new_link(sender, before));
         }
         self.links.extend((0..=before).map(|receiver| self.new_link(before, receiver)).collect::<Vec<_>>());
@@ -264,7 +265,7 @@ impl<M: Packet> Network<M> {
         self.slots[slot as usize].flight.as_ref()
     }
 
-    /// The slots of all held messages.
+    /// The storage slots of all messages that an input has stopped in flight.
     pub(crate) fn held(&self) -> Vec<u32> {
         (0..self.slots.len() as u32)
             .filter(|&slot| self.get(slot).is_some_and(|flight| flight.held_at.is_some()))

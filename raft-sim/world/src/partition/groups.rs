@@ -26,13 +26,14 @@ pub struct Group {
 /// The number of reachable voters in one set of voters.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 pub struct VoterCount {
-    /// The running voters that exchange messages with the group's leader, or with its best candidate for leader.
+    /// The running voters that exchange messages with the leader of this side of the partition, or with the server
+    /// there that is best placed to become leader.
     pub have: usize,
     /// The total number of voters in the set.
     pub of: usize,
 }
 
-/// The progress that a group can make if no link or server changes.
+/// The progress that a group of connected servers can make if no link or server changes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
@@ -43,9 +44,11 @@ pub enum Outlook {
     CanElect,
     /// The group can neither commit nor elect a leader.
     Waits,
-    /// The group has a quorum. Nothing more is known, because a rule is disabled or the servers run other code.
+    /// The group has a quorum. Whether it can commit is unknown, because a rule of Raft is disabled or the servers are
+    /// another implementation's.
     Majority,
-    /// The group has no quorum. Nothing more is known, because a rule is disabled or the servers run other code.
+    /// The group has no quorum. It might still commit, because a rule of Raft is disabled or the servers are another
+    /// implementation's.
     NoMajority,
 }
 
@@ -136,7 +139,7 @@ impl Connections<'_> {
         }
     }
 
-    /// Builds the group of these servers. Its outlook is the best outlook of any of them.
+    /// Builds the `Group` of these connected servers. Its outlook is that of the server that can make most progress.
     fn judge(&self, servers: Vec<ServerId>) -> Group {
         let outlook = if self.is_correct { Outlook::Waits } else { Outlook::NoMajority };
         let mut group = Group { servers, leader: None, voters: None, old_voters: None, outlook };
@@ -155,7 +158,8 @@ impl Connections<'_> {
                 Outlook::CanElect | Outlook::Majority => 1,
                 Outlook::Waits | Outlook::NoMajority => 0,
             };
-            // If outlooks are equal, prefer the most up-to-date log, because it has the relevant configuration.
+            // Among servers with the same outlook, prefer the most up-to-date log. The group's voters are counted by
+            // that log's configuration.
             let rank = Some((success, server.log_end, voters.have));
             if voters.of > 0 && rank > best_rank {
                 best_rank = rank;

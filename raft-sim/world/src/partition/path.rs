@@ -59,7 +59,7 @@ impl Axis {
         Pixel { x: start.x + (end.x - start.x) * along / length, y: start.y + (end.y - start.y) * along / length }
     }
 
-    /// The point where the segment from `a` to `b` crosses the line, as a distance for [`at`](Self::at).
+    /// The point where the segment from `a` to `b` crosses this axis, as a distance for [`at`](Self::at).
     pub(super) const fn crossing(&self, a: Pixel, b: Pixel) -> Option<i64> {
         if self.has_on_right(a) == self.has_on_right(b) {
             return None;

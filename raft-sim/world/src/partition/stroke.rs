@@ -5,7 +5,7 @@ use serde::Serialize;
 
 use super::path::{Axis, Pixel, net_crossings, sweeps_round};
 
-/// A shorter stroke is ignored as accidental.
+/// The minimum length of a stroke, in pixels. A shorter stroke is ignored as accidental.
 const LENGTH_PX_MIN: i64 = 24;
 /// A stroke counts as a straight line if it is at least this many times as long as its largest sideways deviation.
 const LINE_RATIO: i64 = 6;
@@ -21,19 +21,19 @@ pub struct Disc {
     pub group: u32,
 }
 
-/// The meaning of a stroke.
+/// The partition that the user means by a stroke drawn across the cluster with the pointer.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[serde(tag = "kind", rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum Stroke {
     /// A loop or a bracket around some servers.
     Encloses {
-        /// The servers that become one group, whichever groups they were in.
+        /// The enclosed servers. They are to be cut off together, even if they were not connected to each other before.
         servers: Vec<ServerId>,
     },
-    /// A line or an arc through one or more groups.
+    /// A line or an arc that splits one or more groups of connected servers in two.
     Divides {
-        /// The smaller side of each of these groups.
+        /// The servers on the smaller side of each group that the stroke splits.
         servers: Vec<ServerId>,
         /// The two ends of a straight wall that cuts off exactly `servers`. Empty if the stroke yields no such wall.
         wall: Vec<Pixel>,
@@ -50,13 +50,15 @@ pub enum Stroke {
 }
 
 impl Stroke {
-    /// Interprets a pointer's path among servers of this radius. The time is proportional to points times links.
+    /// Interprets a pointer's path among the servers' discs, which have the radius `radius_px`. The running time is
+    /// proportional to the number of points times the number of links.
     #[must_use]
     pub fn read(path: &[Pixel], discs: &[Disc], radius_px: u16) -> Self {
         let Some(reader) = Reader::new(path, discs, radius_px.into()) else { return Self::Nothing };
         let enclosed = reader.servers_that(&|disc| reader.encloses(disc.centre));
         if !enclosed.is_empty() {
-            // An open arc through the cluster encloses only some servers, but cuts off all on that side.
+            // An open arc through the cluster may curve round only some of the servers on one of its sides. It is meant
+            // to cut off all servers on that side.
             let sides = if reader.is_closed() || reader.is_line { Vec::new() } else { reader.sides_of_arc(0) };
             let more = sides.iter().filter(|server| !enclosed.contains(server)).count();
             let is_same_cut = more == 0 || more + enclosed.len() == discs.len();
@@ -84,14 +86,15 @@ struct Reader<'a> {
     end: Pixel,
     /// The part of the path between its two most distant points. It omits the return of a line drawn back and forth.
     way_out: &'a [Pixel],
-    /// The straight line through the two most distant points.
+    /// The straight line through the path's two most distant points.
     axis: Axis,
     is_line: bool,
     discs: &'a [Disc],
     radius: i64,
 }
 
-/// An interval of the axis, such as that from the first to the last link of a group that the axis crosses.
+/// An interval on the stroke's axis (the line through its two most distant points). `from` and `to` are distances along
+/// that line, in pixels.
 #[derive(Clone, Copy)]
 struct Span {
     from: i64,
@@ -115,7 +118,7 @@ impl<'a> Reader<'a> {
         self.discs.iter().filter(|disc| wanted(disc)).map(|disc| disc.server).collect()
     }
 
-    /// Visits each link within a group once.
+    /// Visits each pair of servers in a group of connected servers once.
     fn for_each_link(&self, group: u32, visit: &mut dyn FnMut(&Disc, &Disc)) {
         for (at, one) in self.discs.iter().enumerate() {
             for other in &self.discs[at + 1..] {
@@ -126,7 +129,7 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// Visits the first server of each group.
+    /// Visits the first server of each group of connected servers.
     fn for_each_group(&self, visit: &mut dyn FnMut(&Disc)) {
         for (at, disc) in self.discs.iter().enumerate() {
             if self.discs[..at].iter().all(|earlier| earlier.group != disc.group) {
@@ -152,7 +155,8 @@ impl<'a> Reader<'a> {
         2 * self.start.distance(self.end) < self.axis.length
     }
 
-    /// The smaller side of each group that the path splits, after extending both ends by `farther` plus one radius.
+    /// The servers on the smaller side of each connected group that the path splits. Both ends of the path are first
+    /// extended by `farther` pixels plus a server's radius.
     fn sides_of_arc(&self, farther: i64) -> Vec<ServerId> {
         // A drawn stroke often ends in a small hook, so the direction is measured over a quarter of its length.
         let prolonged = |tip: Pixel, inwards: &mut dyn Iterator<Item = &Pixel>| {
@@ -189,7 +193,7 @@ impl<'a> Reader<'a> {
         (span.from <= span.to).then_some(span)
     }
 
-    /// The endpoints of the links that cross this interval of the axis, as consecutive pairs.
+    /// The two servers of each link that crosses this interval of the stroke's axis, as consecutive pairs.
     fn links_across(&self, Span { from, to }: Span) -> Vec<Disc> {
         let mut ends = Vec::new();
         self.for_each_group(&mut |first| {
@@ -206,8 +210,8 @@ impl<'a> Reader<'a> {
         vec![self.axis.at(span.from), self.axis.at(span.to)]
     }
 
-    /// Interprets a straight stroke as cutting one link. It must cross only that link, and cover less than half of the
-    /// interval in which its axis crosses the links of that link's group.
+    /// Returns `CutsLink` if the stroke is straight, crosses exactly one link, and is too short to split the cluster.
+    /// Too short means under half of the length needed to cross all links on its line in that link's group of servers.
     fn single_link(&self, drawn: Span) -> Option<Stroke> {
         let [one, other] = self.links_across(drawn)[..] else { return None };
         let span = self.span(one.group)?;
@@ -216,19 +220,20 @@ impl<'a> Reader<'a> {
             .then(|| Stroke::CutsLink { servers: vec![one.server, other.server], wall: self.ends_of(drawn) })
     }
 
-    /// Extends the stroke along its axis, through each group that it has reached.
+    /// Extends the stroke in a straight line, so that it fully splits each group of connected servers that it reaches.
     fn along_axis(&self) -> Stroke {
         let drawn = Span { from: 0, to: self.axis.length };
         if let Some(link) = self.single_link(drawn) {
             return link;
         }
-        // For a server between the drawn path and its axis, the path decides the side, not the axis.
+        // A server may lie between the curved path and its straight axis. Its side of the path counts, not of the axis.
         let is_bypassed = |disc: &Disc| sweeps_round(self.way_out, disc.centre);
         let is_on_right = |disc: &Disc| self.axis.has_on_right(disc.centre) != is_bypassed(disc);
         let mut servers = Vec::new();
         let mut wall = drawn;
         self.for_each_group(&mut |first| {
-            // The axis may miss a group into which the path bends. Then use the drawn interval.
+            // A curved path may bend into a group of servers whose links its straight axis misses. Then use the
+            // interval of the axis that the stroke itself covers.
             let span = self.span(first.group).unwrap_or(drawn);
             if span.from - self.radius <= drawn.to && drawn.from <= span.to + self.radius {
                 let side = self.smaller_side(first.group, &is_on_right);

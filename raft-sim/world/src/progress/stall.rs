@@ -1,4 +1,4 @@
-//! The goals that servers can miss in a run, and the repeating behavior that explains a miss.
+//! The kinds of progress that servers can fail to make in a run, and the repeating behavior that explains a failure.
 
 use std::fmt;
 

@@ -212,7 +212,7 @@ impl State<'_> {
                 let expected = format!("only entries that the term's leader {} has", self.servers[leader].id);
                 return Err(self.error(server, "log", found, &expected));
             }
-            // `check_terms` checks this leader's votes when its loop reaches the leader.
+            // Whether this leader has a majority of votes is checked separately, in `check_terms`.
             return Ok(());
         }
         let voters = self.voters_of(server, term);
@@ -229,7 +229,7 @@ impl State<'_> {
         EntryId { index, term: self.log(server).term_at(index).unwrap_or_default() }
     }
 
-    /// Checks that the commit indexes agree on one log, and that every electable server has that log (P§5.4.3).
+    /// Checks that the servers' committed entries agree, and that every electable server has them all (P§5.4.3).
     pub(crate) fn check_committed(&self) -> Outcome {
         let Some(most_committed) = (0..self.servers.len()).max_by_key(|&server| self.committed(server).index) else {
             return Ok(());

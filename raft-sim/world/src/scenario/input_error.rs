@@ -149,7 +149,8 @@ impl InputError {
         while let Some((before, rest)) = template.split_once('{')
             && let Some((name, after)) = rest.split_once('}')
         {
-            // `shown` goes into the message and `value` into the data. If `value` is `None`, the data gets the text.
+            // Fill one placeholder: `shown` goes into the English message, and `value` into the error's data form. If
+            // `value` is `None`, the data form gets `shown` as text.
             let (shown, value): (&dyn fmt::Display, _) = match (self, fields.len() - 1) {
                 (Self::Invalid(error), position) => ([&error.field, &error.found, &error.expected][position], None),
                 (Self::Refused { why, .. }, 1) => (why, ValueTree::of(why).ok()),
@@ -193,7 +194,8 @@ impl From<InvalidInput> for InputError {
 
 macro_rules! unchanged {
     ($($name:ident = ($reason:literal, $text:literal);)*) => {
-        /// The `NothingToChange` errors. The variant stores only the text, so `ALL` pairs each text with its name.
+        /// One constant for each `NothingToChange` error. That variant stores only its English text, so `ALL` gives
+        /// each text's name for the error's data form.
         #[doc(hidden)]
         pub mod unchanged {
             use super::InputError;

@@ -1,4 +1,4 @@
-//! Converts a scenario to and from the bytes of a link.
+//! Converts a scenario to and from the bytes that a shareable URL (a "link") carries.
 
 use crate::format::link::{decode, encode};
 use crate::format::value::{FieldError, Unwritable, ValueTree};
@@ -76,7 +76,7 @@ mod tests {
             names.extend(expected.split(", ").map(str::to_owned));
         }
         assert!(names.len() > 150, "{}", names.len());
-        // These two fields of a file are never written to a link.
+        // `$schema` and `expect` are never written to a link, so they need no entry in `WORDS`.
         let missing: Vec<_> = names
             .iter()
             .filter(|name| !["$schema", "expect"].contains(&name.as_str()) && word(name).is_none())

@@ -1,10 +1,11 @@
-//! Adds the first difference between a story's faulty and correct run, if their sentences do not show it.
+//! A story compares a faulty run with a correct one. This module adds the first difference between their servers'
+//! states to the story's sentences, if those do not show it yet.
 
 use raft_core::ServerId;
 
 use super::sentence::{Consequence, EntryName, StoryStep, Variable};
 
-/// One variable of a server in the faulty and the correct run, at the end of the same step.
+/// The two values of one server's variable, in a faulty run and in a correct run, at the end of the same story step.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[doc(hidden)]
 pub struct Contrast {
@@ -22,7 +23,8 @@ impl Contrast {
         all.into_iter().filter(|it| it.values[0] != it.values[1]).min_by_key(rank)
     }
 
-    /// Adds the variable's value to both runs' steps. Skips a step that already has a consequence that the other lacks.
+    /// Adds a consequence that states the variable's value to each run's step. Skips a step that already shows a
+    /// difference: a notable consequence that the other run's step lacks.
     pub fn add_to(self, steps: [&mut StoryStep; 2]) {
         let has_news = |own: &StoryStep, other: &StoryStep| {
             own.consequences.iter().any(|it| is_notable(it) && !other.consequences.contains(it))

@@ -55,8 +55,8 @@ pub struct Undelivered {
     pub to: ServerId,
     /// Whether one of the messages arrives in a later step. Otherwise all are lost.
     pub delayed: bool,
-    /// Whether only the later messages are affected: those after the last one that arrives in the step. One of them is
-    /// an append with a command that the receiver lacks at the end of the step.
+    /// Whether the link delivers the step's first messages, and only later ones are lost or delayed. Those include an
+    /// append with a command that the receiver lacks at the end of the step.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub only_later: bool,
 }
@@ -68,7 +68,7 @@ impl Undelivered {
     }
 }
 
-/// The action that starts a step. `server` is the server at which it happens.
+/// The action that starts a step of a story. `server` is the server at which it happens.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[serde(tag = "kind", rename_all = "snake_case")]
 #[non_exhaustive]
@@ -177,7 +177,7 @@ pub enum Variable {
     DurableIndex { index: Index },
 }
 
-/// A consequence of the action that starts a step.
+/// A consequence of the action that starts a step of a story.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[serde(tag = "kind", rename_all = "snake_case")]
 #[non_exhaustive]
@@ -205,7 +205,7 @@ pub enum Consequence {
     TimesOut { server: ServerId, count: usize },
     /// A server refuses its vote or its Pre-Vote to a `candidate`.
     RefusesVote { server: ServerId, candidate: ServerId, reason: VoteRefusal },
-    /// A server refuses an append, because its term is old (`outdated`) or else because the logs do not match.
+    /// A server refuses an append, because the append's term is old (`outdated`) or because the logs do not match.
     RefusesAppend { server: ServerId, outdated: bool },
     /// A candidate receives an append from the `leader` of its term, and remains a candidate.
     StaysCandidate { server: ServerId, leader: ServerId },
@@ -243,6 +243,7 @@ pub enum Consequence {
     Confirms { servers: Vec<ServerId>, leader: ServerId },
     /// At the end of a story, the running `servers` hold `command` at an index at which the `leader` has another entry.
     StaysForked { servers: Vec<ServerId>, leader: ServerId, command: String },
-    /// After the step, a server's `variable` differs between the two runs. With `saved`, the value is that on disk.
+    /// After the step, a server's `variable` differs between the faulty and the correct run. With `saved`, the value is
+    /// the one on disk.
     Has { server: ServerId, saved: bool, variable: Variable },
 }

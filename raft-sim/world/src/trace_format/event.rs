@@ -27,7 +27,7 @@ impl Header {
     }
 }
 
-/// An optional kind of data in a trace. Kinds that are not observed are not checked.
+/// An optional kind of data in a trace. A kind is only checked if the header lists it in `observed`.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Observed {
     /// [`TraceEvent::Vote`].
@@ -164,7 +164,7 @@ pub enum TraceEvent {
     },
     /// A server crashes, leaving these contents on its disk.
     Crash(ServerId, OnDisk),
-    /// A server restarts with this term and vote and the log on its disk. The entry is the last one that its snapshot
+    /// A server restarts with the term, vote and log on its disk. The `EntryId` is the last entry that its snapshot
     /// covers.
     Restart(ServerId, Option<EntryId>, OnDisk),
     /// A server acknowledges a client's write, which is stored in this entry.

@@ -29,22 +29,22 @@ pub(crate) const CLIENT_APPENDS: u64 = 31;
 pub(crate) const CLIENT_KEY: u64 = 32;
 /// The time until an open-loop client generates its next request. Drawn per client and current time.
 pub(crate) const CLIENT_GAP: u64 = 33;
-/// Whether a refusal names a wrong leader. Drawn per client and attempt.
+/// Whether a server's "not leader" answer names a wrong leader. Drawn per client and attempt.
 pub(crate) const WRONG_HINT: u64 = 34;
-/// The wrong leader that a refusal names. Drawn per client and attempt.
+/// The wrong leader that a server's "not leader" answer names. Drawn per client and attempt.
 pub(crate) const WRONG_LEADER: u64 = 35;
 /// Whether a wall that blocks only some messages blocks this message. Drawn per wall and message.
 pub(crate) const WALL: u64 = 36;
 /// The choices of a search. Drawn per epoch, run and choice.
 pub(crate) const EXPLORE: u64 = 37;
-/// The time at which the leader crashes in the timeout laboratory.
+/// The time at which the leader crashes in the lessons' experiment on election timeouts (the "timeout laboratory").
 pub const LABORATORY_CRASH: u64 = 38;
-/// The seeds of hosted servers, and the choices of their schedules.
+/// The seeds and the scheduling choices in a simulated run of another Raft implementation's servers.
 pub const HOSTED: u64 = 39;
-/// The time after which a hosted server's lost call fails. Drawn per caller, incarnation and call.
+/// The time after which another Raft implementation's lost RPC fails. Drawn per caller, incarnation and call.
 pub const LOST_CALL: u64 = 40;
 
-/// Added to the purpose for a duplicate, so that its delay and loss are independent of the original's.
+/// Added to `DELAY`, `LOSS` and the like for a duplicated message, so that its draws are independent of the original's.
 pub(crate) const OF_A_COPY: u64 = 1 << 32;
 /// The settings of a soak test's run. Drawn per setting.
 pub(crate) const PLAN: u64 = 11;

@@ -39,7 +39,8 @@ pub enum Wanted<'a> {
     Read(&'a str),
 }
 
-/// The last character of a read that goes through the log. Users cannot enter it, so `why?` can be proposed as a value.
+/// The last character of a read command in the log: `key?` and then this mark. Users cannot enter it, so a write whose
+/// text ends in `?` is not mistaken for a read.
 pub const READ_MARK: char = '\u{5}';
 
 /// Maximum length of a value that results from appending, in bytes.
@@ -80,7 +81,7 @@ impl<'a> Operation<'a> {
         key.strip_suffix('+').map_or(Wanted::Write(key, value), |key| Wanted::Append(key, value))
     }
 
-    /// The text of the request for display, without the read mark.
+    /// The text of the request for display, without the control character ([`READ_MARK`]) that ends a read.
     #[must_use]
     pub fn shown(self) -> &'a str {
         self.text.trim_end_matches(READ_MARK)

@@ -29,7 +29,8 @@ impl World {
             return Err(InputError::TooManyInputs { at_most: Scenario::INPUTS_MAX as u32 });
         }
         self.act(&input)?;
-        // A scenario input may have been waiting for an event of this microsecond that `input` has just cancelled.
+        // A scenario input may be planned after an event of this microsecond. If `input` has just cancelled that event,
+        // the scenario input is due now.
         self.apply_planned();
         Ok(())
     }

@@ -25,14 +25,15 @@ struct ServerCauses {
     held: VecDeque<Number>,
 }
 
-/// The records that can still cause later records.
+/// The numbers of the event records that started work still pending, such as a timer, a save or a message in flight.
+/// When that work produces a record, the stored number becomes its cause.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct PendingCauses {
     /// The record that triggered the current event or input, such as the delivery of a message.
     trigger: Number,
-    /// The latest decision of a server or client within the current event.
+    /// The record of the latest decision that a server or client made while handling the current event.
     decided: Number,
-    /// The cause of the message that is being sent because its save has completed.
+    /// While a message that waited for a save is being sent: the record that caused the message. Otherwise zero.
     released: Number,
     /// The record of a read's result that is about to be sent to its client.
     read: Number,
@@ -65,7 +66,7 @@ impl PendingCauses {
         if self.decided > 0 { self.decided } else { self.trigger }
     }
 
-    /// Starts a new event or input, which the record `with` has triggered.
+    /// Resets the causes for the next event or input. `with` is the number of the record that triggered it, or zero.
     pub(crate) const fn begin(&mut self, with: Number) {
         (self.trigger, self.decided, self.released, self.read) = (with, 0, 0, 0);
     }
@@ -94,7 +95,8 @@ impl PendingCauses {
         self.of(server).held.push_back(by);
     }
 
-    /// Takes the cause of the oldest message that waited for a save. `waiting` counts that message and all later ones.
+    /// Makes the stored cause of the oldest message that waited for a save the cause of the next send. `waiting` is the
+    /// number of the server's waiting messages, including that one.
     pub(crate) fn release_message(&mut self, server: ServerId, waiting: usize) {
         let held = &mut self.of(server).held;
         // Messages that started to wait while recording was off have no stored cause. They are the oldest.

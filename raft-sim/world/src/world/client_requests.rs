@@ -63,7 +63,7 @@ impl World {
             let value = queued.shown().to_owned();
             EventKind::ClientRequested { client, sequence, server, value, reads }
         });
-        // The history records the start of an operation only here. A retry repeats only the message.
+        // The client history records an operation's start only here, not at a retry, which only repeats the message.
         self.begin_request((client, sequence), Operation { client, sequence, text: &queued.text }.wants());
         self.follow_request((client, sequence), server, queued.reads().unwrap_or(&queued.text), reads, 0);
         self.send_request(client, request);
@@ -96,7 +96,7 @@ impl World {
     pub(crate) fn receive_answer(&mut self, client: u32, server: ServerId, asked: Asked, answer: Answer) {
         let outcome = self.clients.handle_answer(self.now, client, server, asked, answer);
         let Outcome::Answered(index, value) = outcome else { return self.retry_or_give_up(client, outcome) };
-        // From now on, every new read must see this index.
+        // A client now has an answer for `index`, so every later read must see the state at that index or a newer one.
         self.answered = self.answered.max(index);
         let sequence = asked.sequence;
         let check = self.complete_request((client, sequence), value.clone());

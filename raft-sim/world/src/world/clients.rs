@@ -52,7 +52,7 @@ impl QueuedRequest {
         self.text.strip_suffix(READ_MARK)?.strip_suffix('?')
     }
 
-    /// The text of the request for display, without the read mark.
+    /// The text of the request for display, without the control character (`READ_MARK`) that ends a read.
     pub(crate) fn shown(&self) -> &str {
         self.text.trim_end_matches(READ_MARK)
     }
@@ -320,8 +320,8 @@ impl Clients {
                 return Outcome::Nothing;
             }
             Answer::NotLeader { leader } => {
-                // Removed servers may hint at each other forever. So every second round of refusals ignores the hints,
-                // and tries all servers in order.
+                // Removed servers may name each other as leader forever. So the client alternates: it follows the hints
+                // for as many refusals as there are servers, then tries all servers in order.
                 let follows_hints = (this.refusals / servers).is_multiple_of(2);
                 this.refusals = this.refusals.wrapping_add(1);
                 let hint = leader.filter(|&leader| follows_hints && leader != server && this.silent != Some(leader));
@@ -359,7 +359,7 @@ impl Clients {
         self.on_the_way.remove(&number)
     }
 
-    /// Counts a message to or from this client. Returns the count, which selects the random draw for its delay.
+    /// Counts a message to or from this client. Returns the count, which seeds the random delay of that message.
     pub(crate) fn next_message(&mut self, client: u32) -> u64 {
         let this = self.get(client);
         this.messages += 1;

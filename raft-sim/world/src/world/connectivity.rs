@@ -48,14 +48,15 @@ impl<'a> Running<'a> {
 }
 
 impl<'a> Connections<'a> {
-    /// Returns `other` if both servers are running and can exchange messages. A running server is its own peer.
+    /// Returns `other` if both servers are running and can exchange messages. If `server` is running and equals
+    /// `other`, it is returned too.
     pub(crate) fn peer(&self, server: ServerId, other: ServerId) -> Option<Running<'a>> {
         let running = |id| *self.servers.get(index_of(id))?;
         let peer = running(server).and(running(other))?;
         (server == other || (self.delivers)(server, other) && (self.delivers)(other, server)).then_some(peer)
     }
 
-    /// Counts the voters of a configuration that are peers of `server` and for which `agree` is true.
+    /// Counts the voters of a configuration that can exchange messages with `server` and for which `agree` is true.
     pub(crate) fn tally(
         &self,
         server: ServerId,
@@ -65,7 +66,7 @@ impl<'a> Connections<'a> {
         configuration.tally(|voter| self.peer(server, voter).is_some_and(agree))
     }
 
-    /// Counts the voters that a server could lead.
+    /// Counts the voters that a server can exchange messages with. The count is 0 unless it leads or votes.
     fn voters_connected_to(&self, server: Running<'a>) -> Option<Tally> {
         // A follower's configuration may be outdated, so use that of the most up-to-date log it reaches (P§5.4.1).
         let mut newest = server;

@@ -204,7 +204,8 @@ impl World {
 
     pub(crate) fn schedule_wake_up(&mut self, node: usize) {
         let Node { server: Some(server), wake_up, clock, .. } = &mut self.nodes[node] else { return };
-        // Keep an earlier wake-up: `discard_stale_events` postpones it. This saves a queue entry per timer reset.
+        // If a wake-up is already queued for an earlier time, keep it: `discard_stale_events` postpones it when it
+        // comes up. This saves a queue entry per timer reset.
         if wake_up.waits || wake_up.at.is_some_and(|scheduled| scheduled <= clock.shows_at(server.earliest_wake_up())) {
             return;
         }

@@ -26,7 +26,8 @@ impl World {
         self.harm.as_ref()?.harm()
     }
 
-    /// The acknowledged writes that the check for harm has recorded.
+    /// The writes that servers have acknowledged since [`judge_harm`](Self::judge_harm) was called. The list
+    /// stops growing once a client has been harmed.
     #[doc(hidden)]
     pub fn acknowledged_writes(&self) -> &[Acknowledged] {
         self.harm.as_ref().map_or(&[], |judge| judge.acknowledged_writes())
@@ -45,7 +46,8 @@ impl World {
         let (Some(judge), Some(server)) = (&mut self.harm, self.nodes[node].server()) else { return };
         match (judge.first_effect(request), payload) {
             (Some(index), Payload::Command(command)) if self.options.sessions && index < entry.index => {
-                // If a snapshot covers the first entry, its term is unknown. The duplicate's term is an upper bound.
+                // A snapshot may cover the entry at which the request first took effect. Its term is then unknown, so
+                // use the duplicate's term, which is an upper bound.
                 let term = server.log().term_at(index).unwrap_or(entry.term);
                 judge.acknowledged_command(self.now, server.id(), EntryId { index, term }, command.clone());
             }
@@ -62,7 +64,8 @@ impl World {
         let write = Operation::decode(command).filter(|operation| !matches!(operation.wants(), Wanted::Read(_)));
         let request = write.filter(|write| write.client != DIRECT).map(|write| (write.client, write.sequence));
         let has_changed = node.store.digest() != digest_before;
-        // Each new request updates its session, so an unchanged state means that a duplicate was skipped.
+        // A new write always changes the state machine, at least its client's session. An unchanged state therefore
+        // means that the write was skipped as a duplicate.
         let is_skipped = self.options.sessions && request.is_some() && !has_changed;
         judge.applied(self.now, node.id, index, (write.is_some() && !is_skipped).then_some(command));
         if let Some(request) = request.filter(|_| has_changed) {

@@ -36,7 +36,8 @@ pub(crate) struct Pace {
     pub(crate) step_us: u64,
     /// The events that the server has yet to handle, oldest first.
     pub(crate) backlog: VecDeque<Work>,
-    /// The counter of the only valid `Due::Turn` event. Incrementing it cancels that event.
+    /// The number that a `Due::Turn` event must carry to be valid. Incrementing it cancels the scheduled handling of
+    /// the backlog's next item.
     pub(crate) turn: u32,
 }
 

@@ -56,7 +56,7 @@ impl Journal {
         self.observed = observed;
     }
 
-    /// Updates the pending causes, if recording is on.
+    /// Calls `note` to update the causes stored for pending messages, saves and timers, if event recording is on.
     pub(crate) fn link(&mut self, note: impl FnOnce(&mut PendingCauses)) {
         if self.observed {
             note(&mut self.links);
@@ -79,7 +79,7 @@ impl Journal {
         }
     }
 
-    /// Stores the error behind the latest record.
+    /// Stores the error of a refused input, under the number of the `InputRefused` record that was just added.
     pub(crate) fn attach_input_error(&mut self, error: InputError) {
         if self.observed {
             self.input_errors.push((self.count, error));

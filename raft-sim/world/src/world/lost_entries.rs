@@ -9,10 +9,10 @@ use crate::world::node::Node;
 
 /// The time for which replaced entries are reported, in microseconds.
 pub const LOST_SHOWN_US: u64 = 600_000;
-/// The maximum number of entries that are reported for one replacement, starting at its first index.
+/// The maximum number of overwritten entries that [`World::lost_entries`] reports for a server: the lowest ones.
 pub const LOST_SHOWN_MAX: usize = 64;
 
-/// The latest replacement in one server's log.
+/// The entries that a leader most recently overwrote in one server's log.
 #[derive(Clone, Debug)]
 pub(super) struct Replacement {
     server: ServerId,

@@ -103,7 +103,8 @@ pub struct World {
     /// The reads that servers have accepted and not answered yet. `reads_asked` counts all reads so far.
     pub(crate) reads: SortedMap<ReadId, PendingRead>,
     pub(crate) reads_asked: u64,
-    /// The counts of answered and refused reads, for goal expressions. They are not in the fingerprint.
+    /// The number of answered reads (`reads_refused` counts the refused ones), for the expressions of
+    /// docs/goals.md. Neither count is in the fingerprint.
     pub(crate) reads_answered: u64,
     pub(crate) reads_refused: u64,
     /// The value of the latest answered read. It is not in the fingerprint.

@@ -38,8 +38,8 @@ pub struct Node {
     pub(crate) clock: Clock,
 }
 
-/// A server's one valid `Due::WakeUp` event. Most timers are reset long before they expire, so the event may come up
-/// too early. It is then postponed.
+/// The scheduled `Due::WakeUp` event for a server's timers; at most one is valid. Most timers are reset long before
+/// they expire, so the event may be due before any timer is. It is then postponed.
 #[derive(Clone, Copy, Hash, Debug, Default)]
 pub(crate) struct WakeUp {
     pub(crate) generation: u32,

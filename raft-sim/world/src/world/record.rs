@@ -98,7 +98,7 @@ pub enum ReadError {
     LeadershipLost,
     /// The quorum or the leader did not answer within an election timeout.
     TimedOut,
-    /// The presumed leader that the server asked is not the leader.
+    /// The server forwarded the read to the presumed leader, which is not the leader.
     NotLeader,
     /// The server crashed.
     Crashed,

@@ -29,7 +29,8 @@ pub(crate) struct PendingRead {
 }
 
 impl World {
-    /// Passes a client's request to its server. `answered` is the index that a read must see.
+    /// Passes a client's request to its server. `answered` is the highest log index for which any client had an answer
+    /// when the request was sent. A read of an older state is stale.
     pub(crate) fn receive_request(
         &mut self,
         client: u32,
@@ -97,7 +98,7 @@ impl World {
         Ok(())
     }
 
-    /// Answers the request that waits for an index, once a server has applied an entry there.
+    /// Answers a client whose request was appended at `index`, now that the server has applied an entry there.
     pub(crate) fn answer_awaited(
         &mut self,
         node: usize,
@@ -149,7 +150,8 @@ impl World {
             self.send_answer(client, server, asked, Answer::Done { index, value });
             return check;
         }
-        // A direct answer arrives at once, so every new read must see this index.
+        // A read that an input passed straight to the server is answered at once, without a message. Every later read
+        // must therefore see the state at `index` or a newer one.
         self.answered = self.answered.max(index);
         check.and(self.complete_request((client, asked.sequence), value))
     }
@@ -186,7 +188,8 @@ impl World {
         }
     }
 
-    /// Ends the direct writes at a crashing server. They have no client, so no timeout would end them.
+    /// Ends the pending writes that inputs passed straight to a server that now crashes. They have no client, so no
+    /// timeout would end them.
     pub(crate) fn end_direct_writes(&mut self, node: usize) {
         let direct = self.nodes[node].awaited.values().filter(|awaited| awaited.client == DIRECT);
         let sequences: Vec<u64> = direct.map(|awaited| awaited.asked.sequence).collect();
@@ -236,7 +239,7 @@ impl World {
         self.send_answer(client, server, asked, Answer::NotLeader { leader });
     }
 
-    /// The leader that a refusal names. The option `wrong_hints_ppm` makes some hints wrong.
+    /// The leader that a server names in a "not leader" answer. The option `wrong_hints_ppm` makes some hints wrong.
     fn leader_hint(&self, client: u32, asked: Asked, leader: Option<ServerId>) -> Option<ServerId> {
         let address = |purpose| [self.seed, purpose, client.into(), asked.attempt.into()];
         let servers = self.nodes.len() as u64;

@@ -85,7 +85,7 @@ impl World {
             && self.nodes[node].server().is_some_and(is_due)
             && let Some(compact) = self.nodes[node].compact()
         {
-            // A server that refuses is asked again after its next step.
+            // If the server refuses to take the snapshot, it is asked again after its next step.
             let _ = self.step_server(node, compact, None);
         }
     }

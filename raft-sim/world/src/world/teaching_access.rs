@@ -1,4 +1,4 @@
-//! The access that figures and lessons need beyond the public API. The fields of a world stay private to this crate.
+//! Methods of `World` that figures and lessons need beyond the public API, so that its fields can stay private.
 
 use std::borrow::Cow;
 use std::num::NonZeroU8;

@@ -200,7 +200,8 @@ impl Tracer {
                 let written = self.written(id);
                 written.log_end = written.log_end.max(snapshot.last_included.index);
                 if restored {
-                    // Record the entries that the server kept after a leader's snapshot, even if it should not have.
+                    // Record the entries that are still in the log after installing a leader's snapshot, even if the
+                    // server should have discarded them.
                     for (from, entries) in server.log().between(Index::ZERO, server.log().last_index()) {
                         self.push(now, TraceEvent::Append(id, from, listed(&entries)));
                     }
@@ -317,7 +318,8 @@ impl Tracer {
         self.note(now, || TraceEvent::Acknowledge(server, entry));
     }
 
-    /// Records a read served at `index`. `answered` is the index that the read must see.
+    /// Records a read served from the state at `index`. `answered` is the highest log index for which any client had an
+    /// answer when the read was sent.
     pub(crate) fn read(&mut self, now: Time, server: ServerId, index: Index, answered: Index) {
         self.note(now, || TraceEvent::Read(server, index, answered));
     }
@@ -342,7 +344,7 @@ impl Tracer {
         self.note(now, || TraceEvent::GiveUp(which));
     }
 
-    /// Removes the line of a request that was refused at once, because a refused input must leave no trace.
+    /// Removes the trace line of a request that was refused at once, because a refused input must change nothing.
     pub(crate) fn take_back(&mut self, which: Which) {
         let asks = |line: &Line| matches!(line.fact, TraceEvent::Ask { which: asked, .. } if asked == which);
         if let Some(at) = self.lines.iter().rposition(asks) {

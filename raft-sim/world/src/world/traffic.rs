@@ -11,11 +11,11 @@ use crate::util::index_of;
 use crate::util::sorted_map::SortedMap;
 use crate::world::World;
 
-/// A failure of the traffic check.
+/// A report that a leader sent a follower the same data too often, on a link that lost nothing.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct ExcessTraffic {
-    /// The time at which the limit was exceeded.
+    /// The time at which `sent_bytes` exceeded [`FACTOR_MAX`](Self::FACTOR_MAX) times `lacked_bytes`.
     pub at: Time,
     /// The sender.
     pub leader: ServerId,
@@ -48,9 +48,9 @@ impl fmt::Display for ExcessTraffic {
 struct Stretch {
     /// The term, and the follower's incarnation.
     epoch: (Term, u32),
-    /// The first message number that counts. Earlier messages may be reactions to an earlier fault.
+    /// Messages with a lower number are not counted: they may repeat data because of an earlier loss or reordering.
     first_number: u64,
-    /// Entries by their index, and chunks by their snapshot's last index and their offset.
+    /// The distinct data received: `(index, None)` for an entry, `(last index, Some(offset))` for a snapshot chunk.
     pieces: BTreeSet<(Index, Option<u64>)>,
     sent_bytes: usize,
     lacked_bytes: usize,
@@ -79,7 +79,7 @@ impl Stretch {
     }
 }
 
-/// One direction of a link.
+/// The messages in flight and the bytes received in one direction of a link.
 #[derive(Clone, Debug, Default)]
 struct Direction {
     /// The numbers of the messages that were sent after the latest one that arrived.
@@ -96,7 +96,7 @@ impl Direction {
     }
 }
 
-/// The state of the check.
+/// The state of the check that leaders do not send the same data too often ([`World::check_traffic`]).
 #[derive(Clone, Debug, Default)]
 pub(super) struct Traffic {
     directions: SortedMap<(ServerId, ServerId), Direction>,
@@ -116,7 +116,7 @@ impl World {
         self.traffic.as_ref()?.excess
     }
 
-    /// Registers a message that is about to be sent.
+    /// Stores the number of a message that is about to be sent, so that a loss or reordering on its link is detected.
     pub(super) fn note_sent_traffic(&mut self, message: &Message) {
         if let Some(traffic) = &mut self.traffic {
             let direction = traffic.directions.get_or_insert_with(&(message.from, message.to), Direction::default);
@@ -124,7 +124,8 @@ impl World {
         }
     }
 
-    /// Counts a message on arrival, because only then is it certain that no earlier message was lost.
+    /// Adds a message's bytes to those that its receiver got, and stores the first excess. Bytes are counted on
+    /// arrival, because only then is it certain that no earlier message was lost.
     pub(super) fn count_traffic(&mut self, number: u64, message: &Message) {
         let Some(Traffic { directions, excess: excess @ None }) = self.traffic.as_deref_mut() else { return };
         let &Message { from, to, term, ref body } = message;

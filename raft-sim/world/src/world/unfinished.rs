@@ -84,7 +84,7 @@ impl World {
         }
     }
 
-    /// The time of a direct request. These are numbered from 1, in the order in which their inputs were applied.
+    /// The time of a write or read that an input passed straight to a server. `sequence` counts such inputs from 1.
     fn direct_request_time(&self, sequence: u64) -> Option<Time> {
         let direct = self.applied.iter().filter(|timed| {
             matches!(timed.input, Input::Propose { server: Some(_), .. } | Input::Read { server: Some(_), .. })

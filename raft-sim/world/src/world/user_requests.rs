@@ -14,7 +14,8 @@ impl World {
         &self.history.recent.list
     }
 
-    /// Starts tracking a request if it is the user's. For a direct request, `number` is its event record.
+    /// Starts tracking a request for display, unless it is a background client's. If an input passed the request
+    /// straight to a server, `number` is the number of that input's event record.
     pub(super) fn follow_request(&mut self, which: Which, server: ServerId, text: &str, reads: bool, number: u64) {
         if which.0 <= PERSON && self.journal.observed() {
             self.history.recent.asked(self.now, which, server, text, reads, number);

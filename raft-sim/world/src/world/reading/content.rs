@@ -26,8 +26,8 @@ pub enum Content {
         session: (u32, u64),
         /// The sender.
         server: ServerId,
-        /// `OK` or `NOT_LEADER`, as in D Fig. 6.1. The others are named after their [`Retry`](crate::Retry):
-        /// `REPLACED`, `UNKNOWN` and `NOT_READ`.
+        /// `OK` or `NOT_LEADER`, as in D Fig. 6.1; or `REPLACED`, `UNKNOWN` or `NOT_READ`, which mean the same as those
+        /// variants of [`Retry`](crate::Retry).
         status: &'static str,
         /// The value that was read.
         value: Option<String>,

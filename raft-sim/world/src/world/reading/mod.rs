@@ -37,7 +37,8 @@ pub enum MessageId {
     Server(u64),
     /// A message between a client and a server, by its number ([`UserRequest::number`](crate::UserRequest::number)).
     Client(u64),
-    /// The request or answer of a client that the record with this number reports, or a direct write or read.
+    /// A client's request or answer, by the number of the event record that reports it. The record may also be that of
+    /// an input that passes a write or read straight to a server.
     Event(u64),
 }
 

@@ -65,7 +65,8 @@ pub enum Flaw {
     Other { text: String },
 }
 
-/// Converts an event to reasons; none if Figure 2 does not cover it. `own` is the server's last entry before the step.
+/// Describes an event in the terms of the paper's Figure 2; empty if the figure does not cover it. `own` is the
+/// server's last log entry before it handled the message.
 pub fn of_event(event: &Event, own: EntryId) -> Vec<Reason> {
     let mut reasons =
         Vec::from_iter(of_term(event).or_else(|| of_election(event, own)).or_else(|| of_replication(event)));
@@ -183,7 +184,8 @@ pub fn of_accepted_entries(events: &[Event], leader_commit: u32, before: &Server
     reasons.into_iter().flatten().collect()
 }
 
-/// The reason why an acknowledgement advances no matchIndex or no commit index. raft-core has no event for either.
+/// Explains why a successful AppendEntries reply left the leader's matchIndex or commit index unchanged. raft-core
+/// reports no event in either case, so the reason is derived from the leader's state.
 pub fn of_idle_success(from: ServerId, acknowledged: Index, events: &[Event], leader: &Server) -> Option<Reason> {
     let Role::Leader(leading) = leader.role() else { return None };
     let reached = |id: ServerId| match leading.followers.iter().find(|follower| follower.id == id) {

@@ -34,7 +34,7 @@ pub(crate) enum Arrival {
 pub struct Reception {
     /// The time at which the receiver handles the message.
     pub at: Time,
-    /// The receiver before and after. `None` for a client.
+    /// The receiving server before and after it handles the message. `None` if the receiver is a client.
     pub receiver: Option<(Node, Node)>,
     /// The receiver's decisions, in order.
     pub steps: Vec<Step>,
@@ -42,7 +42,8 @@ pub struct Reception {
     pub sends: Vec<Content>,
     /// Whether some of `sends` must wait for a save.
     pub saves_first: bool,
-    /// The disabled rules that change this result. If there are any, the usual wording of a step may not hold.
+    /// The disabled rules that change how the receiver handles the message. If there are any, the sentences for `steps`
+    /// may be wrong, because they describe a correct server.
     pub disabled: Vec<Rule>,
     /// The decisions with all rules enabled, if disabled rules change the result.
     pub with_all_rules: Vec<Step>,
@@ -105,7 +106,8 @@ impl Reception {
         (Self { at: world.now, receiver, steps, sends, saves_first, disabled, with_all_rules }, copy)
     }
 
-    /// The data by which two receptions are compared: the serialized steps, and the resulting world's fingerprint.
+    /// The data that is compared to find out whether a disabled rule changes a delivery: the receiver's serialized
+    /// steps, and the fingerprint of the world afterwards.
     fn outcome(&self, result: &World) -> (Option<ValueTree>, u64) {
         (ValueTree::of(&self.steps).ok(), result.fingerprint())
     }
@@ -120,7 +122,8 @@ impl Node {
 impl World {
     fn deliver_arrival(&mut self, arrival: &Arrival) {
         match arrival.clone() {
-            // This cannot fail: the run accepted the input in this same state, or it delivers a message in flight.
+            // This cannot fail: the original run accepted the input in this same state, or the input delivers a message
+            // that is in flight.
             Arrival::Input(input) => drop(self.act(&input)),
             Arrival::ClientInFlight(number, message) => self.client_message_arrives(number, message),
             Arrival::Message(number, message) => self.receive(message.label(number), message),

@@ -7,7 +7,7 @@ use super::reason::{of_accepted_entries, of_event, of_idle_success};
 use super::{Content, Reason};
 use crate::world::record::{EventKind, Loss, Record};
 
-/// One step of a receiver.
+/// One thing that a server or client does while it handles a message.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[serde(untagged)]
 pub enum Step {
@@ -23,7 +23,8 @@ pub enum Step {
     },
 }
 
-/// Converts records to steps. `servers` is the receiver before and after; `None` for a crashed server or a client.
+/// Converts the event records of one delivery to the receiver's steps. `servers` is the receiver before and after the
+/// delivery; `None` for a crashed server or a client.
 pub(super) fn steps(content: &Content, records: &[&Record], servers: Option<(&Server, &Server)>) -> Vec<Step> {
     let records: Vec<&Record> = records.iter().copied().filter(|record| is_step(&record.happening)).collect();
     let as_record = |record: &Record| Step::Record { record: record.clone() };
@@ -70,7 +71,8 @@ fn fits_reasons(server: &Server) -> bool {
     server.current_term().0.max(server.log().last_index().0) < u64::from(u32::MAX / 2)
 }
 
-/// The reasons for an event. The list is empty if another step covers the event; `None` if Figure 2 does not cover it.
+/// Describes `event` in the terms of the paper's Figure 2. The list is empty if the description of another event
+/// includes this one. `None` if Figure 2 does not cover the event.
 fn in_figure_2(
     event: &Event,
     all: &[Event],
@@ -91,7 +93,7 @@ fn in_figure_2(
             Some(Vec::new())
         }
         (Event::ReplyIgnored { .. }, Body::PreVoteReply { .. }) => None,
-        // A `Reason` has one count, so it cannot express the two majorities of joint consensus.
+        // A `Reason` holds one count of votes or copies, so it cannot express the two majorities of joint consensus.
         (
             Event::VoteCounted { votes: tally, .. }
             | Event::Committed { reason: CommitReason::QuorumHolds { holders: tally }, .. },

@@ -26,7 +26,7 @@ impl Watch {
     }
 }
 
-/// The point at which the world reports a message to its `Watch`.
+/// The point on a message's way at which a replay captures it: in flight, or as its receiver handles it.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Seen {
     InFlight,
@@ -55,9 +55,9 @@ impl World {
 
     pub(crate) fn watch_client_message(&mut self, number: u64, message: &ClientMessage, seen: Seen) {
         let (own, records) = (MessageId::Client(number), self.journal.count());
-        // The watch may seek a message by the number of its event record. A request is sent just after its record, and
-        // an answer arrives just before its record. An outdated answer gets no record, so a later answer may match
-        // the same number and replace it.
+        // The sought message may be named by the number of its event record. A request is sent just after its record is
+        // added, and an answer arrives just before. An outdated answer adds no record, so the next answer matches the
+        // same number and replaces it in the watch.
         let id = match (message, seen) {
             _ if self.seeks(own) => own,
             (ClientMessage::Request { .. }, Seen::InFlight) if self.seeks(MessageId::Event(records)) => own,
@@ -69,7 +69,8 @@ impl World {
         self.catch(id, Content::of_client(message), Arrival::Client(number, message.clone()), seen);
     }
 
-    /// Captures a direct write or read, if the input that is about to be applied is the sought one.
+    /// Captures `input` as the sought message, if it passes a write or read straight to a server and will get the
+    /// sought record number.
     pub(crate) fn watch_input(&mut self, input: &Input) {
         let id = MessageId::Event(self.journal.count() + 1);
         if self.seeks(id)
