@@ -58,7 +58,7 @@ fn costs_at(history: &mut History, minute: u64) -> Costs {
 
 /// Asserts that a history uses at most `budget` bytes more than a plain `World`, with 25% slack for its size estimates.
 fn assert_memory_within(mut history: History, budget: usize) {
-    // Make the two comparable: stepping back discards most event records, and the plain world below records none.
+    // Discard most event records by stepping back. The plain world that this history is compared with records none.
     history.step_back();
     let mut plain = World::new(history.world().scenario()).unwrap();
     plain.observe(false);

@@ -51,13 +51,13 @@ unsafe impl GlobalAlloc for Counting {
     unsafe fn realloc(&self, block: *mut u8, layout: Layout, size: usize) -> *mut u8 {
         // Assume that the block moves, so that the peak includes both the old and the new one.
         count(size, layout.size());
-        // SAFETY: as above.
+        // SAFETY: the caller upholds the contract of `GlobalAlloc`, which is all that `System` requires.
         unsafe { System.realloc(block, layout, size) }
     }
 
     unsafe fn dealloc(&self, block: *mut u8, layout: Layout) {
         count(0, layout.size());
-        // SAFETY: as above.
+        // SAFETY: the caller upholds the contract of `GlobalAlloc`, which is all that `System` requires.
         unsafe { System.dealloc(block, layout) }
     }
 }
@@ -92,7 +92,7 @@ fn list(value: &str, times: usize) -> String {
 #[test]
 #[ignore = "slow"]
 fn json_needs_bounded_memory_per_byte() {
-    // To save time, use long lists for only some pairs of position and value. Each position and value still gets one.
+    // To save time, test each value as a long list at only one position in the JSON. Every position gets some value.
     check_lists(|place, value| value % PLACES == place);
 }
 

@@ -90,7 +90,7 @@ fn a_disabled_rule_gives_a_short_playable_counterexample() {
             assert!(title.contains(property.unwrap().name()), "{title}");
         }
         assert!(scenario.text.as_ref().unwrap().contains(" is violated: "), "{:?}", scenario.text);
-        // With the rule enabled, the same scenario has no violation.
+        // With all rules enabled, the same scenario has no violation.
         let mut kept = scenario.clone();
         kept.options.rules_off.clear();
         assert_eq!(violated(&kept, ends_us), None, "{rule}: the story breaks Raft itself");

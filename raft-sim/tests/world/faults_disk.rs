@@ -36,7 +36,7 @@ fn vote_after(written: u32, rules_off: Vec<Rule>) -> (u64, Option<ServerId>, u32
 fn the_term_and_the_vote_get_onto_the_disk_together_unless_that_rule_is_off() {
     assert_eq!(vote_after(0, vec![]), (0, None, 0));
     assert_eq!(vote_after(1, vec![]), (1, Some(S1), 1));
-    // `written` is capped at the number of pending pieces.
+    // `written` is capped at the number of disk writes that the pending save consists of.
     assert_eq!(vote_after(9, vec![]), (1, Some(S1), 1));
     let apart = || vec![Rule::TermAndVoteInOneWrite];
     assert_eq!(vote_after(1, apart()), (0, Some(S1), 1), "the vote of term 1 counts for term 0");
@@ -67,7 +67,7 @@ fn the_entries_of_one_write_get_onto_the_disk_one_by_one() {
     for written in 0..6 {
         let mut world = catching_up();
         world.apply(Input::Crash { server: S2, written }).unwrap();
-        // The first piece of the save is the term and vote, which are unchanged.
+        // The save's first disk write holds the term and vote, which are unchanged. Each later one holds an entry.
         let entries = u64::from(written.saturating_sub(1).min(3));
         assert_eq!(disk(&world, S2).log.last_index(), before.plus(entries), "{written} pieces");
         assert_eq!(disk(&world, S2).current_term, Term(1));

@@ -44,7 +44,7 @@ fn a_held_message_stops_and_continues_when_released() {
     assert_eq!((held.fate(), held.held_at(), held.ends_at()), (Fate::Held, Some(Time(11_000)), Time::LIMIT));
     world.apply(Input::Release { message: 1 }).unwrap();
     let goes_on = world.messages().find(|message| message.id() == 1).unwrap();
-    // The message continues as if it had been sent 89 ms later.
+    // The message was held for 89 ms, so it continues as if it had been sent that much later.
     assert_eq!((goes_on.fate(), goes_on.sent_at(), goes_on.ends_at()), (Fate::Arrives, Time(90_000), Time(110_000)));
     until(&mut world, 200_000);
     assert_eq!(delivered(&world, 1), [110_000]);

@@ -335,7 +335,7 @@ fn the_timers_that_are_shown_are_in_the_worlds_time() {
     assert!((5_000_000..=10_000_000).contains(&timer.deadline.0), "{timer:?}");
     assert_eq!(world.servers()[0].clock().shows(Time(500)), Time(1_001_000));
     until(&mut world, timer.deadline.0 - 1);
-    // S1 won long before that deadline, so it has no election timer.
+    // S1 became leader long before its timer's deadline, so it no longer has an election timer.
     assert!(server(&world, S1).is_leader());
     assert_eq!(world.servers()[0].election_timer(), None);
 }

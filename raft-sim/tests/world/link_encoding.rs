@@ -222,7 +222,7 @@ fn malformed_bytes_are_refused_with_their_offset() {
     let endless = [[1].as_slice(), &[0xff; 12]].concat();
     assert!(refused(&endless).starts_with("byte 11 is an invalid number"));
     assert!(refused(&[1, 0xfb, 0xff, 0x7f]).contains("is the word 262143; expected one of the"));
-    // The first of these decodes, but is not a scenario. The second announces a list longer than the input.
+    // The first input below decodes, but is not a scenario. The second announces a list longer than the input.
     assert_eq!(refused(&[1, 0]), "scenario is 0; expected an object");
     assert_eq!(refused(&[1, 0x84, 1, 0]), "byte 3 is a length of 16; expected one that fits in 1 bytes");
 }

@@ -65,7 +65,7 @@ fn a_branch_shares_the_marks_of_its_parent_up_to_the_fork() {
     history.advance(900_000, u64::MAX);
     assert_eq!(history.marks()[..2], parent[..2]);
     let own: Vec<_> = history.marks()[2..].iter().map(|mark| (mark.kind, mark.manual)).collect();
-    // S1 is down in this branch, so the scenario's restart of S1 is accepted too, besides its crash of S3.
+    // Three inputs are marked: the manual one, and the scenario's crash of S3 and restart of S1, which is down here.
     assert_eq!(own, [(Mark::Input, true), (Mark::Input, false), (Mark::Input, false)]);
     history.switch(0).unwrap();
     assert_eq!(history.marks(), parent);

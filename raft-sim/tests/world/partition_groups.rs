@@ -123,7 +123,7 @@ fn random_partition(seed: u64) -> World {
             _ => {}
         }
     }
-    // Let messages that had passed the cut arrive, and let a leader that has removed itself step down.
+    // Let messages that have already crossed the partition arrive, and let a leader that has removed itself step down.
     world.advance(140_000 + below(2) * below(SECOND_US), u64::MAX);
     world
 }

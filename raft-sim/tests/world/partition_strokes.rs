@@ -131,7 +131,7 @@ fn a_loop_that_stays_open_or_overshoots_means_its_server() {
 fn a_loop_can_collect_servers_that_are_not_neighbours() {
     check_generated(|hand, _, servers| {
         let meant: Vec<_> = (1..servers).filter(|&server| server == 1 || hand.number(0, 2) == 0).collect();
-        // The loop passes outside the ring at the chosen servers, and inside it at the others.
+        // The drawn loop passes outside the ring of servers at those in `meant`, and inside it at the others.
         let passing = |server: u32| {
             let distance = if meant.contains(&server) { 330.0 } else { 150.0 };
             [-0.4, -0.2, 0.0, 0.2, 0.4]

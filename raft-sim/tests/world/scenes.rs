@@ -146,8 +146,8 @@ fn figure_7_all_followers_end_with_the_leaders_log() {
     assert_eq!((scene.logs(), scene.commits(), scene.violated()), (vec![log; 7], vec![11; 7], None));
 }
 
-/// Checks stages (a) to (c), which the three scenes share. `committed` is S1's commit index in (c). With the rule
-/// enabled it is 0: S1 has restarted, and can commit only once an entry of its own term is on a majority.
+/// Checks stages (a) to (c) of Figure 8. `committed` is S1's commit index in (c). With all rules enabled it is 0: S1
+/// has restarted, and can commit only once an entry of its own term is on a majority.
 fn figure_8_up_to_c(scene: &mut Scene, committed: u64) {
     // "In (a) S1 is leader and partially replicates the log entry at index 2."
     let a = [vec![1, 2], vec![1, 2], vec![1], vec![1], vec![1]];
@@ -238,7 +238,7 @@ fn figure_10_two_majorities_elect_two_leaders_of_one_term_without_joint_consensu
     assert_eq!(violation.property, Property::ElectionSafety);
     assert_eq!((&violation.servers[..], &violation.terms[..]), (&[1, 5].map(ServerId)[..], &[Term(2)][..]));
 
-    // With the rule on, S5 needs a majority of the old servers as well (Figure 11).
+    // With all rules enabled, S5 needs a majority of the old servers as well (Figure 11).
     let mut with_rule = scenario;
     with_rule.options.rules_off.clear();
     let mut scene = Scene::of(with_rule);
@@ -279,7 +279,7 @@ fn two_single_server_changes_of_two_terms_need_not_overlap() {
     assert_eq!(violation.property, Property::LeaderCompleteness);
     assert_eq!((&violation.servers[..], &violation.indexes[..]), (&[ServerId(1)][..], &[Index(1)][..]));
 
-    // With the rule enabled, both changes are rejected.
+    // With all rules enabled, both membership changes are rejected.
     let mut with_rule = scenario;
     with_rule.options.rules_off.clear();
     let mut scene = Scene::of(with_rule);

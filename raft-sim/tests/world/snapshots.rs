@@ -80,7 +80,7 @@ fn with_snapshot_every_servers_take_them_by_themselves() {
     for round in 0..25 {
         write(&mut world, &[&format!("a={round}")]);
     }
-    // 26 entries with the no-op.
+    // The 25 writes and the leader's no-op make 26 entries, so the latest snapshot ends at index 20.
     assert_eq!([S1, S2, S3].map(|server| base(&world, server)), [20, 20, 20]);
     assert_eq!((value(&world, S3, "a"), world.violation()), (Some("24"), None));
     let never = led_by_s1(crate::common::calm_options());

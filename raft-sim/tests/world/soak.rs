@@ -213,14 +213,14 @@ fn servers_that_break_a_rule_are_found_out() {
             Rule::CommitOnlyWhatWasVerified => {}
             // These rules protect liveness, so disabling them violates no safety property.
             Rule::CandidateYieldsToLeader | Rule::TimerResetOnlyByLeaderOrVote | Rule::PreVoteIsNoContact => {}
-            // Random faults expose these too rarely. They have scripted tests in tests/core/tests/rules.rs.
+            // Random faults expose these rules too rarely. They have scripted tests in tests/core/tests/rules.rs.
             Rule::AppendReplyTermChecked
             | Rule::OverwrittenWriteMarksNothing
             | Rule::TermAndVoteInOneWrite
             | Rule::AckBoundedByLog => {}
             // These runs have no clock drift, and a missing vote only delays an election.
             Rule::LeaseRespectsDrift | Rule::PromotedLearnerVotes => {}
-            // Random faults expose these too rarely as well.
+            // Random faults too rarely cause a violation when one of these rules is disabled.
             Rule::ProgressFreshOnReAdding | Rule::LeaseEndsWithTransfer | Rule::OwnTermCommitBeforeChange => {}
             // The later rules concern snapshots, membership changes and reads, so they need runs with those features.
             _ if rule > Rule::CommitOnlyWhatWasVerified => {

@@ -147,7 +147,7 @@ fn a_wall_that_lets_some_through_stops_about_as_many_as_it_is_set_to() {
         for step in 0..100_u32 {
             let seen = world.event_count();
             if moved {
-                // Moving the wall re-evaluates the messages in flight, which must not change their fates.
+                // Moving the wall re-evaluates the messages in flight, which must not change which of them it blocks.
                 let by = step % 2;
                 world.apply(Input::Wall { wall: 1, ax: 5_501 - by, ay: 5_000, bx: 7_500, by: 3_001 - by }).unwrap();
             }

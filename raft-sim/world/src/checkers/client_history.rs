@@ -31,7 +31,7 @@ pub struct Linearizability {
     /// operations stop constraining its later ones. If this is 0, either all answers so far are linearizable, or
     /// the run's violation reports the first answer that is not.
     pub undecided: u64,
-    /// The time of the first such unfinished search.
+    /// The time at which a search for a linearization was first too large to finish.
     pub undecided_since_us: Option<Time>,
 }
 
@@ -62,7 +62,7 @@ pub struct ClientHistory {
     /// For each operation that is pending or ended without an answer: its key, and its number in that key's history.
     open: SortedMap<Which, (String, u64)>,
     limits: Limits,
-    /// The first violation in the form that the first release reported. Fingerprints hash this form.
+    /// The first violation, worded as in the project's first release. A run's fingerprint hashes this wording.
     released: Option<Box<Violation>>,
     direct: u64,
     /// Whether keys start with unknown values.

@@ -125,7 +125,7 @@ impl Checkers {
             move |server| !disks.hold(server, EntryId { index, term })
         };
         let is_lost = |index: Index| members.tally(lacks(index)).reached();
-        // In a handwritten initial state, the committed entries need not be on enough disks.
+        // A handwritten initial state may have committed entries on too few disks. If so, check only later entries.
         let (mut kept, mut lost) = (if self.durable_at_start { Index::ZERO } else { self.begun }, self.chain.last());
         if lost <= kept || !is_lost(lost) {
             return Ok(());

@@ -99,7 +99,7 @@ pub(super) struct CommittedLog {
 /// Looks up `index` in a run-length encoded list of (first index, value) pairs.
 #[inline]
 fn at<T>(runs: &[(Index, T)], index: Index) -> Option<&T> {
-    // Most lookups are in the last run.
+    // Most lookups are for recent indexes, which the last pair covers.
     let upto = match runs.last() {
         Some(&(from, _)) if from <= index => runs.len(),
         _ => runs.partition_point(|&(from, _)| from <= index),
@@ -204,7 +204,7 @@ pub(super) struct OwnLog {
     /// The log is known to equal the committed log up to this index.
     agrees: Index,
     last: Index,
-    /// The terms after `agrees`, run-length encoded as (first index, term). The first run may start earlier.
+    /// The terms after `agrees`, run-length encoded as (first index, term). The first pair may start before that.
     terms: Vec<(Index, Term)>,
     /// The hash of the whole log.
     whole: u64,
@@ -284,7 +284,7 @@ impl OwnLog {
         true
     }
 
-    /// Advances `agrees` to the last matching entry, given that the logs differ at `index`. Always returns false.
+    /// Advances `agrees` to the last entry shared with the committed log, which differs at `index`. Returns false.
     #[inline(never)]
     fn find_divergence(&mut self, index: Index, chain: &CommittedLog) -> bool {
         let behind = (self.agrees.0 + 1..index.0).map(Index);
@@ -297,7 +297,7 @@ impl OwnLog {
     #[inline]
     pub(super) fn agrees_upto(&mut self, index: Index) {
         self.agrees = index;
-        // Drop the runs of terms that end at or before `index`, except the last run.
+        // Drop the (first index, term) pairs whose entries all lie at or before `index`, but keep the last pair.
         if let [_, (second, _), ..] = self.terms[..]
             && second <= index.next()
         {

@@ -61,7 +61,7 @@ impl Checkers {
             Promise::Vote(_) => Index(u64::MAX),
         };
         // Fast path: the server has sent in this term before, has saved the term, and acknowledges only saved entries.
-        // A vote always takes the slow path, because of its `u64::MAX` above.
+        // A vote always takes the slow path, because it sets `acknowledged` to `u64::MAX`.
         let keeps = shadow.term == term
             && shadow.sent_term == term
             && disk.current_term == term

@@ -8,14 +8,14 @@ const CHARACTERS_BEFORE: usize = 20;
 /// The part of each long value that is shown.
 #[derive(Clone, Copy)]
 pub(super) enum Excerpt {
-    /// The end, where appends differ.
+    /// The last characters, because values that grow by appends differ there.
     End,
     /// The characters from this offset on.
     From(usize),
 }
 
 impl Excerpt {
-    /// Chooses the excerpt: the end, or the first difference if two different values have the same end.
+    /// Chooses the part of `values` to show: their ends, or the first difference if two different ones end alike.
     pub(super) fn for_values(values: &[&str]) -> Self {
         for (at, one) in values.iter().enumerate() {
             if let Some(other) =

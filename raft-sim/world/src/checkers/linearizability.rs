@@ -92,7 +92,7 @@ pub(crate) enum Verdict {
     Ok,
     /// These operations contradict each other. The last is the read that was just answered.
     Violated(Vec<ClientOperation>),
-    /// The search reached a limit.
+    /// The search for a linearization reached a limit of work or memory, so there may be a violation.
     Undecided,
 }
 

@@ -53,7 +53,7 @@ impl Checkers {
         if index > Index::ZERO && shadow.log.is_committed_upto(index, &self.chain) {
             return Ok(());
         }
-        // The recorded log does not contain `base`, so rebuild the record from `log`.
+        // The checkers' copy of the server's log lacks the snapshot's last entry, so rebuild the copy from `log`.
         shadow.configurations.clear();
         shadow.log = OwnLog::committed_upto(index, &self.chain);
         for (first, entries) in log.between(Index::ZERO, log.last_index()) {

@@ -183,7 +183,7 @@ pub struct Checkers {
     on: bool,
     /// Whether to check that leaders count replicas only for entries of their own term.
     own_term_commit: bool,
-    /// Whether a later snapshot ends among the entries that only an initial snapshot covers.
+    /// Whether a snapshot in a trace ends at an entry that is known only from an initial snapshot.
     has_snapshot_in_gap: bool,
     examined: Examined,
 }

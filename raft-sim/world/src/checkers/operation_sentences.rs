@@ -13,7 +13,7 @@ pub(super) fn describe(operations: &[ClientOperation]) -> String {
 pub fn describe_with_names(operations: &[ClientOperation], name: &dyn Fn(u32) -> String) -> String {
     let excerpt = Excerpt::for_values(&operations.iter().map(ClientOperation::text).collect::<Vec<_>>());
     let Some((read, earlier)) = operations.split_last() else { return String::new() };
-    // If the read returned an overwritten value, it does not matter when the long-running operations ended.
+    // The text says when long operations ended, unless the read returned an overwritten value: then it is irrelevant.
     let needs_ends = replacement(read, earlier).is_none();
     let mut text = String::new();
     for (at, operation) in operations.iter().enumerate() {
@@ -66,7 +66,7 @@ fn remark_on_value(read: &ClientOperation, earlier: &[ClientOperation], excerpt:
     }
     if let Some((old, new)) = replacement(read, earlier) {
         let mut remark = "That value had already been replaced. ".to_owned();
-        // The times of two overlapping writes do not give their order.
+        // The two writes may overlap, so their times do not show which came first. Cite the read that does.
         if old.is_read() && !new.is_read() {
             let (key, old, new) = (&read.key, excerpt.of(value), excerpt.of(new.text()));
             remark += &format!("The earlier read shows that {key}={old} took effect before {key}={new} began. ");

@@ -9,7 +9,7 @@ use crate::util::fingerprint::Fingerprint;
 use crate::util::index_of;
 
 impl Checkers {
-    /// Hashes the cluster-wide records, with server ids mapped by `number_of`. Omits data that only words a violation
+    /// Hashes the cluster-wide records, with server ids mapped by `number_of`. Omits data used only in violation texts
     /// (which server had an entry first) and derived data (the digests of the state machines).
     pub(crate) fn hash_records(&self, number_of: impl Fn(ServerId) -> u64, hasher: &mut Fingerprint) {
         for (term, leadership) in self.leaderships.iter() {

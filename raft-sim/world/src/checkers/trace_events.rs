@@ -16,11 +16,11 @@ use crate::util::index_of;
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[doc(hidden)]
 pub enum ConfigurationFrom {
-    /// When it appends the entry (D§4.1).
+    /// A server uses a configuration as soon as it appends the entry (D§4.1).
     Append,
-    /// When its commit index reaches the entry.
+    /// A server uses a configuration once its commit index reaches the entry.
     Commit,
-    /// When it applies the entry, as in etcd/raft and raft-rs.
+    /// A server uses a configuration once it applies the entry, as in etcd/raft and raft-rs.
     Apply,
     /// As `Apply`, in a trace without `apply` events: the latest committed change may still be pending.
     UnobservedApply,

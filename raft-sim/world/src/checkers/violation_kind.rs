@@ -21,7 +21,8 @@ macro_rules! kinds {
         }
 
         impl ViolationKind {
-            /// The text in the first release's wording. Inlined, so each call site keeps only its own template.
+            /// The `Violation::text` for this kind, worded as in the first release. Inlined, so each call site keeps
+            /// only its own template.
             #[inline(always)]
             pub(super) fn released(self, servers: &[ServerId]) -> String {
                 match self {
@@ -29,7 +30,7 @@ macro_rules! kinds {
                 }
             }
 
-            /// The inverse of `released`.
+            /// Parses a `Violation::text` back into the kind that `released` formatted.
             pub(super) fn read(text: &str, servers: &[ServerId]) -> Option<Self> {
                 $(if let Some([$($field),*]) = numbers_in(text, $released, servers) {
                     return Some(Self::$kind { $($field: Number::from_u64($field)?),* });

@@ -138,8 +138,8 @@ impl MessageSignature {
         Self { kind, from, to, term, place, size, more }
     }
 
-    /// The similarity to another signature: 0 if kind, sender or receiver differ. Otherwise 3 if they are equal, 2 if
-    /// `place` and `size` match, and else 1.
+    /// The similarity to another signature: 0 if kind, sender or receiver differ. Otherwise 3 if all fields are equal,
+    /// 2 if `place` and `size` match, and else 1.
     #[must_use]
     pub fn likeness(&self, other: &Self) -> u8 {
         if (self.kind, self.from, self.to) != (other.kind, other.from, other.to) {

@@ -40,9 +40,9 @@ enum Ending {
 }
 
 impl Shrunk {
-    /// Assigns evenly spaced times to the steps. Each message is in flight until its step; one without a step is lost
-    /// half a step after it was sent. Returns `None` if the timed run misses the goal or violates another property,
-    /// which would be a bug in this crate.
+    /// Assigns evenly spaced times to the steps. A message stays in flight until a step delivers or drops it. If none
+    /// does, it is lost half a step after it was sent. Returns `None` if the timed run misses the goal or violates
+    /// another property, which would be a bug in this crate.
     ///
     /// # Errors
     /// Names the first field of the search configuration that is out of range.
@@ -117,13 +117,13 @@ impl Timetable {
     }
 }
 
-/// The timed run of a counterexample.
+/// Replays the steps of a counterexample in an ordinary simulation, at evenly spaced times.
 pub(super) struct TimedRun {
     pub(super) world: World,
     /// The remaining steps.
     table: Timetable,
     step_us: u64,
-    /// The ID of the latest message whose fate has been scheduled.
+    /// The ID of the latest message whose arrival or loss has been scheduled.
     seen: u64,
     /// Messages that are to be lost, and when.
     lost: Vec<(Time, u64)>,

@@ -108,7 +108,7 @@ impl State {
     }
 }
 
-/// The result of expanding the states of a chunk.
+/// The result of taking every possible step from a chunk (a batch of states).
 #[derive(Clone, Debug)]
 pub struct Expanded {
     /// The number of steps taken.
@@ -121,7 +121,7 @@ pub struct Expanded {
     violation: Option<Vec<u8>>,
 }
 
-/// The merged results of a level's chunks so far. The default is empty.
+/// The merged results so far of expanding the states at one search depth. The default is empty.
 #[derive(Clone, Debug, Default)]
 pub struct Level {
     fresh: SegmentedSet,
@@ -136,7 +136,7 @@ pub struct Level {
 pub struct Tally {
     /// The number of steps up to which all runs were checked.
     pub depth: u32,
-    /// The number of states at that depth that were expanded, and the total number of states at that depth.
+    /// Progress beyond `depth`: how many of the states at `depth` have been expanded, and how many there are.
     pub beyond: (u64, u64),
     /// The number of states visited, including repeated visits.
     pub all: u64,
@@ -154,13 +154,13 @@ pub struct Exhaustive {
     begin: State,
     depth: u32,
     seen: SegmentedSet,
-    /// The paths to the states of the latest level, each of `depth` bytes.
+    /// The steps that lead to each state at the current depth, as `depth` bytes per state.
     frontier: Paths,
     all: u64,
 }
 
 impl Exhaustive {
-    /// The maximum number of states in a chunk.
+    /// The maximum number of states in a chunk, the batch that one call of `expand` handles.
     pub const CHUNK: u64 = 256;
 
     /// Creates a search at the initial state.
@@ -184,7 +184,7 @@ impl Exhaustive {
         &self.small
     }
 
-    /// The chunks of the next level; empty if no state is left to expand.
+    /// Splits the states at the current depth into batches for `expand`. Empty if no state is left to expand.
     #[must_use]
     pub fn chunks(&self) -> Vec<Range<u64>> {
         (0..self.frontier.count().div_ceil(Self::CHUNK))
@@ -253,7 +253,7 @@ impl Exhaustive {
         self.seen.extend(level.fresh);
     }
 
-    /// Searches the next level on the current thread. Returns a violating run, if it finds one.
+    /// Searches one step deeper, on the current thread. Returns a violating run, if it finds one.
     pub fn deepen(&mut self) -> Option<Shrunk> {
         let mut level = Level::default();
         for chunk in self.chunks() {

@@ -4,7 +4,7 @@ use super::coverage::Seen;
 
 /// The number of segments.
 const PARTS: usize = 64;
-/// The number of equal shares into which the hash space is divided.
+/// The number of equal shares of the hash space. Each segment of the set owns a different number of them.
 const SHARES: usize = PARTS * PARTS + PARTS * (PARTS - 1) / 2;
 
 /// The segment that owns each share. The first segment owns 64 shares and the last 127. A `HashSet` doubles its
@@ -85,7 +85,7 @@ mod tests {
                 assert!((13..=17).contains(&per_hash(&parts)), "{} bytes of each of {number}", per_hash(&parts));
             }
         }
-        // The bound also holds when many hashes are added at once.
+        // A hash still takes 13 to 17 bytes when many are added at once.
         for more in [50_000, 200_000, 400_000] {
             let (mut large, mut fresh) = (parts.clone(), SegmentedSet::default());
             assert!(hashes(1_000_000, 1_000_000 + more).all(|hash| fresh.insert(hash)));

@@ -66,12 +66,12 @@ impl Read for Bounds {
     }
 }
 
-/// An exhaustive search that runs in slices. Its result equals that of a search whose chunks run in parallel.
+/// An exhaustive search that runs in short slices on one thread. Its result equals that of a parallel search.
 #[derive(Debug)]
 pub struct IncrementalSearch {
     search: Exhaustive,
     level: Level,
-    /// The remaining chunks of the level.
+    /// The batches of states that remain to be expanded at the current depth.
     chunks: vec::IntoIter<Range<u64>>,
     depth: u32,
     memory: u64,
@@ -91,7 +91,7 @@ impl IncrementalSearch {
         Ok(Self { search, level: Level::default(), chunks, depth, memory, ended: None })
     }
 
-    /// Expands at most `chunks` chunks. Stops early at the end of a level.
+    /// Expands at most `chunks` batches of states. Stops early once the current depth is complete.
     pub fn advance(&mut self, chunks: u32) {
         for _ in 0..chunks {
             if self.ended.is_some() {

@@ -1,6 +1,6 @@
 //! Stores the paths to many states, at one byte per step.
 
-/// A list of paths of equal length. It grows in blocks, because reallocating one vector would briefly need both copies.
+/// A list of equally long step sequences. It grows in blocks, because reallocating one vector briefly needs two copies.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Paths {
     blocks: Vec<Vec<u8>>,
@@ -31,7 +31,7 @@ impl Paths {
         self.count
     }
 
-    /// The allocated bytes. This is called after every chunk, so it multiplies instead of summing the equal blocks.
+    /// The allocated bytes. All blocks have the same capacity, so this frequent call need not visit each.
     pub(super) fn bytes(&self) -> u64 {
         self.blocks.first().map_or(0, |block| (self.blocks.len() * block.capacity()) as u64)
     }

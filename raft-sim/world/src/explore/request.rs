@@ -100,7 +100,7 @@ impl SearchRequest {
         }
         let mut search = Search::new(self.seed, configs)?;
         (search.shares, search.goal) = (self.shares, self.goal.clone());
-        // In scenario version 1, a heartbeat carries the entry that removes a follower's conflict. That hides the harm.
+        // In scenario version 1, heartbeats replace a follower's stale entry, so disabling this rule does no harm.
         if self.rules_off.contains(&Rule::CommitOnlyWhatWasVerified) {
             search.harm_version = 2;
         }

@@ -30,7 +30,7 @@ pub struct Shrunk {
     pub replays: u64,
 }
 
-/// The maximum number of steps for which removing every pair is tried.
+/// Shrinking tries to remove every pair of steps only in runs of at most this length.
 const PAIRS_AT_MOST: usize = 60;
 /// When three timeouts are removed, the third is at most this number of timeouts after the second.
 const TRIPLES_WITHIN: usize = 6;
@@ -232,7 +232,7 @@ impl Shrinking<'_> {
         }
     }
 
-    /// Renumbers the servers of each kind in order of appearance, if the result stays the same.
+    /// Renumbers interchangeable servers in order of appearance, if the run still reaches its goal in as many steps.
     fn renumber(&mut self) {
         let voters = self.sim.config().servers;
         let mut order: Vec<ServerId> = Vec::new();

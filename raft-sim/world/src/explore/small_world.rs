@@ -68,7 +68,7 @@ impl SmallWorld {
         Ok(config)
     }
 
-    /// Whether heartbeat rounds affect the state. They do if a server can lead the same term twice.
+    /// Whether the state hash must include heartbeat round numbers. It must if a server can lead the same term twice.
     pub(super) fn rounds_count(&self) -> bool {
         [Rule::TermPersisted, Rule::VotePersisted].iter().any(|rule| self.rules_off.contains(rule))
     }

@@ -318,7 +318,8 @@ mod tests {
         lose_all(&mut wrote);
         assert_ne!(of(&leads, true), of(&wrote, true));
         let mut sent = leads.clone();
-        // The first heartbeat probes each follower, which changes the leader's state. The second only raises the round.
+        // The first heartbeat probes each follower, which changes the leader's state. The second only raises the
+        // leader's count of heartbeat rounds.
         sent.perform(&Action::Heartbeat(S1)).unwrap();
         lose_all(&mut sent);
         let mut again = sent.clone();

@@ -65,7 +65,7 @@ pub(crate) struct Chooser {
     /// Whether each link is cut, indexed by sender and receiver.
     cut: Vec<bool>,
     servers: usize,
-    /// For the macro strategy: the remaining moves, with the next one last.
+    /// For `Strategy::Macro`: the remaining steps of the planned sequence, with the next one last.
     moves: Vec<Move>,
     /// For the priorities strategy: the priority of each link. `changes` holds the steps at which one changes.
     priorities: Vec<u32>,
@@ -74,7 +74,7 @@ pub(crate) struct Chooser {
     flying: Vec<u32>,
 }
 
-/// One step of a macro move.
+/// One step of a planned sequence, such as an election or a replication round.
 #[derive(Clone, Debug)]
 enum Move {
     Do(Action),
@@ -282,7 +282,7 @@ impl Chooser {
         (!voters.is_empty()).then_some(Action::SetMembers { leader, voters, learners, catch_up })
     }
 
-    /// Takes the next step of a macro move. Single steps are sometimes inserted between moves.
+    /// Takes the next step of a planned sequence, such as an election. Single steps may come between sequences.
     fn macro_step(&mut self, sim: &mut SteppedWorld) -> Option<Action> {
         while let Some(next) = self.moves.pop() {
             let done = match next {
@@ -309,7 +309,7 @@ impl Chooser {
         if self.rng.permille(SINGLE_PERMILLE) {
             return self.weighted_step(sim);
         }
-        // Between macro moves, perform a server action such as a crash, with the configuration's weights.
+        // Before the next planned sequence, maybe perform a server action such as a crash, chosen by weight.
         let mut weights = self.weights;
         for class in [DELIVER, DROP, DUPLICATE, TIME_OUT, HEARTBEAT, PROPOSE] {
             weights[class] = 0;
@@ -323,7 +323,7 @@ impl Chooser {
         None
     }
 
-    /// A message left over from macro moves: a reply from a term older than its receiver's, or any older message.
+    /// Picks a message that earlier sequences left in flight: a reply from a past term of its receiver, or any old one.
     fn late(&mut self, sim: &SteppedWorld) -> Option<u32> {
         let is_stale_reply = |sent: &InFlight| {
             let message = sent.message();
@@ -379,7 +379,7 @@ impl Chooser {
         sim.config().servers().filter(|&server| server != one && self.rng.permille(often)).collect()
     }
 
-    /// Plans a round: `one`'s requests reach `asked`, and the replies of `answer` return. Moves are pushed in reverse.
+    /// Plans a round trip: `one`'s requests reach `asked`, and the servers in `answer` reply. `moves` is a stack.
     fn round(&mut self, one: ServerId, asked: &[ServerId], answer: &[ServerId], election: bool) {
         self.moves.extend(answer.iter().map(|&from| Move::Bring { from, to: one, election }));
         self.moves.extend(asked.iter().map(|&to| Move::Bring { from: one, to, election }));
@@ -461,16 +461,16 @@ const MEMBERS: usize = 11;
 const CLOCK: usize = 12;
 const WAIT: usize = 13;
 
-/// The chance of a single step before the next macro move, in thousandths.
+/// The chance of a single random step before the next planned sequence of `Strategy::Macro`, in thousandths.
 const SINGLE_PERMILLE: u32 = 120;
 
-/// The maximum chance of a server action, such as a crash, before the next macro move, in thousandths.
+/// The maximum chance of a server action, such as a crash, between two planned sequences, in thousandths.
 const BETWEEN_PERMILLE_MAX: u32 = 300;
 
-/// The chance that a late message arrives before the next macro move, in thousandths.
+/// The chance that an old message arrives between two planned sequences of `Strategy::Macro`, in thousandths.
 const LATE_PERMILLE: u32 = 250;
 
-/// The chances that a macro move isolates a leader or transfers leadership, in thousandths.
+/// The chances that `Strategy::Macro` plans to isolate a leader or to transfer leadership, in thousandths.
 const ISOLATION_PERMILLE: u32 = 120;
 const TRANSFER_PERMILLE: u32 = 120;
 

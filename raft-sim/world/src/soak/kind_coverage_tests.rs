@@ -18,7 +18,7 @@ use crate::soak::random_faults::{Intensities, random_inputs};
 use crate::world::World;
 use crate::world::record::{EventKind, Loss, ReadError, Retry};
 
-/// Defines a name for each kind, and the list of all names. An unlisted kind is a compile error.
+/// Defines a function that names each kind of input or event, and a list of the names. A missing kind does not compile.
 macro_rules! kinds {
     ($list:ident, $kind:ident: $of:ty { $($pattern:pat => $name:literal,)* }) => {
         const $list: &[&str] = &[$($name),*];
@@ -113,7 +113,7 @@ kinds!(HAPPENINGS, happening_kind: EventKind {
     EventKind::Violated { .. } => "violated",
 });
 
-/// The table's column headings, one for each group of runs.
+/// The column headings of the tables in fault-coverage.md, one for each group of runs.
 const COLUMNS: [&str; 4] = ["swarm", "hunt", "by number", "beyond"];
 const SWARMS: u64 = 30;
 const HUNTS: u64 = 120;

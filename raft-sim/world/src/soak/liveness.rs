@@ -23,11 +23,11 @@ pub struct QuietPeriod {
 /// The time from the start of a quiet period until each progress condition held, in microseconds.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 pub struct Progress {
-    /// There is a leader, and no running voter has a newer term.
+    /// The time until there was a leader, and no running voter had a newer term.
     pub leader_us: u64,
-    /// All client requests that were in progress at the start have ended.
+    /// The time until all client requests that were in progress at the start of the quiet period had ended.
     pub answered_us: u64,
-    /// All members have applied every entry that was committed at the start.
+    /// The time until all members had applied every entry that was committed at the start of the quiet period.
     pub agreed_us: u64,
 }
 

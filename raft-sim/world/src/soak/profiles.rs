@@ -60,7 +60,7 @@ impl Planned {
         let owed = QuietPeriod::requires_progress(&self.scenario.options);
         let mut world = World::new(self.scenario.clone())?;
         world.observe(false);
-        // Servers of version 1 are known to fail this check.
+        // Skip the check for excess traffic in scenarios of version 1, whose servers are known to fail it.
         if self.scenario.version > Scenario::VERSION {
             world.check_traffic();
         }
@@ -207,7 +207,7 @@ impl Swarm {
             client_retries: client_keys > 0 || self.is(45),
             wrong_hints_ppm: self.one_of(46, &[0, 0, 200_000]) as u32,
             entries_per_append_max: self.one_of(5, &[3, 8, 64]) as u32,
-            // With a smaller window, a follower on a slow, lossy link could not catch up within a quiet period.
+            // With a lower limit, a follower on a slow, lossy link could not catch up within a quiet period.
             entries_in_flight_max: self.one_of(6, &[64, 256]) as u32,
             eager_commit: self.is(7),
             snapshot_chunk_bytes: self.one_of(8, &[20, 65_536]) as u32,

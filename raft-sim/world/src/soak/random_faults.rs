@@ -43,7 +43,7 @@ pub struct Intensities {
     pub transfer_every_us: u64,
     /// Messages that are held for the duration of a fault. Each is the latest one in one direction of a link.
     pub hold_every_us: u64,
-    /// Walls across the stage. Servers are moved to random positions at the same rate.
+    /// Walls: lines in the plane of the servers that block the links they cross. Servers move at the same rate.
     pub wall_every_us: u64,
     /// Writes by the user's client, in addition to those of the background clients.
     pub propose_every_us: u64,
@@ -80,7 +80,7 @@ pub struct Intensities {
     pub bad_ppm_max: u32,
     /// Maximum message delay on a bad link, excluding the exponential tail.
     pub bad_delay_us_max: u64,
-    /// Maximum mean of that tail. Some bad links deliver their messages in order.
+    /// Maximum mean of a bad link's additional, exponentially distributed delay. Some bad links deliver in order.
     pub bad_delay_tail_us_max: u64,
     /// Minimum message delay of a restored link.
     pub delay_us_min: u64,

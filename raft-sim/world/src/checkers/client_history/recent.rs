@@ -30,7 +30,7 @@ pub struct UserRequest {
     pub number: u64,
     /// The server that sent or receives the latest message.
     pub server: ServerId,
-    /// The leader that a refusal names.
+    /// The leader that the server named when it refused the request.
     pub leader: Option<ServerId>,
     /// The time at which the latest message was sent.
     pub sent_us: Time,
@@ -76,7 +76,7 @@ pub enum RequestMessage {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct RecentRequests {
     pub(crate) list: Vec<UserRequest>,
-    /// Whether the list may exceed `KEPT`. A teaching figure sets this, and removes the finished requests itself.
+    /// Whether `list` may exceed `KEPT`. A teaching figure sets this, and removes the finished requests itself.
     pub(crate) keeps_all: bool,
 }
 

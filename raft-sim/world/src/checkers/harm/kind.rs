@@ -67,7 +67,7 @@ pub enum HarmKind {
     WentBack {
         /// The server.
         server: ServerId,
-        /// The latest command that it undid.
+        /// The latest command whose effect the state machine lost.
         command: String,
     },
     /// Two servers won the same term.

@@ -81,7 +81,7 @@ impl HarmJudge {
         &self.acknowledged
     }
 
-    /// The bytes that a clone does not share, roughly. They grow with the number of applied entries.
+    /// The approximate size of a clone in bytes, without shared data. It grows with the number of applied entries.
     pub(crate) fn own_bytes(&self) -> usize {
         self.first.len() * size_of::<(Index, ServerId, Applied)>()
             + self.acknowledged.len() * size_of::<Acknowledged>()

@@ -1,4 +1,4 @@
-//! Reduces a history without an order to the operations that contradict each other.
+//! Reduces a history that is not linearizable to the operations that contradict each other.
 //!
 //! An operation is irrelevant if the history still has no order once the operation is relaxed. A relaxed read is
 //! omitted. A relaxed write or append is optional. If a remaining read shows its text, it may also take effect at any
@@ -9,13 +9,13 @@ use super::problem::{Failure, Item, Problem, Work};
 use super::search::find_order;
 use super::{ClientOperation, NEVER, OperationKind, occurrences};
 
-/// The maximum number of operations in an explanation. A larger contradiction is cut to its latest operations.
+/// The maximum number of operations that a violation names. If more contradict each other, the latest are named.
 const NAMED_MAX: usize = 16;
 
 /// The operations that contradict the read requested at tick `read`, in request order, followed by that read.
 pub(super) fn contradiction(problem: &Problem<'_>, read: u64, work: &mut Work) -> Vec<ClientOperation> {
     let mut is_named = vec![true; problem.items.len()];
-    // Try to drop reads first: a missed write is a clearer explanation than another read that shows the write.
+    // Omit reads first: a write that the bad read missed explains it better than another read that saw the write.
     for reads in [true, false] {
         let suspects = problem.positions(&|_, item| item.operation.is_read() == reads && item.asked != read);
         drop_irrelevant(problem, &suspects, &mut is_named, work);
@@ -37,7 +37,7 @@ pub(super) fn contradiction(problem: &Problem<'_>, read: u64, work: &mut Work) -
     latest.iter().map(|item| item.operation.clone()).collect()
 }
 
-/// Whether `read` shows the text of an append twice, and the other changes cannot have produced that text.
+/// Whether `read` returned the text of `append` twice, and no other write or append can have produced that text.
 fn is_applied_twice(problem: &Problem<'_>, append: &Item<'_>, read: &Item<'_>, work: &mut Work) -> bool {
     let text = append.operation.text();
     if append.operation.kind != OperationKind::Append || occurrences(read.operation.text(), text) < 2 {
@@ -57,7 +57,7 @@ fn is_impossible(problem: &Problem<'_>, is_named: &[bool], work: &mut Work) -> b
     matches!(order, Err(Failure::Impossible))
 }
 
-/// Clears `is_named` for the irrelevant `suspects`: all at once if possible, else by bisection.
+/// Clears `is_named` for the `suspects` that the contradiction does not need: all at once, or else by bisection.
 fn drop_irrelevant(problem: &Problem<'_>, suspects: &[usize], is_named: &mut [bool], work: &mut Work) {
     for &at in suspects {
         is_named[at] = false;
@@ -88,7 +88,8 @@ fn relaxed<'a>(problem: &Problem<'a>, is_named: &[bool], work: &mut Work) -> Res
             relaxed.add(Item { is_required: false, ..item });
             let shown_by = |&read: &usize| occurrences(problem.items[read].operation.text(), item.operation.text());
             let shown: usize = reads.iter().map(shown_by).sum();
-            // Add copies that may take effect at any time. Of several equal writes or appends, only the last gets them.
+            // A read may have seen this write or append, so add optional copies of it that may take effect at any time.
+            // Of several equal operations, only the last gets copies.
             let is_repeated =
                 || problem.items[at + 1..].iter().any(|later| later.operation.has_effect_of(item.operation));
             if shown > 0 && !is_repeated() {

@@ -1,4 +1,4 @@
-//! Keeps an order of one key's operations while requests and answers arrive, and discards old ones.
+//! Keeps a linearization of one key's operations while requests and answers arrive, and discards old operations.
 
 use std::sync::Arc;
 
@@ -10,9 +10,9 @@ use super::problem::{Failure, Item, Problem, Work};
 use super::search::find_order;
 use super::{ClientOperation, Limits, NEVER, OperationKind, Verdict};
 
-/// The maximum length of the order, as a multiple of `Limits::window`. It bounds memory while an operation stays open.
+/// The maximum length of `order`, as a multiple of `Limits::window`. It bounds memory while an answer is outstanding.
 const WINDOWS_MAX: usize = 32;
-/// The work budget refills completely over this number of requests. That bounds the time spent on many hard reads.
+/// The search's work budget refills over this number of requests. That bounds the time spent on many hard reads.
 const REQUESTS_PER_REFILL: usize = 256;
 
 /// A key's value.
@@ -25,14 +25,14 @@ pub(crate) enum Value {
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Place {
-    /// The operation is not in the order yet.
+    /// The operation is not in the linearization yet.
     Pending,
     Ordered,
-    /// The operation precedes the part of the order that can still change.
+    /// The operation precedes the part of the linearization that can still change.
     Fixed,
 }
 
-/// A stored operation. The tick of its request identifies it.
+/// A stored operation. It is identified by `asked`, the value of `KeyHistory::clock` at its request.
 #[derive(Clone, Debug)]
 struct Stored {
     /// Shared between the clones of a world.
@@ -46,14 +46,14 @@ struct Stored {
 }
 
 impl Stored {
-    /// This operation as a search item. It is required if it was requested after the tick `start` and answered.
+    /// This operation as input for a search. The search may omit it unless it was requested after `start` and answered.
     fn item(&self, start: u64) -> Item<'_> {
         let Self { asked, answered, .. } = *self;
         Item { operation: &self.operation, asked, answered, is_required: asked > start && answered != NEVER }
     }
 }
 
-/// The recent operations on one key, and an order that explains their answers.
+/// The recent operations on one key, and a linearization that explains their answers.
 #[derive(Clone, Debug)]
 pub(crate) struct KeyHistory {
     limits: Limits,
@@ -125,7 +125,7 @@ impl KeyHistory {
         Some(&self.operations[self.find(number)?].operation)
     }
 
-    /// Notes that a server has applied an operation. This is only a hint: with it, correct servers need no search.
+    /// Notes that a server has applied an operation. This only hints at its position, which usually saves a search.
     pub(crate) fn apply(&mut self, number: u64) {
         let Some(at) = self.find(number) else { return };
         let stored = &mut self.operations[at];
@@ -182,7 +182,7 @@ impl KeyHistory {
         (self.operations.get(at)?.asked == number).then_some(at)
     }
 
-    /// The operation at a position of the order.
+    /// The operation at position `at` of `order`.
     fn ordered(&self, at: usize) -> &Stored {
         &self.operations[self.position(self.order[at])]
     }
@@ -192,7 +192,7 @@ impl KeyHistory {
         (0..self.order.len()).rfind(|&at| self.ordered(at).answered < tick).map_or(0, |at| at + 1)
     }
 
-    /// Whether the value before a position of the order meets a need. `None` if that depends on an unknown value.
+    /// Whether the key's value just before `position` in `order` satisfies `need`. `None` if that value is unknown.
     fn meets(&self, position: usize, need: &Need<'_>) -> Option<bool> {
         let mut need = need.clone();
         for at in (0..position).rev() {
@@ -227,8 +227,8 @@ impl KeyHistory {
         }
     }
 
-    /// Searches for an order that keeps the first `kept` operations. If there is none, tries to prove a violation,
-    /// mostly from the operations after them.
+    /// Searches for a linearization that keeps the first `kept` operations of `order`. If there is none, tries to prove
+    /// a violation, mostly from the operations after them.
     fn reorder(&mut self, kept: usize, read: u64, work: &mut Work) -> Verdict {
         let start_meets = |need: &Need<'_>| self.meets(kept, need) != Some(false);
         let mut problem = Problem { items: Vec::new(), appends: self.limits.appends, start_meets: &start_meets };
@@ -252,7 +252,7 @@ impl KeyHistory {
                 if !matches!(find_order(&self.history_after(start, start), work), Err(Failure::Impossible)) {
                     return Verdict::Undecided;
                 }
-                // The explanation may name an older write, whose value the read returned.
+                // Include older writes, so that the violation's report can name the one whose value the read returned.
                 problem = self.history_after(start, 0);
             }
         }

@@ -1,9 +1,9 @@
-//! The constraint that later reads put on a key's value at one point of an order.
+//! The constraint that later reads put on a key's value at one point of a linearization.
 
 use super::{ClientOperation, OperationKind};
 use crate::util::kv_store::VALUE_BYTES_MAX;
 
-/// All lengths above the limit behave alike, so this one length represents them.
+/// A length that represents all lengths above `VALUE_BYTES_MAX`, since those behave alike.
 const TOO_LONG: usize = VALUE_BYTES_MAX + 1;
 
 /// The behaviour of an append on a long value.
@@ -23,7 +23,7 @@ impl Appends {
     }
 }
 
-/// The set of values that a key may have at one point of an order.
+/// The values that a key may have at one point of a linearization, if the later reads are to be correct.
 #[derive(Clone, Hash, Debug)]
 pub(super) enum Need<'a> {
     /// Every value: a write or the end of the history follows.
@@ -39,7 +39,7 @@ impl<'a> Need<'a> {
         Self::Value(read.value.as_deref())
     }
 
-    /// The units of work for deriving and hashing this need.
+    /// The cost of computing and hashing this `Need`, in the units of the search's `Work` budget.
     pub(super) fn work(&self) -> usize {
         match self {
             Self::Any => 0,
@@ -56,7 +56,7 @@ impl<'a> Need<'a> {
         }
     }
 
-    /// The need before `operation`, if this is the need after it. `None` if the operation cannot meet it.
+    /// The values allowed before `operation`, if `self` gives those allowed after it. `None` if there are none.
     pub(super) fn before(&self, operation: &'a ClientOperation, appends: Appends) -> Option<Self> {
         match operation.kind {
             OperationKind::Append => self.before_append(operation.text(), appends),

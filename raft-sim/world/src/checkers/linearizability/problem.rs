@@ -1,19 +1,19 @@
-//! The input of a search for an order, and the analysis of which writes and appends each read depends on.
+//! The input of a search for a linearization, and the analysis of which writes and appends each read depends on.
 
 use super::need::{Appends, Need, occurrences};
 use super::{ClientOperation, OperationKind};
 
-/// An operation that takes effect between two ticks of its key's clock.
+/// An operation that takes effect between `asked` and `answered`, two times on its key's logical clock.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Item<'a> {
     pub(super) operation: &'a ClientOperation,
     pub(super) asked: u64,
     pub(super) answered: u64,
-    /// Whether an order must contain this operation. Every read is required.
+    /// Whether a linearization must contain this operation. Every read is required.
     pub(super) is_required: bool,
 }
 
-/// The reason why a search found no order.
+/// The reason why a search found no linearization.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Failure {
     Impossible,
@@ -43,7 +43,7 @@ pub(super) struct Problem<'a> {
     /// The operations, sorted by the time of their answers.
     pub(super) items: Vec<Item<'a>>,
     pub(super) appends: Appends,
-    /// Whether the value before the first item meets a need.
+    /// Whether the key's value before all of `items` can satisfy the given constraint.
     pub(super) start_meets: &'a dyn Fn(&Need<'_>) -> bool,
 }
 
@@ -60,7 +60,7 @@ impl<'a> Problem<'a> {
         work.spend(self.items.len() / 4)?;
         let (mut sources, mut need, mut deadline) = (Sources::default(), Need::of_read(read.operation), read.answered);
         while !matches!(need, Need::Any) {
-            // If change A was answered before change B began, and B before the read began, A is not the last change.
+            // A write or append cannot be the last one before the read if another ran entirely between the two.
             let mut hidden_before = None;
             let (mut producer, mut has_append) = (None, false);
             for (slot, &at) in changes.iter().enumerate().rev() {
@@ -100,14 +100,14 @@ impl<'a> Problem<'a> {
         Ok(sources)
     }
 
-    /// Adds each of `changes` that may contribute to `need`, whether directly or through later appends.
+    /// Adds to `sources` each write or append in `changes` that may contribute to the value that `need` asks for.
     fn add_parts(&self, need: &Need<'_>, changes: &[usize], sources: &mut Sources) {
         let value = if let Need::Value(Some(value)) = need { *value } else { "" };
         let may_start_value = |&at: &usize| {
             let change = self.items[at].operation;
             change.kind == OperationKind::Append && value.starts_with(change.text())
         };
-        // If an append has replaced the value, any earlier change may have made that value long enough.
+        // An append replaces a value that would get too long. Any earlier write or append may have made it so.
         let may_wrap = self.appends == Appends::Wrap && (value.is_empty() || changes.iter().any(may_start_value));
         for &at in changes {
             if may_wrap || occurrences(value, self.items[at].operation.text()) > 0 {

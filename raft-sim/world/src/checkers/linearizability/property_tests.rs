@@ -34,7 +34,7 @@ enum Texts {
     Long,
 }
 
-/// A history of one key. The time of an event is its position.
+/// A history of one key. The time of an event is its position in `events`.
 #[derive(Clone, Debug, Default)]
 struct History {
     operations: Vec<RecordedOperation>,
@@ -202,7 +202,7 @@ impl History {
     }
 }
 
-/// Limits that small histories reach.
+/// Random limits of memory and work that are so low that even small histories reach them.
 fn tight_limits(seed: u64) -> Limits {
     let draw = |low, high, what| draw_between(low, high, &[seed, what, 0]) as usize;
     Limits { window: draw(1, 4, 1), abandoned: draw(0, 8, 2), work: 500 << draw(0, 8, 3), ..Limits::default() }
@@ -292,7 +292,7 @@ fn compare_small_histories(seeds: u64) {
     assert!(holds > seeds / 4 && violated > seeds / 20 && undecided == 0, "{counts:?}");
 }
 
-/// Abandons an operation, and then writes until it has left the window.
+/// Abandons an operation, and then adds 500 writes, far more than the checker can reorder (`Limits::window`).
 fn long_after_abandoning(kind: OperationKind, text: &str) -> History {
     (0..500).fold(History::default().then_abandon(kind, text), |history, _| history.then(Write, "a"))
 }

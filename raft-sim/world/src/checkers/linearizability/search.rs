@@ -1,4 +1,4 @@
-//! A depth-first search for an order, from its last operation to its first.
+//! A depth-first search for a linearization of one key's operations, from its last operation to its first.
 //!
 //! This is the search of Wing and Gong with Lowe's cache of failed states, run backwards. Backwards, a read is placed
 //! before the appends that it shows, so its value dictates their order. A forward search would have to try every order.
@@ -14,25 +14,25 @@ use crate::util::fingerprint::Fingerprint;
 
 /// The maximum number of failed states in the cache (16 MiB).
 const FAILED_MAX: usize = 1 << 20;
-/// The fixed units of work for a step. Each candidate costs extra.
+/// The work that each step of the search costs, before the extra cost of each operation that it considers.
 const STEP_WORK: usize = 32;
 
-/// An item during the search.
+/// An operation in the search. A read lists the writes and appends it may depend on; these count their readers.
 struct Node<'a> {
     item: Item<'a>,
     sources: Sources,
-    /// The number of unplaced reads that have this item as a possible source.
+    /// The number of reads, not yet in the order, whose value this write or append may have contributed to.
     possible_for: i32,
-    /// The number of unplaced reads that have this item as a certain source. The item must precede those reads.
+    /// The number of reads, not yet in the order, whose value needs this write or append. It must precede them.
     certain_for: i32,
 }
 
 /// A position in the order under construction. All operations after it have been placed.
 struct Point<'a> {
     need: Need<'a>,
-    /// The earliest answer among the placed operations. An operation requested after this tick cannot precede them.
+    /// The earliest answer time among the operations after this point. One requested later cannot precede them.
     deadline: u64,
-    /// The latest request tick among the optional operations that can still be placed.
+    /// The latest request time among the operations that may be omitted, but can still come before this point.
     last_optional: u64,
     /// The operations that may come just before this point and were not tried yet, the most promising last.
     untried: Vec<usize>,
@@ -41,7 +41,7 @@ struct Point<'a> {
 }
 
 impl Point<'_> {
-    /// Whether every optional operation remains available if `item` is placed here.
+    /// Whether every operation that may be omitted can still come before `item`, if `item` is put at this point.
     const fn keeps_options(&self, item: &Item<'_>) -> bool {
         item.answered > self.last_optional
     }
@@ -61,16 +61,16 @@ struct Search<'a> {
     nodes: Vec<Node<'a>>,
     /// The operations that are not placed, in the order of their answers.
     remaining: Vec<usize>,
-    /// The points after the current one, from the end of the order.
+    /// The positions that are filled so far, starting with the last one of the order.
     path: Vec<Point<'a>>,
-    /// A hash of the set of placed operations.
+    /// A hash of the set of operations that are already in the order.
     placed: u64,
-    /// The cache of failed states, as hashes of (placed operations, need). A collision overwrites the slot.
+    /// A cache of dead ends, as hashes of (operations in the order, `Need`). A collision overwrites the slot.
     failed: Vec<(u64, u64)>,
     failures: usize,
 }
 
-/// Finds an order, as the ticks of its requests from last to first.
+/// Finds a linearization. Returns the request times of its operations, from last to first.
 ///
 /// It spends at most a quarter of `work`, so that one hard problem leaves work for the next.
 pub(super) fn find_order(problem: &Problem<'_>, work: &mut Work) -> Result<Vec<u64>, Failure> {
@@ -89,7 +89,7 @@ impl<'a> Search<'a> {
             search.nodes.push(Node { item, sources: Sources::default(), possible_for: 0, certain_for: 0 });
         }
         work.spend(problem.items.len())?;
-        // The latest read is the most likely to have no source.
+        // Go backwards to fail early: the latest read is the most likely to have a value that no write explains.
         for (at, item) in problem.items.iter().enumerate().rev() {
             if item.operation.is_read() {
                 search.nodes[at].sources = problem.sources(item, work)?;
@@ -124,7 +124,8 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// Places the next untried operation, backtracking if necessary. Returns the need and deadline before it.
+    /// Puts the next untried operation before `point`, backtracking if necessary. Returns the `need` and `deadline` of
+    /// the new point before that operation.
     fn advance(&mut self, mut point: Point<'a>, work: &mut Work) -> Result<(Need<'a>, u64), Failure> {
         loop {
             let Some(at) = point.untried.pop() else {
@@ -136,14 +137,14 @@ impl<'a> Search<'a> {
             let Node { item, ref sources, .. } = self.nodes[at];
             let Some(need) = point.need.before(item.operation, self.problem.appends) else { continue };
             work.spend(need.work() + 2 * point.untried.len() + sources.possible.len())?;
-            // Among operations with the same effect, skip any to which another is preferred.
+            // Skip this operation if an untried one has the same effect and is at least as good a choice here.
             if point.untried.iter().any(|&other| point.prefers(&self.nodes[other].item, &item)) {
                 continue;
             }
             let mut untried = std::mem::take(&mut point.untried);
             untried.retain(|&other| !point.prefers(&item, &self.nodes[other].item));
             point.untried = untried;
-            // A read of the needed value changes nothing, so no other choice can do better.
+            // This read returns the value that later operations need anyway, so no other choice can do better.
             if item.operation.is_read() && matches!(point.need, Need::Value(_)) && point.keeps_options(&item) {
                 point.untried.clear();
             }
@@ -155,7 +156,8 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// Lists the operations that real time allows just before `point`. Returns whether all required ones are placed.
+    /// Fills `point.untried` with the operations whose times allow them just before `point`. Returns whether the order
+    /// already has every required operation.
     fn list_candidates(&self, point: &mut Point<'_>, work: &mut Work) -> Result<bool, Failure> {
         let mut last_required = None;
         work.spend(STEP_WORK)?;
@@ -181,7 +183,7 @@ impl<'a> Search<'a> {
         Ok(last_required.is_none())
     }
 
-    /// The priority of a candidate: reads first, then required changes that no read can show, and optional ones last.
+    /// Higher is tried first: reads, then required writes and appends that no remaining read can show, then the rest.
     fn priority(&self, at: usize) -> u8 {
         let Node { item, possible_for, .. } = &self.nodes[at];
         2 * u8::from(item.is_required) + u8::from(*possible_for == 0) + u8::from(item.operation.is_read())
@@ -206,7 +208,7 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// Places an unplaced operation, or removes a placed one.
+    /// Marks an operation as part of the order, or undoes that when backtracking.
     fn toggle(&mut self, at: usize) {
         self.placed ^= draw(&[at as u64]);
         match self.remaining.binary_search(&at) {
@@ -232,7 +234,7 @@ impl<'a> Search<'a> {
         self.nodes[read].sources = sources;
     }
 
-    /// The slot of the current state in the cache, and that state.
+    /// The slot of `failed` for the current search state, and the hashes that identify that state.
     fn cache_slot(&mut self, need: &Need<'_>) -> (&mut (u64, u64), (u64, u64)) {
         let mut hasher = Fingerprint::new();
         need.hash(&mut hasher);
@@ -244,7 +246,7 @@ impl<'a> Search<'a> {
     fn note_failure(&mut self, need: &Need<'_>) {
         self.failures += 1;
         if self.failed.len() < FAILED_MAX.min(self.failures * 4) {
-            // In a table of twice the size, each state belongs to its old slot or to the copy of that slot.
+            // Double the cache by repeating it. Each entry stays valid, since it now maps to its old slot or its copy.
             self.failed.extend_from_within(..);
         }
         let (slot, state) = self.cache_slot(need);

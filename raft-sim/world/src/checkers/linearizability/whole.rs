@@ -12,12 +12,12 @@ use super::{Appends, ClientOperation, NEVER};
 /// The units of work for preparing a search, per operation.
 const SETUP_WORK: usize = 32;
 
-/// A search has reached its limit.
+/// The error of a linearizability search that has used up its work budget.
 #[derive(Debug)]
 #[doc(hidden)]
 pub struct OutOfWork;
 
-/// Runs searches that share a limit of work.
+/// Runs linearizability searches that share one work budget.
 #[doc(hidden)]
 pub struct Searcher(Work);
 
@@ -26,7 +26,7 @@ impl Searcher {
         Self(Work(work))
     }
 
-    /// An order, as the times of its requests, if there is one.
+    /// A linearization of `operations`, given as their request times. `None` if there is none.
     pub fn order(&mut self, operations: &[&ClientOperation]) -> Result<Option<Vec<Time>>, OutOfWork> {
         let work = &mut self.0;
         match work.spend(operations.len() * SETUP_WORK).and_then(|()| find_order(&problem(operations), work)) {

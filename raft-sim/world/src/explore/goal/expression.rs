@@ -67,7 +67,7 @@ pub(super) enum Part {
     SameText(Text, Text),
     /// Whether this property is violated; without one, whether any is.
     Violated(Option<Property>),
-    /// A fold over all servers, each bound in turn to the variable at this depth.
+    /// A form such as `any(S: ...)`, which binds each server in turn to the variable at this nesting level.
     Each(Fold, usize, Box<Self>),
     Not(Box<Self>),
     Both(Operator, Box<Self>, Box<Self>),
@@ -77,7 +77,7 @@ pub(super) enum Part {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Which {
     This(ServerId),
-    /// The variable of the fold at this depth.
+    /// The variable of an enclosing form such as `any(S: ...)`, given by its nesting level.
     Each(usize),
 }
 

@@ -14,9 +14,9 @@ use crate::world::node::log_of;
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[doc(hidden)]
 pub enum Scope {
-    /// The names in docs/goals.md.
+    /// The names that a search goal may use, which docs/goals.md lists.
     Search,
-    /// Also the names in this module. The flags enable `S` and `I`, the server and index in a lesson's `pick`.
+    /// Also the names that only lessons may use. The flags enable `S` and `I`, the server and index in a `pick`.
     Lesson { server: bool, index: bool },
 }
 
@@ -25,7 +25,7 @@ pub enum Scope {
 #[doc(hidden)]
 pub struct StepContext {
     pub start_us: u64,
-    /// The inputs that were applied before the step.
+    /// The inputs that were applied before this step of the lesson began.
     pub earlier: Vec<TimedInput>,
     /// The number of inputs that servers have refused in the step.
     pub refused: u64,

@@ -154,7 +154,7 @@ impl Goal {
         }
         match Expression::parse(text) {
             Ok(expression) => Ok(Self::Reach(expression)),
-            // The first word is already unknown, so the text may be a misspelled name. List the names in the error.
+            // Parsing failed at the first word, which may be a misspelled goal name. List the valid names in the error.
             Err(wrong)
                 if text.is_empty() || (wrong.found.starts_with('"') && wrong.found.ends_with("at character 1")) =>
             {

@@ -151,7 +151,7 @@ fn wrong_at(found: &str, at: usize, expected: impl Into<String>) -> Box<FieldErr
     FieldError::new("goal", format!("{found} at character {at}"), expected)
 }
 
-/// Whether `name` can be a fold's variable: it starts with a capital letter and is not a server name.
+/// Whether `name` can be the `S` in `any(S: ...)`: it starts with a capital letter and is not a server name.
 fn is_variable_name(name: &str) -> bool {
     name.starts_with(|first: char| first.is_ascii_uppercase()) && server_named(name).is_none()
 }
@@ -172,7 +172,7 @@ struct Parser<'a> {
     next: usize,
     /// The current nesting depth.
     depth: usize,
-    /// The variables of the enclosing folds, outermost first.
+    /// The variables of the enclosing forms such as `any(S: ...)`, outermost first.
     each: Vec<&'a str>,
     operands: Vec<(String, Typed)>,
     servers_named: u32,

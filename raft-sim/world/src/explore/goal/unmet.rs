@@ -7,7 +7,7 @@ use super::expression::{EACH_MAX, FIELDS, Fold, Operator, Part, QUANTITIES, Scen
 use super::lesson_values::{RUN_VALUES, RunValue, SERVER_VALUES};
 use super::lookup::{LOOKUPS, Lookup, NumberLookup};
 
-/// A value of the expression language in some state.
+/// A named value that an expression reads, such as a server's term, as it is in one state of a run.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
 #[non_exhaustive]
 pub struct Reading {
@@ -15,7 +15,7 @@ pub struct Reading {
     pub name: &'static str,
     /// The server that the value belongs to.
     pub server: Option<ServerId>,
-    /// The index or server in parentheses; 0 if there is none.
+    /// The index or server that the name takes as its argument, as in `term_at(3)`; 0 if there is none.
     pub argument: u32,
     /// The number, or 1 for true and 0 for false.
     pub value: u32,
@@ -27,17 +27,17 @@ pub struct Reading {
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
 pub struct Unmet {
-    /// The left side.
+    /// The left side of the comparison, with its current value.
     pub reading: Reading,
     /// One of `=`, `!=`, `<`, `<=`, `>` and `>=`.
     pub relation: &'static str,
     /// The value of the right side.
     pub wanted: u32,
-    /// The right side, unless it is a constant.
+    /// The right side of the comparison, unless it is a constant.
     pub other: Option<Reading>,
 }
 
-/// The servers bound to the variables of folds.
+/// The servers bound to the variables of `any(S: ...)` and similar forms, outermost first.
 type Variables = [ServerId; EACH_MAX];
 
 const SERVER: &str = "server";
@@ -110,7 +110,7 @@ impl Scene<'_> {
         let other = (!is_constant(right)).then(|| self.reading(right, each)).filter(|it| it.name != EXPRESSION);
         let reading = self.reading(left, each);
         if other.as_ref() == Some(&reading) && reading.server.is_some() {
-            // A server compared with itself says nothing about the state, so report this as a selection of servers.
+            // Comparing a server's value with itself says nothing about the state. Report the choice of server.
             return Unmet::new(Reading { name: SERVER, ..reading }, relation, 0);
         }
         Unmet { other, ..Unmet::new(reading, relation, small(wanted)) }
@@ -126,7 +126,7 @@ impl Scene<'_> {
         unmet
     }
 
-    /// The values of the variables, with each server in turn at `depth`.
+    /// Copies of `each` in which the variable at nesting level `depth` is bound to each server in turn.
     fn each_server(&self, depth: usize, mut each: Variables) -> impl DoubleEndedIterator<Item = Variables> {
         self.world.nodes.iter().map(move |node| {
             each[depth] = node.id();

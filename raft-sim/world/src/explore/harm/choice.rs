@@ -1,4 +1,4 @@
-//! Draws the next move of a run.
+//! Draws the next move of a run: a trigger at one server, and the exchange of messages that follows.
 
 use std::collections::BTreeMap;
 
@@ -26,7 +26,7 @@ enum Class {
     Wait,
 }
 
-/// The number of late messages that an epoch has delivered, for each `situation`.
+/// How often delayed messages of each class were delivered. The function `situation` gives the class.
 #[derive(Default)]
 pub(super) struct LateCounts(BTreeMap<[u8; 5], u32>);
 

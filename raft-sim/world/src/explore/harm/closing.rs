@@ -1,4 +1,4 @@
-//! Continues a found story of a lost write until a client sees the loss.
+//! Extends a run in which an acknowledged write was lost, until a client's read shows the loss.
 
 use raft_core::ServerId;
 
@@ -9,7 +9,7 @@ use crate::checkers::harm::HarmKind;
 use crate::scenario::ScenarioError;
 use crate::story::{Consequence, Opening, StoryStep};
 
-/// Reads ask for `x`, so the lost write gets that key, and no other write does.
+/// The command that the lost write is renamed to. Reads always ask for `x`, so no other write gets that key.
 const LOST_COMMAND: &str = "x=1";
 const OTHER_KEYS: &str = "yzabcdefghijklmnopqrstuvw";
 

@@ -11,12 +11,12 @@ use crate::world::node::Node;
 /// a second because the other servers have already voted in that term.
 const ELECTION_TRIES: u8 = 3;
 
-/// An instruction for one step.
+/// One planned step of a story. It names its server, or lets the state of the run decide.
 #[derive(Clone, Debug)]
 pub(super) enum Cue {
     /// A move at a named server, and its command if it is a write.
     Named(Move, Option<String>),
-    /// A leader sends a heartbeat to all running servers. If no leader would survive that, a server is elected.
+    /// A leader sends a heartbeat to all running servers. If that would depose every leader, a server is elected.
     AnyLead,
     /// A client sends this command to the latest leader.
     AnyWrite(String),
@@ -33,7 +33,7 @@ impl Cue {
         }
     }
 
-    /// The move that this cue means as the next one of `run`.
+    /// Turns this planned step into the next move of `run`, choosing its server from the current state if needed.
     pub(super) fn resolve(&self, run: &Run) -> Move {
         let ranked = by_claim_to_lead(run);
         // If all servers are down, choose S1 arbitrarily. The move is then narrated as impossible.

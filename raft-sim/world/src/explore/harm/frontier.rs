@@ -66,16 +66,16 @@ struct Start {
     uses: usize,
 }
 
-/// For each danger and kind of state, the shortest run that has reached it.
+/// The states from which later runs continue: the shortest run for each `Danger` and coarse state hash.
 #[derive(Default)]
 pub(super) struct Frontier {
     starts: BTreeMap<Danger, Vec<Start>>,
     positions: BTreeMap<(Danger, u64), usize>,
 }
 
-/// Bounds the memory of an epoch.
+/// The maximum number of states stored for each `Danger`. It bounds the search's memory.
 const STARTS_PER_DANGER_MAX: usize = 500;
-/// `pick` samples this number of states, and takes the one with the lowest sum of moves and uses.
+/// `pick` samples this number of states, and takes the one with the lowest sum of run length and earlier picks.
 const SAMPLE: usize = 3;
 
 impl Frontier {

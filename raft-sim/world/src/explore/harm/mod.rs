@@ -118,8 +118,8 @@ impl Search {
         Ok((epoch, undecided))
     }
 
-    /// Adds runs on one configuration to an epoch. They share the states that they reach.
-    /// Returns the number of undecided runs.
+    /// Adds runs on one configuration to `epoch`; a run may continue from a state that an earlier one reached. Returns
+    /// the number of runs whose linearizability check was undecided.
     fn attempt(&self, config: &Arc<SearchConfig>, epoch: &mut HarmEpoch) -> Result<u64, ScenarioError> {
         let mut undecided = 0;
         let mut run = Run::new(config, self.harm_version)?;

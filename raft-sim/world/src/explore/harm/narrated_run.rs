@@ -93,9 +93,10 @@ impl NarratedRun {
         Ok(Self { scenario, steps: completed(steps, &world, &seen, Delivery::Timed), harm: world.harm().cloned() })
     }
 
-    /// Runs the cues from `start`, a run without moves, and gives them times. `None` if the timed run refuses an input.
+    /// Runs and narrates the planned steps in `cues`, from the initial state `start`. `None` if an input is refused
+    /// when they are replayed with times.
     pub(super) fn of_cues(start: &Run, cues: &[Cue]) -> Result<Option<Self>, ScenarioError> {
-        // The timed run needs each message's fate when it is sent, so an untimed run goes first.
+        // To schedule a message when it is sent, its arrival or loss must be known. So first run without times.
         let mut run = start.clone();
         let (mut rehearsed, mut actions) = (Vec::new(), Vec::new());
         for cue in cues {
@@ -134,7 +135,7 @@ impl NarratedRun {
     }
 }
 
-/// The result of a cue in the untimed run.
+/// The result of one planned step in the trial run, which precedes the run with times.
 struct Rehearsed {
     next: Move,
     was_possible: bool,

@@ -88,7 +88,7 @@ fn tells_acceptance(consequence: &Consequence, follower: ServerId) -> bool {
 }
 
 impl Narrator<'_> {
-    /// The sentence of a move.
+    /// Narrates `next`, a move that was performed: its trigger and its consequences.
     pub(super) fn performed(&self, next: Move) -> StoryStep {
         let mut consequences = self.leaders();
         let has_won = |it: &Consequence| matches!(*it, Consequence::Wins { server, .. } if server == next.server);
@@ -120,7 +120,7 @@ impl Narrator<'_> {
         }
     }
 
-    /// The sentence of an interval in which timers and messages have run by themselves.
+    /// Narrates a time span of an ordinary scenario, in which timers expire and messages arrive by themselves.
     pub(super) fn interval(&self) -> StoryStep {
         let opening = self.events().find_map(|happening| {
             let EventKind::InputApplied { input } = happening else { return None };
@@ -145,7 +145,7 @@ impl Narrator<'_> {
         consequences.extend(self.after.servers().iter().filter_map(|node| self.acknowledged_by(node)));
         consequences.extend(self.client());
         let wait = Opening::Wait { ms: self.after.now().since(self.before.now()) / 1_000 };
-        // A forced timeout is narrated as the first consequence, so the step needs no opening.
+        // A forced timeout is narrated as the first consequence, so the sentence need not open with the wait.
         let is_forced = self.events().any(|it| matches!(it, EventKind::InputApplied { input: Input::TimeOut { .. } }));
         self.step(opening.or((!is_forced).then_some(wait)), consequences)
     }
@@ -416,7 +416,7 @@ impl Narrator<'_> {
         consequences
     }
 
-    /// The first difference between state machines, unless it harms a client at once.
+    /// Reports that two servers first applied different commands in this step, unless worse harm occurred too.
     fn divergence(&self) -> Option<Consequence> {
         let harm = self.after.harm().filter(|&harm| Some(harm) != self.before.harm())?;
         let HarmKind::DifferentCommands { servers: [other, server], commands: [instead_of, command], .. } = &harm.kind

@@ -81,7 +81,7 @@ impl Shrinker {
                 order.push(server);
             }
         }
-        // Servers with slow disks, other voters and spares each keep their range of numbers.
+        // Servers with slow disks, other voters and spares are not interchangeable, so each group keeps its ids.
         order.sort_by_key(|server| (server.0 > config.slow_disks, server.0 > config.servers));
         let mut numbers = order.clone();
         for (number, server) in (1..).zip(order) {

@@ -1,4 +1,4 @@
-//! Turns a harmful run into a scenario with one sentence per move.
+//! Turns a run that harms clients or their data into a scenario with one sentence per step.
 
 use super::HarmfulRun;
 use super::closing::close;
@@ -15,7 +15,7 @@ use crate::story::StoryStep;
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct HarmStory {
-    /// The run, with a title and the sentences as its text. Its harm occurs after its violation.
+    /// The run, with a title and the story's sentences as its text. It must continue past a violation to show the harm.
     pub scenario: Scenario,
     /// One sentence per move.
     pub steps: Vec<StoryStep>,
@@ -31,7 +31,7 @@ struct Draft {
 }
 
 impl Draft {
-    /// Shrinks and narrates a run. Returns `None` if the timed run does less harm.
+    /// Shrinks and narrates a run. Returns `None` if its harm is less severe once it is replayed with real timing.
     fn of(found: &HarmfulRun) -> Result<Option<Self>, ScenarioError> {
         let start = Run::new(&found.config, found.version)?;
         let moves = shrink(start.clone(), &found.moves, found.harm.severity());

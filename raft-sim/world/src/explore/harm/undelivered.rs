@@ -41,7 +41,7 @@ impl SeenMessages {
     }
 }
 
-/// The part of a run that is one step.
+/// The data about one narrated step that is needed to find its undelivered messages.
 pub(super) struct StepSpan {
     /// The positions of the step's event records.
     events: Range<u64>,
