@@ -243,7 +243,7 @@ impl LogFile {
 fn read(path: &Path, expected: Owner) -> Result<(Content, Option<TornRecord>), Error> {
     let file = match fs::read(path) {
         Err(error) if error.kind() == ErrorKind::NotFound => {
-            // With only the log missing, peers would accept this folder, although its votes and entries are gone.
+            // Fail if only the log is missing: peers would accept this folder, though its votes and entries are gone.
             ensure!(
                 !path.with_file_name(identity::FILE).try_exists()?,
                 "it is missing, but the folder was in use. Replace this server by one with a new id and an empty \
@@ -287,7 +287,7 @@ impl Tail {
         Ok(tail)
     }
 
-    /// Makes the new file the log, atomically.
+    /// Atomically replaces the log with the file that `create` wrote.
     fn replace_log(&self, dir: &Path) -> Result<(), Error> {
         fs::rename(dir.join(NEW_LOG), dir.join(LOG)).context("the rename failed")?;
         // Windows has no sync for folders. There, the file's sync includes its metadata.

@@ -20,7 +20,7 @@ use crate::wire::{self, Connection, Hello};
 pub(crate) struct Introduction {
     pub(crate) identity: Identity,
     members: Option<Members>,
-    /// Version 0.1.3 neither sends nor reads this field.
+    /// Decides which cluster stops if a recovery has left two. Version 0.1.3 neither sends nor reads this field.
     standing: Option<Standing>,
 }
 
@@ -39,8 +39,8 @@ impl Introduction {
         Self { identity, members: None, standing: None }
     }
 
-    /// The sender's [`Standing`]. Version 0.1.3 sends none and never stops for another cluster, so such a sender is
-    /// treated as having changes and having had a leader.
+    /// The sender's [`Standing`]. Version 0.1.3 sends none and never stops for another cluster, so its standing is
+    /// assumed to be the strongest: `has_changes` and `has_had_leader`.
     pub(crate) fn standing(&self) -> Option<Standing> {
         let in_use = |members: Members| Standing { voters: members.ids, has_changes: true, has_had_leader: true };
         self.standing.clone().or_else(|| self.members.clone().map(in_use))
@@ -112,7 +112,7 @@ impl Handshakes {
         let own = self.introduction.borrow().clone();
         match &admitted {
             Ok(_) => connection.send_json(&has_identity.then_some(own)).await?,
-            // Send this server's identity, so that the peer sees the mismatch, and whether its folder is the cause.
+            // Send this server's identity, so that the peer can see whether its own folder causes the mismatch.
             Err(error) if has_identity && error.is::<Mismatch>() => connection.send_json(&own).await?,
             Err(error) => connection.send_json(&format!("{error:#}")).await?,
         }

@@ -66,8 +66,8 @@ pub(crate) struct Mismatch {
     pub(crate) concerns_own_folder: bool,
 }
 
-/// Writes the file that prevents further starts, and returns its path. The refusal must be stored because the objecting
-/// peer might be down at the next start.
+/// Writes the file that prevents this server from starting again, and returns its path. The peer that has refused this
+/// server might be down at the next start, so the refusal must be stored.
 pub(crate) fn save_refusal(dir: &Path, reason: &str) -> Result<PathBuf, Error> {
     let path = dir.join(REFUSAL_FILE);
     let saved = disk::replace_file(dir, REFUSAL_FILE, reason.as_bytes());
@@ -108,7 +108,7 @@ impl Identity {
         }
     }
 
-    /// Version 0.1.3 stored no [`Recovery`] in the identity. Reconstructs it from the log, if that is still possible.
+    /// Adds the [`Recovery`] that version 0.1.3 did not store, if it can still be reconstructed from the log.
     pub(crate) fn completed_by(mut self, content: &Content) -> Self {
         if self.is_recovered() && self.recovery.is_none() {
             self.recovery = Recovery::from_unstarted_log(content);

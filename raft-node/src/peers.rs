@@ -159,7 +159,7 @@ impl Link {
         let (mut changes, mut connection, mut batch) = (self.handshakes.changes(), None, Vec::new());
         loop {
             tokio::select! {
-                // Poll in this order, so that a removed server gets the new members before its queue is closed.
+                // Poll `changes` first, so that a removed peer learns the new members before this task ends.
                 biased;
                 _ = changes.changed() => connection = None,
                 count = queue.recv_many(&mut batch, QUEUE_MAX) => if count == 0 { return },

@@ -99,7 +99,7 @@ fn is_torn(file: &[u8], rest: Range<usize>, salt: Salt) -> bool {
         Some(_) => rest.end > record_end,
         None => rest.clone().any(|later| record_at(file, later, salt).is_some()),
     };
-    // The part whose checksum fails (the header, or else the payload) must lack its end or a whole sector.
+    // In a torn record, the damaged part (the header, or else the payload) lacks its end or has a sector of zeros.
     let is_blank = |sector: usize| {
         let (start, end) = (sector * SECTOR_BYTES, (sector + 1) * SECTOR_BYTES);
         file[start.max(rest.start)..end.min(rest.end)].iter().all(|&byte| byte == 0)

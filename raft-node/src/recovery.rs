@@ -21,7 +21,8 @@ use crate::rivals::Search;
 use crate::store::{Operation, Store};
 use crate::{Settings, backup, report};
 
-/// The gap between the source's last index and the new cluster's first. `node/session_ids.rs` skips more later.
+/// The gap between the last index of the old log or backup and the new cluster's first.
+/// `node/session_ids.rs` skips more indexes later.
 const SKIPPED_INDEXES: u64 = 1_000_000_000;
 
 /// The record of a recovery, in the identity of the folder on which it ran.
@@ -34,7 +35,7 @@ pub(crate) struct Recovery {
 }
 
 impl Recovery {
-    /// Reconstructs the record, which version 0.1.3 did not store, from a recovered log before its first election.
+    /// Reconstructs the `Recovery`, which version 0.1.3 did not store. That works only before the first election.
     pub(crate) fn from_unstarted_log(Content { owner, durable }: &Content) -> Option<Self> {
         let snapshot = durable.snapshot.as_ref()?;
         let EntryId { index, term } = snapshot.last_included;
@@ -89,7 +90,7 @@ impl Survivor {
         self.identity.as_ref()?.recovery.as_ref()
     }
 
-    /// The folder's recovery, if no client has changed anything since.
+    /// The record of this folder's recovery, if no client has changed anything since that recovery.
     fn unchanged_recovery(&self) -> Option<&Recovery> {
         self.recovery().filter(|recovery| !has_changes(&self.log, recovery.start()))
     }
@@ -105,7 +106,7 @@ impl Survivor {
         self.unchanged_recovery().map_or(self.log.last(), |recovery| recovery.source)
     }
 
-    /// A sentence that says to which cluster the position refers.
+    /// A sentence for the operator that says to which cluster the result of `position` refers.
     fn explain_position(&self) -> String {
         if self.unchanged_recovery().is_some() || self.is_half_recovered() {
             return "This position is from before the folder's recovery".to_owned();
@@ -149,7 +150,7 @@ pub fn restore(settings: &Settings, backup: &Path) -> Result<(), Error> {
     let (store, index) = decoded.with_context(|| format!("cannot restore {}", backup.display()))?;
     let (dir, folder) = (disk::lock(&settings.dir)?, settings.dir.display());
     ensure!(!dir.has_log()?, "{folder} has a log already; expected an empty folder");
-    // An interrupted restore leaves an identity, which may be replaced. Never overwrite another file of that name.
+    // An interrupted restore leaves an `identity.json`, which may be replaced. Keep an unrelated file of that name.
     let is_replaceable = Identity::read(&settings.dir).is_ok();
     ensure!(is_replaceable, "{folder} has an identity.json of another kind; expected an empty folder");
     let keys = store.len();

@@ -37,7 +37,7 @@ pub(crate) enum Failure {
     Rejected(Rejected),
     /// The write was committed, but changed nothing.
     Refused(Refusal),
-    /// The leader stepped down first. The request may or may not take effect.
+    /// The leader stepped down before it could answer. The request may or may not take effect.
     OutcomeUnknown,
     ReadFailed,
     NotAMember(ServerId),

@@ -19,14 +19,14 @@ use crate::handshake::{Introduction, Standing};
 use crate::identity::Identity;
 use crate::wire::{self, Hello};
 
-/// The sender id in the search's handshakes. No server has this id, so the receiver overwrites no member's address.
+/// The sender id in handshakes that look for another cluster. No server has it, so no member's address is overwritten.
 const NOBODY: ServerId = ServerId(0);
-/// No new searches start while this number are running, because any stranger's handshake can trigger one.
+/// The maximum number of concurrent searches for another cluster. Any stranger's handshake can trigger one.
 const QUESTIONS_MAX: usize = 64;
 
 /// Another cluster in which a majority of the voters has answered.
 pub(crate) struct Rival {
-    /// The server that was asked first.
+    /// The server through which the other cluster was found.
     pub(crate) peer: ServerId,
     address: String,
     origin: String,
@@ -41,7 +41,7 @@ impl fmt::Display for Rival {
     }
 }
 
-/// Asks peers in the background, so that a silent peer delays neither the other peers nor the event loop.
+/// Looks for another cluster in the background, so that a silent peer delays neither other peers nor the event loop.
 pub(crate) struct Search {
     asker: Asker,
     questions: JoinSet<Option<Rival>>,

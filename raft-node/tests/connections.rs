@@ -63,7 +63,7 @@ fn a_snapshot_opens_its_file_while_both_ports_are_crowded() {
     let mut writer = connect(&cluster.http_address(1), "");
     let addresses = [cluster.http_address(1), cluster.peer_address(1)];
     let idle: Vec<_> = addresses.iter().flat_map(|address| (0..FILES_MAX).map(|_| connect(address, ""))).collect();
-    // On a slow machine, the server may have closed this connection too.
+    // Ignore errors: on a slow machine, the server may have closed `writer` as idle.
     let _ = writer.write_all(write.as_bytes()).and_then(|()| writer.read(&mut [0]));
 
     drop(idle);
@@ -131,7 +131,7 @@ fn idle_and_half_sent_requests_are_closed_without_an_effect() {
 #[ignore = "slow"]
 fn a_client_that_waits_for_its_answer_keeps_its_slot() {
     let cluster = single_server("waiting");
-    // S2 does not run, so the answer takes 20 election timeouts.
+    // S2 does not run, so the request to add it is answered only after 20 election timeouts.
     let address = cluster.peer_address(2);
     let head = format!("PUT /members/2 HTTP/1.1\r\nHost: localhost\r\nContent-Length: {}", address.len());
     let mut waiting = connect(&cluster.http_address(1), &format!("{head}\r\n\r\n{address}"));

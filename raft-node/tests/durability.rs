@@ -111,7 +111,7 @@ fn a_snapshot_closes_the_log_before_it_replaces_it() {
 fn a_full_disk_stops_the_server_and_loses_no_write() {
     let mut cluster = Cluster::started("full-disk", 1);
     cluster.put("0", "value");
-    // The next snapshot is written to this name.
+    // The next snapshot is written to this path, so link it to a device that is always full.
     let new_log = cluster.log_path(1).with_extension("log.new");
     std::os::unix::fs::symlink("/dev/full", &new_log).unwrap();
     let mut keys = 1..;

@@ -96,7 +96,7 @@ fn a_server_with_writes_warns_of_a_later_cluster_and_does_not_restart_beside_it(
     cluster.kill(1);
     cluster.start(1);
     cluster.wait_for_refusal(1, KEEP_ONE);
-    // A new recovery ends the refusal too.
+    // Running `--recover` again also lets the refused S1 start.
     cluster.kill(2);
     prepare_folder(&cluster, 1, &["--recover"]);
     cluster.start(1);

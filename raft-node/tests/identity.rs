@@ -197,7 +197,7 @@ fn folders_of_version_0_1_0_get_identities() {
 #[ignore = "slow"]
 fn the_leader_warns_of_an_older_copy_of_a_folder() {
     let mut cluster = Cluster::prepare("older-copy", 1);
-    // Only the leader that got the acknowledgement can notice the loss, so it must stay leader during S2's restart.
+    // Only the leader that S2 acknowledged an entry to can notice its loss, so S1 must stay leader while S2 restarts.
     cluster.start_with(1, cluster.command(1, &[("--election-timeout-ms", "3000")]));
     cluster.start_with(2, cluster.command(2, &[NO_ELECTIONS]));
     cluster.announce(2);

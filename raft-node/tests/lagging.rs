@@ -52,7 +52,7 @@ fn assert_reads_repeat_nothing(name: &str, later_entries: usize) -> Value {
         assert_eq!(cluster.get(leader, "absent"), None);
         large += usize::from(is_large(&frames.recv_timeout(PATIENCE).unwrap()));
     }
-    // Each leader may send the large value twice: in one probe, and in one snapshot chunk.
+    // Each leader may send the large value twice: in one AppendEntries that probes S3's log, and in one snapshot chunk.
     let status = cluster.status(leader);
     assert!(large as u64 <= 2 * status["term"].as_u64().unwrap(), "{large} large frames; {status}");
     status

@@ -18,7 +18,7 @@ const STEPS: usize = 4;
 const SEEDS_AT_ONCE: usize = 4;
 const WRITERS: usize = 3;
 
-/// The state that the operator shares with the clients.
+/// The state that the simulated operator shares with the client threads.
 #[derive(Default)]
 struct Load {
     /// The members' HTTP addresses. The clients stop when the list is empty.
@@ -28,7 +28,7 @@ struct Load {
     pause: RwLock<()>,
 }
 
-/// Ends the clients, also after a panic.
+/// Stops the client threads when it is dropped, also after a panic.
 struct Ending<'a>(&'a Load);
 
 impl Drop for Ending<'_> {
@@ -69,7 +69,7 @@ struct Operator<'a> {
 }
 
 impl Operator<'_> {
-    /// SplitMix64.
+    /// A random number below `limit`, from SplitMix64.
     fn below(&mut self, limit: usize) -> usize {
         self.random = self.random.wrapping_add(0x9e37_79b9_7f4a_7c15);
         let mixed = (self.random ^ (self.random >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
@@ -190,7 +190,7 @@ impl Operator<'_> {
     }
 }
 
-/// Runs `steps` while clients write, and checks all writes. Returns whether a mistake in a recovery was refused.
+/// Runs `steps` while clients write, and checks all writes. Returns whether a server refused a mistaken recovery.
 fn run(name: &str, seed: u64, steps: impl FnOnce(&mut Operator<'_>)) -> bool {
     let load = Load::default();
     let cluster = Cluster::started(&format!("{name}-{seed}"), 3);

@@ -239,7 +239,7 @@ fn a_recovery_that_fails_at_any_step_is_finished_by_its_repetition() {
     let folder = cluster.folder(1);
     let files = |folder: &Path| ["raft.log", "identity.json"].map(|name| fs::read(folder.join(name)).unwrap());
     let old = files(&folder);
-    // A folder in the place of a step's file makes that step fail.
+    // Make each step of the recovery fail in turn, with a folder at the path of the file that it writes.
     for obstacle in ["before-recovery-new/identity.json.new", "identity.json.new", "raft.log.new"] {
         assert!(files(&folder) == old);
         fs::create_dir_all(folder.join(obstacle)).unwrap();
@@ -288,6 +288,6 @@ fn a_session_of_one_restore_is_unknown_to_another() {
         assert_eq!(cluster.call_leader("PUT /kv/x", &headers, "1").1.status, status);
     }
     assert_eq!(cluster.get(2, "early").as_deref(), Some("1"));
-    // Only a no-op and the two writes lie between the two sessions: there is no second skip.
+    // Session ids are log indexes. Only a no-op and two writes precede this one, so no indexes were skipped again.
     assert_eq!(open_session(&cluster), (second + 4).to_string());
 }

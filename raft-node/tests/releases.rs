@@ -35,7 +35,7 @@ struct Conversation {
     folder: Option<String>,
     /// The further arguments of a command that prepares the folder, such as `--recover`.
     prepare: Option<Vec<String>>,
-    /// The first frame of each peer's connection, and that of the server's connections.
+    /// The handshake frame that each server sends, by server id. This includes the tested server.
     handshakes: BTreeMap<u32, String>,
     steps: Vec<Step>,
 }

@@ -180,7 +180,7 @@ fn main() -> Result {
     let mut cluster = Cluster { servers: (1..=4).map(Server::new).collect::<Result<_>>()?, ..Cluster::default() };
     cluster.act(1, ALL, &[Campaign])?;
     cluster.isolated = 1;
-    // This entry is replaced later.
+    // S1 is isolated, so a later leader replaces this entry.
     cluster.act(1, ALL, &[Propose])?;
     cluster.act(2, ALL, &[Campaign])?;
     cluster.act(3, ALL, &[Campaign])?;

@@ -64,7 +64,7 @@ impl Tracer {
         }
     }
 
-    /// Also call this with the commit index of a `LightReady`.
+    /// Records a new commit index. `saved` does that for a `Ready`; call this for a `LightReady`.
     pub fn committed(&mut self, index: u64) {
         self.hard.commit = index;
         self.write("commit", json!({"index": index}));
@@ -87,7 +87,7 @@ impl Tracer {
         self.write("apply", json!({"index": entry.index, "term": entry.term}));
     }
 
-    /// Also call this when the application takes a snapshot.
+    /// Records a snapshot. `saved` does that for a received one; call this when the application takes its own.
     pub fn snapshot(&mut self, snapshot: &SnapshotMetadata) {
         self.configurations.insert(snapshot.index, snapshot.get_conf_state().clone());
         self.write("snapshot", json!({"last": [snapshot.index, snapshot.term]}));

@@ -37,16 +37,16 @@ fn origins_fit_in_both_directions_or_in_neither() {
         (recovered("a"), recovered("b"), false),
         (recovered("a"), founded(&[1]), false),
         (recovered("a"), upgraded(&[], &[1, 2]), false),
-        // The members changed between two upgrades.
+        // The members changed between the upgrades of the two servers.
         (upgraded(&[1, 2, 3], &[1, 2, 3]), upgraded(&[1, 2, 3], &[2, 3, 4]), true),
-        // A founder had its first start with this version.
+        // One founder never ran version 0.1.0, so its origin is `Founded`.
         (upgraded(&[1, 2, 3], &[1, 2, 4]), founded(&[1, 2, 3]), true),
         (upgraded(&[], &[1, 2, 3, 4]), founded(&[1, 2, 3]), true),
         // S4 was added with --join, or with all four servers in --peers.
         (upgraded(&[1, 2, 3], &[1, 2, 3, 4]), upgraded(&[], &[2, 3, 4]), true),
         (upgraded(&[1, 2, 3], &[1, 2, 3, 4]), upgraded(&[1, 2, 3, 4], &[1, 2, 3, 4]), true),
         (upgraded(&[1, 2, 3], &[1, 2, 3, 4]), upgraded(&[1, 2, 3, 4], &[1, 2, 3, 4, 5]), true),
-        // S3 would be a majority alone.
+        // S3 lists only itself, so it would be a majority alone, and must be refused.
         (upgraded(&[1, 2, 3], &[1, 2, 3]), upgraded(&[3], &[3]), false),
         // S9 is a cluster of its own.
         (upgraded(&[1, 2, 3], &[1, 2, 3]), founded(&[9]), false),

@@ -70,8 +70,8 @@ impl<O: Observer> Node<O> {
         }
     }
 
-    /// If this server is alone after a recovery, looks for a rival among the servers in `--peers`. Until the first
-    /// change, also asks the peers that were passed to `--recover` or `--restore`.
+    /// If this server is alone after a recovery, looks for another serving cluster among the servers in `--peers`.
+    /// Until a client changes something, also asks the peers that were passed to `--recover` or `--restore`.
     fn ask_given_peers(&mut self) {
         self.forks.asked_at = Instant::now();
         if !self.is_alone_after_recovery() {
@@ -124,13 +124,13 @@ impl<O: Observer> Node<O> {
         match (ours.has_changes, theirs.has_changes) {
             (true, false) => false,
             (false, true) => is_alone,
-            // Empty founders stop in `check_for_fork` instead. A recovered server stops for another recovered one,
-            // unless only this server has had a leader.
+            // Neither cluster has client changes. A recovered server stops for another recovered one, unless only this
+            // server has had a leader. Founders with empty folders stop in `check_for_fork` instead.
             (false, false) => is_alone && rival.is_recovered && (theirs.has_had_leader || !ours.has_had_leader),
             (true, true) if ours.has_had_leader => false,
-            // Former peers that are starting too will stop themselves, by the next match arm.
+            // Do not stop for former peers that have had no leader yet: on their side, the next match arm stops them.
             (true, true) if is_alone => theirs.has_had_leader || !theirs.voters.contains(&self.server.id()),
-            // Yield if this server is a returning member of the old cluster, one of whose voters was recovered.
+            // Stop if this server belongs to the old cluster, and one of that cluster's voters is now recovered.
             (true, true) => rival.is_recovered && ours.voters.contains(&rival.peer),
         }
     }

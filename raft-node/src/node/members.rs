@@ -49,7 +49,7 @@ struct Requested {
     stage: Stage,
     since: Time,
     reply: Reply,
-    /// The error for an addition whose handshake was refused. The client gets it once the learner has been removed.
+    /// The reason why the new member's handshake was refused. The client gets it once that learner has been removed.
     refusal: Option<Mismatch>,
 }
 
@@ -57,7 +57,7 @@ struct Requested {
 enum Stage {
     /// A removal waits for answers from a majority of the remaining voters.
     Confirming,
-    /// The learner's handshake was refused. It is removed once the change that added it is committed.
+    /// The learner's handshake was refused. The learner is removed once the change that added it is committed.
     Withdrawing,
     /// raft-core has accepted the change.
     Started,
@@ -96,7 +96,7 @@ impl Membership {
         self.request.as_ref().map(|request| request.stage)
     }
 
-    /// The time since the server's last answer, or since the request if that is shorter.
+    /// The time since the server's last answer, or since the client requested the change if that is shorter.
     fn silence_us(&self, server: ServerId, now: Time) -> u64 {
         let since = self.request.as_ref().map(|request| request.since);
         now.since(self.answered_at.get(&server).copied().max(since).unwrap_or(now))
@@ -133,7 +133,7 @@ impl<O: Observer> Node<O> {
         let configuration = self.server.configuration();
         let is_settled = self.server.is_leader() && self.server.configuration_index() <= self.server.commit_index();
         if self.server.is_leader() && !configuration.is_member(server) {
-            // Answer "not a member" only once that is committed, because an uncommitted removal can be undone.
+            // Answer "not a member" only once the configuration is committed: an uncommitted removal can be undone.
             let under_way = Rejected::ChangeUnderWay { index: self.server.configuration_index() };
             return if is_settled {
                 answer(reply, Err(Failure::NotAMember(server)))

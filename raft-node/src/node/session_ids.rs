@@ -16,9 +16,9 @@ use crate::Observer;
 use crate::request::Request;
 use crate::store::Operation;
 
-/// The smallest skip. It exceeds the number of entries ever written, so the last index shows whether a skip happened.
+/// The smallest jump of the log index. No log has that many entries, so the last index shows whether a jump happened.
 const SKIP_MIN: u64 = 1 << 40;
-/// After 100 recoveries in a row, an index is still below 2^53, up to which JavaScript's numbers are exact.
+/// The range of the jump's random part. After 100 recoveries, an index is still below 2^53, and exact in JavaScript.
 const SKIP_RANGE: u64 = 1 << 46;
 
 impl<O: Observer> Node<O> {

@@ -19,7 +19,7 @@ fn file() -> (Vec<u8>, Vec<(usize, Content)>) {
     let mut content = Content { owner, durable: Durable::default() };
     let mut bytes = encode_file(SALT, &content).unwrap();
     let mut syncs = vec![(bytes.len(), content.clone())];
-    // A client can store the bytes of a record, but does not know the salt.
+    // A client's value can contain the bytes of a record, but only with a wrong checksum salt.
     let like_a_record = encode_saves(Salt(0), &[save(9, 9, b"forged")]).unwrap();
     for saves in [
         vec![save(1, 1, b"a"), save(1, 2, b"b")],

@@ -149,7 +149,7 @@ impl Operator<'_> {
         self.grow_from(id);
     }
 
-    /// Compares the folders by running `--recover` on each, after it has already run on the stale folder.
+    /// The operator first recovers the stale folder by mistake, then runs `--recover` on every folder to pick the best.
     fn recover_twice(&mut self, stale: u32, others: [u32; 2]) {
         self.cluster.kill(stale);
         self.await_writes();

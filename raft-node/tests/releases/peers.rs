@@ -33,7 +33,7 @@ pub(super) struct Peers {
     handshakes: BTreeMap<u32, String>,
     connections: BTreeMap<u32, TcpStream>,
     arriving: Receiver<Heard>,
-    /// The messages that no step has expected so far.
+    /// The messages received from the server that no call of `expect` has matched yet.
     unclaimed: Vec<Heard>,
     /// Pairs of a recorded random suffix and the suffix that the server chose instead.
     replacements: Vec<(String, String)>,
@@ -113,7 +113,8 @@ fn introduction_in(handshake: &str) -> Value {
     serde_json::from_str::<Value>(handshake).unwrap()["introduction"].take()
 }
 
-/// Ignores addresses, which differ between runs, and members, which a server announces only after their commit.
+/// Compares a handshake's introduction with the recorded one. Ignores addresses, which differ between runs, and
+/// members, which a server announces only after their commit.
 fn check_introduction(found: &Value, recorded: &Value) {
     assert_eq!(found.is_null(), recorded.is_null(), "expected {recorded}, found {found}");
     for name in ["raft_identity", "origin", "folders", "recovery"] {

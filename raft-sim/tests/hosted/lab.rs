@@ -194,7 +194,7 @@ impl Step<'_> {
     fn replicate(&mut self) {
         self.me.timer = Some(self.now + 50_000);
         for peer in self.peers() {
-            // While the leader searches for the match, it also sends heartbeats that cannot be rejected.
+            // While the leader lowers nextIndex, it also sends heartbeats at matchIndex, which pass the log check.
             let matched = self.me.matched[peer as usize];
             if let Some(term) = self.me.state.term_at(matched).filter(|_| matched + 1 < self.me.next[peer as usize]) {
                 self.send(

@@ -1,4 +1,4 @@
-//! Stage 1 requires a candidate's own vote, and the page shows that vote only if the server's state has it.
+//! Workshop stage 1 requires a candidate to vote for itself. The page shows that vote only if votedFor has it.
 
 use raft_core::{RoleName, ServerId};
 use raft_sim::hosted::{Guest, Handlers, ProgramError, Replayer, STAGES, Stall, Symptom, Workshop};
@@ -34,7 +34,7 @@ impl Guest for Class {
     }
 }
 
-/// The stall in stage 1, and S1's votedFor and votes as the page shows them at the end.
+/// Runs workshop stage 1. Returns its stall, if any, and S1's votedFor and votes as the page shows them at the end.
 fn stage_1(tasks: &'static [u32]) -> (Option<Stall>, Option<ServerId>, Vec<ServerId>) {
     let (mut program, stage) = (Handlers::new(Class { tasks, terms: [0; 6] }), &STAGES[0]);
     let workshop = Workshop::measure(&mut program).unwrap();

@@ -1,4 +1,4 @@
-//! The lines for the page agree with the search, in every branch.
+//! Checks that the trace lines that a `Replayer` gives the page match a search's run, also after a change of inputs.
 
 use raft_sim::hosted::{Action, Profile, Replayer, Schedule, Search, TimedAction};
 use raft_sim::{Input, trace::OrderedCheck};

@@ -52,7 +52,7 @@ impl Committed {
         self.slots.retain(|index, _| *index == Index::ZERO || ranges.iter().any(|range| range.contains(index)));
     }
 
-    /// The last index up to which a log is known to be committed.
+    /// The highest index up to which `log` is known to hold committed entries.
     pub(super) fn shared_with(&self, log: &Log) -> Index {
         let mut slots = self.slots.range(log.base().index..=log.last_index()).rev();
         let shared = slots.find(|&(&index, slot)| log.has(EntryId { index, term: slot.term }));

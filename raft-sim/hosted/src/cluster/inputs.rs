@@ -219,7 +219,7 @@ impl Relay {
         self.stage.add_server();
         self.look_again(&|_, _| true);
         self.record(server, TraceEvent::Join(server));
-        // Write all positions: they depend on earlier moves and walls, which a reader of a later window has not seen.
+        // Write every server's position: it depends on earlier moves and walls, which a late viewer has not seen.
         self.moves().iter().for_each(|input| self.show_input(input));
     }
 

@@ -18,8 +18,8 @@ use crate::hosted::{LinkSetting, ShownLine};
 /// The number of entries between a server's snapshots. A server may keep half as many for slow followers.
 pub const SNAPSHOT_ENTRIES: u64 = 500;
 
-/// A full window of the stream grows up to this percentage of its limit, while the next window could start only with
-/// restarts or elections that did not happen (`Start::is_plain`).
+/// The percentage of its size limit up to which a window (a self-contained part of the stream) may grow. It grows past
+/// the limit only while a new window would need invented restarts or elections (`Start::is_plain`).
 const WINDOW_PERCENT_MAX: usize = 125;
 const OUTPUT_LINE_CHARS_MAX: usize = 500;
 
@@ -60,7 +60,7 @@ pub struct Relay {
     pub(super) network: Network<Parcel>,
     pub(super) stage: Stage,
     pub(super) queue: Queue,
-    /// Messages that have arrived before their bodies reached the relay, with the time of arrival.
+    /// Messages that are due for delivery but whose content has not reached the relay yet, each with its due time.
     pub(super) late: VecDeque<(Time, Parcel)>,
     pub(super) deliveries: Vec<Delivery>,
     pub(super) stream: Stream,
@@ -190,7 +190,7 @@ impl Relay {
         format!("{{\"us\":{}}}\n", self.now.0)
     }
 
-    /// Takes the stream's lines since the last call.
+    /// Takes the lines that were written to the page's stream since the last call.
     pub fn take_chunks(&mut self) -> Vec<Chunk> {
         std::mem::take(&mut self.stream.chunks)
     }
@@ -253,12 +253,12 @@ impl Relay {
         Start::new(self.hosts.iter().map(|host| &host.replica), &self.committed)
     }
 
-    /// Starts a window with a `start` line. That line has all the state that a new recording needs for the later lines.
+    /// Starts a new window of the stream. Its `start` line has all the state that a new viewer needs for later lines.
     pub(super) fn start_window(&mut self) {
         self.discard_committed_entries();
         let start = self.start();
         let mut lines: Vec<TraceLine> = start.begins().into_iter().map(TraceLine::Event).collect();
-        // A crashed server cannot send, so the messages precede the crashes.
+        // A trace allows no `send` from a crashed server, so list the messages before `rest`, which has the crashes.
         lines.extend(self.undelivered().iter().flat_map(|parcel| self.announcement(parcel)));
         lines.extend(start.rest().into_iter().map(TraceLine::Event));
         let header = Header {

@@ -25,7 +25,7 @@ pub struct Report(pub(super) Content);
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(super) enum Content {
-    /// A step is one report, so neither a kill nor a new window can split it.
+    /// All of a step is in one report, so that neither a kill nor a `start` line of the stream can split the step.
     Step(Step),
     Saved(SaveNumber),
     Sent(Sent),
@@ -103,7 +103,7 @@ impl Reporter {
         log.extend(server.log().from(Index(1)).map(|entry| self.described_entry(&entry)));
         let snapshot = server.snapshot().map(without_data);
         let disk = Durable { current_term: server.current_term(), voted_for: server.voted_for(), snapshot, log };
-        // The relay writes the `restart` line. This tracer only needs the end of the log.
+        // Pass the log's end to the tracer, but discard its events: the relay writes the `restart` line itself.
         self.tracer.started(Time::ZERO, self.id, &disk);
         self.tracer.take_events();
         self.write(&Started { peer_address: peer_address.to_owned(), http_address: http_address.to_owned(), disk });

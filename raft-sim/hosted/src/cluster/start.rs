@@ -19,10 +19,10 @@ use raft_sim_trace::trace::{Begin, OnDisk, TraceEvent};
 use super::committed::Committed;
 use super::replica::Replica;
 
-/// The plan for one server's first events.
+/// The plan for the events that describe one server's present state to a new recording.
 struct Beginning<'a> {
     replica: &'a Replica,
-    /// The commit index in its `begin` event. The checks take it as the applied index too.
+    /// The commit index in the server's `begin` event. The checks take it as the applied index too.
     commit: Index,
     /// Whether `commit` is higher than the server's real commit index, so that a crash and a restart must reset it.
     restarts: bool,
@@ -51,7 +51,7 @@ impl<'a> Start<'a> {
         Self { committed, servers }
     }
 
-    /// Whether the events show no restart and no election that did not happen.
+    /// Whether the servers' state can be described without inventing a restart or an election.
     pub(super) fn is_plain(&self) -> bool {
         self.servers.iter().all(|server| !server.restarts && server.begins_as_leader() == server.replica.leads)
     }
@@ -60,7 +60,7 @@ impl<'a> Start<'a> {
         self.servers.iter().map(|server| server.begin(self.committed)).collect()
     }
 
-    /// The events that follow the `begin` events and the messages in flight.
+    /// The events that complete the servers' state. They follow the `begin` events and those of the messages in flight.
     pub(super) fn rest(&self) -> Vec<TraceEvent> {
         let mut events = Vec::new();
         for server in &self.servers {
@@ -98,7 +98,8 @@ impl Beginning<'_> {
         TraceEvent::Begin(self.replica.id, Box::new(begin))
     }
 
-    /// Adds events for the real snapshot and the unsaved changes. After a crash, any prefix of those may be on disk.
+    /// Adds events for the server's snapshot and its unsynced saves.
+    /// A crash may leave any prefix of those saves on disk.
     fn add_log(&self, committed: &Committed, events: &mut Vec<TraceEvent>) {
         let Replica { id, ref disk, ref memory, ref unsaved, .. } = *self.replica;
         let compacted = disk.snapshot.as_ref().filter(|snapshot| !committed.uncompact(snapshot).2.is_empty());
@@ -124,7 +125,7 @@ impl Beginning<'_> {
         }
     }
 
-    /// The commit index and the applied index after `begin`, or after the restart.
+    /// The server's commit index and applied index in the trace, after its `begin` event and any invented restart.
     fn applied(&self) -> Index {
         if self.restarts { self.replica.disk.log.base().index } else { self.commit }
     }

@@ -13,7 +13,7 @@ use crate::hosted::ShownLine;
 /// A window is full at this number of lines or bytes.
 pub(super) const WINDOW_LINES: usize = 20_000;
 const WINDOW_BYTES: usize = 4 << 20;
-/// The maximum number of refused events that are listed.
+/// The maximum number of error texts that are kept for events that contradict earlier ones.
 const REFUSED_MAX: usize = 20;
 
 /// Whole lines of the stream.
@@ -68,9 +68,9 @@ pub(super) struct Stream {
     check: Option<OrderedCheck>,
     /// The first violation of each property.
     pub(super) violations: Vec<Violation>,
-    /// The errors of events that contradict earlier ones.
+    /// The error texts for events that contradict earlier events.
     pub(super) refused: Vec<String>,
-    /// Whether an event was refused since the start of this window.
+    /// Whether an event has contradicted earlier ones since the latest `start` line.
     pub(super) has_refused: bool,
 }
 

@@ -11,7 +11,7 @@ use super::world::HostedWorld;
 
 /// Evidence from a step's report that its replies promise an unrecorded vote or unstored entries.
 pub(super) struct Asides {
-    /// The term and votedFor of each state within the step.
+    /// The server's term and votedFor in each intermediate state of the step, and at its end.
     votes: Vec<(Term, Option<ServerId>)>,
     unstored: Option<Index>,
 }
@@ -27,7 +27,8 @@ impl Asides {
         Self { votes, unstored: unstored.map(Index) }
     }
 
-    /// Returns the false promise that `message` makes, if any. `own_term` is the sender's term.
+    /// Detects a reply that grants an unrecorded vote, or accepts entries that the log lacks.
+    /// `own_term` is the sender's term.
     pub(super) fn about(&self, message: &Outgoing, own_term: Term) -> Option<Aside> {
         if message.vote == Some(message.to) {
             let term = message.term.unwrap_or(own_term);
@@ -48,7 +49,7 @@ impl HostedWorld<'_> {
         is_known && seen.role == Role::Candidate && seen.vote != Some(server)
     }
 
-    /// Writes an annotation that the next `candidate` event lacks the self-vote that a trace otherwise implies.
+    /// Writes an annotation: the next `candidate` event has no self-vote, although that event normally implies one.
     pub(super) fn show_missing_vote(&mut self) {
         if !self.state.has_ended {
             let line = json!({"aside": {"own_vote": false}});
@@ -56,7 +57,7 @@ impl HostedWorld<'_> {
         }
     }
 
-    /// Attaches `aside` to the next event.
+    /// Attaches `aside`, a fact about a reply that trace events cannot state, to the next event.
     pub(super) fn record_aside(&mut self, aside: Aside) {
         if let Journal::Judged(judge) = &mut self.journal {
             judge.asides.push((judge.events.len() + judge.rest.len(), aside));

@@ -69,7 +69,7 @@ fn effect_of(judge: &Judge, list: &WrongSteps, symptom: &Symptom, now: Time) -> 
             stalled(kinds_of_stall(stall, pattern), Waiting { from: ago(waited_us), late_from: ago(waited_us / 2) })
         }
         Symptom::Error { .. } if symptom.is_limit() || symptom.refuser().is_some() => {
-            // Most events of such a run are an endless exchange, so treat the last three quarters as a stall.
+            // A run at a limit consists mostly of an endless exchange, so treat its last three quarters as a stall.
             let time_of = |position: usize| judge.events.get(position).map_or(now, |event| event.at);
             let count = judge.events.len();
             let waiting = Waiting { from: time_of(count / 4), late_from: time_of(count / 2) };

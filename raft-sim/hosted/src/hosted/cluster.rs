@@ -38,8 +38,8 @@ pub struct Cluster {
 pub(super) enum Saves {
     Unseen,
     Reported,
-    /// Every change counts as saved, so that the checks know which servers hold an entry or a vote.
-    /// They then catch a commit without a majority at once, even in the stages before saving.
+    /// Every change counts as saved, so that the checks know which servers hold an entry or a vote. The checks then
+    /// catch a commit without a majority at once, even in workshop stages that require no saving yet.
     Memory,
 }
 

@@ -15,7 +15,7 @@ use super::harm::HarmSearch;
 use super::schedule::Schedule;
 use super::suspects::Suspect;
 
-/// Longer times are written in seconds.
+/// A stall's text states a wait below this limit in milliseconds, and otherwise in seconds.
 const MILLISECONDS_MAX: u64 = 10_000;
 
 /// A failed run.
@@ -31,7 +31,7 @@ pub struct Failure {
     pub symptom: Symptom,
     /// The step that probably caused the failure, unless `clue` names an earlier step.
     pub cause: Option<Departure>,
-    /// The mistake in the marked step, if `cause` and the symptom do not already state it.
+    /// The mistake in the step that the report points to, if `cause` and `symptom` do not already state it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub clue: Option<StepClue>,
     /// The broken rule, and the damage that breaking it can do.
@@ -66,7 +66,7 @@ impl Failure {
 pub enum Symptom {
     /// A safety property is violated.
     Violation {
-        /// The evidence.
+        /// The violated property, with its evidence.
         violation: Box<Violation>,
     },
     /// The cluster made no progress after the faults had ended.

@@ -19,7 +19,7 @@ use super::world::{HostedWorld, Phase};
 /// The reference election timeout. The times in this file are scaled by the program's timeout divided by this one.
 const USUAL_TIMEOUT_MS: u64 = 300;
 const LENGTH_MS: u64 = 6_000;
-/// Workshop runs are shorter, because a student waits for them. Forced timeouts keep the number of elections up.
+/// The duration of a workshop run's faults. It is short because a student waits; forced timeouts add elections.
 const WORKSHOP_LENGTH_MS: u64 = 2_400;
 /// In the lab, a call to a server that is cut off fails within this time.
 const LAB_LOST_CALL_US_MAX: u64 = 7_000_000;
@@ -78,7 +78,7 @@ impl Faults {
         &Schedule { seed, link, .. }: &Schedule,
         &Search { cluster, timeout_us, goal, compacts, .. }: &Search,
     ) -> Self {
-        // The lab's timeouts are long compared with its delays, so a run of half the length has enough messages.
+        // In MIT's lab, timeouts are long compared with message delays, so a run half as long has enough messages.
         let lab_us = (timeout_us / 2).max(USUAL_TIMEOUT_MS * 1_000);
         let timeout_us = if cluster.profile == Profile::Lab { lab_us } else { timeout_us };
         // Always propose in the lab: even a `Start` function that accepts no command may panic or keep the lock.
@@ -93,7 +93,7 @@ impl Faults {
         let times = if self.seed.is_multiple_of(8) { 3 * stretch } else { stretch };
         let is_workshop = world.cluster.profile == Profile::Workshop;
         let until_us = scaled(if is_workshop { WORKSHOP_LENGTH_MS } else { LENGTH_MS } * times, self.timeout_us);
-        // Each schedule omits some kinds of fault, so that the remaining kinds reach deeper states.
+        // Each schedule omits some kinds of fault: with all at once, the cluster would rarely reach advanced states.
         let (holds, compacts, is_storm) = (self.chance(50), self.chance(50) && self.compacts, self.chance(20));
         let mut storm = if is_storm { self.storm(world.cluster, until_us) } else { Vec::new() };
         storm.reverse();

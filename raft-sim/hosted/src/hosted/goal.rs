@@ -12,7 +12,7 @@ use super::program::Role;
 use super::progress::{Rounds, Watch};
 use super::world::HostedWorld;
 
-/// The time allowed, in the program's election timeouts. Repairs may take one round trip or heartbeat per entry.
+/// The election timeouts allowed for reaching a goal. Each log entry adds more: its repair may take a heartbeat.
 const TIMEOUTS: u64 = 40;
 const TIMEOUTS_PER_ENTRY: u64 = 2;
 /// The election timeouts allowed for a goal that each server reaches without the other servers.
@@ -131,7 +131,8 @@ impl HostedWorld<'_> {
         }
     }
 
-    /// Returns the progress that is missing at the deadline. `latest` is the stall for the latest leader's command.
+    /// Returns the progress still missing at the deadline.
+    /// `latest` is that for the command proposed to the latest leader.
     ///
     /// If leaders keep changing, that command is always in flight. The cluster still works if all servers have applied
     /// a recent command. An early command is not enough, because the cluster may have stopped since.
@@ -142,7 +143,7 @@ impl HostedWorld<'_> {
         }
     }
 
-    /// The stall of the first server that has not applied `index`.
+    /// Returns a `Stall::Behind` for the first server that has not applied `index`, if there is one.
     fn behind(&self, index: Index, watch: &Watch) -> Option<Stall> {
         let committed = self.members(&watch.among).map(|seen| seen.commit).max()?;
         let &Observed { id: server, applied, .. } = self.members(&watch.among).find(|seen| seen.applied < index)?;

@@ -20,7 +20,7 @@ use super::world::HostedWorld;
 
 /// The usual number of runs of a search for harm.
 pub const HARM_RUNS: u64 = 40;
-/// The elections that one run forces after the violation.
+/// The number of elections that each run forces after the violation.
 const ROUNDS: u64 = 4;
 /// Keeps this search's random draws distinct from those of the faults and of the servers.
 const DRAWS: u64 = u64::MAX;
@@ -45,7 +45,7 @@ pub struct HarmfulRun {
     pub harm: Harm,
     /// The run's schedule, for a [`Replayer`](super::Replayer). A replay by a search would stop at the violation.
     pub schedule: Schedule,
-    /// The lines of its trace, header first.
+    /// The lines of the run's trace, header first.
     #[serde(skip)]
     pub trace: Vec<String>,
 }
@@ -157,7 +157,7 @@ impl Continuation<'_> {
         if group.len() < cluster.servers as usize {
             self.world.apply(Input::Partition { groups: vec![group] })?;
         }
-        // The first attempt may only bring the candidate's term up to date.
+        // Try twice: the first election may only bring the candidate's term up to date.
         for _ in 0..2 {
             if self.world.leaders().first().is_none_or(|leader| leader.id != server) {
                 self.world.apply(Input::TimeOut { server })?;

@@ -12,9 +12,9 @@ use super::failure::Symptom;
 use super::program::ProgramError;
 
 pub(super) enum Journal {
-    /// Events are checked, and the first symptom stops the run.
+    /// For a search: events are checked, and the first violation, stall or error stops the run.
     Judged(Box<Judge>),
-    /// Events become lines, which their reader checks. The run continues as long as it can.
+    /// For the page: events become trace lines, and their reader checks them. The run continues as long as it can.
     Shown(Vec<ShownLine>),
 }
 
@@ -25,9 +25,9 @@ pub(super) struct Judge {
     /// For each event, the number of the step that it belongs to.
     pub(super) steps: Vec<u64>,
     pub(super) symptom: Option<Symptom>,
-    /// The events of the failed step that follow the symptom. They may show its cause.
+    /// The events that the failed step produced after the failure was detected. They may show its cause.
     pub(super) rest: Vec<Event>,
-    /// The asides, each with the position of its event in `events` followed by `rest`.
+    /// Facts about replies that the trace lacks, each with its event's position in `events` followed by `rest`.
     pub(super) asides: Vec<(usize, Aside)>,
 }
 
@@ -49,7 +49,7 @@ pub struct ShownLine {
     /// A line that the server has printed.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub output: Option<String>,
-    /// The [`note`](super::Report::note) of the report whose events follow.
+    /// A report's [`note`](super::Report::note). The next lines have that report's events.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub note: Option<Value>,
     /// A failure other than a violation.
@@ -110,7 +110,8 @@ impl Judge {
         std::iter::once(self.header().to_json()).chain(lines.map(|line| line.to_json())).collect()
     }
 
-    /// The wrong steps among the first `count` events. Steps after the symptom get the symptom's position.
+    /// The steps that break a rule in the first `count` events.
+    /// Those after the failure get the failing event's position.
     pub(super) fn wrong_steps(&self, count: usize) -> WrongSteps {
         let (mut list, mut asides) = (WrongSteps::new(self.header()), self.asides.iter().peekable());
         for (position, event) in self.events.iter().chain(&self.rest).take(count).enumerate() {
@@ -126,7 +127,7 @@ impl Judge {
         self.events.iter().rposition(|event| event.fact.as_ref().is_some_and(&fits))
     }
 
-    /// Stores an event that follows the symptom, without checking it.
+    /// Stores an event that the failed step produced after the failure was detected, without checking it.
     pub(super) fn take_late(&mut self, at: Time, server: ServerId, fact: TraceEvent) {
         self.rest.push(Event { at, server: Some(server), fact: Some(fact), source: Source::default(), assumed: false });
     }

@@ -29,7 +29,7 @@ impl LabFailure {
         Self::deserialize(&detail["kind"]).ok()
     }
 
-    /// Whether the Go host reports the line of the user's code that caused this failure.
+    /// Whether the runner of Go labs reports the line of the user's code that caused this failure.
     pub(super) const fn has_own_line(self) -> bool {
         match self {
             Self::Panic
@@ -47,7 +47,7 @@ impl LabFailure {
     pub(super) fn risk(self) -> Option<Risk> {
         match self {
             Self::VoteReset => Some(Risk::without(Rule::VotePersisted)),
-            // The snapshot was that server's only copy of the entries that it had acknowledged.
+            // The lost snapshot was the server's only copy of entries that it had acknowledged.
             Self::LostSnapshot => Some(Risk::of_unknown_rule(Damage::LostWrite)),
             Self::WrongSnapshot | Self::ResumedElsewhere | Self::Diverged | Self::Skipped => {
                 Some(Risk::of_unknown_rule(Damage::WrongState))

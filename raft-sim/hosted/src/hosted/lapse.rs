@@ -25,7 +25,7 @@ pub struct Lapse {
 pub(super) struct Focus {
     /// A field by its name in Figure 2, a kind of effect, or [`CONDITION`].
     pub(super) subject: &'static str,
-    /// Names that the code for the broken rule must read, best first. A line with one is preferred to `subject`.
+    /// Identifiers that the broken rule's code must read, best first. A line that has one is preferred to `subject`.
     pub(super) names: &'static [&'static str],
 }
 

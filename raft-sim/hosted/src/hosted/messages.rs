@@ -18,7 +18,7 @@ use super::schedule::LOST_CALL_US_MAX;
 use super::shown_fields::shown_fields;
 use super::world::HostedWorld;
 
-/// The maximum number of messages that one step sends, and that wait for a paused server.
+/// The maximum number of messages that one step may send, and also of messages that wait for a paused server.
 pub(super) const MESSAGES_MAX: usize = 1_000;
 
 #[derive(Clone, Debug)]

@@ -18,7 +18,7 @@ pub(super) struct Observed {
     pub(super) role: Role,
     pub(super) commit: Index,
     pub(super) applied: Index,
-    /// The latest index that the server applied in a report with an unknown state. The trace omits such applies.
+    /// The latest index applied in a report that lacks the server's state (`Report::unread`). The trace omits these.
     pub(super) applied_unread: Index,
     base: EntryId,
     /// The entries after `base`.

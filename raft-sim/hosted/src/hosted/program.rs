@@ -45,7 +45,8 @@ pub trait Program {
     /// Makes a server crash after the given number of saves, in the next step that makes more saves. 0 cancels this.
     fn tear(&mut self, _server: ServerId, _saves: u32) {}
 
-    /// Whether every report has votedFor. Otherwise a report without a vote proves nothing, because the field is optional.
+    /// Whether reports always include votedFor.
+    /// If so, a missing vote means "has not voted"; otherwise it may be omitted.
     fn reports_votes(&self) -> bool {
         false
     }
@@ -81,7 +82,7 @@ pub enum Command<'a> {
         /// Set for the request of a call. The reply names it in [`replies_to`](Outgoing::replies_to).
         #[serde(skip_serializing_if = "Option::is_none")]
         request: Option<u64>,
-        /// Set for the reply to a [`call`](Outgoing::call).
+        /// If this message is a reply: the receiver's own number for the [`call`](Outgoing::call) that it answers.
         #[serde(skip_serializing_if = "Option::is_none")]
         call: Option<u64>,
     },
@@ -131,7 +132,7 @@ pub struct Report {
     /// The indexes and commands that were applied. No-ops may be omitted.
     #[serde(default)]
     pub apply: Vec<(Index, Option<String>)>,
-    /// Intermediate states of the same step, where their order matters, such as a message sent before a save.
+    /// The intermediate states of this step, for cases in which order matters, such as a message sent before a save.
     #[serde(default)]
     pub earlier: Vec<Report>,
     /// Set if the state is unknown, such as while the server starts. Only `timer_us`, `output` and `trouble` are then
@@ -152,11 +153,11 @@ pub struct Report {
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Trouble {
-    /// The part of the run that cannot continue.
+    /// Whether this failure ends the server, the whole run, or nothing.
     pub ends: Ends,
     /// A human-readable description.
     pub text: String,
-    /// Any data for the page. Failures with different `kind` fields here count as different kinds of failure.
+    /// Arbitrary data for the page. Two failures count as different if the `kind` fields of their details differ.
     #[serde(default)]
     pub detail: Value,
 }

@@ -20,7 +20,7 @@ use super::observer::Observed;
 use super::program::{Ends, Report, Role};
 use super::world::{HostedWorld, Phase, input_line};
 
-/// If a run reaches a limit, this number of rejections at one index is enough to name them as the reason.
+/// If a run reaches its limit of events or messages, this many rejections at one index are reported as the reason.
 const EXCESS_REFUSALS_MIN: u64 = 100;
 /// The prefix of each command that the progress check proposes.
 pub(super) const PROBE_PREFIX: &str = "y=";
@@ -36,12 +36,12 @@ pub(super) struct Watch {
     /// The servers that must reach the goal; all if it is empty.
     pub(super) among: Vec<ServerId>,
     pub(super) probes: Vec<Probe>,
-    /// For programs whose logs are unknown: the first index at which a server has applied a probe.
+    /// For programs whose logs are unknown: the first index at which a server applied a command of the progress check.
     pub(super) applied_probe: Option<Index>,
     /// The term of the present leader, and the time at which it was first seen.
     pub(super) leader_since: Option<(Term, Time)>,
     pub(super) rounds: BTreeMap<ServerId, Rounds>,
-    /// Since the watch began: the number of elections won, the range of new terms, and each link's last send time.
+    /// Since the faults ended: the number of elections won, the range of new terms, and each link's last send time.
     pub(super) leaders: u64,
     terms: Option<(Term, Term)>,
     latest: BTreeMap<(ServerId, ServerId), Time>,
@@ -70,7 +70,7 @@ pub(super) struct Rounds {
     pub(super) lacks_own_vote: bool,
 }
 
-/// The election that a message may belong to.
+/// The sender's term, and whether it lacks its own vote, for a message that may be a vote request.
 #[derive(Clone, Copy)]
 pub(super) struct Election {
     pub(super) term: Term,
@@ -82,7 +82,7 @@ impl Watch {
         self.began.plus(self.allowed_us / 2)
     }
 
-    /// The index of the first committed probe that was proposed in the second half of the allowed time.
+    /// The index of the first committed test command among those proposed in the second half of the progress check.
     pub(super) fn recent_commit(&self) -> Option<Index> {
         let probe = self.probes.iter().find(|probe| probe.is_committed && probe.at >= self.half_time())?;
         Some(probe.entry.index)
@@ -178,7 +178,7 @@ impl HostedWorld<'_> {
         self.state.watch = Some(watch);
     }
 
-    /// Records the applied commands from reports whose state is unknown.
+    /// Records the commands that were applied in reports that lack the server's state (`Report::unread`).
     pub(super) fn take_unread_commands(&mut self, server: ServerId, report: &Report) {
         let unread = report.earlier.iter().chain([report]).filter(|state| state.unread);
         for (index, command) in unread.flat_map(|state| &state.apply) {
@@ -195,12 +195,12 @@ impl HostedWorld<'_> {
         self.running().filter(move |seen| is_among(among, seen.id))
     }
 
-    /// The leader with the highest term in the group `among`.
+    /// The running leader with the highest term among these servers, or among all servers if `among` is empty.
     pub(super) fn leader_among<'a>(&'a self, among: &'a [ServerId]) -> Option<&'a Observed> {
         self.members(among).filter(|seen| seen.role == Role::Leader).min_by_key(|seen| std::cmp::Reverse(seen.term))
     }
 
-    /// Ends the watch if there is progress, or if the time is over.
+    /// Ends the progress check if its goal is reached, or if its time is over.
     pub(super) fn check_progress(&mut self) {
         self.propose_to_new_leader();
         let Some(mut watch) = self.state.watch.take() else { return };
@@ -208,7 +208,7 @@ impl HostedWorld<'_> {
         if term != watch.leader_since.map(|(term, _)| term) {
             watch.leader_since = term.map(|term| (term, self.state.now));
         }
-        // A snapshot may later hide a probe's entry, so check every time whether it is committed.
+        // Check the test commands on every call, because a snapshot may later remove their entries from the logs.
         for Probe { entry, is_committed, .. } in &mut watch.probes {
             *is_committed |= self.members(&watch.among).any(|seen| seen.commit >= entry.index && seen.has(*entry));
         }
@@ -222,7 +222,7 @@ impl HostedWorld<'_> {
         self.state.watch = Some(watch);
     }
 
-    /// Proposes a probe to each new leader, and again if the leader seems to have dropped it.
+    /// Proposes a test command to each new leader, and again if the leader seems to have dropped it.
     fn propose_to_new_leader(&mut self) {
         let watch = self.state.watch.as_ref().filter(|watch| watch.goal.needs_commands());
         let Some(&Watch { ref probes, timeout_us, ref among, .. }) = watch else { return };

@@ -1,4 +1,4 @@
-//! Produces any part of any branch of a run, by continuing from the latest checkpoint that the branch shares.
+//! Replays a run for the page. After a rewind or a change of inputs, it continues from the latest checkpoint that fits.
 
 use std::any::Any;
 
@@ -11,7 +11,8 @@ use super::schedule::Schedule;
 use super::world::{HostedWorld, State};
 
 const CHECKPOINT_US: u64 = 2_000_000;
-/// Inputs often come in bursts, as in a mouse drag. An input gets a checkpoint unless one is younger than this.
+/// No checkpoint is taken at an input if the latest one is younger than this.
+/// Inputs come in bursts, as in a mouse drag.
 const INPUT_CHECKPOINT_US: u64 = 300_000;
 const CHECKPOINTS_MAX: usize = 9;
 
@@ -20,7 +21,8 @@ struct Checkpoint {
     image: Box<dyn Any>,
 }
 
-/// Runs one program for a viewer who can go back and branch. A program without images is replayed from its start.
+/// Runs one program for a viewer who can rewind and change inputs. A program that does not implement [`Program::save`]
+/// is replayed from its start.
 pub struct Replayer {
     cluster: Cluster,
     /// The world state that matches the program's current state.

@@ -19,8 +19,8 @@ impl Symptom {
         of_safety.or_else(|| self.own_risk()).or(of_rule)
     }
 
-    /// Whether the Go host has found the line of the user's code that caused this failure. An earlier wrong step may
-    /// then be a different bug, so naming that step's rule would mislead.
+    /// Whether the runner of Go labs has found the line of the user's code that caused this failure. An earlier wrong
+    /// step may then be a different bug, so naming that step's rule would mislead.
     fn has_own_line(&self) -> bool {
         self.lab_failure().is_some_and(LabFailure::has_own_line)
     }

@@ -25,9 +25,9 @@ const WATCH_US: u64 = 60_000_000;
 const TIMEOUT_US_MIN: u64 = 30_000;
 /// The timeout that is assumed for servers that never start an election.
 const TIMEOUT_US_DEFAULT: u64 = 300_000;
-/// Measuring the election timeout ends after this multiple of the longest time for which a server has sent nothing.
+/// Measuring the election timeout ends once it has lasted this multiple of the longest silence of any server.
 const SILENCES: u64 = 5;
-/// Measuring waits up to this long for each server's first message or win, so that one fast server cannot end it early.
+/// The timeout measurement waits up to this long for every server to send or win, so a fast server cannot end it early.
 const FIRST_ACT_US_MAX: u64 = 5_000_000;
 /// When shortening, a replay runs this number of timeouts past the failure, since a shorter schedule may fail later.
 const SLACK_TIMEOUTS: u64 = 2;
@@ -59,10 +59,10 @@ pub struct Search {
     /// The progress that is required.
     #[serde(default, skip_serializing_if = "Goal::is_default")]
     pub goal: Goal,
-    /// Whether servers are asked to take snapshots. JSON states it only if it is false.
+    /// Whether servers are asked to take snapshots. The field is omitted from JSON if it is true.
     #[serde(default = "yes", skip_serializing_if = "Clone::clone")]
     pub compacts: bool,
-    /// The longest time until a call to a cut-off server fails, for labs that differ from MIT's in this.
+    /// Overrides the longest time until a call to a cut-off server fails, for Raft labs whose limit differs from MIT's.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub lost_call_us_max: Option<u64>,
     /// A factor on the duration of the faults.
@@ -154,7 +154,7 @@ impl Search {
         Ok((timeout_us, world.state.has_saved))
     }
 
-    /// A seed's schedule without its inputs, which are chosen while it runs.
+    /// The random schedule of a seed, still without inputs. [`run`](Self::run) chooses those during the run.
     #[must_use]
     pub fn empty_schedule(&self, seed: u64) -> Schedule {
         empty_schedule(seed, self)

@@ -9,7 +9,7 @@ use super::program::Outgoing;
 const ITEMS_MAX: usize = 12;
 const CHARS_MAX: usize = 60;
 const DEPTH_MAX: u32 = 3;
-/// Replaces the omitted part.
+/// The text that replaces the omitted part of a long value.
 const REST: &str = "…";
 
 /// The message's own fields if its data is an object. Otherwise, the `entries` and `accepts` of its report.

@@ -15,7 +15,7 @@ const LINKED_SEED_MAX: u64 = 500;
 /// Keeps these random draws distinct from those of the other faults and of the servers.
 const STREAM: u64 = u64::MAX;
 
-/// The parts of a round, in order.
+/// The phases of one cycle of snapshot faults against a follower, in order.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Part {
     Rest,
@@ -34,7 +34,7 @@ pub(super) struct SnapshotFaults {
     proposals: u64,
     follower: ServerId,
     part: Part,
-    /// The number of calls of `aim` that remain in this part.
+    /// The number of calls of `aim` until the next phase begins.
     moments: u64,
     is_cut_off: bool,
     /// The highest message number that was already considered for holding.
@@ -50,7 +50,7 @@ impl SnapshotFaults {
         (!is_linked && faults.chance(60)).then_some(faults)
     }
 
-    /// Runs until `until`. After each step, holds new messages and may restart the follower.
+    /// Runs until `until`. After each step, holds new messages and may restart the follower if it has a new snapshot.
     pub(super) fn run_until(&mut self, world: &mut HostedWorld<'_>, until: Time) -> Result<(), ProgramError> {
         let server = self.follower;
         while !world.state.has_ended && world.state.now < until {
@@ -65,7 +65,7 @@ impl SnapshotFaults {
         world.result()
     }
 
-    /// Adds this round's next inputs. Called each time that the general faults are chosen.
+    /// Adds the next snapshot faults to `inputs`. It is called each time that the general faults are chosen.
     pub(super) fn aim(&mut self, world: &HostedWorld<'_>, inputs: &mut Vec<Input>) {
         let Some(leader) = world.leaders().first().map(|leader| leader.id) else { return };
         // Outside the workshop, a program need not support snapshots.

@@ -16,7 +16,7 @@ use super::journal::Judge;
 use super::lapse::{CONDITION, Focus, Lapse};
 use super::world::State;
 
-/// The number of occurrences of a repeating event to consider when picking one that is typical of a stall.
+/// The number of occurrences of a repeating event that are considered when choosing one to illustrate a stall.
 const REPEATS: usize = 12;
 
 /// The two kinds of marked step in a failed run.
@@ -39,7 +39,8 @@ pub(super) struct Suspect {
     pub(super) focus: Focus,
     pub(super) clue: Option<StepClue>,
     pub(super) miscount: Option<Miscount>,
-    /// Set for an error without a known cause. The step may have read a wrong value that an earlier step wrote.
+    /// Whether this step failed with an error of unknown cause.
+    /// It may have read a wrong value that an earlier step set.
     pub(super) is_unexplained: bool,
 }
 
@@ -117,7 +118,7 @@ impl Suspect {
         Self { kind, at, server, step, focus, clue: None, miscount: None, is_unexplained: false }
     }
 
-    /// Whether marking this suspect needs the traced lines of all earlier steps of its server.
+    /// Whether finding the line to blame needs line tracing of all earlier steps of this server.
     pub(super) const fn looks_back(&self) -> bool {
         self.miscount.is_some() || self.is_unexplained
     }
@@ -194,7 +195,7 @@ pub(super) fn suspects(
         }
     };
     let cause = cause.map(|cause| match symptom.pattern() {
-        // A leader that never lowers nextIndex further may have a matchIndex that is too high.
+        // If a leader stops lowering nextIndex despite rejections, its matchIndex may be too high.
         Some(Pattern::Refusals { server, index, .. }) if cause.focus.subject == "nextIndex" => {
             let elected = judge.last_event(|fact| matches!(*fact, TraceEvent::Leader(id, _) if id == cause.server));
             let elected_in = elected.and_then(|position| judge.steps.get(position).copied());
@@ -217,7 +218,7 @@ fn premature_election(judge: &Judge, position: usize, timeout_us: u64) -> Option
     Some(StepClue::TimerNotReset { server, ms: campaign.at.since(arrived) / 1_000 })
 }
 
-/// The position of the event to mark for a departure. For unsaved entries, that is their append or installation.
+/// The position of the event to blame for a broken rule. For unsaved entries, that is their append or installation.
 fn origin(judge: &Judge, Departure { position, server, kind, .. }: Departure) -> usize {
     let appends = |event: &Event| matches!(event.fact, Some(TraceEvent::Append(id, ..) | TraceEvent::Snapshot(id, _)) if id == server);
     let appended = judge.events.iter().take(position + 1).rposition(appends);
@@ -301,8 +302,8 @@ fn early(positions: impl Iterator<Item = usize>, calm_from: usize) -> Option<usi
     positions.take_while(is_early).last()
 }
 
-/// For a stall without a wrong step: finds an event that repeats from `began` on. Returns its position and the field or
-/// effect whose line should be marked.
+/// For a stall in which no step breaks a rule: finds an event that repeats from `began` on. Returns its position, and
+/// the field or effect whose source line should be marked.
 fn typical_event(
     judge: &Judge,
     began: Time,
@@ -360,7 +361,7 @@ fn before_new_election(judge: &Judge, arrivals: &[Arrival], calm_from: usize, ti
     Some(if gap_us < timeout_us / 4 { heartbeat.position } else { heartbeat.sent_at })
 }
 
-/// The part of a server's state that is needed to classify arrivals.
+/// The part of a server's state that is needed to classify the messages that it sends and receives.
 #[derive(Clone, Copy, Default)]
 struct Known {
     term: Term,

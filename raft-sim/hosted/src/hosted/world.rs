@@ -52,7 +52,7 @@ pub(super) struct Host {
     pub(super) starts: u64,
     /// The number of messages that the server has sent.
     pub(super) sent: u64,
-    /// The prevLogIndex that the server last rejected, and how often it has since it last acknowledged entries.
+    /// The last rejected prevLogIndex, and how often in a row the server has rejected it without acknowledging entries.
     pub(super) refused: (Index, u64),
     is_down_in_trace: bool,
     pub(super) clock: Clock,
@@ -71,9 +71,9 @@ pub(super) struct State {
     pub(super) queue: Queue,
     pub(super) calls: Calls,
     pub(super) watch: Option<Watch>,
-    /// The actions so far. A judged run keeps only those that had an effect.
+    /// The actions so far. A search's run keeps only those that had an effect; a run for the page keeps all.
     pub(super) actions: Vec<TimedAction>,
-    /// The number of events or lines in the journal so far.
+    /// The number of events (in a search) or lines (for the page) that the run has written so far.
     pub(super) written: usize,
     /// The number of commands that were passed to the program.
     pub(super) steps: u64,
@@ -260,7 +260,7 @@ impl<'a> HostedWorld<'a> {
         }
     }
 
-    /// Reports a symptom. `ends` applies only to a shown run, because a judged run ends at any symptom.
+    /// Reports a failure. `ends` applies only to a run for the page, because a search's run ends at any failure.
     pub(super) fn report(&mut self, symptom: Symptom, ends: Ends) {
         if self.state.has_ended {
             return;

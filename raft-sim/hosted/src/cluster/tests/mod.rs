@@ -17,7 +17,7 @@ use run::Run;
 /// Together, these seeds produce each of the problems that `start.rs` lists.
 const SEEDS: [u64; 4] = [5, 15, 33, 37];
 
-/// Starts a recording at every `start` line, and keeps the latest few.
+/// Simulates viewers that join late: starts a recording at every `start` line, and keeps the latest few.
 #[derive(Default)]
 struct Viewers {
     recorders: VecDeque<Recorder>,

@@ -32,7 +32,7 @@ impl Process {
     pub(super) fn start(id: ServerId, founders: u32, disk: &Durable, seed: u64, now: Time) -> (Self, Started) {
         let voters = Configuration::of_voters((1..=founders).map(ServerId)).unwrap();
         let first = if id.0 <= founders { voters } else { Configuration::unknown() };
-        // Without these two options, leaders of old terms last longer.
+        // Some seeds disable Pre-Vote or CheckQuorum, so that leaders of old terms last longer.
         let (pre_vote, check_quorum) = (seed & 1 == 0, seed & 2 == 0);
         let options = Options { seed, pre_vote, check_quorum, entries_per_append_max: 8, ..Options::default() };
         let mut limits = Limits::RECOMMENDED;

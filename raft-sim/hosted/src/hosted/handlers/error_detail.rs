@@ -29,7 +29,7 @@ pub(in crate::hosted) enum ErrorDetail<'a> {
     RestoreBack { subject: &'a str, index: Index, applied: Index },
     /// The restored data differs from the snapshot up to `index`.
     RestoreData { subject: &'a str, index: Index, applied: Index },
-    /// The code was stopped. The interpreter does not always know the line.
+    /// The user's code was aborted, for the reason `kind`. The interpreter does not always know the line.
     #[serde(untagged)]
     Stopped {
         kind: StopKind,

@@ -39,9 +39,10 @@ pub(super) struct Lines {
     /// For each item of `set` and of `effects`, the lines of the calls that led to it, outermost first.
     set_callers: Vec<Vec<u32>>,
     effect_callers: Vec<Vec<u32>>,
-    /// The items of all these lists in chronological order. Only `whatif` reads it.
+    /// The executed lines, conditions, values, field changes and effects in chronological order.
+    /// Only `whatif` reads it.
     pub(super) trail: Vec<Value>,
-    /// Whether the class lacks the step's method.
+    /// Whether the user's class lacks the handler method that this step calls.
     pub(super) missing: bool,
 }
 
@@ -70,7 +71,7 @@ pub struct StepNote {
     pub ran: Vec<u32>,
     /// The line and the result of each condition.
     pub tests: Vec<(u32, bool)>,
-    /// The changes of fields, and then the effects.
+    /// The step's field changes, followed by its effects, such as messages and saves.
     pub did: Vec<Change>,
     /// The line, the text and the value of some expressions, if the guest reports them.
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -94,7 +95,7 @@ pub struct Change {
     pub line: u32,
     /// `set`, or the kind of an effect.
     pub what: &'static str,
-    /// The field, the message's type, the timer, the saved fields or the index.
+    /// Depending on `what`: the changed field, the message's type, the timer, the saved fields or the applied index.
     pub name: String,
     /// The receiver of a message.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -118,13 +119,13 @@ pub struct Mark {
     /// The time of the step.
     #[serde(rename = "time_us")]
     pub at: Time,
-    /// The server.
+    /// The server that ran the step.
     pub server: ServerId,
-    /// The line of the step that best explains the mark. It need not be the line with the bug.
+    /// The source line that best explains the cause or the failure. It need not be the line with the bug.
     pub line: Option<u32>,
-    /// The step. `None` for the end of a stall.
+    /// The lines that ran in the step. `None` if this marks the end of a stall, which is not a step.
     pub step: Option<StepNote>,
-    /// The lines of the calls from the handler to the change or the error. `line` is one of them.
+    /// The call chain from the handler to the marked change or error, as line numbers. `line` is one of them.
     pub calls: Vec<u32>,
     /// The mistake in this step.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -206,7 +207,7 @@ impl Change {
                 ("reply", type_of(request).to_owned(), Some(from.0.into()), result.map(|it| it.to_string()))
             }
             ("timer", _) => {
-                // Formatting a float would add much code to the module.
+                // Use an integer: code for formatting floats would enlarge the WebAssembly module.
                 #[allow(clippy::cast_possible_truncation)]
                 let ms = second.as_f64().map(|ms| (ms as i64).to_string());
                 ("timer", first.as_str()?.to_owned(), None, ms)

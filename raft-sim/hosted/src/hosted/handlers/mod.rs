@@ -33,7 +33,7 @@ use answer::{Answer, Fault};
 use audit::Audit;
 use server::{Call, Server};
 
-/// The maximum number of steps in a run. Timers that do nothing write no events, so the event limit would not end them.
+/// The maximum number of steps in a run. It ends endless timers that write no events, which the event limit would miss.
 const STEPS_MAX: u64 = 300_000;
 
 /// An interpreter or a process with the user's class.
@@ -49,12 +49,12 @@ pub trait Guest {
 enum Watch {
     None,
     All,
-    /// The suspects' steps, and the server's earlier steps where `Suspect::looks_back` holds. The second field collects
-    /// the notes, each with its step number and server.
+    /// Trace the suspect steps, and their servers' earlier steps where `Suspect::looks_back` holds. The second field
+    /// collects the results, each with its step number and server.
     Steps(Vec<Suspect>, Vec<(u64, ServerId, StepNote)>),
 }
 
-/// All servers of a [`Guest`].
+/// A [`Program`] whose servers are instances of the user's class, which runs in a [`Guest`].
 pub struct Handlers<G> {
     guest: G,
     servers: Vec<Server>,
@@ -193,7 +193,7 @@ impl<G: Guest> Program for Handlers<G> {
             self.lapses.clear();
         }
         self.steps += 1;
-        // A replay for marks ends after its last watched step.
+        // A replay that traces only the suspect steps can end after the last of them.
         let is_done =
             matches!(&self.watch, Watch::Steps(suspects, _) if suspects.iter().all(|it| it.step < Some(self.steps)));
         if self.steps > STEPS_MAX || is_done {

@@ -79,7 +79,7 @@ pub(super) struct Server {
     /// The time of the server's latest step, and the number of its earlier steps at that time.
     turn: (Time, u64),
     timers: BTreeMap<String, Time>,
-    /// The state part of the latest report, without the step's actions.
+    /// The server's state in its latest report, without that step's messages and other effects.
     state: Report,
     log: Log,
     applied: Index,
@@ -293,7 +293,7 @@ fn index_of_call(call: &str, index: &Value) -> Checked<u64> {
     whole_number(call, index, |found| Misuse::Index { call: call.into(), found })
 }
 
-/// The snapshot's data depends only on the index. That is enough, because the checks compare the entries themselves.
+/// A stand-in for a snapshot's data. The index is enough, because the checks compare the applied entries themselves.
 fn snapshot_data(index: Index) -> String {
     format!("the state after entry {index}")
 }

@@ -13,10 +13,10 @@ use crate::hosted::suspects::{MarkKind, Miscount, Suspect};
 
 const NEXT_INDEX: &str = "nextIndex";
 const MATCH_INDEX: &str = "matchIndex";
-/// A wrong nextIndex is blamed for an exception only if the field appears in this number of lines that ran last.
+/// A wrong nextIndex is blamed for an exception only if one of this many last executed lines mentions that field.
 const READING_LINES: usize = 8;
 
-/// The numbered steps of a suspect's server, from its latest start up to the suspect step.
+/// The steps of one server with their numbers, from its latest start up to the step that is suspected of a failure.
 struct History<'a> {
     suspect: &'a Suspect,
     steps: Vec<(u64, &'a StepNote)>,
@@ -50,7 +50,8 @@ pub(super) fn miscounted(suspect: &Suspect, notes: &[(u64, ServerId, StepNote)])
     })
 }
 
-/// Marks the write of a wrong value that a failed step has read. `detail` is the error's detail.
+/// Marks the earlier step that set a wrong lastApplied or nextIndex, which the failed step read.
+/// `detail` is the error's detail.
 pub(super) fn misread(
     suspect: &Suspect,
     notes: &[(u64, ServerId, StepNote)],
@@ -73,7 +74,7 @@ impl<'a> History<'a> {
     fn of(suspect: &'a Suspect, notes: &'a [(u64, ServerId, StepNote)]) -> Self {
         let own = notes.iter().filter(|&&(step, server, _)| server == suspect.server && Some(step) <= suspect.step);
         let mut steps = Vec::from_iter(own.map(|(step, _, note)| (*step, note)));
-        // These fields do not survive a restart.
+        // Skip the steps before the latest start: nextIndex, matchIndex and lastApplied do not survive a restart.
         let start = steps.iter().rposition(|(_, note)| note.handler == "onStart").unwrap_or(0);
         Self { suspect, steps: steps.split_off(start) }
     }
@@ -88,8 +89,8 @@ impl<'a> History<'a> {
         writes
     }
 
-    /// The last write that changed a follower's item in `table`. Writing the same value again, as `max` does, is
-    /// ignored, except in the step of the election.
+    /// The last assignment that changed `table[follower]`. Assigning the same value again, as `max` does, is ignored,
+    /// except in the step of the election.
     fn last_write(&self, table: &str, follower: ServerId, elected_in: u64) -> Option<Write<'a>> {
         let writes = self.writes(&|change| item_of(change, table, follower));
         writes.into_iter().reduce(|old, new| if new.value == old.value && new.step != elected_in { old } else { new })
@@ -100,7 +101,7 @@ impl<'a> History<'a> {
         let leads = |it: &Change| it.name == "role" && it.after.as_ref().is_some_and(|role| role.contains("leader"));
         let &(elected_in, election) = self.steps.iter().rfind(|(_, note)| note.did.iter().any(leads))?;
         let next = self.last_write(NEXT_INDEX, follower, elected_in)?;
-        // Compare with the latest log: if the log has grown since the write, the value is harmless.
+        // Compare nextIndex with the latest log: a value that was too high is harmless once the log has caught up.
         let last = unchanged_end(self.steps.last()?.1).or_else(|| unchanged_end(next.note))?;
         if next.value <= last.plus(1) {
             return None;
@@ -121,7 +122,7 @@ impl<'a> History<'a> {
     fn wrong_last_applied(&self, wanted: Index, index: Index) -> Option<Mark> {
         let writes = self.writes(&|it| it.after.as_ref().filter(|_| it.name == "lastApplied")?.parse().ok().map(Index));
         let write = writes.into_iter().rfind(|write| Some(write.step) < self.suspect.step)?;
-        // If entries were applied after the write, its value may have been right, and the bug is a missing update.
+        // If entries were applied after lastApplied was set, the bug may be a missing update rather than this value.
         let applies = |it: &Change| it.what == "apply" && it.name == index.to_string();
         let has_moved = self.steps.iter().any(|(step, note)| *step > write.step && note.did.iter().any(applies));
         if has_moved || write.value.0.checked_add(1) != Some(wanted.0) {

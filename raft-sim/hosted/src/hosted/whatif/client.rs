@@ -78,7 +78,7 @@ pub(super) fn answer(history: &[Call], key: &str) -> Option<Consequence> {
     None
 }
 
-/// Whether the latest write in `calls` is answered or still waiting, for the sentence from `start` to `end`.
+/// Describes how long the client has waited for its latest write by `end`. `None` if it was answered by `start`.
 pub(super) fn wait(calls: &[Call], start: Time, end: Time) -> Option<Consequence> {
     let (sent_at, command) = calls.iter().rev().find_map(|call| match &call.trigger {
         Trigger::Propose(command) => Some((call.at, command.clone())),

@@ -26,7 +26,7 @@ use crate::hosted::program::{ProgramError, Role};
 /// The maximum number of plans to try, because each costs a replay of the story.
 const PLANS_MAX: usize = 24;
 
-/// A closing step. Its messages reach every running server.
+/// A step appended to a story, so that the client sees a lost write. Its messages reach every running server.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Move<'a> {
     /// The server crashes and stays down.
@@ -48,7 +48,7 @@ struct Plan<'a> {
     moves: Vec<Move<'a>>,
 }
 
-/// The result of running a plan on one Raft.
+/// The result of appending a `Plan`'s steps to a story on one Raft.
 struct Closing<'a> {
     run: Run,
     /// The plan's moves, with the servers that were actually chosen for them.
@@ -57,11 +57,12 @@ struct Closing<'a> {
     leaders: Vec<ServerId>,
 }
 
-/// Chooses the server for a move, given the planned one.
+/// Chooses the server that performs a `Move`, given the server that the plan names.
 type Choice = fn(&Player<'_>, ServerId) -> ServerId;
 
 impl<G: Guest> WhatIf<G> {
-    /// Adds the closing steps to both sides. Adds none if no plan ends with a wrong answer.
+    /// Extends the story on both Rafts until the client's read misses an acknowledged write. Adds nothing if no plan
+    /// achieves that on the changed Raft.
     pub(super) fn close(&mut self, comparison: &mut Comparison) -> Result<(), ProgramError> {
         let Comparison { story, changed, unchanged, .. } = comparison;
         let writes = damaged_writes(&changed.ending);
@@ -92,7 +93,8 @@ fn damaged_writes(ending: &Ending) -> Vec<String> {
     }
 }
 
-/// Lists the possible plans. Those that keep the latest leader come first.
+/// Lists the plans that may show a lost write to the client. All plans that need a further write come last. Within both
+/// groups, those that read from the latest leader come first.
 fn plans<'a>(story: &Story, record: &Record, writes: &'a [String]) -> Vec<Plan<'a>> {
     let mut servers: Vec<ServerId> = (1..=story.servers).map(ServerId).collect();
     servers.sort_by_key(|&server| {
@@ -125,9 +127,10 @@ fn misses(calls: &[Call], server: ServerId, write: &str) -> bool {
     !has_applied && calls.iter().any(|call| call.answers(write))
 }
 
-/// The alternative moves that may let a server lead alone. `rivals` are the other leaders, the latest first.
+/// Alternative sequences of moves that may leave one server as the only leader.
+/// `rivals` are the other leaders, the latest first.
 fn preparations(rivals: &[ServerId]) -> Vec<Vec<Move<'static>>> {
-    // Try no move first. A rival that stays up makes the clearest story: it steps down and replaces the entry.
+    // First try without any move. The story is clearest if a rival leader stays up, steps down and replaces its entry.
     let mut all = vec![Vec::new()];
     if let Some(&latest) = rivals.first() {
         all.push(rivals.iter().copied().map(Move::Crash).collect());
@@ -160,7 +163,7 @@ fn able_to_lead(player: &Player<'_>, planned: ServerId) -> ServerId {
     let leader = player.running().find(|seen| seen.role == Role::Leader && Some(seen.term) == highest_term);
     let rank = |seen: &&Observed| {
         let log = (seen.last().term, seen.last().index);
-        // An outdated leader would first have to step down.
+        // Among equal logs, prefer a server that does not lead: an outdated leader would first have to step down.
         (log, seen.role != Role::Leader, seen.id == planned, seen.term)
     };
     leader.or_else(|| player.running().max_by_key(rank)).map_or(planned, |seen| seen.id)

@@ -7,10 +7,11 @@ use serde_json::Value;
 use super::client::is_read;
 use super::recorder::{Break, Call, Entry, Record, Trigger, View};
 
-/// A sentence with more consequences keeps only its first, its last and its essential ones.
+/// A story's sentence that would list more consequences keeps only the first, the last and the essential ones.
 const CONSEQUENCES_MAX: usize = 8;
 
-/// The consequences of `calls`, which are the sentence's calls and the last part of `history`.
+/// The consequences that one sentence of a story lists.
+/// `calls` are the handler calls that it covers, and end `history`.
 pub(super) fn consequences(history: &[Call], calls: &[Call]) -> Vec<Consequence> {
     let mut all = Vec::new();
     for (at, call) in calls.iter().enumerate() {
@@ -117,7 +118,7 @@ fn counted_votes(win: &Call, history: &[Call]) -> Vec<ServerId> {
     // Votes of earlier terms are named only if the server has no majority without them.
     let has_majority = of_term.len() + 1 > cluster_size / 2;
     let mut counted = if has_majority { of_term } else { repliers(history, server, term, true) };
-    // If a duplicated vote decided the election, the server counts duplicates, so list them.
+    // If a duplicate of a vote won the election, the server must count duplicates, so list each copy.
     if let Trigger::Reply { from, .. } = &win.trigger
         && counted.contains(from)
     {
@@ -184,7 +185,7 @@ fn refusal(call: &Call, later: &[Call]) -> Option<Consequence> {
     Some(Consequence::RefusesVote { server, candidate, reason })
 }
 
-/// Whether `refusal` answers a candidate other than the sentence's first. Such refusals are omitted.
+/// Whether `refusal` denies a vote to a candidate other than the first one in `calls`. The story omits such refusals.
 fn is_of_later_candidate(refusal: &Consequence, calls: &[Call]) -> bool {
     let (Consequence::RefusesVote { candidate, .. } | Consequence::DeniesVote { candidate, .. }) = refusal else {
         return false;

@@ -58,7 +58,7 @@ pub enum Ending {
 #[derive(Clone)]
 pub(super) struct Reached {
     pub(super) ending: Ending,
-    /// The time up to which the story must be told. `None` for a stall and for a harmless story.
+    /// The time up to which the run is narrated. `None` for a stall and for a harmless story.
     pub(super) at: Option<Time>,
 }
 
@@ -112,7 +112,7 @@ impl Reached {
             Measure::CatchUp => run.record.probed.values().max(),
             Measure::Failover => run.record.wins.iter().find(|&&at| at >= began),
         };
-        // A run can make progress without the measured event, such as without a new leader.
+        // If the measured event never happened, such as a new leader's election, use the end of the run.
         let end_of_run = Time(run.schedule.time_us);
         let at = measured.copied().unwrap_or(end_of_run).max(began);
         Some(Self { ending: Ending::Progress { measure, waited_us: at.since(began) }, at: Some(at) })
@@ -128,7 +128,7 @@ impl Ending {
         self.is_error_of(&DAMAGE_KINDS)
     }
 
-    /// Whether the run has too many events. Other runs may still show harm.
+    /// Whether the run was stopped at the limit of events or steps. Unlike a fatal error, this does not end the search.
     pub(super) fn is_at_limit(&self) -> bool {
         self.is_error_of(&["limit"])
     }

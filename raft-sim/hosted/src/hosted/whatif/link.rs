@@ -34,8 +34,8 @@ impl Link {
         }
     }
 
-    /// Describes the undelivered messages. If an earlier message arrived, they are mentioned only if the receiver lacks
-    /// one of their entries. `receiver` is `None` if it is down.
+    /// Describes the undelivered messages. If an earlier message on this link arrived, returns `None` unless the
+    /// receiver lacks an entry that the undelivered ones carry. `receiver` is `None` if that server is down.
     pub(super) fn undelivered(&self, from: ServerId, to: ServerId, receiver: Option<&Observed>) -> Option<Undelivered> {
         let is_lacking = |&id: &EntryId| receiver.is_some_and(|seen| id.index > seen.snapshot_index() && !seen.has(id));
         let is_mentioned = !self.follows_arrival || self.commands.iter().any(is_lacking);

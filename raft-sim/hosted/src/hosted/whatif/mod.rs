@@ -43,9 +43,9 @@ use ending::Reached;
 use player::{Pace, Run};
 use recorder::Call;
 
-/// The number of calls whose lines are traced. A traced call takes about as long as ten untraced calls.
+/// The number of handler calls, from a run's start, whose source lines are traced. Tracing is about ten times slower.
 const WATCHED_CALLS_MAX: usize = 200;
-/// A changed Raft with long timeouts gets more time: about ten of its own timeouts, up to this multiple of the usual.
+/// The limit on `Pace::stretch`, which gives a changed Raft with long timeouts about ten of them to make progress.
 const STRETCH_MAX: u64 = 10;
 const TIMEOUTS_PER_STRETCH: u64 = 4;
 
@@ -80,9 +80,9 @@ pub struct Comparison {
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
 pub struct Side {
-    /// The schedule that reproduces the run, up to the last sentence.
+    /// The schedule that reproduces the run, up to the end of the last item of `steps`.
     pub schedule: Schedule,
-    /// The sentences. Both sides have the same number.
+    /// The run as numbered sentences. The changed and the unchanged Raft have the same number of sentences.
     pub steps: Vec<StoryStep>,
     /// The result.
     pub ending: Ending,
@@ -111,7 +111,7 @@ impl<G: Guest> WhatIf<G> {
         self.explain(comparison)
     }
 
-    /// Compares both Rafts on a story, without finding the first difference or adding closing steps.
+    /// Runs a story on both Rafts and gives a verdict. Leaves the slower analysis to `explain`.
     fn judge(&mut self, story: &Story) -> Result<Comparison, ProgramError> {
         let run = player::play(&mut self.changed, story, self.pace, 0)?;
         let reached = Reached::of(story, &run);
@@ -127,7 +127,7 @@ impl<G: Guest> WhatIf<G> {
     }
 
     /// Replays both runs with line tracing, to find the first difference and the line that causes a message flood. Then
-    /// adds closing steps, or cuts a slower story short.
+    /// extends the story until the client sees a lost write, or shortens a story with the verdict `Slower`.
     fn explain(&mut self, mut comparison: Comparison) -> Result<Comparison, ProgramError> {
         let Comparison { story, changed, unchanged, .. } = &mut comparison;
         let own = player::watch(&mut self.changed, story, &changed.schedule, WATCHED_CALLS_MAX)?.calls;
@@ -150,7 +150,7 @@ impl<G: Guest> WhatIf<G> {
 }
 
 impl Comparison {
-    /// Adds the variable in which the Rafts differ to the step of the first difference.
+    /// Adds a variable in which the Rafts differ to the sentence that describes their first difference.
     fn state_contrast(&mut self, changed: &[Call], unchanged: &[Call]) -> Option<()> {
         let step = self.difference.as_ref()?.step;
         let past = |calls, Side { steps, .. }: &Side| {

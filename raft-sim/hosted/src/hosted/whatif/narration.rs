@@ -19,7 +19,7 @@ const FAILED_ELECTIONS_MAX: usize = 2;
 /// Elections that start within this time share a sentence.
 const ELECTION_US: u64 = 20_000;
 
-/// The ends of the sentences about a quiet period, in microseconds from its beginning.
+/// The times at which the sentences that narrate a quiet period end, in microseconds from the period's beginning.
 ///
 /// Each sentence starts with an election or a command. `ended` is the time of the run's ending, unless it stalls.
 pub(super) fn episode_ends(run: &Run, ended: Option<Time>, timeout_us: u64) -> Vec<u64> {
@@ -51,7 +51,7 @@ pub(super) fn episode_ends(run: &Run, ended: Option<Time>, timeout_us: u64) -> V
     ends
 }
 
-/// The sentences of a run. The quiet period's last sentence lasts until `ended`, unless that time has already passed.
+/// Narrates a run in sentences. The last one about the quiet period extends to `ended`, unless earlier ones pass it.
 pub(super) fn narrate(story: &Story, run: &Run, episode_ends: &[u64], ended: Option<Time>) -> Vec<StoryStep> {
     let mut narrator = Narrator { calls: &run.record.calls, sentences: Vec::new() };
     let (steps, rest) = run.steps.split_at(story.steps.len());
@@ -129,7 +129,7 @@ impl<'a> Narrator<'a> {
         self.sentences.last().map_or(Time::ZERO, |last| last.at)
     }
 
-    /// The calls up to a time, and those among them that follow the last sentence.
+    /// The handler calls up to `end`, and those among them that no sentence covers yet.
     fn calls_until(&self, end: Time) -> (&'a [Call], &'a [Call]) {
         let history = &self.calls[..self.calls.partition_point(|call| call.at <= end)];
         (history, &history[history.partition_point(|call| call.at <= self.now())..])

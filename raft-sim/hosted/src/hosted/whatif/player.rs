@@ -35,8 +35,8 @@ const CLOSING_TIMEOUTS: u32 = 3;
 /// A quiet period with more events than this is judged after `BUSY_TIMEOUTS`, before the event limit ends the run.
 const BUSY_EVENTS: usize = 15_000;
 const BUSY_TIMEOUTS: u64 = 10;
-/// A quiet period is also judged early if a server rejects the same index this often, and the leader has lasted
-/// `LOOP_TIMEOUTS`. Each heartbeat adds more messages to such a loop.
+/// A quiet period is judged before its deadline if a server rejects the same index this often, and the leader has
+/// lasted `LOOP_TIMEOUTS`. Each heartbeat adds more messages to such a loop of rejections.
 const LOOP_REFUSALS: u64 = 500;
 const LOOP_TIMEOUTS: u64 = 4;
 
@@ -49,14 +49,14 @@ pub(super) struct Pace {
     pub(super) stretch: u64,
 }
 
-/// The end of a step, or of a crash before the quiet period.
+/// The end time and the undelivered messages of a story's step, or of a crash before the quiet period.
 #[derive(Debug)]
 pub(super) struct Played {
     pub(super) end: Time,
     /// The servers whose replies are held for a later step.
     pub(super) delayed: Vec<ServerId>,
     pub(super) undelivered: Vec<Undelivered>,
-    /// Whether the step's late message has arrived before.
+    /// Whether this step delivers an old message that has already arrived once.
     pub(super) is_duplicate: bool,
 }
 
@@ -85,7 +85,7 @@ pub(super) struct Player<'a> {
     seen: u64,
     /// The messages of the present step.
     sent: Vec<MessageKey>,
-    /// The links of those messages, by sender and receiver.
+    /// The delivery status of the present step's messages, by sender and receiver.
     links: BTreeMap<(ServerId, ServerId), Link>,
     held: Vec<Held>,
     delayed: Vec<ServerId>,
@@ -276,7 +276,7 @@ impl<'a> Player<'a> {
 
     fn end_step(&mut self) -> Done {
         self.wait(GAP_US)?;
-        // Time stops when a run ends, but each step needs a later end than the step before.
+        // The simulated time stops when a run ends, but each step must end later than the previous one.
         let earliest = self.steps.last().map_or(Time::ZERO, |last| last.end).plus(1);
         let links = std::mem::take(&mut self.links);
         let receiver = |to: ServerId| self.running().find(|seen| seen.id == to);
@@ -393,7 +393,8 @@ impl<'a> Player<'a> {
         self.world.apply(Input::Hold { message })
     }
 
-    /// Restarts the servers that have crashed or thrown, except those in `down`, so an exception cannot hide harm.
+    /// Restarts the servers that have crashed or thrown an exception, except those in `down`. Otherwise an exception
+    /// could hide later harm.
     fn restart_servers(&mut self) -> Done {
         for server in self.servers() {
             if self.world.host(server).phase == Phase::Down && !self.down.contains(&server) {

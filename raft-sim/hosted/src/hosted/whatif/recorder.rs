@@ -54,7 +54,8 @@ pub(super) enum Break {
 pub(super) struct Application {
     pub(super) index: Index,
     pub(super) command: Option<String>,
-    /// Whether this leader got the command from a client in this term. Applying it then counts as the acknowledgement.
+    /// Whether the server is the leader and got this command from a client in its current term. Applying the command
+    /// then counts as acknowledging it.
     pub(super) answers: bool,
     /// The server that applied a different command at this index, and that command.
     pub(super) rival: Option<(ServerId, Option<String>)>,
@@ -73,7 +74,7 @@ pub(super) struct Call {
     pub(super) restored: Option<Index>,
     pub(super) timer_us: Option<u64>,
     pub(super) broke: Option<Break>,
-    /// A `StepNote`, or null if the call was not watched.
+    /// The source lines that ran, as a `StepNote` in JSON. Null if this call was not traced.
     pub(super) note: Value,
 }
 

@@ -20,15 +20,15 @@ const COURSE_SERVERS: u32 = 5;
 const SIZES_MAX: u64 = 8;
 /// The two Rafts' speeds are compared after this number of runs, unless a more severe problem was found by then.
 const SPEED_RUN: u64 = 300;
-/// From this run on, one run in `RUNS_PER_SAMPLE` is checked for violations that do no harm.
+/// From this run on, one run in `RUNS_PER_SAMPLE` is checked for property violations that harm no client or data.
 const SAMPLES_FROM_RUN: u64 = 2_000;
 const RUNS_PER_SAMPLE: u64 = 25;
-/// A story is replayed with several seeds, because its quiet period has other random delays than in the search.
+/// The number of seeds with which a found story is replayed: a replay's random delays differ from the search's.
 const SEEDS_PER_STORY: u32 = 3;
 /// The search stops looking for stalls, or for errors, once replays have refuted this number of them.
 const REFUTED_MAX: u32 = 20;
-/// The maximum number of answers that the interpreter's search may give for one run. Shrinking a story takes one answer
-/// per attempt.
+/// The maximum number of responses that the interpreter may give within one random run.
+/// Shrinking a story takes one response per attempt.
 const ANSWERS_PER_RUN_MAX: u32 = 200_000;
 
 /// The results of a search so far.
@@ -41,7 +41,7 @@ pub struct Findings {
     pub runs: u64,
     /// Whether smaller clusters are left out, because the code is written for five servers.
     pub assumes_five: bool,
-    /// The evidence. Without harm, it may be a run that violates a property.
+    /// The story that supports `verdict`, run on both Rafts. If no harm was found, it may only violate a property.
     pub comparison: Option<Comparison>,
     /// Whether the search has ended.
     pub is_final: bool,
@@ -69,7 +69,7 @@ impl Findings {
     }
 }
 
-/// The numbers of runs that gave no result.
+/// Counts of the runs whose result a replay refuted, or that were cut short.
 #[derive(Default)]
 struct Unconfirmed {
     /// The numbers of claimed harms, stalls and errors that replays have refuted.
@@ -100,10 +100,10 @@ pub struct WhatIfSearch<G> {
     servers: Vec<u32>,
     seed: u32,
     findings: Findings,
-    /// The number of times that the evidence was replaced.
+    /// The number of times that `findings.comparison` has changed.
     revision: u32,
     unconfirmed: Unconfirmed,
-    /// The number of the search's answers since its last complete run.
+    /// The number of responses from `proposer` since it last completed a run.
     answers: u32,
     has_timed: bool,
 }
@@ -121,9 +121,9 @@ enum Claim {
 #[derive(Default, Deserialize)]
 #[serde(default)]
 struct Answer {
-    /// Whether a run is complete.
+    /// Whether the interpreter has completed a random run.
     ran: bool,
-    /// Whether that run has reached the search's limit of calls.
+    /// Whether the completed run stopped early, at the limit of handler calls.
     cut_short: bool,
     claim: Option<Claim>,
     story: Value,
@@ -149,7 +149,7 @@ impl<G: Guest> WhatIfSearch<G> {
         &self.findings
     }
 
-    /// A number that rises whenever the findings get another comparison.
+    /// A counter that rises whenever [`Findings::comparison`] changes.
     pub const fn revision(&self) -> u32 {
         self.revision
     }
@@ -200,7 +200,7 @@ impl<G: Guest> WhatIfSearch<G> {
         let Findings { verdict, runs, ref comparison, .. } = self.findings;
         json!({
             "do": "search", "servers": self.servers, "seed": self.seed, "timeout_ms": rafts.pace.timeout_us / 1_000,
-            // After a refuted stall, the search waits longer before it claims the next.
+            // Each stall that a replay has refuted makes the search wait longer before it reports another stall.
             "patience": rafts.pace.stretch * u64::from(1 + self.unconfirmed.stalls.min(4)),
             "stalls": verdict < Verdict::Stalls && self.unconfirmed.stalls < REFUTED_MAX,
             "errors": verdict < Verdict::Throws && self.unconfirmed.errors < REFUTED_MAX,
@@ -225,7 +225,7 @@ impl<G: Guest> WhatIfSearch<G> {
             let is_at_limit = comparison.changed.ending.is_at_limit();
             self.keep(rafts, comparison)?;
             if is_at_limit {
-                // Stop looking for stalls: each further quiet period would take seconds to hit the same limit.
+                // Stop looking for stalls: confirming each one would take seconds, only to hit the event limit again.
                 self.unconfirmed.stalls = REFUTED_MAX;
             }
             if self.findings.verdict >= claimed || !self.servers.contains(&story.servers) {
@@ -298,7 +298,8 @@ impl<G: Guest> WhatIfSearch<G> {
         self.keep(rafts, comparison)
     }
 
-    /// Ends the search after an error. Replays the interrupted run first, which should fail too and so give a story.
+    /// Ends the search after an error in the interpreter.
+    /// First replays the interrupted run, to get a story that reproduces the error.
     fn end_with(&mut self, rafts: &mut WhatIf<G>, problem: Value) -> Result<(), ProgramError> {
         if let Some(story) = story_in(&self.ask(&json!({"do": "current"}))?.story) {
             let comparison = rafts.judge(&story)?;
@@ -323,7 +324,7 @@ impl<G: Guest> WhatIf<G> {
             let run = player::play(&mut self.changed, &story, self.pace, 0)?;
             Ok::<_, ProgramError>(matches!(Reached::of(&story, &run).ending, Ending::Progress { .. }))
         };
-        // Try five servers first. A stalled run is slow, and a Raft that always stalls then costs only one.
+        // Try five servers first. Stalled runs are slow, and a Raft that always stalls then needs only one of them.
         Ok(works(COURSE_SERVERS)? && !works(size)?)
     }
 }

@@ -8,11 +8,11 @@ use super::{Comparison, Ending, Side, Verdict, WhatIf, narration, player};
 use crate::hosted::handlers::Guest;
 use crate::hosted::program::ProgramError;
 
-/// The maximum number of seeds to try. One trial can use a seed only if the last server times out first, which with
-/// nine servers is about one seed in eight.
+/// The maximum number of seeds to try. The trial with an outdated candidate can use a seed only if that server times
+/// out first. With nine servers, that is about one seed in eight.
 const SEEDS_MAX: u32 = 100;
 
-/// A wait that is timed after S1 has won an election.
+/// A scenario that compares the two Rafts' speeds. It starts with S1 winning an election.
 struct Trial {
     measure: Measure,
     /// The number of commands that the last server misses.
@@ -69,7 +69,7 @@ impl<G: Guest> WhatIf<G> {
         Ok(None)
     }
 
-    /// Cuts a slower story off when the unchanged Raft has reached its goal. Later, both sides would look alike.
+    /// For the verdict `Slower`: ends the story at the unchanged Raft's goal, while the changed Raft is still behind.
     pub(super) fn stop_while_behind(&mut self, comparison: &mut Comparison) -> Result<(), ProgramError> {
         let Comparison { verdict, story, changed, unchanged, difference, .. } = comparison;
         let (Verdict::Slower, &Ending::Progress { waited_us, .. }) = (*verdict, &unchanged.ending) else {

@@ -1,4 +1,4 @@
-//! A story: steps that name servers and earlier steps, so that they run on any Raft.
+//! A story: a scenario whose steps refer only to servers and earlier steps, so that it runs on any Raft implementation.
 
 use raft_core::ServerId;
 use raft_sim_world::format::value::FieldError;
@@ -48,7 +48,7 @@ pub(super) struct Step {
     /// The servers that get the step's requests, and whose replies return.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(super) reach: Vec<ServerId>,
-    /// The servers that get the requests, and whose replies do not return in this step.
+    /// The servers that get this step's requests, but whose replies are lost or held for a later step.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(super) deaf: Vec<ServerId>,
     /// The maximum number of round trips.
@@ -69,14 +69,14 @@ pub(super) enum StepKind {
     Late,
 }
 
-/// The `nth` message of its kind that was sent in a step. Step 0 is the start of the servers.
+/// Identifies the `nth` message of its kind that was sent in a story's step. Step 0 is the start of the servers.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(super) struct MessageKey {
     pub(super) step: u32,
     pub(super) from: ServerId,
     pub(super) to: ServerId,
-    /// The type of the request, also if the message is a reply.
+    /// The request's type, such as `AppendEntries`. A reply has the type of the request that it answers.
     #[serde(rename = "type")]
     pub(super) kind: String,
     #[serde(default)]
@@ -99,12 +99,12 @@ pub(super) struct Tear {
 pub(super) struct Quiet {
     #[serde(default)]
     pub(super) down: Vec<ServerId>,
-    /// The wait to time. Only a story with a measure can get the verdict `Slower`.
+    /// The event whose delay is compared between both Rafts. Without one, a story cannot get the verdict `Slower`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) measure: Option<Measure>,
 }
 
-/// The wait that a quiet period times.
+/// The wait that is measured, from the start of the fault-free period that ends a story.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]

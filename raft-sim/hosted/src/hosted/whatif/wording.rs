@@ -40,7 +40,7 @@ impl Side {
     }
 }
 
-/// "line 12: TEXT", and below it the values.
+/// Writes "line 12: TEXT", and below it the values that the line read and changed.
 impl Display for RanLine {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "line {}: {}", self.line, self.text)?;

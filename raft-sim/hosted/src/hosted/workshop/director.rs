@@ -107,7 +107,7 @@ impl Director<'_> {
         &self.world.host(ServerId(id)).seen
     }
 
-    /// Ends the faults except the cuts, and requires the stage's goal of a group.
+    /// Ends all faults except cut links, and requires the servers in `group` to reach the stage's goal.
     pub(super) fn require_among(&mut self, group: &[u32]) {
         self.require(self.goal, group);
     }
@@ -142,7 +142,7 @@ impl Director<'_> {
         ids(group).into_iter().for_each(|to| self.act(Input::Uncut { from: ServerId(from), to }));
     }
 
-    /// Lets these clocks run, and stops the others, so that nobody else starts an election.
+    /// Runs the clocks of the servers in `running`, and stops all others, so that no other server starts an election.
     pub(super) fn clocks(&mut self, running: &[u32]) {
         for server in (1..=SERVERS).map(ServerId) {
             let rate_ppm = if running.contains(&server.0) { MILLION } else { 0 };
@@ -172,7 +172,7 @@ impl Director<'_> {
         ids(group).into_iter().for_each(|server| self.act(Input::Compact { server }));
     }
 
-    /// Releases the held messages, and waits for their effect. `rule` stays in force.
+    /// Releases the held messages, and waits a few round trips. New messages are still held or dropped by `self.rule`.
     pub(super) fn release(&mut self) {
         self.act(Input::ReleaseAll {});
         self.round();
@@ -196,7 +196,8 @@ impl Director<'_> {
         format!("x={}", self.proposals)
     }
 
-    /// Proposes commands, and waits until a group has them. Returns the last one.
+    /// Proposes `count` commands to `leader`, and waits until the servers in `group` have them.
+    /// Returns the last command.
     pub(super) fn copy(&mut self, leader: u32, group: &[u32], count: u64) -> String {
         let command = self.propose(leader, count);
         self.try_wait_for(|this| group.iter().all(|&id| this.server(id).has_command(&command)));

@@ -35,7 +35,7 @@ const TIMEOUT_STEP_US: u64 = 100_000;
 /// One run of a stage.
 #[derive(Clone, Debug)]
 pub enum Test {
-    /// A situation, with the seed of its delays and of the servers' random numbers.
+    /// A scripted test, with the seed of its message delays and of the servers' random numbers.
     Situation(&'static Situation, u64),
     /// The random schedule of a seed.
     Random(u64),

@@ -16,7 +16,7 @@ use crate::hosted::search::Search;
 const SEED: u64 = 1;
 const CANDIDATE: u32 = 1;
 const VOTER: u32 = 2;
-/// The vote request is sent when a quarter of the voter's election timeout remains.
+/// To test the timer, a vote request is sent when a quarter of the voter's election timeout remains.
 const EARLY_DIVISOR: u64 = 4;
 /// A server that polls may start its election a tenth of its timeout later, without having restarted the timer.
 const DRIFT_DIVISOR: u64 = 10;
@@ -45,7 +45,7 @@ pub enum PassNote {
 type Probed = Result<Option<PassNote>, ProgramError>;
 type Probe = fn(&mut dyn Program, &Search) -> Probed;
 
-/// Each probe, with the number of the stage that teaches its rules.
+/// Each check for a harmless departure from Figure 2, with the number of the stage that teaches its rules.
 pub(super) const PROBES: [(usize, Probe); 6] = [
     (2, timer_on_grant),
     (2, timer_on_refusal),
@@ -101,7 +101,7 @@ fn elections(program: &mut dyn Program, search: &Search, grants: bool) -> Result
     Ok(disturbed.flatten())
 }
 
-/// S1 requests a vote from S2, which is in a higher term. S1 adopts that term, and the outdated S3 requests its vote.
+/// S1 requests a vote from S2, and must adopt S2's higher term. Then S3, in an older term, requests S1's vote.
 fn old_candidates(d: &mut Director<'_>) -> Option<PassNote> {
     d.clocks(&[]);
     d.split(&[&[1, 2]]);
@@ -125,7 +125,7 @@ fn old_heartbeat(d: &mut Director<'_>) -> Option<PassNote> {
     after_old_request(d, Role::Leader, PassNote::ReplyTermIgnored)
 }
 
-/// S2 has missed the entries of S1's snapshot.
+/// S1 sends its snapshot to S2, which is in a higher term. Checks that S1 adopts the term of the reply.
 fn old_snapshot(d: &mut Director<'_>) -> Option<PassNote> {
     d.elect(1, ALL);
     d.settle();
@@ -138,7 +138,7 @@ fn old_snapshot(d: &mut Director<'_>) -> Option<PassNote> {
     after_old_request(d, Role::Leader, PassNote::ReplyTermIgnored)
 }
 
-/// Waits for S2's reply to S1's request of an older term. Returns `ignored` if S1 then keeps `role` and its term.
+/// Waits for S2's reply to S1's request of an older term. Returns the note `ignored` if S1 keeps its `role` and term.
 fn after_old_request(d: &mut Director<'_>, role: Role, ignored: PassNote) -> Option<PassNote> {
     let is_outdated = |d: &Director<'_>| d.server(1).role == role && d.server(1).term < d.server(2).term;
     // With Pre-Vote, S2's term has not risen, so there is nothing to test.

@@ -1,4 +1,5 @@
-//! The scripts of the situations. After each, all faults end, and the stage's goal is required.
+//! The scripts of the workshop's scripted tests.
+//! After each script, all faults end, and the stage's goal must be reached.
 
 use raft_core::Index;
 
@@ -104,7 +105,7 @@ pub(super) fn late_candidate(d: &mut Director<'_>) {
     d.round();
 }
 
-/// S1 must stop its heartbeats, and S5 learns the new term only from S2's heartbeats.
+/// S2 replaces the leader S1, which must stop its heartbeats. S5 learns the new term only from S2's heartbeats.
 pub(super) fn new_leader(d: &mut Director<'_>) {
     d.elect(1, ALL);
     d.settle();
@@ -332,7 +333,7 @@ pub(super) fn voter_restarts(d: &mut Director<'_>) {
     d.elect(5, &[3, 4, 5]);
 }
 
-/// S2 also gets a request for entries that its snapshot covers.
+/// S1 and S2 take snapshots. Then S2 gets a delayed AppendEntries with entries that its snapshot covers.
 pub(super) fn compaction(d: &mut Director<'_>) {
     d.elect(1, ALL);
     d.settle();
@@ -365,7 +366,7 @@ pub(super) fn restart_from_snapshot(d: &mut Director<'_>) {
     d.restart(ALL);
 }
 
-/// S5 catches up, while the first snapshot for it is held.
+/// S5 falls behind and catches up, while the first snapshot that S1 sends it is held in the network.
 fn hold_snapshot(d: &mut Director<'_>) {
     d.elect(1, ALL);
     d.split(&[WITHOUT_5]);
@@ -382,7 +383,7 @@ pub(super) fn late_snapshot(d: &mut Director<'_>) {
     d.release();
 }
 
-/// After the restart, only S5's own snapshot shows that the late snapshot is outdated.
+/// S5 takes a snapshot, restarts, and gets a delayed older one. Only its own snapshot shows that this one is outdated.
 pub(super) fn snapshot_behind_own(d: &mut Director<'_>) {
     hold_snapshot(d);
     d.compact(&[5]);
@@ -420,7 +421,7 @@ pub(super) fn old_leader_snapshot(d: &mut Director<'_>) {
     d.require(Goal::StableLeader, &[5]);
 }
 
-/// S1 has more entries than the snapshot that it gets, but of an older term.
+/// S1 gets a snapshot that ends inside its log, where S1 has conflicting entries of an older term.
 pub(super) fn snapshot_conflicts(d: &mut Director<'_>) {
     begin(d);
     d.split(&[]);
@@ -451,7 +452,7 @@ pub(super) fn snapshot_overtaken(d: &mut Director<'_>) {
     d.release();
 }
 
-/// The restart lowers S5's commitIndex, and no heartbeat raises it before the snapshot arrives.
+/// S5 restarts, which lowers its commitIndex. A delayed snapshot arrives before any heartbeat raises that index again.
 pub(super) fn snapshot_after_restart(d: &mut Director<'_>) {
     overtake_snapshot(d);
     d.clocks(&[]);

@@ -1,4 +1,4 @@
-//! The twelve stages. The page looks up their texts by these names.
+//! The twelve stages of "Build your own Raft". The page looks up each stage's texts by its name.
 
 use super::Test;
 use super::director::Director;

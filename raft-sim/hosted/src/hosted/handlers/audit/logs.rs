@@ -47,7 +47,7 @@ fn append(step: &Step<'_>, request: Request<'_>) -> Option<Broken> {
         old_log.term_at(*at).zip(as_whole(&entry["term"])).is_some_and(|(own, sent)| own.0 != sent)
     });
     if log.last() < index {
-        // If this step shortened the log, the checks of the trace explain the missing entries, so report nothing.
+        // If this step shortened the log, report nothing: the trace's checks already explain the missing entries.
         let is_false = !has_own_match_index(step.reply()?) && log.last() >= old_log.last();
         is_false.then_some((
             Clue::NotStored { server, index },

@@ -24,11 +24,11 @@ pub(super) use variables::Past;
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
 pub struct Difference {
-    /// The position of the story's sentence that contains the call, from 0.
+    /// The position, from 0, of the sentence in the narrated story that covers this handler call.
     pub step: usize,
     /// The server.
     pub server: ServerId,
-    /// The line of the changed source. `None` if lines were only removed, or no edited line ran.
+    /// The edited line that ran in the changed Raft. `None` if the edit only removed lines, or no edited line ran.
     pub changed: Option<RanLine>,
     /// The corresponding line of the unchanged source, in the corresponding execution.
     pub unchanged: Option<RanLine>,
@@ -44,9 +44,9 @@ pub struct RanLine {
     pub line: u32,
     /// The line's text, without its indentation and its trailing comment.
     pub text: String,
-    /// The operands of its comparisons and the arguments of its calls, each with its value.
+    /// The operands of the line's comparisons and the arguments of its calls, each with its value.
     pub values: Vec<(String, String)>,
-    /// The result of its condition.
+    /// The result of the line's condition, if it has one.
     pub result: Option<bool>,
     /// The fields that the line has changed, except the log, each as name, old value and new value.
     pub changes: Vec<[String; 3]>,
@@ -103,7 +103,7 @@ fn first_differing(changed: &[Call], unchanged: &[Call]) -> Option<usize> {
     (0..changed.len())
         .find(|&at| has_effect(at))
         .or_else(|| pairs().position(|(call, other)| !sends_same(call, other)))
-        // A different timer length may merely delay the same calls.
+        // Last, compare the times: with a different timer length, the same calls may merely happen later.
         .or_else(|| pairs().position(|(call, other)| call.at != other.at))
 }
 
@@ -132,7 +132,8 @@ impl Difference {
             if difference.changed.is_none() && difference.unchanged.is_none() {
                 continue;
             }
-            // In a quiet period, calls come in a different order only because an earlier call set a different timer.
+            // In the fault-free period, a call without a counterpart is not the cause: an earlier call's different
+            // timer has changed the order of calls.
             let is_cause = match other_at(at) {
                 Some(other) => at == first || call.timer_us != other.timer_us || call.broke.is_some(),
                 None => quiet_from.is_none_or(|began| call.at < began),

@@ -9,11 +9,11 @@ pub(super) struct Pair<'a> {
     pub(super) old: Option<&'a Pass<'a>>,
 }
 
-/// A pass of either Raft that may have caused the difference.
+/// An execution of an edited line, in either Raft, that may have caused the two Rafts to differ.
 struct Candidate<'a> {
     pair: Pair<'a>,
-    /// The numbers of outcomes and of passes before this pass. Until the Rafts differ, this pair orders the passes of
-    /// both Rafts in time.
+    /// The numbers of field changes and effects, and of edited-line executions, that precede this execution. Until the
+    /// Rafts differ, these numbers order the executions of both Rafts in time.
     moment: (usize, usize),
     differs: bool,
 }
@@ -30,21 +30,22 @@ impl<'a> Pair<'a> {
         let of_new = candidates(new, old, |new, old| Self { new: Some(new), old });
         let of_old = candidates(old, new, |old, new| Self { new, old: Some(old) });
         let differing = of_new.iter().chain(&of_old).filter(|it| it.differs).min_by_key(|it| it.moment);
-        // A line that sets a local variable has no outcome but affects the next one, so fall back on the latest pass.
-        // Take the earlier of the two Rafts' latest passes: if one leaves a loop early, the other's are a consequence.
+        // A line that sets only a local variable may cause the difference, so fall back on the last line executed. Of
+        // the two Rafts' last lines, take the earlier: if one Raft leaves a loop early, the other's further iterations
+        // are only a consequence.
         let latest = of_new.last().into_iter().chain(of_old.last()).min_by_key(|it| it.moment);
         let pair = differing.or(latest).map(|it| it.pair).unwrap_or_default();
         pair.moved_to(new).map_or(pair, |moved| Self { new: Some(moved), old: counterpart(moved, old) })
     }
 
-    /// If the old line was only moved, returns its pass at the new place.
+    /// If the edit only moved the old line, returns that line's execution at its new position.
     fn moved_to(self, new: &'a Passes<'a>) -> Option<&'a Pass<'a>> {
         let removed = self.old.filter(|_| self.new.is_none())?;
         new.all.iter().find(|pass| pass.line.text == removed.line.text && pass.visit == removed.visit)
     }
 }
 
-/// The passes that begin before the first outcome in which the Rafts differ.
+/// The executions of edited lines in `own` that begin before the first field change or effect that `other` lacks.
 fn candidates<'a>(
     own: &'a Passes<'a>,
     other: &'a Passes<'a>,
@@ -62,19 +63,19 @@ fn candidates<'a>(
     early.enumerate().map(candidate).collect()
 }
 
-/// Whether a pass changed a field, had an effect, or had a true condition, which may lead to a `return`.
+/// Whether a line's execution changed a field, had an effect, or had a true condition, which may lead to a `return`.
 fn acts(pass: &Pass<'_>) -> bool {
     pass.result() == Some(true) || !pass.outcomes.is_empty()
 }
 
-/// Whether `twin`, the other Raft's pass, changes the same fields and has the same effects as `acting`. If both have
-/// none, `acting` had a true condition, so they differ only if the condition of `twin` was false.
+/// Whether `twin`, the other Raft's execution of the edit, has the same field changes and effects as `acting`. If both
+/// have none, `acting` had a true condition, so they differ only if the condition of `twin` was false.
 fn acts_alike(acting: &Pass<'_>, twin: &Pass<'_>) -> bool {
     acting.outcomes == twin.outcomes && (!twin.outcomes.is_empty() || twin.result() != Some(false))
 }
 
-/// Whether a line may merely call the edited line that really differs: both passes have the same values, condition,
-/// assignments and number of outcomes.
+/// Whether a line may merely call another edited line that causes the difference. That is so if both executions have
+/// the same values, condition result, assignments, and number of field changes and effects.
 fn may_only_delegate(pass: &Pass<'_>, twin: &Pass<'_>) -> bool {
     let (own, other) = (pass.shown(), twin.shown());
     pass.outcomes.len() == twin.outcomes.len()
@@ -83,13 +84,14 @@ fn may_only_delegate(pass: &Pass<'_>, twin: &Pass<'_>) -> bool {
         && pass.assignments().eq(twin.assignments())
 }
 
-/// Whether a pass has no outcome although another pass of its line has, as when it sets a field to its old value.
+/// Whether this execution of a line did nothing although another one in `call` changed a field or had an effect. An
+/// example is setting a field to its old value.
 fn is_idle(pass: &Pass<'_>, call: &Passes<'_>) -> bool {
     pass.outcomes.is_empty() && call.all.iter().any(|it| it.line.number == pass.line.number && !it.outcomes.is_empty())
 }
 
-/// The other Raft's pass that corresponds to `pass`. It has the same edit and the same `visit` number, the nearest loop
-/// iteration, and among those the most similar text.
+/// The other Raft's line execution that corresponds to `pass`. It has the same edit and `visit` number, the nearest
+/// loop iteration, and among those the most similar text.
 fn counterpart<'a>(pass: &Pass<'_>, other: &'a Passes<'a>) -> Option<&'a Pass<'a>> {
     let in_visit = other.all.iter().filter(|it| it.line.edit == pass.line.edit && it.visit == pass.visit);
     let round = in_visit.clone().map(|it| it.round).min_by_key(|round| round.abs_diff(pass.round))?;

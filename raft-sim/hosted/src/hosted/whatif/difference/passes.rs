@@ -11,14 +11,14 @@ pub(super) struct Pass<'a> {
     pub(super) line: &'a EditedLine,
     /// The number of times that the handler call has already entered the block of edited lines that contains this line.
     pub(super) visit: usize,
-    /// The iteration, from 0, of a loop that begins inside the edit, counted within this visit.
+    /// The iteration, from 0, of a loop that begins among the edited lines. It restarts at 0 with each new `visit`.
     pub(super) round: usize,
-    /// The number of changed fields and effects in the handler call before this pass.
+    /// The number of field changes and effects in the handler call before this execution of the line.
     pub(super) outcomes_before: usize,
     /// The outcomes of the line and of the methods that it calls. `None` is an outcome of a nested edited line.
     pub(super) outcomes: Vec<Option<Outcome<'a>>>,
     events: Vec<&'a Kind<'a>>,
-    /// Whether further events of the line belong to this pass.
+    /// Whether this execution is still going on, so that further events of the line are added to it.
     is_open: bool,
 }
 
@@ -88,7 +88,7 @@ impl<'a> Passes<'a> {
         self.begin(line, visit, round, vec![event]);
     }
 
-    /// Starts a new pass for a loop's first line in each iteration after the first.
+    /// Records a new execution of a loop's first line for each iteration after the first.
     fn repeat_head(&mut self, line: u32, turn: &Kind<'a>) {
         let Some(pass) = self.open(line) else { return };
         let Some(loop_start) = pass.events.iter().position(|event| *event == turn) else { return };
@@ -100,7 +100,7 @@ impl<'a> Passes<'a> {
         self.begin(line, visit, round + 1, kept);
     }
 
-    /// Attributes an outcome to the innermost edited line. Edited lines that called it record only a `None`.
+    /// Attributes a field change or effect to the innermost edited line of its call chain. The outer ones get a `None`.
     fn attribute(&mut self, outcome: Outcome<'a>, line: u32, callers: &[u32]) {
         let mut lines = [callers, &[line]].concat();
         // A callback can be on the line of its caller.
@@ -130,7 +130,8 @@ impl Pass<'_> {
         })
     }
 
-    /// Whether the expression `text` takes several values in this pass, as in a callback. Showing one would mislead.
+    /// Whether the expression `text` takes several values while the line runs, as in a callback.
+    /// Showing one would mislead.
     fn varies(&self, text: &str, first: &str) -> bool {
         let differs = |event: &Kind<'_>| matches!(*event, Kind::Value { expression, value } if expression == text && value != first);
         self.events.iter().copied().any(differs)

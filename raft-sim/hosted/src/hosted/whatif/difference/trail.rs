@@ -1,4 +1,4 @@
-//! Parses the ordered record of what a call's lines did: the `trail` that `handlers/lines.rs` documents.
+//! Parses the `trail` of a handler call: what its source lines did, in order. `handlers/lines.rs` documents the format.
 
 use serde_json::Value;
 
@@ -44,7 +44,7 @@ pub(super) enum Outcome<'a> {
     Effect(&'a str),
 }
 
-/// The events in the note of a call.
+/// The events of the source lines that ran in a handler call, read from the call's `StepNote` as JSON.
 pub(super) fn events_of(note: &Value) -> Vec<Event<'_>> {
     match note["trail"].as_array() {
         Some(trail) => trail.iter().filter_map(event_of).collect(),
@@ -67,8 +67,8 @@ fn event_of(item: &Value) -> Option<Event<'_>> {
     Some(Event { line: number(&item[1]), kind })
 }
 
-/// The events of a note without a trail, which is optional. All executions of a line then count as one pass, which
-/// shows only the values that never vary.
+/// Derives events from a `StepNote` that lacks the optional ordered `trail`. All executions of a line then count as
+/// one, which shows only the values that never vary.
 fn unordered_events_of(note: &Value) -> Vec<Event<'_>> {
     let mut events = Vec::new();
     let mut add = |line: &Value, kind| events.push(Event { line: number(line), kind });

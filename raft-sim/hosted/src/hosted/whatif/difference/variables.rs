@@ -7,7 +7,7 @@ use raft_sim_world::explore::{Contrast, Variable};
 
 use crate::hosted::whatif::recorder::Call;
 
-/// The calls of one Raft up to the end of a step.
+/// The handler calls of one Raft up to the end of a story's step.
 pub(in crate::hosted::whatif) struct Past<'a> {
     all: &'a [Call],
     in_step: &'a [Call],
