@@ -9,7 +9,7 @@ use raft_sim::{Input, Scenario};
 
 use crate::essay::{ESSAYS, Written, essay, figures, open, tag_of};
 
-/// A set of rules, by the numbers that their boxes have in the essays.
+/// A set of Raft rules, by their numbers in the essays.
 type Rules = BTreeSet<usize>;
 
 const RULE_COUNT: usize = 25;
@@ -88,7 +88,7 @@ const CHINESE: Language = Language {
     signals: &["规则", "遵守", "启用", "禁用", "打开", "开启", "关闭", "pre-vote", "no-op", "raft"],
 };
 
-/// The number of the essay's box that states a rule of raft-core.
+/// The essays state Raft's rules in numbered boxes. Returns the number of the box for a rule of raft-core.
 fn box_of(rule: Rule) -> usize {
     match rule.name() {
         "vote_persisted" => 5,
@@ -173,7 +173,8 @@ impl Language {
         let runs: Vec<Rules> = (0..2).filter_map(|run| figure.scenario(run)).map(|run| rules_off(&run)).collect();
         let mut words = without_spaces(&written.words);
         let mut claims = self.take_claims(&mut words, rules_before);
-        // Ignore `Switched` claims in nearby paragraphs, where "with Pre-Vote" need not be about the figure.
+        // Nearby paragraphs count too, except for claims that a rule is switched on and off: there, "with Pre-Vote"
+        // need not be about the figure.
         let nearby = self.take_claims(&mut without_spaces(&written.neighbours.join("|")), rules_before);
         claims.extend(nearby.into_iter().filter(|&(_, state)| state != State::Switched));
 

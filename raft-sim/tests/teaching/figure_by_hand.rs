@@ -199,7 +199,7 @@ fn a_broken_guarantee_is_named() {
     }
 }
 
-/// Election Safety is not compared, because the simulator stops earlier, at the second vote.
+/// Election Safety is left out: the simulator stops at a server's second vote, before there are two leaders.
 #[test]
 fn arrows_and_the_simulator_name_the_same_guarantee() {
     for (rule, logs, arrows, commands) in [

@@ -168,7 +168,8 @@ impl Arrow {
         }
     }
 
-    /// Links this reply to its append, and returns the reply's kind. A refused heartbeat stops being routine.
+    /// Returns the kind of this reply to `append`, and updates both arrows. A refused heartbeat is no longer routine,
+    /// so it is drawn.
     fn reply_to(&mut self, append: Option<&mut Self>, outcome: AppendOutcome) -> ArrowKind {
         if let AppendOutcome::Success { match_index } = outcome {
             if let Some(heartbeat) = append.filter(|append| append.kind == ArrowKind::Heartbeat) {
@@ -261,7 +262,8 @@ impl Arrows {
     }
 
     fn observe_decision(&mut self, records_seen: u64, number: u64, cause: Option<u64>, event: &Event) {
-        // Ignore a message that arrived before `records_seen`: it caused this event only through a timer or a save.
+        // Find the message that caused this event. Ignore one that arrived in an earlier call: it caused the event only
+        // indirectly, through a timer or a disk write.
         let Some(arrow) = self.handled_in(cause.filter(|&cause| cause > records_seen)) else { return };
         arrow.handled_in.1 = number;
         arrow.tells_commit |= matches!(event, Event::Committed { reason: CommitReason::LeaderCommitted { .. }, .. });
@@ -288,7 +290,8 @@ impl Arrows {
         }
     }
 
-    /// Shows all heartbeats that `leader` sent at `at`, with their replies. One alone would seem the only one sent.
+    /// Shows all heartbeats that `leader` sent at `at`, with their replies. Drawing just one would suggest that the
+    /// other followers got none.
     fn show_heartbeats(&mut self, leader: ServerId, at: Time) {
         let is_of_round = |arrow: &Arrow| arrow.from == leader && arrow.sent_us == at;
         for place in 0..self.list.len() {

@@ -31,7 +31,7 @@ const BLOCK: &str = "raft";
 pub struct Block {
     /// The attributes' names and values, with the script as `do`. No value has a blank line.
     pub attributes: Vec<(String, String)>,
-    /// The attribute name and the block's line number for each line of each value.
+    /// For each line of each attribute's value: the attribute's name, and that line's number in the block.
     origins: Vec<(&'static str, u32)>,
 }
 
@@ -100,7 +100,8 @@ impl Reader {
             self.open = is_among(name, "caption logs").then_some((name, indent));
             return self.set(name, value.unwrap_or_default());
         }
-        // Rows of `logs` need no indent: no script line starts with `S1:`, and only an arrow starts with a number.
+        // A row of `logs` is recognised even without an indent: it starts with `S1:` or with a log. No command does,
+        // except a message such as `1 -> 2`.
         let before_values = head.split(any_of("(（")).next().unwrap_or(head);
         let is_numbered = value.is_some() && matches!(Names::default().numbered_at_start(head), Some((_, "")));
         let is_row = is_numbered || (line.starts_with(any_of("123456789(（?-")) && !is_exchange(before_values));
@@ -116,10 +117,11 @@ impl Reader {
         Ok(())
     }
 
-    /// Whether an indented line belongs to the script. `head` is the line up to its first colon or parenthesis.
+    /// Whether an indented line belongs to the script, and not to the attribute above it. `head` is the line up to its
+    /// first colon or parenthesis.
     ///
-    /// A caption may continue with “S1 repairs S2 in two steps”, so an arrow or a mark counts only if it parses. A row
-    /// of logs never has an arrow, so after `logs` even a mistyped arrow counts, and gets its own error.
+    /// A caption may continue with “S1 repairs S2 in two steps”, so a message or a `mark` counts as script only if it
+    /// parses. Logs never contain `->`, so after `logs` even a mistyped message counts, and gets a script error.
     fn is_step(&self, line: &str, head: &str) -> bool {
         let is_valid = || {
             let names = Names::of_tag(&self.block.tag()).unwrap_or_default();
@@ -141,7 +143,7 @@ impl Reader {
             if boolean(name, without_comment(value))? {
                 self.append(name, "");
             } else if name == "next-index" {
-                // Keep an explicit false, because it hides the `match` values in `logs`. They are drawn by default.
+                // Keep `next-index: false`, because it hides the `match` values in `logs`, which are drawn by default.
                 self.append(name, "false");
             }
         } else if !matches!(content(name, value), "" | "|" | ">") {

@@ -34,7 +34,7 @@ impl Membership {
 /// The entries that any server has committed. Tracked here because the checkers stop recording at a violation.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Commits {
-    /// The key includes the text, because two faulty leaders of one term can write different entries at an index.
+    /// The index, term and text of each entry. Two faulty leaders of one term can write different texts at an index.
     entries: SortedMap<(Index, Term, String), ()>,
     last: EntryId,
     /// For each server: the last index processed from its log, and its membership in the committed configuration.
@@ -54,7 +54,8 @@ impl Commits {
             if !node.is_up() {
                 self.crashed.insert(node.id(), ());
             }
-            // Also ask the checkers: they record a commit even if the leader crashes or compacts in the same event.
+            // Also use the safety checkers' commit index: they record a commit even if the leader crashes or compacts
+            // its log in the same event.
             let checked = if world.violation().is_none() { world.committed_up_to(node) } else { Index::ZERO };
             let commit = node.server().map_or(Index::ZERO, Server::commit_index).max(checked);
             let seen = std::mem::replace(&mut self.servers[at].0, commit);
@@ -98,7 +99,8 @@ impl Commits {
 
     pub(super) fn membership(&self, world: &World, server: ServerId) -> Membership {
         let mut membership = self.servers[index_of(server)].1;
-        // A pending membership change can still be committed only if its log has the last committed entry.
+        // An uncommitted membership change counts only in a log that has the cluster's last committed entry. From any
+        // other log, it can never be committed.
         for log in world.servers().iter().map(log_of).filter(|log| log.has(self.last)) {
             for pending in log.iter_from(self.last.index.next()).filter_map(|entry| configuration_of(entry.2)) {
                 if membership != Membership::Voter && pending.is_member(server) {

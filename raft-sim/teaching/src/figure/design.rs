@@ -191,7 +191,7 @@ impl Tag {
         let [write, election] = sizes.map(|size| size.unwrap_or(u64::from(servers) / 2 + 1) as u8);
         let shared = (write + election).saturating_sub(servers as u8);
         let quorums = (is_wanted || sizes != [None, None]).then_some(Quorums { write, election, shared });
-        // Reject controls that cause elections: they report whether a majority is left, and ignore custom quorum sizes.
+        // Custom quorum sizes exclude controls that cause elections, because those report whether a majority is left.
         if quorums.is_some() && controls.cause_elections() {
             let found = self.get("controls").unwrap_or_default();
             return Err(Mistake::new("controls", found, Expected::Without, "write-quorum, election-quorum"));

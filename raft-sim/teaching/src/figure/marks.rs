@@ -79,8 +79,8 @@ fn indexes(text: &str) -> Option<[u32; 2]> {
     Some([first.parse().ok()?, last.trim().parse().ok()?]).filter(|[first, last]| first <= last)
 }
 
-/// Adds the script's marks to the outline, with their times. `ends_us` has the end time of each step from `start` on.
-/// It is empty if the script has only marks, whose times [`pin_marks`] then sets.
+/// Adds the notes of the script's `mark` commands to the outline, with their times. `ends_us` has the end time of each
+/// step from the command `start` on. It is empty if the script has only marks, whose times [`pin_marks`] then sets.
 pub(super) fn place_marks(script: &Script, ends_us: &[u64], outline: &mut Outline) -> Result<(), Mistake> {
     // The view `terms` has nowhere else to show the names of steps, so add each name as a mark.
     let titled = script.steps.iter().rev().zip(ends_us.iter().rev()).rev().filter(|(step, _)| !step.title.is_empty());
@@ -107,8 +107,8 @@ pub(super) fn place_marks(script: &Script, ends_us: &[u64], outline: &mut Outlin
     Ok(())
 }
 
-/// Attaches the marks of a script that has only marks to the step that the still picture shows. The view `logs` then
-/// stays at that step, because the marks' texts could be false at another step.
+/// For a script with only `mark` commands: attaches their notes to the figure's most informative step. The view `logs`
+/// then stays at that step, because the notes could be false at another step.
 pub(super) fn pin_marks(outline: &mut Outline) {
     let us = outline.steps.get(outline.telling_step).map_or(outline.first_us, |step| step.at_us);
     for mark in &mut outline.marks {

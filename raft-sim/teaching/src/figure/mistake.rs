@@ -97,9 +97,9 @@ pub enum Expected {
     BeforeName,
     /// Logs that Raft can produce. The detail proves that it cannot produce these, in English.
     Reachable,
-    /// Like `Reachable`, but the proof would not hold if the cluster had more servers.
+    /// Logs that Raft can produce. The detail proves that it cannot produce these, unless the cluster has more servers.
     MoreRows,
-    /// Logs that are provably impossible, because the tag has the attribute `impossible`.
+    /// Logs that are provably impossible. The attribute `impossible` requires such logs.
     Contradiction,
     /// A script with only `mark` commands, because the logs are impossible.
     OnlyMarks,

@@ -103,7 +103,7 @@ pub enum Action {
 pub struct Moment {
     /// The simulated time.
     pub at_us: u64,
-    /// The number of servers to the left of the wall, if there is one.
+    /// The number of servers to the left of the partition that the control `wall` draws, if there is one.
     pub wall: Option<usize>,
     /// One picture per run. A figure that switches a rule has two: with the rule, and without it.
     pub pictures: Vec<Picture>,
@@ -176,7 +176,7 @@ impl Figure {
         self.runs = self.scenarios.iter().filter_map(|scenario| start_run(scenario, &self.outline)).collect();
         self.place = (self.outline.first_us, 0);
         if self.outline.controls.wall {
-            // The wall starts by cutting off the largest possible minority.
+            // Start with a partition that cuts off the largest possible minority.
             self.act(Action::Wall((self.runs[0].world.servers().len() - 1) / 2));
         }
     }

@@ -106,8 +106,8 @@ impl Names {
         let number = digits.parse().ok()?;
         let name = self.unique(number).map_or("", |name| name);
         let (own_word, own_digits) = split_while(name, |sign| !sign.is_ascii_digit());
-        // Reject `S1` if server 1 is named `n0`, as in `n0 n1 n2`. But accept `S2` for a server named `Follower 1` if
-        // some names lack that prefix, because its number then counts only the followers.
+        // Reject `S1` as ambiguous if server 1 has another number in its name, as in `n0 n1 n2`. But accept `S2` for
+        // `Follower 1` in `Leader, Follower 1`, where the name's number counts only the followers.
         let counts_some =
             self.list.iter().any(|other| !other.starts_with(own_word)) && !is_among(&keyword(own_word), "s server");
         let is_clear = own_digits.is_empty() || own_digits == digits || (*word == "s" && counts_some);

@@ -10,7 +10,8 @@ use serde::Serialize;
 pub struct Split {
     /// The time of the cut.
     pub at_us: Time,
-    /// Each server outside the largest connected group, followed by both ends of each cut link inside that group.
+    /// The servers that a description of the cut names: one list of those outside the largest connected group, then the
+    /// two ends of each cut link inside that group.
     pub parts: Vec<Vec<ServerId>>,
 }
 

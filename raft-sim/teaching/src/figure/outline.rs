@@ -32,7 +32,7 @@ pub struct Outline {
     pub without: Vec<Rule>,
     /// Whether the reader can give inputs to the run, such as a crash.
     pub is_live: bool,
-    /// Whether the figure plays by itself.
+    /// Whether the figure's time advances by itself, as in an animation.
     pub moves: bool,
     /// Whether the figure advances its steps or presses its buttons automatically, until the reader uses a control.
     pub autoplay: bool,
@@ -48,7 +48,8 @@ pub struct Outline {
     pub steps: Vec<Step>,
     /// The step that the attribute `step` names, counted from 0.
     pub first_step: Option<usize>,
-    /// The steps that are drawn side by side, counted from 0. With controls, only the still picture has panels.
+    /// The steps that are drawn side by side, counted from 0. A figure with controls uses them only when it is drawn as
+    /// a static image.
     pub panels: Vec<usize>,
     /// Whether some steps were left out of the default panels for lack of room.
     pub omits_steps: bool,
@@ -82,7 +83,7 @@ pub struct Outline {
     pub servers: u32,
     /// The log index of the first column, from the attribute `first-index`.
     pub first_index: u64,
-    /// Whether entries with a value show it, even though entries without a value show their terms.
+    /// Whether an entry that has a value is labelled with that value, even if other entries are labelled with terms.
     pub keeps_values: bool,
     /// Whether the logs name the current term of each follower.
     pub shows_own_terms: bool,
@@ -91,7 +92,7 @@ pub struct Outline {
     /// Whether each server has its own commit index in the drawing. Otherwise a single `commit` applies to all rows.
     #[serde(skip)]
     pub(super) has_own_commits: bool,
-    /// Whether a row with `match` shows its matchIndex.
+    /// Whether to draw the matchIndex values that the attribute `logs` gives with `match`.
     #[serde(skip)]
     pub(super) shows_typed_matches: bool,
     #[serde(skip)]
@@ -102,7 +103,7 @@ pub struct Outline {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub(super) struct TypedIndexes {
     pub(super) commit: Index,
-    /// The matchIndex of this row's server at the leader of `leaders_term`.
+    /// The matchIndex that the leader of `leaders_term` has for this server.
     pub(super) matched: Index,
     pub(super) leaders_term: Term,
     /// Whether the row has `match`.
@@ -113,9 +114,9 @@ pub(super) struct TypedIndexes {
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
 pub struct Step {
-    /// Its time.
+    /// The step's time.
     pub at_us: u64,
-    /// The number of events at that time that precede the step.
+    /// The number of events at the time `at_us` that precede the step.
     pub events: u32,
     /// The name of the bookmark or script step. Empty for a final step that was added to show a violation's harm.
     pub name: String,

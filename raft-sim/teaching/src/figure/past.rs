@@ -129,7 +129,8 @@ pub struct Phase {
 struct Before {
     phase: Phase,
     timer: Option<ElectionTimer>,
-    /// The timer whose expiry started the server's election. With Pre-Vote, the term begins a round trip later.
+    /// The timer whose expiry started the server's election. It is stored because with Pre-Vote the new term begins
+    /// only a round trip later.
     ran_out: Option<Timer>,
     /// The numbers of voters and old voters in the server's configuration.
     voters: (usize, usize),

@@ -33,7 +33,7 @@ pub struct Picture {
     pub cuts: Vec<[ServerId; 2]>,
     /// The sender and the receiver of each link that is cut in only one direction.
     pub one_way: Vec<[ServerId; 2]>,
-    /// The servers to the left and to the right of the wall.
+    /// The servers to the left and to the right of the partition that the control `wall` draws.
     pub sides: Vec<Side>,
     /// The messages to draw: in flight for `cluster`, held for `logs`, and all but routine heartbeats for `sequence`.
     pub arrows: Vec<Arrow>,
@@ -130,8 +130,8 @@ pub struct Cell {
     pub known: bool,
     /// Whether the entry is committed in the cluster, even if no running server knows that. Drawn as a line below it.
     pub committed_in_cluster: bool,
-    /// Whether any server has committed the entry, or this server if it has a `commit_index`. The drawing uses `known`
-    /// and `committed_in_cluster` instead.
+    /// Whether the entry is committed: by this server if the figure shows a commit index per server, or else by any
+    /// server. The drawing uses `known` and `committed_in_cluster` instead.
     pub committed: bool,
     /// Whether the entry was committed, but the latest term's leader has a different entry at or before its index.
     pub lost: bool,
@@ -141,7 +141,7 @@ pub struct Cell {
     pub wrong: bool,
 }
 
-/// The servers on one side of the wall.
+/// The servers on one side of the network partition that the control `wall` draws.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
 pub struct Side {
@@ -223,7 +223,7 @@ impl Picture {
             let Phase { server: id, term, role, .. } = Phase::of(node, world.now());
             let membership = past.commits.membership(world, id);
             let progress = progress_of(world, id).filter(|_| outline.shows_next_index);
-            // The simulator starts a leader as if just elected, so add the matchIndex values that `logs` gives.
+            // The simulator starts a leader with every matchIndex at 0, so add the values from the attribute `logs`.
             let is_typed_leader = world.leader().is_some_and(|leader| leader.current_term() == typed.leaders_term);
             let matched_before = if is_typed_leader { typed.matched } else { Index::ZERO };
             let own_time = node.clock().shows(world.now());
@@ -252,7 +252,7 @@ impl Picture {
                     && counts_majorities
                     && !hidden.terms
                     && !hidden.winners
-                    // After a membership change has caused harm, nearly every server would qualify, so mark none.
+                    // After a membership change has caused harm, `could_overwrite` holds for nearly all, so flag none.
                     && !(outline.shows_voters && world.harm().is_some())
                     && could_overwrite(world, node),
             }

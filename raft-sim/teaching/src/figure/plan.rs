@@ -40,7 +40,8 @@ pub(super) fn plan(
     let (view, controls, quorums, is_live) = (outline.view, outline.controls.clone(), outline.quorums, outline.is_live);
     let contradiction = logs.and_then(|logs| logs.contradiction(names));
     if let Some(mistake) = contradiction.clone() {
-        // For compatibility with published tags, impossible logs without values or marks only get a warning.
+        // Impossible logs are an error if the tag uses entry values or `mark`. Otherwise they only get a warning, so
+        // that figures that are already published keep working.
         if outline.keeps_values || !written.marks.is_empty() {
             return Err(mistake);
         }
@@ -107,8 +108,8 @@ pub(super) fn plan(
     Ok((outline, scenarios))
 }
 
-/// The steps to run: the tag's script, or else an implied one. A tag with `logs` just shows them. A tag with
-/// interactive controls and no scenario elects a leader, because the reader's inputs need one.
+/// The steps to run: the tag's script, or else an implied one. With `logs`, the implied script only shows the logs.
+/// With interactive controls and no scenario, it elects a leader, because the reader's inputs need one.
 fn steps_to_play(
     tag: &Tag,
     written: &Script,
@@ -260,10 +261,10 @@ fn complete_outline(tag: &Tag, outline: &mut Outline, mut runs: Vec<Run>, may_ex
         outline.steps.push(Step::new(after(outline.last_us), String::new()));
     }
     let last_step = outline.steps.len().saturating_sub(1);
-    // If the logs were repaired, the still picture prefers the first step, which shows how they differed.
+    // A figure that is not animated shows one step. If the logs were repaired, prefer the first, where they differ.
     let before_repair = (differed_at_first && !runs.iter().any(|run| logs_differ(&run.world))).then_some(0);
-    // The still picture prefers the step at which a server could overwrite an entry. If that server has not become
-    // leader and can no longer overwrite the entry, it shows the last step instead (Figure 8e).
+    // Above all, prefer the step at which a server could be elected and overwrite an entry. If in the end that server
+    // is not the leader and can no longer do so, take the last step instead (P Fig. 8 (e)).
     let world = &runs[0].world;
     let has_passed = |node: &Node| !could_overwrite(world, node) && !node.server().is_some_and(Server::is_leader);
     let danger = danger.map(|(step, server)| if has_passed(&world.servers()[server]) { last_step } else { step });

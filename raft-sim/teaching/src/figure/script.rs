@@ -24,7 +24,7 @@ pub(super) const WORDS_CHARS_MAX: usize = 120;
 #[derive(Default)]
 pub(super) struct Script {
     pub(super) steps: Vec<ScriptStep>,
-    /// The marks. A mark is not a step: it belongs to the step before it.
+    /// The notes from `mark` commands. Such a command is not a step: it belongs to the step before it.
     pub(super) marks: Vec<Mark>,
 }
 
@@ -126,7 +126,7 @@ impl ScriptStep {
             return Some(Parser { text, ..parser }.like(example));
         }
         let mut clauses = name.split(any_of(COMMAS)).skip(1).map(str::trim);
-        // Any word is a valid value, so require a `=`. Otherwise the prose `write fails` would count as a command.
+        // Any word is a valid value, so a write or a read needs `=` here. Otherwise prose like `write fails` counts.
         let is_command = |text: &&str| match (Parser { text, ..parser }).command() {
             Ok(Command::Write(value, _) | Command::Send(value) | Command::Read(value, _)) => has_sign(&value, '='),
             Ok(command) => self.commands.iter().all(|(_, own)| *own != command),

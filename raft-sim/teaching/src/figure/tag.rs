@@ -84,7 +84,7 @@ pub struct Controls {
     pub write: bool,
     /// A button that destroys S1 and its disk.
     pub destroy: bool,
-    /// A movable wall that partitions the servers, which are drawn in a row.
+    /// A movable network partition, drawn as a wall in a row of servers.
     pub wall: bool,
     /// Tapping a link cuts or restores it.
     pub cut: bool,
@@ -244,7 +244,7 @@ impl Tag {
         if scenario.servers > SERVERS_MAX {
             return Err(self.too_many_servers());
         }
-        // Trailing `?` rows are not drawn, so they need no name.
+        // Unknown logs (`?`) at the end of `logs` are not drawn, so their servers need no name.
         let drawn = logs.and_then(|logs| logs.known().last()).map_or(scenario.servers, |(at, _)| at as u32 + 1);
         if names.count().is_some_and(|count| count < drawn || count > scenario.servers) {
             let found = self.get("names").unwrap_or_default();
@@ -275,7 +275,8 @@ impl Tag {
         scenario.options.noop_on_election = false;
         if let Some(logs) = logs {
             (scenario.servers, scenario.initial) = (logs.rows.len() as u32, Some(logs.initial(None)));
-            // Retry with a higher current term: a later leader may have copied old entries without adding any.
+            // If the logs are invalid with the default current term, try the next term: its leader may have replicated
+            // old entries without adding any.
             if logs.has_open_terms(names) && World::new(scenario.clone()).is_err() {
                 scenario.initial = Some(logs.initial(Some(logs.term(0) + 1)));
             }

@@ -18,7 +18,7 @@ const VALUE_CHARS_MAX: usize = 20;
 pub(super) struct TypedLogs {
     /// The rows. Each log includes the `hidden` entries at its start.
     pub(super) rows: Vec<Typed>,
-    /// The number of entries before `first-index`.
+    /// The number of entries that are not drawn, because they precede the attribute `first-index`.
     pub(super) hidden: usize,
 }
 
@@ -34,7 +34,8 @@ impl TypedLogs {
         if logs.known().next().is_none() {
             return Err(Mistake::new("logs", text, Expected::Like, "1 1 2 / 1 / ?"));
         }
-        // Give the hidden entries the lowest typed term, so that they imply no additional election.
+        // The entries before `first-index` are not typed. Give them the lowest typed term, so that they imply no
+        // additional election.
         let hidden_term = logs.known().filter_map(|(_, log)| log.first().copied()).min().unwrap_or(1);
         for typed in &mut logs.rows {
             if let Some(log) = &mut typed.row.log {
@@ -87,7 +88,7 @@ impl TypedLogs {
         self.rows[at].values.iter().find(|(own, _)| *own == index).map(|(_, value)| value.as_str())
     }
 
-    /// An entry's own value, or else that of the same index and term in another row.
+    /// The value of the entry at `index` in row `at`, or else that of the same index and term in another row.
     pub(super) fn value(&self, at: usize, index: usize) -> Option<&str> {
         self.own_value(at, index).or_else(|| self.first_value(at, index).map(|(_, value)| value))
     }
@@ -127,7 +128,7 @@ impl TypedLogs {
         (at < self.rows.len()).then(|| self.mistake(at, names, Expected::PossibleLogs, &error.expected))
     }
 
-    /// Whether no row states its current term, and the logs are not provably impossible.
+    /// Whether the figure may choose the current terms: no row states one, and the logs are not provably impossible.
     pub(super) fn has_open_terms(&self, names: &Names) -> bool {
         self.rows.iter().all(|typed| typed.row.term.is_none()) && self.contradiction(names).is_none()
     }

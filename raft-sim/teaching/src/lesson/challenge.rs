@@ -1,4 +1,4 @@
-//! Judges the learner's free play after a lesson against the goals of `challenge-until`.
+//! Judges the student's free play after a lesson against the goals of `challenge-until`.
 
 use raft_sim_world::explore::Expression;
 use raft_sim_world::internal::{StepContext, in_order};
@@ -23,7 +23,7 @@ pub(super) fn parse(head: &Section, scene: Option<&Scenario>) -> Result<Vec<Expr
 impl Lesson {
     /// Whether goal number `part` of the challenge has held at some time in `run`, up to `now_us`.
     ///
-    /// `before` is the run with which the lesson ended. Only the time after the learner's first change to it counts.
+    /// `before` is the run with which the lesson ended. Only the time after the student's first change to it counts.
     /// A run that is too long to replay does not meet the challenge.
     #[must_use]
     pub fn meets_challenge(&self, part: usize, before: &Scenario, run: &Scenario, now_us: u64) -> bool {
@@ -44,7 +44,8 @@ fn holds_after_change(goal: &Expression, before: &Scenario, run: &Scenario, now_
     }
     let (start_us, earlier) = (replay.world().now().0, replay.world().applied().to_vec());
     replay.begin_step(StepContext { start_us, earlier, ..StepContext::default() });
-    // Apply the learner's first change before testing the goal, so that the lesson's final state cannot meet it.
+    // Apply the student's first change before testing the goal. Otherwise the state in which the lesson ended could
+    // meet the goal without any work.
     let (change, later) = inputs[kept..].split_at((kept < inputs.len() && start_us > 0).into());
     let changed = change.first().map_or_else(Moment::default, moment_of);
     run::advance(0, &mut replay, change, changed)?;

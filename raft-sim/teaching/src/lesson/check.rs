@@ -11,12 +11,13 @@ use super::scene::time_text;
 use super::script::{Mode, Script};
 use super::{Lesson, LessonError, Result};
 
-/// A typical delay of a learner who presses Play before acting. Not a multiple of a common heartbeat interval.
+/// A typical delay of a student who presses Play before acting. Not a multiple of a common heartbeat interval.
 const LATE_US: u64 = 333_000;
 /// The number of entries per log in a description.
 const ENTRIES_SHOWN: u64 = 12;
 
-/// Runs all steps with `seed_offset` added to the scenes' seeds. `first` holds the scripts of offset 0, if known.
+/// Runs and checks all steps, with `seed_offset` added to each scenario's seed. `first` holds this function's result
+/// for offset 0, if known: the correct answers and picks must be the same under every seed.
 pub(super) fn checked_scripts(definition: &Definition, seed_offset: u64, first: &[Script]) -> Result<Vec<Script>> {
     let mut scripts: Vec<Script> = Vec::new();
     for (number, step) in definition.steps.iter().enumerate() {
@@ -24,7 +25,7 @@ pub(super) fn checked_scripts(definition: &Definition, seed_offset: u64, first: 
         let scene = Scenario { seed: (scene.seed + seed_offset) & EXACT, ..scene.clone() };
         let previous = scripts.last().filter(|_| definition.steps[number - 1].scene == step.scene);
         let first = first.get(number).map(|script| &script.plan);
-        // A laboratory step uses its own seeds, so its answer from offset 0 can be reused.
+        // A step that measures election timeouts ignores the scenario's seed, so reuse its answer from offset 0.
         let measured = first.and_then(|plan| plan.answer).filter(|_| !step.ranges.is_empty());
         let mut script = Script::new(step, &scene, previous.map(|script| &script.end), measured)?;
         if let Some(earlier) = scripts.last() {
@@ -69,7 +70,7 @@ fn check_laboratory(step: &Step) -> Result<()> {
     Err(step.error("until", &found, "a goal that only the last range of `laboratory` meets"))
 }
 
-/// Applies the task's inputs like a learner, and judges the run. `when` is passed the inputs made so far and the next
+/// Applies the task's inputs like a student, and judges the run. `when` is passed the inputs made so far and the next
 /// one, and returns the moment at which to apply it.
 fn play(step: &Step, script: &Script, when: &dyn Fn(&[TimedInput], &TimedInput) -> Moment) -> Option<Verdict> {
     let mut world = World::new(script.plan.scenario.clone()).ok()?;
@@ -104,7 +105,7 @@ impl Lesson {
         Ok(())
     }
 
-    /// Describes a step for its author: times, inputs, solution, final state, and dependence on the learner's timing.
+    /// Describes a step for its author: times, inputs, solution, final state, and dependence on the student's timing.
     pub fn describe(&self, step: usize) -> Result<Vec<String>> {
         let (step, script) = self.step(step)?;
         let (plan, time) = (&script.plan, |moment: Moment| time_text(moment.time_us));

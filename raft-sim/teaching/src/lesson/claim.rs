@@ -14,7 +14,7 @@ use crate::solve::impossible_start;
 #[derive(Clone, Debug)]
 pub(super) enum Claim {
     State(Expression),
-    /// A claim whose truth does not depend on the run. The text explains why a log that it names is impossible.
+    /// A condition whose truth does not depend on the run. If it names an impossible log, the string gives the reason.
     Decided(bool, Option<String>),
     Laboratory(Condition),
 }

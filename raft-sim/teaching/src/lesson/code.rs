@@ -1,4 +1,4 @@
-//! Completion codes: a learner's answers and inputs as one word.
+//! Completion codes: a student's answers and inputs as one word.
 //!
 //! A code is the prefix, then base64url of a checksum and a list. The list is encoded like a scenario link, and has the
 //! lesson's id and a list per step. The checksum detects damage, not forgery: only a replay verifies the work.
@@ -19,26 +19,26 @@ use super::{Lesson, Result, at_most, error};
 const VERSION: u32 = 1;
 const PREFIX: &str = "raft1-";
 const CHARS_MAX: usize = 200_000;
-/// The order of a step's values in a code.
+/// The order of the fields of a step's [`Work`] in a completion code.
 const FIELDS: [&str; 7] = ["step", "answer", "shown", "inputs", "until_us", "picks", "range"];
 
-/// A learner's work on one finished step.
+/// A student's work on one finished step.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 #[non_exhaustive]
 pub struct Work {
     /// The step, from 0.
     pub step: u32,
-    /// The index of the first answer that the learner chose.
+    /// The index of the first answer that the student chose.
     pub answer: Option<u32>,
-    /// Whether the learner pressed "Show me" instead of doing the task.
+    /// Whether the student pressed "Show me" instead of doing the task.
     pub shown: bool,
-    /// The learner's [inputs](super::Verdict::inputs).
+    /// The student's [inputs](super::Verdict::inputs).
     pub inputs: Vec<TimedInput>,
     /// The time at which the goal held.
     pub until_us: u64,
-    /// The servers, entries or indexes that the learner picked.
+    /// The servers, entries or indexes that the student picked.
     pub picks: Vec<Point>,
-    /// The range of election timeouts that the learner measured in the laboratory.
+    /// The range of election timeouts that the student measured in the laboratory.
     pub range: Option<TimeoutRange>,
 }
 

@@ -15,7 +15,7 @@ use super::{LessonError, Result, at_most, challenge, error};
 const SEEDS_MAX: u32 = 5;
 const MINUTES_MAX: u32 = 600;
 const RANGES_MAX: usize = 6;
-/// Limited because each timeout range costs hundreds of runs when the lesson is opened.
+/// The maximum number of timeout ranges in a lesson. Each costs hundreds of runs when the lesson is opened.
 const RANGES_PER_LESSON_MAX: usize = 12;
 const VIEWS: &[&str] = &["stage", "logs", "diagram", "events", "server", "checks", "clients", "faults"];
 
@@ -42,7 +42,7 @@ pub(super) enum Judged {
 
 #[derive(Clone, Debug)]
 pub(super) struct Step {
-    /// The step's text. Each answer holds only its sentence, because its condition has moved to `claims`.
+    /// The step's text. Each answer holds only its sentence: the condition under which it is true is in `claims`.
     pub(super) section: Section,
     pub(super) scene: usize,
     pub(super) at: Option<Moment>,

@@ -47,7 +47,7 @@ pub(super) struct Answer {
     pub(super) reveal: Option<Field>,
 }
 
-/// The head of the lesson, or a step.
+/// A part of a lesson file: one step, or everything before the first step.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Section {
     pub(super) heading: Field,
@@ -82,7 +82,8 @@ impl Field {
         Self { line: self.line, value: value.trim().into() }
     }
 
-    /// The value as code: with entities decoded, ASCII punctuation, and no trailing remark or backticks.
+    /// Cleans the value for a parser: decodes HTML entities, makes punctuation ASCII, and removes backticks and a
+    /// trailing remark in parentheses.
     pub(super) fn as_code(&self) -> Self {
         let value = self.value.replace("&lt;", "<").replace("&gt;", ">").replace("&amp;", "&");
         let remark = value.split_once("   (").filter(|(_, remark)| remark.ends_with(')'));
@@ -324,7 +325,7 @@ pub(super) fn words(text: &str) -> impl Iterator<Item = &str> {
     text.split([' ', ',']).filter(|word| !word.is_empty())
 }
 
-/// Splits an answer into sentence and claim, at the last colon outside parentheses and quotes.
+/// Splits an answer into its sentence and its condition, at the last colon outside parentheses and quotes.
 pub(super) fn split_answer(answer: &Field) -> Option<(Field, Field)> {
     let (mut depth, mut in_quotes) = (0, false);
     let balanced = answer.value.char_indices().rev().find(|&(_, character)| {

@@ -86,7 +86,7 @@ fn escape(heading: &str) -> String {
     if heading.is_empty() { "[Heading]".into() } else { heading.replace('\\', "\\\\").replace("<!", "<\\!") }
 }
 
-/// Drafts a question that asks the learner to predict the most important change in the step.
+/// Drafts a question that asks the student to predict the most important change in the step.
 fn question(before: &World, after: &World) -> Option<String> {
     let leadership = |world: &World| world.leader().map(Server::current_term);
     let (topic, claim) = if after.is_stopped() && !before.is_stopped() {
@@ -102,7 +102,7 @@ fn question(before: &World, after: &World) -> Option<String> {
     Some(format!("? [Ask whether {topic}.]\n- [Yes.] : {claim}\n- [No.] : not {claim}\njudge: end\n"))
 }
 
-/// Drafts a task whose goal is the direct effect of the inputs. Later effects would depend on the learner's timing.
+/// Drafts a task whose goal is the direct effect of the inputs. Later effects would depend on the student's timing.
 fn task(before: &World, after: &World) -> Option<String> {
     let inputs = &after.applied()[before.applied().len()..];
     let (mut actions, mut conditions) = (Vec::new(), Vec::new());

@@ -12,22 +12,22 @@ use super::{Lesson, Result, error};
 pub struct Grade {
     /// The number of tasks in the graded steps.
     pub tasks: usize,
-    /// The number of tasks that the learner did.
+    /// The number of tasks that the student did.
     pub own: usize,
-    /// The number of tasks for which the learner pressed "Show me".
+    /// The number of tasks for which the student pressed "Show me".
     pub shown: usize,
     /// The number of questions in the graded steps.
     pub questions: usize,
     /// The number of questions that were answered correctly at the first try.
     pub true_answers: usize,
-    /// The numbers (from 1) of the steps that have a task or question, but are not in the code.
+    /// The numbers (from 1) of the steps that have a task or question, but are missing from the completion code.
     pub missing: Vec<usize>,
     /// The numbers (from 1) of the steps whose recorded work does not reach the goal.
     pub failed: Vec<usize>,
 }
 
 impl Lesson {
-    /// Replays the [selected](Self::select) steps of a code.
+    /// Replays the [selected](Self::select) steps of a completion code.
     ///
     /// # Errors
     /// If the code belongs to another lesson, or has steps or answers that a page cannot produce.

@@ -1,4 +1,4 @@
-//! Judges a learner's run of a step.
+//! Judges a student's run of a step.
 
 use raft_sim_world::explore::Replay;
 use raft_sim_world::internal::in_order;
@@ -14,39 +14,39 @@ use super::scene::INPUTS_MAX;
 use super::script::{Clip, Script};
 use super::{Lesson, Result, at_most, error};
 
-/// The minimum time to simulate after the learner's last input, when looking for the goal.
+/// The minimum time to simulate after the student's last input, when looking for the goal.
 const LOOK_AHEAD_US: u64 = 3_000_000;
-/// How long to run after a learner's input if the scene gives no time until its next input.
+/// How long to run after a student's action if the lesson's solution has no next action to take the delay from.
 const SETTLE_US: u64 = 200_000;
-/// How far before the step's start a learner's input may be. Undoing an input at the start rewinds to just before it.
+/// How far before the step's start a student's input may be. Undoing an input at the start rewinds to just before it.
 const EARLY_US: u64 = 1_000;
 /// The maximum number of refused inputs to replay. The latest ones are used.
 const REFUSED_MAX: usize = 10;
 
-/// How closely a learner's run follows the step.
+/// How closely a student's run follows the lesson's solution of a step.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum Way {
-    /// The run reaches the goal, or has only the kinds of input that the scene uses.
+    /// The run reaches the goal, or has only the kinds of input that the lesson's solution uses.
     OnWay,
-    /// The run misses the goal, and has kinds of input that the scene does not use.
+    /// The run misses the goal, and has kinds of input that the lesson's solution does not use.
     OwnWay,
     /// The run does not belong to the step: its seed, options or earlier inputs differ.
     Left,
 }
 
-/// The state of a learner's task.
+/// The state of a student's task.
 #[derive(Clone, Debug, Serialize)]
 #[non_exhaustive]
 pub struct Verdict {
     /// How closely the run follows the step.
     pub way: Way,
-    /// The learner's own inputs.
+    /// The student's own inputs.
     pub inputs: Vec<TimedInput>,
-    /// The first moment at which the goal holds if the learner does nothing more.
+    /// The first moment at which the goal holds if the student does nothing more.
     pub goal: Option<Moment>,
-    /// If the goal is not reached, the moment at which the page should pause for the learner's next input.
+    /// If the goal is not reached, the moment at which the page should pause for the student's next input.
     pub pause: Option<Moment>,
     /// Whether a violation or a limit ends the run before the goal.
     pub stuck: bool,
@@ -54,30 +54,30 @@ pub struct Verdict {
     pub ending: Option<Ending>,
 }
 
-/// The run that an [`Ending`] plays: the learner's or the scene's.
+/// The run that is shown after a task is done: the student's, or the one that the lesson's author recorded.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum EndingSource {
-    /// The learner's run.
+    /// The student's run.
     Same,
-    /// The learner's run with the scene's remaining inputs.
+    /// The student's run, continued with the inputs that the lesson's scenario has after the goal.
     Extended,
-    /// The scene's run, because the step's text might be false for the learner's run.
+    /// The author's recorded run, because the step's text might be false for the student's run.
     Script,
 }
 
-/// The part of a step after its goal.
+/// The part of a lesson step that is played after the student has reached the goal.
 #[derive(Clone, Debug, Serialize)]
 #[non_exhaustive]
 pub struct Ending {
     /// The clip to play.
     pub clip: Clip,
-    /// The origin of the clip's run.
+    /// Whose run `clip` shows.
     pub source: EndingSource,
     /// The step's highlights (`mark`) whose targets exist at the end of the clip.
     pub marks: Vec<Point>,
-    /// Whether the clip ends with the same roles, terms and logs as the scene's run.
+    /// Whether `clip` ends with the same roles, terms and logs as the author's recorded run.
     pub like_script: bool,
 }
 
@@ -118,7 +118,7 @@ impl Script {
             }
             Ok((false, run)) => {
                 verdict.pause = self.pause_after(&inputs).filter(|_| made.last().is_some_and(is_asked));
-                // A violation after the pause does not count, because the learner's next input may still prevent it.
+                // A violation after the pause does not count, because the student's next input may still prevent it.
                 let waits_us = verdict.pause.map_or(now_us, |pause| pause.time_us.max(now_us));
                 verdict.stuck = run.world().is_stopped() && run.world().now().0 <= waits_us;
             }
@@ -127,7 +127,7 @@ impl Script {
         Verdict { inputs, ..verdict }
     }
 
-    /// Runs the step with a learner's inputs. Returns whether the goal is reached, and the run at that point.
+    /// Runs the step with a student's inputs. Returns whether the goal is reached, and the run at that point.
     pub(super) fn attempt(&self, step: &Step, own: &[TimedInput], now_us: u64) -> Result<(bool, Replay)> {
         let (mut run, inputs) = self.start_with(own)?;
         let Some(goal) = &step.goal else {
@@ -140,7 +140,7 @@ impl Script {
         Ok((run::reach(0, &mut run, &inputs, goal, limit)?, run))
     }
 
-    /// Returns the run at the step's start, and the remaining inputs: the learner's and the automatic ones.
+    /// Returns the run at the step's start, and the remaining inputs: the student's and the automatic ones.
     pub(super) fn start_with(&self, own: &[TimedInput]) -> Result<(Replay, Vec<TimedInput>)> {
         at_most(0, own.len(), INPUTS_MAX, "inputs")?;
         if own.iter().any(|timed| self.is_too_early(timed)) {
@@ -161,7 +161,7 @@ impl Script {
         timed.at_us < self.plan.start.time_us.saturating_sub(EARLY_US)
     }
 
-    /// The inputs that the learner added, or `None` if the run does not belong to this step.
+    /// The inputs that the student added, or `None` if the run does not belong to this step.
     fn own_inputs(&self, run: &Scenario) -> Option<Vec<TimedInput>> {
         if with_inputs(run, &[]) != with_inputs(&self.plan.scenario, &[]) {
             return None;
@@ -181,7 +181,8 @@ impl Script {
         (!own.iter().any(|timed| self.is_too_early(timed))).then_some(own)
     }
 
-    /// If the scene's solution includes a refused input, adds the learner's refused inputs that a replay also refuses.
+    /// Adds the student's `refused` inputs to `own`, if the simulator refuses them again in a replay. Does so only for
+    /// a task whose solution includes a refused input.
     fn with_refused(&self, mut own: Vec<TimedInput>, refused: &[TimedInput]) -> Vec<TimedInput> {
         if self.goal.run.step_context().refused == 0 {
             return own;
@@ -199,7 +200,8 @@ impl Script {
         own
     }
 
-    /// When to pause after the learner's last action: after the same delay that the scene has before its next action.
+    /// The moment at which to pause for the student's next action. It follows the student's last action by the delay
+    /// between the corresponding actions of the lesson's solution.
     pub(super) fn pause_after(&self, own: &[TimedInput]) -> Option<Moment> {
         let (mut open, own) = (actions(&self.plan.inputs), actions(own));
         let mut matched = None;
@@ -214,7 +216,7 @@ impl Script {
         Some(pause)
     }
 
-    /// Continues the learner's run from the goal. Returns `None` if the result may contradict the step's text.
+    /// Continues the student's run from the goal. Returns `None` if the result may contradict the step's text.
     fn own_ending(&self, step: &Step, mut run: Replay) -> Option<Ending> {
         let from = run.world().moment();
         let shift = |moment| shifted(moment, self.goal.moment(), from);
@@ -223,7 +225,7 @@ impl Script {
             let Moment { time_us, events } = shift(moment_of(timed));
             TimedInput { at_us: time_us, after_events: events, input: timed.input.clone() }
         }));
-        // If the scene ends in a violation, give the learner's run extra time to reach it. The violation stops the run.
+        // If the author's run ends in a violation, give the student's run extra time to reach that violation too.
         let (mut to, scripted) = (shift(self.end.moment()), self.end.run.world());
         to.time_us += if scripted.is_stopped() { SETTLE_US } else { 0 };
         inputs.retain(|timed| moment_of(timed) <= to);
@@ -261,7 +263,8 @@ fn marks(step: &Step, world: &World) -> Vec<Point> {
 
 pub(super) const LINKS: &str = "links";
 
-/// The class of an input. Inputs of one class are interchangeable. `None` for `Move`, which only changes the layout.
+/// The class by which a student's input is matched with the lesson's solution. For example, all changes of links are
+/// one class. `None` for `Move`, which only changes the layout.
 pub(super) const fn class_of(input: &Input) -> Option<&'static str> {
     Some(match input {
         Input::Move { .. } => return None,
@@ -283,7 +286,7 @@ pub(super) fn is_one_action(one: &TimedInput, other: &TimedInput) -> bool {
     moment_of(one) == moment_of(other) && [one, other].iter().all(|timed| class_of(&timed.input) == Some(LINKS))
 }
 
-/// The class and moment of each action.
+/// The class ([`class_of`]) and moment of each input. Simultaneous changes of links count as one.
 fn actions(inputs: &[TimedInput]) -> Vec<(&'static str, Moment)> {
     let mut actions: Vec<_> = inputs.iter().filter_map(|timed| Some((class_of(&timed.input)?, timed))).collect();
     actions.dedup_by(|(_, one), (_, other)| is_one_action(one, other));

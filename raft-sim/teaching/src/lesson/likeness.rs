@@ -1,4 +1,4 @@
-//! Compares the end of a learner's run with the end of the scene's run, for which the step's text was written.
+//! Compares the end of a student's run with the end of the scene's run, for which the step's text was written.
 //!
 //! Only the goal decides whether a task is done, so completion codes do not depend on texts. The text in the lesson's
 //! original language decides only which of the two runs is shown.
@@ -19,7 +19,8 @@ pub(super) fn is_alike(own: &World, scene: &World) -> bool {
     own.servers().iter().map(summary).eq(scene.servers().iter().map(summary))
 }
 
-/// Whether the two runs agree on everything that the text after the step's goal can refer to.
+/// Whether the student's run (`own`) and the author's (`scene`) agree on everything that the text after the step's goal
+/// can refer to.
 ///
 /// This covers the servers and commands that the text names, and the overall outcome. The rest may differ.
 pub(super) fn fits_step_text(step: &Step, own: &World, scene: &World) -> bool {
@@ -41,7 +42,7 @@ fn outcome_text(step: &Step) -> String {
 #[derive(PartialEq)]
 struct Outcome {
     named: Vec<NamedServer>,
-    /// For each server, the commands in its log that the text names, with their indexes.
+    /// For each server, the commands in its log that the lesson step's text names, with their indexes.
     commands: Vec<Vec<(u64, String)>>,
     /// The number of entries in `commands` that their server knows to be committed.
     committed: usize,
@@ -55,7 +56,7 @@ struct Outcome {
 struct NamedServer {
     role: Option<RoleName>,
     term: Term,
-    /// The server's vote. `Some(None)` is a vote for any server that the text does not name.
+    /// The server's vote. `Some(None)` is a vote for any server that the lesson step's text does not name.
     vote: Option<Option<ServerId>>,
     entries: Vec<Entry>,
     commit: Option<Index>,

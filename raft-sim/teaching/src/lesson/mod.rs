@@ -1,7 +1,7 @@
-//! Lessons: scenarios ("scenes") in which a learner makes some of the inputs (docs/lesson-format.md).
+//! Lessons: scenarios ("scenes") in which a student makes some of the inputs (docs/lesson-format.md).
 //!
-//! The lesson checker, the page and grading all use [`Lesson`]. It keeps no learner state: each step starts from the
-//! scene's own run, and a learner's work is the list of their inputs.
+//! The lesson checker, the page and grading all use [`Lesson`]. It keeps no student state: each step starts from the
+//! scene's own run, and a student's work is the list of their inputs.
 //!
 //! ```
 //! # use raft_sim_teaching as raft_sim;
@@ -109,7 +109,7 @@ impl Lesson {
         &self.definition
     }
 
-    /// The runs and solutions of a step.
+    /// The starting scenario and the solution of a step.
     pub fn plan(&self, step: usize) -> Result<&Plan> {
         Ok(&self.step(step)?.1.plan)
     }

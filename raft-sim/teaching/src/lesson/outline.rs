@@ -18,7 +18,7 @@ pub struct Outline {
     pub title: String,
     /// The text before the first step.
     pub text: Option<String>,
-    /// The estimated number of minutes that a learner needs.
+    /// The estimated number of minutes that a student needs.
     pub minutes: Option<u32>,
     /// The closing sentence.
     pub closing: Option<String>,
@@ -48,17 +48,17 @@ pub struct StepText {
     pub task: Option<String>,
     /// The hint.
     pub hint: Option<String>,
-    /// Whether the learner must find the right action, so that the page names its control only after an attempt.
+    /// Whether the student must work out the action. The page then names the control to use only after an attempt.
     pub puzzle: bool,
     /// The text to show after the step, from `then`.
     pub after: Option<String>,
     /// The view to open.
     pub view: Option<String>,
-    /// The highlights at the start.
+    /// The parts of the page to highlight at the start of the step.
     pub points: Vec<Point>,
-    /// The highlights at the end.
+    /// The parts of the page to highlight at the end of the step.
     pub marks: Vec<Point>,
-    /// What the learner must pick, if the task is to pick servers, entries or indexes.
+    /// What the student must pick, if the task is to pick servers, entries or indexes.
     pub pick: Option<PickRule>,
     /// The ranges of the timeout laboratory.
     pub laboratory: Vec<TimeoutRange>,
@@ -70,7 +70,7 @@ pub struct StepText {
 pub struct AnswerText {
     /// The sentence.
     pub text: String,
-    /// The explanation for learners who chose this answer.
+    /// The explanation for students who chose this answer.
     pub reveal: Option<String>,
     /// The terms of the log that the answer is about, if its condition names exactly one log.
     pub log: Option<Vec<u32>>,

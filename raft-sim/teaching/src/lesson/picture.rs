@@ -1,7 +1,7 @@
 //! Chooses which parts of the page to show during a step, so that the step's subject stands out.
 //!
 //! The choice depends only on the step's keywords, the names in its expressions, and the scene's own run. It is
-//! therefore the same in every language and for every learner.
+//! therefore the same in every language and for every student.
 
 use std::collections::BTreeSet;
 
@@ -14,10 +14,10 @@ use super::definition::Step;
 use super::document::SENTENCES;
 use super::point::{PickKind, Point};
 
-/// The names in expressions whose values are visible only in the ring of servers.
+/// The names in a lesson's expressions whose values the page shows only in the drawing of the servers (the "ring").
 const RING_NAMES: &str = "term vote votes leader followers value applied reaches in_flight held_messages messages_to \
     held_to voters learners joint counts paused disk_lies clock_ppm";
-/// The names in expressions that the table of logs shows, except those for commits and clients.
+/// The names in a lesson's expressions whose values the table of logs shows, except those about commits and clients.
 const LOG_NAMES: &str =
     "last last_term term_at value_at held held_term copies snapshot possible overwritten overwritten_entry";
 const COMMIT_NAMES: &str = "commit committed commit_term figure_8_c";
@@ -97,7 +97,7 @@ impl StepPicture {
     }
 }
 
-/// The hints in the lesson file about a step's subject.
+/// The parts of a lesson step that indicate its subject, and so decide which parts of the page to show.
 struct Clues<'a> {
     step: &'a Step,
     view: Option<&'a str>,
@@ -150,12 +150,12 @@ impl<'a> Clues<'a> {
     }
 }
 
-/// A step as it runs with the scene's own inputs.
+/// A lesson step as it runs with the inputs that the author recorded.
 pub(super) struct StepRun<'a> {
     pub(super) scene: &'a Scenario,
     pub(super) start: &'a World,
     pub(super) end: &'a World,
-    /// All inputs between `start` and `end`. `task` has those that the learner must make.
+    /// All inputs between `start` and `end`. `task` has those that the student must make.
     pub(super) inputs: &'a [TimedInput],
     pub(super) task: &'a [TimedInput],
 }
@@ -233,8 +233,8 @@ impl StepRun<'_> {
         has_own_entries && (lacks_hints || self.logs_differ())
     }
 
-    /// Whether the ring of servers is needed. The learner makes all inputs on it, except writes. Unless the view is
-    /// `logs`, it is also needed to show messages and cut links.
+    /// Whether the drawing of the servers (the "ring") is needed. The student makes all inputs on it, except writes.
+    /// Unless the view is `logs`, it is also needed to show messages and cut links.
     fn needs_ring(&self, view: Option<&str>) -> bool {
         if view == Some("logs") {
             return self.task.iter().any(|timed| timed.input.kind() != "propose");

@@ -1,4 +1,4 @@
-//! The parts of the page that a lesson highlights and that a learner picks.
+//! The parts of the page that a lesson highlights and that a student picks.
 
 use raft_core::{Index, ServerId};
 use raft_sim_world::explore::{Expression, Replay, Unmet};
@@ -10,7 +10,7 @@ use serde::Serialize;
 use super::document::{Field, words};
 use super::{Lesson, Result, at_most, claim};
 
-/// The maximum number of entries in one range, and in a log from which the learner picks.
+/// The maximum number of entries in a range such as `S1.2-4`, and in a log from which the student picks entries.
 const ENTRIES_MAX: usize = 60;
 
 /// A part of the page that can be highlighted or picked. A `server` of `None` means all servers.
@@ -29,7 +29,7 @@ pub enum Point {
     Commit { server: Option<ServerId> },
 }
 
-/// The kind of thing that a learner picks.
+/// The kind of thing that a student picks.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
@@ -42,7 +42,7 @@ pub enum PickKind {
     Index,
 }
 
-/// The rule for a learner's picks.
+/// What a student must pick on the page to finish a task.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
 pub struct PickRule {
@@ -52,13 +52,13 @@ pub struct PickRule {
     pub all: bool,
 }
 
-/// The result of a learner's picks.
+/// The result of a student's picks.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
 pub struct PickVerdict {
     /// Whether the task is done.
     pub done: bool,
-    /// The picks that do not meet the condition.
+    /// The student's wrong picks: those that do not meet the task's condition.
     pub extra: Vec<Point>,
     /// The number of picks that are still needed.
     pub missing: usize,
@@ -76,7 +76,7 @@ pub(super) fn server_named(name: &str) -> Option<ServerId> {
     name.strip_prefix('S')?.parse().ok().filter(|&id| id > 0).map(ServerId)
 }
 
-/// Parses a list of points. Each comes with the word that named it.
+/// Parses a list of page parts to highlight, such as `S1 S2.3 timer`. Each comes with the word that named it.
 pub(super) fn parse_points(field: &Field) -> Result<Vec<(Field, Point)>> {
     let (mut points, mut words) = (Vec::new(), words(&field.value));
     while let Some(word) = words.next() {
@@ -203,7 +203,7 @@ impl Pick {
 }
 
 impl Lesson {
-    /// Judges a learner's picks.
+    /// Judges a student's picks.
     pub fn pick(&self, step: usize, picks: &[Point]) -> Result<PickVerdict> {
         let (step, script) = self.step(step)?;
         let solutions = &script.plan.picks;

@@ -8,7 +8,7 @@ use super::{LessonError, Result, error};
 
 pub(super) const TIME_US_MAX: u64 = 600_000_000;
 const EVENTS_MAX: u64 = 100_000;
-/// A goal is also tested at this interval, because time passes without events.
+/// A goal is tested after each event and also at this interval, because it may depend on the time alone.
 const TICK_US: u64 = 10_000;
 /// The maximum number of operations for testing one goal. Nested quantifiers could otherwise take minutes.
 const GOAL_COST_MAX: u64 = 30_000_000;
@@ -27,7 +27,7 @@ pub(super) fn with_inputs(scene: &Scenario, inputs: &[&[TimedInput]]) -> Scenari
     Scenario { title: None, text: None, page: None, inputs: in_order(&inputs.concat()), ..scene.clone() }
 }
 
-/// Starts a replay without inputs. As in the functions below, `line` is the lesson's line to report in errors.
+/// Starts a replay without inputs. `line` is the line of the lesson file to report in errors.
 pub(super) fn begin(line: usize, scene: &Scenario) -> Result<Replay> {
     Replay::new(with_inputs(scene, &[])).map_err(|wrong| error(line, &wrong.found, &wrong.expected))
 }

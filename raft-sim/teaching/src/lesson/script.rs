@@ -1,4 +1,4 @@
-//! Runs a step with the scene's own inputs, to find its moments, the learner's inputs and the correct answer.
+//! Runs a lesson step as its author recorded it, to find its start and end, the task's inputs and the correct answer.
 
 use raft_sim_world::explore::Replay;
 use raft_sim_world::internal::StepContext;
@@ -17,22 +17,22 @@ use super::{Result, error};
 /// How long to wait for a step's goal to hold after the scene's last input.
 const GOAL_WAIT_US: u64 = 20_000_000;
 
-/// The learner's activity in a step, apart from answering its question.
+/// The student's activity in a step, apart from answering its question.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum Mode {
-    /// The learner reads the text while the run is paused.
+    /// The student reads the text while the run is paused.
     Read,
-    /// The learner watches the scene.
+    /// The student watches the author's recorded run.
     Watch,
-    /// The learner advances the time.
+    /// The student advances the time.
     Run,
-    /// The learner makes inputs.
+    /// The student makes inputs.
     Act,
-    /// The learner picks servers, entries or indexes.
+    /// The student picks servers, entries or indexes.
     Pick,
-    /// The learner finds a range of election timeouts in the laboratory.
+    /// The student finds a range of election timeouts in the laboratory.
     Measure,
 }
 
@@ -48,39 +48,40 @@ pub struct Clip {
     pub to: Moment,
 }
 
-/// The runs and solutions of a step.
+/// The result of running a lesson step: where the student starts, and the correct inputs, answer and picks.
 #[derive(Clone, Debug, Serialize)]
 #[non_exhaustive]
 pub struct Plan {
-    /// The learner's activity.
+    /// The student's activity.
     pub mode: Mode,
-    /// The learner's starting scenario: the scene's inputs before the step, and the automatic ones during it.
+    /// The student's starting scenario: the author's inputs before the step, and those that the lesson applies
+    /// automatically during it.
     pub scenario: Scenario,
     /// The start of the step.
     pub start: Moment,
     /// The end of the previous step, unless this step changes the scene or goes back in time.
     pub continues: Option<Moment>,
-    /// The step as it runs with the scene's own inputs.
+    /// The step as it runs with the inputs that the author recorded.
     pub script: Clip,
-    /// The scene's inputs that the learner must make.
+    /// The task's solution: those of the author's inputs that the student must make.
     pub inputs: Vec<TimedInput>,
     /// The index of the correct answer.
     pub answer: Option<usize>,
     /// Whether the answer is revealed at the end of the step.
     pub reveal_later: bool,
-    /// For each answer, the reason why a log in its claim is impossible.
+    /// For each answer whose condition names an impossible log, the reason why that log is impossible.
     pub reasons: Vec<Option<String>>,
-    /// All correct picks.
+    /// All servers, entries or indexes that are correct for the student to pick.
     pub picks: Vec<Point>,
     /// The parts of the page to show.
     pub picture: StepPicture,
 }
 
-/// A position in the scene's own run. A moment would be ambiguous, because several inputs can share it.
+/// A position in the author's recorded run. A `Moment` would be ambiguous, because several inputs can share one.
 #[derive(Clone, Debug)]
 pub(super) struct Place {
     pub(super) run: Replay,
-    /// The number of the scene's inputs that are done.
+    /// The number of the scenario's inputs that come before this position.
     done: usize,
 }
 
@@ -115,8 +116,8 @@ impl Place {
 }
 
 impl Script {
-    /// Runs a step. `previous` is the end of the previous step, if that has the same scene. `known_answer` avoids
-    /// repeating a laboratory measurement.
+    /// Runs a step. `previous` is the end of the previous step, if that has the same scene. `known_answer` is the
+    /// correct answer from an earlier measurement of election timeouts, which then need not be repeated.
     pub(super) fn new(
         step: &Step,
         scene: &Scenario,

@@ -16,7 +16,8 @@ pub struct Answer {
     pub possible: Option<bool>,
     /// The servers that can win the next election, ascending. `None` unless the logs are possible and all known.
     pub winners: Option<Vec<ServerId>>,
-    /// A letter per entry of each row: `c` certain to survive, `o` open, `d` doomed. `None` whenever `winners` is.
+    /// For each log, a letter per entry: `c` if it is certain to survive, `d` if it is certain to be lost, and `o` if
+    /// both are possible. `None` unless the logs are possible and all known.
     pub fates: Option<Vec<String>>,
     /// The votes that each running server would get as a candidate in the next election.
     pub ballots: Vec<Ballot>,
@@ -24,11 +25,11 @@ pub struct Answer {
     pub future_leaders: Vec<ServerId>,
     /// One history that leads to the rows, if they are possible.
     pub history: Option<Vec<TermStep>>,
-    /// Whether every history has a leader after the highest term that the rows name.
+    /// Whether the logs can only arise with a leader whose term is higher than every term in the input.
     pub needs_later_term: bool,
-    /// The proof, if the rows are impossible.
+    /// The proof that Raft cannot produce the logs, if it cannot.
     pub reason: Option<Impossibility>,
-    /// The entries and servers that the proof refers to.
+    /// The entries and servers that `reason` refers to.
     pub cells: Vec<Cell>,
     /// Whether the rows would be possible with other current terms.
     pub due_to_terms: bool,
@@ -43,9 +44,9 @@ pub struct Ballot {
     pub server: ServerId,
     /// The servers that vote for the candidate, including the candidate itself.
     pub granted: Vec<ServerId>,
-    /// The servers whose last entry has a higher term.
+    /// The servers that refuse their vote, because their last entry has a higher term than the candidate's.
     pub later_term: Vec<ServerId>,
-    /// The servers with the same last term and a longer log.
+    /// The servers that refuse their vote, because they have the candidate's last term and a longer log.
     pub longer_log: Vec<ServerId>,
 }
 

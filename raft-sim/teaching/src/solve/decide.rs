@@ -1,4 +1,4 @@
-//! Decides whether Raft can produce rows: first by the rules, then by a search with a fixed number of steps.
+//! Decides whether Raft can produce the given logs: first by direct proofs, then by a search with a fixed budget.
 
 use super::history::{shorten, verify};
 use super::logs::{elections, highest_term, id, ids, majority};
@@ -9,7 +9,7 @@ use super::{Impossibility, Row, SERVERS_MAX, TermStep};
 
 /// The search budget for a verdict, in steps. With a time limit, the same question could get different answers.
 pub(super) const STEPS_MAX: usize = 120_000;
-/// The search budget for each follow-up question about a verdict.
+/// The search budget, in steps, for each detail that follows a verdict, such as which logs make the rows impossible.
 pub(super) const DETAIL_STEPS_MAX: usize = 15_000;
 
 pub(super) enum Verdict {
@@ -60,8 +60,8 @@ fn verified(rows: &[Row], mut history: Vec<TermStep>) -> Verdict {
     if is_valid { Verdict::Possible(history) } else { Verdict::Undecided }
 }
 
-/// Whether a commit index may be explained by an entry that no row shows. That is possible only if a majority of the
-/// logs are unknown. The search misses such histories, because it writes only entries that a row shows.
+/// Whether a commit may be due to a later entry that is only in unknown logs, which must then be a majority. The search
+/// for a history misses this case, because its leaders write only entries of the known logs.
 fn may_hide_commit(rows: &[Row]) -> bool {
     let unknown = rows.iter().filter(|row| row.log.is_none()).count();
     unknown >= majority(rows.len()) && rows.iter().any(|row| row.commit > 0)
@@ -96,7 +96,7 @@ fn without_commits(rows: &[Row]) -> Vec<Row> {
     rows.iter().map(|row| Row { commit: 0, ..row.clone() }).collect()
 }
 
-/// Builds the explanation for rows that the search refutes, although no simple rule does.
+/// Explains why the rows are impossible, if only the search shows that and no direct proof in `rules.rs` does.
 pub(super) fn explain_search(rows: &[Row]) -> Proof {
     let mut steps = DETAIL_STEPS_MAX;
     let plain = without_commits(rows);
@@ -122,7 +122,7 @@ fn fewest_rows(rows: &[Row]) -> Vec<usize> {
     const SETUP_STEPS: usize = 50;
     let mut steps = 2 * DETAIL_STEPS_MAX;
     let mut is_impossible = |kept: u32| {
-        // One hard subset must not use up all steps.
+        // Limit each search, so that one hard subset of the rows does not use up the whole budget.
         let granted = steps.min(DETAIL_STEPS_MAX / 4);
         let mut left = granted;
         let row = |server: usize| if kept >> server & 1 == 1 { rows[server].clone() } else { Row::default() };
@@ -155,7 +155,7 @@ pub(super) fn is_due_to_terms(rows: &[Row]) -> bool {
     free != rows && decide(&free, &mut { DETAIL_STEPS_MAX }).possible() == Some(true)
 }
 
-/// Decides the rows under the assumption that no term is higher than the highest one they name.
+/// Decides whether Raft can produce the rows without any term higher than the highest one that they name.
 pub(super) fn without_later_terms(rows: &[Row]) -> Verdict {
     let highest = highest_term(rows);
     let capped: Vec<Row> = rows.iter().map(|row| Row { term: row.term.or(Some(highest)), ..row.clone() }).collect();

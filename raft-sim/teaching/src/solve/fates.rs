@@ -39,18 +39,19 @@ fn able_servers(logs: &[Log]) -> Vec<usize> {
         let able: Vec<usize> = (0..logs.len()).filter(|&server| rank(&logs[server]) >= bar).collect();
         // All logs that can win an election agree on their first `fork` entries, so no leader replaces those entries.
         let fork = able.iter().map(|&server| shared(&logs[server], &logs[able[0]])).min().unwrap_or(0);
-        // Leaders with different logs can overwrite each other's followers, leaving only one entry after the fork.
+        // One possible leader can overwrite the log of another, so that only one entry after index `fork` remains.
         let rank_when_cut = |log: &Log| rank(log.get(..=fork).unwrap_or(log));
         let lowest = able.iter().map(|&server| rank_when_cut(&logs[server])).min();
         match lowest {
-            // Truncated followers vote for less up-to-date logs, so more servers may win. Repeat with the lower rank.
+            // A server with a truncated log votes for less up-to-date logs, so more servers may win. Repeat.
             Some(lower) if lower < bar => bar = lower,
             _ => return able,
         }
     }
 }
 
-/// A possible state of the logs before the next election, and the steps of stale leaders that lead to it.
+/// A possible state of the logs before the next election, and the actions that lead to it. These are actions of leaders
+/// that still lead their old term.
 #[derive(Clone)]
 struct Start {
     logs: Vec<Log>,
@@ -137,7 +138,7 @@ pub(super) fn fates(rows: &[Row], logs: &[Log]) -> (Vec<String>, Vec<ServerId>) 
 
 /// A letter per entry: `c` if it is certain to survive, `o` if that is open, and `d` if it is doomed to be lost.
 fn letters_of(log: &Log, winners: &[Winner<'_>]) -> String {
-    // Each possible leader keeps a prefix of `log`, so certain entries come first, then open ones, then doomed ones.
+    // Each possible leader keeps a prefix of `log`. An entry is certain if all keep it, and doomed if none does.
     let kept = winners.iter().map(|winner| shared(log, winner.log));
     let kept_by_all = kept.clone().min().unwrap_or(0);
     let kept_by_any = kept.max().unwrap_or(0);
@@ -176,7 +177,8 @@ fn logs_after(logs: &[Log], steps: &[TermStep]) -> Option<Vec<Log>> {
     are_legal.then_some(logs)
 }
 
-/// The logs that result when one server overwrites another: their common prefix, plus the sender's next entry.
+/// For each pair of logs, the result when one starts to overwrite the other: their common prefix, plus the sender's
+/// next entry.
 fn cut_logs(logs: &[Log]) -> Vec<Log> {
     let mut cuts = Vec::new();
     for sender in logs {

@@ -1,4 +1,6 @@
-//! Histories, and their check by the rules of the paper's Figure 2. The check shares no code with the search.
+//! Sequences of terms ("histories") that lead to given logs, and their check by the rules of the paper's Figure 2.
+//!
+//! The check shares no code with the search that finds them.
 
 use std::fmt;
 
@@ -17,7 +19,7 @@ pub struct TermStep {
     pub term: u32,
     /// The term's leader.
     pub leader: ServerId,
-    /// The other servers that vote for the leader. `None` if a leader from the typed rows continues its term.
+    /// The other servers that vote for the leader. `None` if the input marks it as leader, and it continues its term.
     pub voters: Option<Vec<ServerId>>,
     /// The number of entries that the leader appends.
     pub writes: usize,

@@ -7,10 +7,10 @@ use serde::{Deserialize, Serialize};
 
 use super::logs::{Log, id};
 
-/// An entry or a server in the rows.
+/// A server, or an entry of its log.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 pub struct Cell {
-    /// The row.
+    /// The server.
     pub server: ServerId,
     /// The index of an entry, or 0 for the server itself.
     pub index: usize,
@@ -47,7 +47,8 @@ pub enum Impossibility {
     /// The leader of `term` was elected with the log `base`, and needed `need` votes. Each of the more up-to-date
     /// `branches` was on a different server by then, which leaves at most `left` votes.
     Branches { term: u32, base: Vec<u32>, need: usize, branches: Vec<Vec<u32>>, left: usize },
-    /// Like `Branches`, but the `absent` servers never reached `term`, and those `ahead` had a more up-to-date log.
+    /// The leader of `term` had the log `base`, and could get only `left` votes instead of `need`. The `absent` servers
+    /// never reached `term`. Those `ahead` had a more up-to-date log, as did one more server for each of `branches`.
     Votes {
         term: u32,
         base: Vec<u32>,
@@ -81,7 +82,7 @@ fn election(term: u32, base: &Log, need: usize) -> String {
     format!("The leader of term {term} was elected with {} and needed {need} votes.", quoted(base))
 }
 
-/// The sentence about more up-to-date logs, with a leading space. Empty if there are none.
+/// A sentence that lists the more up-to-date logs held at an election, with a leading space. Empty if there are none.
 fn held(branches: &[Log]) -> String {
     let logs = listed(branches.iter().map(quoted));
     match branches.len() {

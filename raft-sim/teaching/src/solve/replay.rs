@@ -24,7 +24,7 @@ const EVENTS_MAX: u32 = 100_000;
 pub struct Playback {
     /// The run, with a bookmark at the end of each term and at the moment when the logs match the rows.
     pub scenario: Scenario,
-    /// The end time of each term of the history, followed by those of the future.
+    /// The end time of each replayed term: those that lead to the given logs, and then those that continue from them.
     pub term_ends_us: Vec<u64>,
     /// The moment at which the servers have the rows' logs, terms and leaders. Commit indexes can differ.
     pub rows_us: u64,
@@ -57,7 +57,7 @@ pub fn playback(rows: &[Row], history: &[TermStep], future: &[TermStep]) -> Opti
     let rows_us = director.bookmark("The typed logs".into());
     director.world.advance(if future.is_empty() { 0 } else { MESSAGE_US }, u64::MAX);
     for step in future {
-        // Keep a leader from the typed rows running only until the first step that has a new election.
+        // A server that the input marks as leader stays up only until the first new election.
         let continues = |leader: &ServerId| step.voters.is_none() && *leader != step.leader;
         let waiting: Vec<ServerId> = director.isolated.iter().copied().filter(continues).collect();
         director.crash_all(|server| waiting.contains(&server) || (step.voters.is_none() && server == step.leader));
@@ -134,7 +134,7 @@ impl Director {
         at_us
     }
 
-    /// Lets a server time out alone until it is in `term`. It ends as a follower or a candidate.
+    /// Restarts a server and triggers its election timeout until it is in `term`. It ends as a follower or a candidate.
     fn raise(&mut self, server: ServerId, term: u32) -> Option<()> {
         self.ensure(Input::Restart { server });
         let timeouts = u64::from(term).saturating_sub(self.server(server)?.current_term().0);

@@ -1,4 +1,4 @@
-//! The rules that prove logs impossible without a search. Each has a short explanation.
+//! Direct proofs, without a search, that Raft cannot produce the given logs. Each has a short explanation.
 
 use super::Row;
 use super::logs::{Election, Log, elections, id, ids, known, last_term, majority, rank, shared, term_limit};

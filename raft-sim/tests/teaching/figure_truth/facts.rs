@@ -210,7 +210,8 @@ impl Facts {
         }
     }
 
-    /// Inserts a refused request, which a trace omits, at position `asked`. Increments `asked` for every request.
+    /// Adds a refused client request to `requests`, because a trace omits those. `asked` counts all requests so far,
+    /// and so gives the position at which to insert it.
     fn read_refusal(&mut self, record: &Record, asked: &mut usize) {
         let text_of = |input: &raft_sim::Input| match input {
             raft_sim::Input::Propose { value, server: Some(_) } => Some(value.clone()),

@@ -1,4 +1,4 @@
-//! Random scripts and all scenes, at each step and at random moments.
+//! Compares figures with their traces, for random scripts and all scenes, at each step and at random moments.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -80,7 +80,7 @@ fn random_tag(dice: &mut Dice) -> Tag {
     for _ in 0..12 {
         let pattern = steps[dice.roll(1, steps.len() as u64) as usize - 1];
         let longer = format!("{script}; {}", dice.fill(pattern, servers));
-        // The tiny `range` avoids simulating the whole run a second time.
+        // Keep the new step if the figure accepts it. The tiny `range` only makes this check faster.
         if Figure::new(&with(&with(&tag, "range", "0 1"), "do", &longer)).is_ok() {
             script = longer;
         }
@@ -114,7 +114,7 @@ fn whole_scenario(tag: &Tag) -> Scenario {
 
 #[derive(Default)]
 struct Report {
-    /// For each kind of statement, the figures that are wrong, each with its first difference.
+    /// For each comparison with the trace, the figures that fail it, each with its first difference.
     wrong: BTreeMap<&'static str, BTreeMap<String, String>>,
     /// The kinds of arrow and of membership that were drawn.
     seen: BTreeSet<String>,

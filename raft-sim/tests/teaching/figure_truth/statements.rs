@@ -98,7 +98,7 @@ fn snapshots(picture: &Picture, facts: &Facts, _: Time) -> Verdict {
 }
 
 fn members(picture: &Picture, facts: &Facts, _: Time) -> Verdict {
-    // After a violation, the cluster may have committed two histories.
+    // After a violation, servers may have committed different entries, so no single configuration is the committed one.
     if facts.world.violation().is_some() {
         return Ok(());
     }
@@ -154,7 +154,7 @@ fn client(picture: &Picture, facts: &Facts, start: Time) -> Verdict {
     };
     for arrow in answers.iter().filter(|arrow| arrow.arrives_us <= now) {
         let is_heard = facts.requests.iter().any(|request| is_drawn_by(request.ended, &request.answer, arrow));
-        // The client ignores the answer to a second attempt, so also accept an answer that a server only sent.
+        // If a request is sent twice, the client ignores one answer. So also accept an answer that a server only sent.
         let is_sent = facts.acknowledged.iter().any(|&(at, _)| at == arrow.sent_us)
             || facts.reads.contains(&(arrow.sent_us, arrow.from));
         agree!(arrow, true, is_heard || is_sent);

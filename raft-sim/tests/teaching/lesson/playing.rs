@@ -1,4 +1,4 @@
-//! Judging and grading learners who do not follow the script.
+//! Judging and grading students who deviate from a lesson's solution.
 
 use raft_sim::lesson::{Code, EndingSource, Lesson, Mode, Point, Verdict, Way, draft};
 use raft_sim::{Moment, Scenario, TimedInput, World};
@@ -10,7 +10,7 @@ fn lesson(steps: &str, inputs: &[Value]) -> Lesson {
     load(&text(steps, &scene(inputs))).unwrap()
 }
 
-/// Applies inputs as a learner would in the lesson's first step, and returns the verdict.
+/// Applies inputs as a student would in the lesson's first step, and returns the verdict.
 fn play(lesson: &Lesson, inputs: &[Value]) -> Verdict {
     let mut world = World::new(lesson.plan(0).unwrap().scenario.clone()).unwrap();
     let mut refused: Vec<TimedInput> = serde_json::from_value(json!(inputs)).unwrap();
@@ -113,7 +113,7 @@ fn a_code_survives_rewording_and_rejects_damage_or_forgery() {
     let grade = |text: &str, code: &str| load(text)?.grade(&Code::parse(code)?, &[0, 1]);
     let honest =
         code(json!([{"step": 0, "shown": true}, {"step": 1, "answer": 1, "inputs": [on(1_500, "time_out", 3)]}]));
-    // Learners already have codes of this form, so neither the encoding nor the lesson's id may change.
+    // Students already have completion codes like this, so neither the encoding nor the lesson's id may change.
     assert_eq!(honest, "raft1-l5HjVAEckOrt5m8cAAYWJAgIBgwFAhIWgLbcBQ0CGSVsGA");
     let result = grade(&example().replace("Crash S1.", "Stop it."), &honest).unwrap();
     assert_eq!((result.tasks, result.own, result.shown, result.true_answers), (2, 1, 1, 1));

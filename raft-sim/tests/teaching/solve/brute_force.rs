@@ -45,10 +45,10 @@ impl Hash for State {
     }
 }
 
-/// The information that an input gives besides the logs.
+/// The information that the solver's input gives besides the logs.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Given {
-    /// Only the logs. The model then runs three more terms than the rows have.
+    /// The input has only logs. The brute-force model then runs three more terms than the logs have.
     Nothing,
     /// All servers are in the last term.
     LastTerm,
@@ -142,7 +142,7 @@ impl Model {
         }
     }
 
-    /// Every state that one server of an input can have. Logs with a falling term are left out.
+    /// Every state that one server can have in the solver's input. Logs in which a term decreases are left out.
     fn choices(self) -> Vec<Server> {
         let digits = |log: Log| prefixes(log).map(|prefix| prefix % 10).collect::<Vec<_>>();
         let is_log = |&log: &Log| {

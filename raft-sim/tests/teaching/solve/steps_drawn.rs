@@ -1,4 +1,5 @@
-//! Compares random manual figures with the solver, and with an independent Figure 2 that also builds every request.
+//! Compares random figures that list their messages with the solver, and with an independent implementation of the
+//! paper's Figure 2.
 
 use std::collections::BTreeSet;
 

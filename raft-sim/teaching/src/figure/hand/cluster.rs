@@ -43,7 +43,7 @@ pub(super) struct Cluster {
     /// All servers, except those whose row is `?`.
     members: Vec<Member>,
     servers: usize,
-    /// The number of entries before `first-index`.
+    /// The number of entries that are not drawn, because they precede the attribute `first-index`.
     pub(super) hidden: u32,
     pub(super) waiting: Vec<WaitingReply>,
     pub(super) guarantees: Guarantees,

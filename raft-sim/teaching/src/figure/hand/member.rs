@@ -20,8 +20,8 @@ pub(super) struct Member {
     /// A leader's nextIndex for each server. raft-core's own value is unusable: it advances with each message that
     /// raft-core sends, and the figure discards those.
     pub(super) next_index: Vec<u32>,
-    /// A leader's matchIndex for each server, from the attribute `logs`. They are passed to raft-core only with the
-    /// first successful reply, because it might otherwise commit before the script sends anything.
+    /// A leader's matchIndex for each server, from the attribute `logs`. raft-core gets these values only with the
+    /// first successful reply. Otherwise it might commit before the script sends anything.
     pub(super) deferred_matches: Vec<u32>,
     /// The log indexes of the client writes that this server has not answered yet.
     pub(super) unanswered: Vec<u32>,

@@ -173,7 +173,8 @@ impl Cluster {
         self.observe(server, result.is_err().then_some(ConsequenceKind::Drops))?;
         let age = self.member(server)?.age;
         let Ok(Some(message)) = result else { return Ok(None) };
-        // An earlier reply does not become late just because its sender now answers the same leader's next request.
+        // A reply is drawn as late if its sender's `age` has changed. Answering the same leader's next request must not
+        // count as such a change, so update the `age` of the earlier replies.
         let way = |one: &Message| (one.from, one.to, one.term);
         for earlier in &mut self.waiting {
             if way(&earlier.message) == way(&message) && earlier.age == age_before {

@@ -119,7 +119,7 @@ struct Player {
     cluster: Cluster,
     outline: Outline,
     pictures: Vec<Picture>,
-    /// The index of the last picture of each script step, from `start` on.
+    /// The end of each script step from the command `start` on. In a manual figure, a time is a picture's index.
     ends_us: Vec<u64>,
 }
 

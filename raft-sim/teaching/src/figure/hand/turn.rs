@@ -78,21 +78,21 @@ pub struct Consequence {
 pub enum ConsequenceKind {
     /// The server becomes a candidate.
     TimesOut,
-    /// A candidate counts a vote. The number is its total of votes.
+    /// A candidate counts a vote. `numbers[0]` is its total of votes.
     Counts,
-    /// A candidate becomes the leader. The number is its total of votes.
+    /// A candidate becomes the leader. `numbers[0]` is its total of votes.
     Wins,
     /// The server becomes a follower.
     StepsDown,
-    /// The server deletes entries. The numbers are the first and last index.
+    /// The server deletes entries. `numbers` has the first and the last index.
     Deletes,
-    /// The server appends entries. The numbers are the first and last index.
+    /// The server appends entries. `numbers` has the first and the last index.
     Appends,
-    /// The commit index rises. The numbers are the new index and, for a leader, the count of known copies.
+    /// The commit index rises. `numbers` has the new index and, for a leader, the count of known copies.
     Commits,
-    /// A leader does not commit an older term's entry that is on a majority. The number is the entry's index.
+    /// A leader does not commit an older term's entry that is on a majority. `numbers[0]` is the entry's index.
     Withholds,
-    /// A leader lowers a nextIndex. The number is the new value.
+    /// A leader lowers a nextIndex. `numbers[0]` is the new value.
     Retries,
     /// The server ignores a reply from an older term.
     Ignores,

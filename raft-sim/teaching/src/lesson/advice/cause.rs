@@ -1,4 +1,4 @@
-//! Finds the likely reason for a missed goal, in the state and the event records of the learner's run.
+//! Finds the likely reason for a missed goal, in the state and the event records of the student's run.
 
 use std::mem::discriminant;
 
@@ -10,7 +10,7 @@ use serde::Serialize;
 use super::way_on::{Continuation, is_like, is_same, target_of};
 use crate::lesson::judge::{LINKS, class_of};
 
-/// The likely reason why a goal does not hold.
+/// The likely reason why a student's run does not reach the goal of a lesson step.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[serde(tag = "kind", rename_all = "snake_case")]
 #[non_exhaustive]
@@ -20,14 +20,14 @@ pub enum Cause {
         /// The violated property.
         property: Property,
     },
-    /// The learner has done something that the scene does not do.
+    /// The student has made an input that the lesson's solution does not have.
     OtherAction {
-        /// The learner's latest input that the scene does not make.
+        /// The student's latest input that the lesson's solution does not have.
         input: Input,
-        /// The server at which the scene makes this kind of input instead.
+        /// The server at which the lesson's solution makes this kind of input instead.
         instead: Option<ServerId>,
     },
-    /// The learner has crashed the leader, which the scene does not do, and no other server leads.
+    /// The student has crashed the leader, which the lesson's solution does not do, and no other server leads.
     LeaderCrashed {
         /// The former leader.
         server: ServerId,
@@ -50,18 +50,18 @@ pub enum Cause {
         /// The number of voters that it can reach, and the number that it needs.
         voters: Majority,
     },
-    /// The learner has drawn a partition wall that cuts no link.
+    /// The student has drawn a partition wall that cuts no link.
     IdleWall,
-    /// The scene's inputs no longer reach the goal, although the learner has made no others.
+    /// The student has waited so long that the inputs of the lesson's solution no longer reach the goal.
     TooLate,
 }
 
 pub(super) struct Situation<'a> {
-    /// The learner's run, with the event records since the step's start.
+    /// The student's run, with the event records since the step's start.
     pub(super) world: &'a World,
     /// The run at the step's start.
     pub(super) start: &'a World,
-    /// The inputs that the task expects from the learner. `own` has those that the learner made.
+    /// The inputs that the task expects from the student. `own` has those that the student made.
     pub(super) asked: &'a [TimedInput],
     pub(super) own: &'a [TimedInput],
     pub(super) way: &'a Continuation,
@@ -73,7 +73,7 @@ impl Situation<'_> {
             return Some(Cause::Violation { property: violation.property });
         }
         let other_action = self.other_action().filter(|_| !self.way.keeps_choices);
-        // If the goal only needs some leader, choosing another candidate than the scene does is not a mistake.
+        // If the goal only needs some leader, the student may choose another candidate than the lesson's solution.
         let any_candidate = missing.is_some_and(|unmet| unmet.reading.name == "leaders");
         let lost_election = self.lost_election().filter(|_| other_action.is_none() || any_candidate);
         let changed_links = self.own.iter().any(|timed| class_of(&timed.input) == Some(LINKS));
@@ -100,7 +100,7 @@ impl Situation<'_> {
         Some(Cause::OtherAction { input: input.clone(), instead })
     }
 
-    /// Why the learner's latest action failed, if that action started an election.
+    /// Why the student's latest action failed, if that action started an election.
     fn lost_election(&self) -> Option<Cause> {
         let latest = self.own.iter().rfind(|timed| class_of(&timed.input).is_some())?;
         let Input::TimeOut { server: candidate } = latest.input else { return None };

@@ -1,4 +1,4 @@
-//! Help for a learner whose run does not reach the goal: what is missing, why, and what would reach it.
+//! Help for a student whose run does not reach the goal: what is missing, why, and what would reach it.
 //!
 //! An action is suggested only if a simulated run with it reaches the goal. Advice is data, which the page puts into
 //! words in its own language.
@@ -16,22 +16,22 @@ use super::laboratory::TimeoutRange;
 use super::run::{self, moment_of};
 use super::{Lesson, Result};
 
-/// The state of an unfinished task at one moment.
+/// Help with an unfinished task: what is missing, why, and what the student could do next.
 #[derive(Clone, Debug, Serialize)]
 #[non_exhaustive]
 pub struct Advice {
     /// The first part of the goal that is false.
     pub missing: Option<Unmet>,
-    /// The likely reason.
+    /// The likely reason why the goal does not hold.
     pub cause: Option<Cause>,
-    /// The next action of a simulated continuation that reaches the goal. Empty if none was found.
+    /// The student's next inputs in a simulated run that reaches the goal. Empty if no such run was found.
     pub next: Vec<Input>,
-    /// Whether no election starts unless the learner starts it.
+    /// Whether no election starts unless the student starts it.
     pub timers_held: bool,
 }
 
 impl Lesson {
-    /// Advises a learner who has made the [`inputs`](super::Verdict::inputs) of a verdict, and has reached `now`.
+    /// Advises a student who has made `inputs` ([`Verdict::inputs`](super::Verdict::inputs)), and has reached `now`.
     pub fn advise(&self, step: usize, inputs: &[TimedInput], now: Moment) -> Result<Advice> {
         let (step, script) = self.step(step)?;
         let now = now.max(script.plan.start);

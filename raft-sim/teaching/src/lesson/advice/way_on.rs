@@ -1,4 +1,4 @@
-//! Finds the next action to suggest, by simulating the learner's inputs followed by parts of the scene's inputs.
+//! Finds the next action to suggest, by simulating the student's inputs followed by parts of the lesson's solution.
 
 use raft_sim_world::internal::server_of;
 use raft_sim_world::{Input, Moment, TimedInput};
@@ -8,15 +8,15 @@ use crate::lesson::judge::{class_of, is_one_action, shifted};
 use crate::lesson::run::moment_of;
 use crate::lesson::script::Script;
 
-/// The maximum number of suffixes of the scene's inputs to try as continuations.
+/// The maximum number of suffixes of the lesson's solution to try after the student's inputs.
 const CONTINUATIONS_MAX: usize = 12;
 
-/// The start of a continuation that reaches the goal.
+/// The student's next action, from a simulated continuation of their run that reaches the goal.
 #[derive(Default)]
 pub(super) struct Continuation {
     /// The inputs of the next action. Empty if no continuation reaches the goal.
     pub(super) next: Vec<Input>,
-    /// Whether each of the learner's actions can stand in for one of the scene's, even if at another server.
+    /// Whether each of the student's actions can replace one in the lesson's solution, even if at another server.
     pub(super) keeps_choices: bool,
 }
 
@@ -32,7 +32,7 @@ impl Script {
             let inputs: Vec<_> = own.iter().cloned().chain(moved).collect();
             self.attempt(step, &inputs, now.time_us).is_ok_and(|(reached, _)| reached)
         };
-        // First try all inputs that the learner has not made yet. The task asks for all, even if fewer reach the goal.
+        // First try all of the task's inputs that the student has not made yet, even if fewer would reach the goal.
         let matchings: [(&[Test], bool); 2] = [(&[is_same, is_like], true), (&[is_same], false)];
         for (tests, keeps_choices) in matchings {
             let (rest, unmatched) = without(asked, own, tests);
@@ -73,7 +73,7 @@ pub(super) fn is_same(one: &Input, other: &Input) -> bool {
     is_like(one, other) && target_of(one).zip(target_of(other)).is_none_or(|(one, other)| one == other)
 }
 
-/// The server that a learner selects for an input.
+/// The server that a student selects for an input.
 pub(super) const fn target_of(input: &Input) -> Option<raft_core::ServerId> {
     if let Input::Transfer { to, .. } = *input { Some(to) } else { server_of(input) }
 }
@@ -84,8 +84,8 @@ fn first_action(inputs: &[TimedInput]) -> Vec<Input> {
     first.iter().map(|timed| timed.input.clone()).collect()
 }
 
-/// Whether an input in `rest` has the id of a partition wall that the learner drew in `own`, and so would replace it.
-/// The learner could not make such an input, because drawing a new wall on the page keeps the old one.
+/// Whether an input in `rest` has the id of a partition wall that the student drew in `own`, and so would replace it.
+/// The student could not make such an input, because drawing a new wall on the page keeps the old one.
 fn moves_a_wall(rest: &[TimedInput], own: &[TimedInput]) -> bool {
     let number = |timed: &TimedInput| if let Input::Wall { wall, .. } = timed.input { Some(wall) } else { None };
     let removes_walls = |timed: &&TimedInput| matches!(timed.input, Input::Heal {} | Input::RemoveWall { .. });

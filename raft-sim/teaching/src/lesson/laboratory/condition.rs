@@ -32,7 +32,7 @@ type Comparison = (Operand, &'static [Ordering], Operand);
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Operand {
     Milliseconds(u32),
-    /// A statistic of a timeout range, times `factor`. Without `range`, it refers to the learner's range.
+    /// A statistic of a timeout range, times `factor`. Without `range`, it refers to the student's range.
     Figure {
         factor: u32,
         figure: Figure,
@@ -78,14 +78,14 @@ impl Condition {
         })
     }
 
-    /// Judges the condition on [`LESSON_RUNS`] runs of each range. `measured` is the learner's range; without it,
+    /// Judges the condition on [`LESSON_RUNS`] runs of each range. `measured` is the student's range; without it,
     /// comparisons that refer to it are false.
     #[must_use]
     pub fn holds(&self, measured: Option<TimeoutRange>) -> bool {
         self.0.iter().all(|comparison| is_true(comparison, measured))
     }
 
-    /// The first comparison that is false for the learner's range, with its values in milliseconds.
+    /// The first comparison that is false for the student's range, with its values in milliseconds.
     pub(crate) fn unmet(&self, measured: TimeoutRange) -> Option<Unmet> {
         let &(left, orderings, right) = self.0.iter().find(|comparison| !is_true(comparison, Some(measured)))?;
         let &(relation, _) = OPERATORS.iter().find(|&&(_, known)| known == orderings)?;
@@ -123,7 +123,7 @@ impl Operand {
         Ok(Self::Figure { factor, figure, range })
     }
 
-    /// The statistic's name, if the operand is a statistic of the learner's range without a factor.
+    /// The statistic's name, if the operand is a statistic of the student's range without a factor.
     fn own_name(self) -> Option<&'static str> {
         let Self::Figure { factor: 1, figure, range: None } = self else { return None };
         FIGURES.iter().find(|&&(_, known)| known == figure).map(|&(name, _)| name)

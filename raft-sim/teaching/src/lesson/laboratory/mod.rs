@@ -27,7 +27,7 @@ const LEADER: ServerId = ServerId(1);
 /// The log lengths of S1 to S5. S4 and S5 cannot get three votes.
 const LOG_LENGTHS: [u32; 5] = [3, 3, 3, 2, 1];
 
-/// A range or a condition that is not valid.
+/// A parse error in a range of election timeouts, or in a condition on such ranges.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Invalid {
     /// The text that was found.
@@ -178,7 +178,8 @@ impl fmt::Display for TimeoutRange {
     }
 }
 
-/// Statistics of downtimes. Runs that elected no leader sort last, and a statistic that depends on one is `None`.
+/// Statistics of the time to replace a crashed leader, over many runs. Runs that elected no leader sort last, and a
+/// statistic that depends on one is `None`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
 pub struct Summary {

@@ -85,7 +85,8 @@ impl<'a> Candidates<'a> {
         Ok(None)
     }
 
-    /// Whether the key can have this value at any time before the read's answer. Only then can an append extend it.
+    /// Whether the key can have the value in `self.read` at any time before that read is answered. Only then can the
+    /// read return that value with more text appended.
     fn is_possible_earlier(&self, searcher: &mut Searcher) -> Result<bool, OutOfWork> {
         let early = ClientOperation { asked_us: BEGINNING, ..self.read.clone() };
         Ok(searcher.order(&[self.others, &[&early]].concat())?.is_some())
@@ -95,7 +96,8 @@ impl<'a> Candidates<'a> {
         let count = |text: &str, byte| text.bytes().filter(|&other| other == byte).count();
         for text in self.appends.clone() {
             let longer = [self.read.text(), text].concat();
-            // A cheap filter that skips most values that would use an append twice.
+            // Skip a value that has its last byte more often than all writes and appends together. This cheaply
+            // excludes most values that would use an append twice.
             if text.bytes().next_back().is_some_and(|byte| count(&longer, byte) <= count(&self.material, byte)) {
                 self.add(Some(longer));
             }

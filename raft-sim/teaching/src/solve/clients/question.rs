@@ -46,7 +46,8 @@ pub struct HistoryQuestion {
 }
 
 impl HistoryQuestion {
-    /// Generates a question in which one read limits what another can return. Odd seeds ask for values.
+    /// Generates a question in which one read limits what another can return. With an odd seed it asks which values a
+    /// read can return, and otherwise whether the history is linearizable.
     #[must_use]
     pub fn draw(seed: u64) -> Self {
         let ask = [HistoryAsk::Linearizable, HistoryAsk::Values][(seed % 2) as usize];
@@ -59,8 +60,8 @@ impl HistoryQuestion {
         }
     }
 
-    /// Like [`Self::draw`], but permutes the values at random. Without that, the values rise with time, so the last two
-    /// are a good guess.
+    /// Like [`Self::draw`], but permutes the written values at random. Otherwise they rise with time, and a student
+    /// could guess that the read returns one of the two highest.
     #[must_use]
     pub fn draw_shuffled(seed: u64) -> Self {
         let question = Self::draw(seed);

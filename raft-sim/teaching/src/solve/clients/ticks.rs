@@ -17,7 +17,8 @@ const BLOCK: u64 = 2 * SPACING * OPERATIONS_MAX as u64;
 pub(super) const BEGINNING: Time = Time(3);
 const END: u64 = u64::MAX / 2;
 
-/// For each key, the operations that constrain its order. Keys are independent (Herlihy and Wing, Theorem 1).
+/// The operations of a history by key, except reads without a known result. Each key can be checked alone (Herlihy and
+/// Wing, Theorem 1).
 pub(super) type ByKey<'a> = BTreeMap<&'a str, Vec<ClientOperation>>;
 
 pub(super) fn by_key(history: &TypedHistory) -> ByKey<'_> {

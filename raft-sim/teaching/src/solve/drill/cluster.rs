@@ -13,7 +13,7 @@ const MAJORITY: usize = SERVERS / 2 + 1;
 const LOG_MAX: usize = 6;
 const ENTRIES_PER_REQUEST: usize = 2;
 const TERMS_WITH_S1: u32 = 2;
-/// The maximum term. The page also offers the next term as an answer, and stores that as one digit.
+/// The maximum term. The page also offers `TERMS + 1` as an answer, and stores each term as one digit.
 const TERMS: u32 = 8;
 
 /// A request to S1, with its sender's log and commit index at that time.

@@ -15,7 +15,8 @@ const LOG_LENGTH: usize = 6;
 #[must_use]
 pub fn commit_round(seed: u64) -> PlayedStep {
     let mut rng = Rng::of_run(seed, 0, 1);
-    // Pick the answer first, so that guessing a fixed index, "unchanged" or the reply's index does not pay.
+    // Pick the correct commit index first, and then a case that fits it. Otherwise a student could score by always
+    // guessing one index, "unchanged" or the reply's index.
     let answer = 1 + rng.below(LOG_LENGTH) as u32;
     let stays = answer <= 2;
     let may_echo = answer == LOG_LENGTH as u32 || rng.permille(300);

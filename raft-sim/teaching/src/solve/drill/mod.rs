@@ -26,7 +26,7 @@ pub use round::{GameRound, Mistake, Part, Response};
 pub use topic::Topic;
 use topic::{ROUNDS, Topics};
 
-/// The number of candidate runs generated for each next term. A single random run rarely covers all topics.
+/// The number of alternative random runs for each next term. A single one rarely has requests for all topics.
 const FUTURES: usize = 6;
 
 /// The rounds of one game. Each round starts from the correct result of the previous round.
@@ -66,7 +66,7 @@ struct Attempt {
     state: ServerState,
     /// The run of the cluster up to S1's current term.
     cluster: Cluster,
-    /// Candidate runs for the next term. One of them replaces `cluster` when S1 enters that term.
+    /// Alternative runs for the next term. One of them replaces `cluster` when S1 enters that term.
     futures: Vec<Cluster>,
     topics: Topics,
 }
@@ -91,7 +91,7 @@ impl Attempt {
             self.enter(self.cluster.next_term(rng)?);
         }
         let (topic, request) = self.choose(rng)?;
-        // A learner may follow the paper or raft-core, so use only requests on which both agree.
+        // A student may follow the paper or raft-core, so use only requests on which both agree.
         let played = round::play(&self.state, &request.action, RuleSet::default()).filter(|it| it.figure2.is_none())?;
         self.state = played.after.clone();
         Some(GameRound::new(topic, timed_out, request, self.cluster.committed_log(), played))

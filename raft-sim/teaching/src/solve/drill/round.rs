@@ -21,7 +21,7 @@ const RULES: [(Rule, Part); 10] = [
     (Rule::CandidateYieldsToLeader, Part::Role),
 ];
 
-/// The learner's answer in a round: the server's reply, and its state afterwards.
+/// The student's answer in a round: the server's reply, and its state afterwards.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 pub struct Response {
     /// `success` or `voteGranted`.
@@ -119,7 +119,7 @@ impl GameRound {
     /// Fills in `mistakes`. This runs the request once per rule, so it is done only for a complete game.
     pub(super) fn with_mistakes(self) -> Self {
         let PlayedStep { before, step, .. } = &self.played;
-        // Reset the commit index, because raft-core never deletes committed entries, whereas a learner might.
+        // Reset the commit index: raft-core never deletes committed entries, but a student's wrong answer might.
         let unguarded = ServerState { commit: 0, ..before.clone() };
         let mistake = |&(rule, part): &(Rule, Part)| {
             let mut response = Response::of(&play(&unguarded, &step.action, RuleSet::from_iter([rule]))?);

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use super::cluster::log_end;
 use crate::solve::server::{Action, ServerState};
 
-/// The situation that a round tests.
+/// The situation that a round of the game "Be the server" tests.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]

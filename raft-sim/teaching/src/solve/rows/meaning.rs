@@ -49,7 +49,7 @@ pub enum Meaning {
     NoHeader,
     /// The first column has the servers' numbers.
     NumberedRows,
-    /// The first column has entries.
+    /// The first column of the table holds log entries, and not server numbers.
     UnnumberedRows,
     /// A row without entries is a server with an empty log.
     EmptyLogs,
@@ -59,7 +59,7 @@ pub enum Meaning {
     OddRows,
     /// A row whose name has a different style from the others is ignored.
     NoOddRows,
-    /// The lines below a name form its log.
+    /// The entries on the lines below a server's name form that server's log.
     LinesJoined,
     /// Each digit is a term, so `112` is three entries.
     Digits,
@@ -67,7 +67,7 @@ pub enum Meaning {
     Numbers,
     /// The leader's current term is that of its last entry.
     LeadsLastTerm,
-    /// The leader's role is left out.
+    /// The word `leader` is ignored in a row that gives no term.
     NoLeader,
     /// Keys and values of a history that differ only in letter case are the same.
     CaseIgnored,

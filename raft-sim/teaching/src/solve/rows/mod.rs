@@ -33,7 +33,7 @@ pub const TERM_MAX: u32 = 999;
 pub(super) const TEXT_BYTES_MAX: usize = 20_000;
 /// The characters that end a line. Slides and word processors use the unusual ones.
 pub(super) const LINE_ENDS: [char; 7] = ['\n', '\r', '\u{2028}', '\u{2029}', '\u{b}', '\u{c}', '\u{85}'];
-/// The minimum length of a first row `1 2 3 …` that is suspected of being a header. Shorter ones are common logs.
+/// From this length on, a first row `1 2 3 …` may be a header of indexes. A shorter one is usually a log.
 const SUSPECTED_HEADER_MIN: usize = 4;
 
 /// The typed state of one server. The first row is S1.

@@ -14,7 +14,7 @@ pub(crate) fn parse_plain_rows(text: &str) -> Result<Vec<Typed>, RowsError> {
     if text.lines().any(has_values) {
         return parse(text, tokens_with_values);
     }
-    // Try without the extra keywords first, because in `candidate: 1 1` the word is the row's name.
+    // Try first without the keywords `match`, `voted` and `candidate`: in `candidate: 1 1`, the word is a name.
     parse(text, tokens).or_else(|_| parse(text, tokens_with_match))
 }
 

@@ -38,8 +38,8 @@ impl Key {
             && (0..SERVERS_MAX).all(|server| self.sets[server] & !other.sets[server] == 0)
     }
 
-    /// Normalizes the term if no server has a term limit at or after it. Call it only after the last required election,
-    /// because the term then makes no difference to the search.
+    /// Normalizes the key's term if it is above every current term that the rows give, so that equivalent states
+    /// compare equal. Call it only after the last election that the rows imply: until then, the exact term matters.
     pub(super) fn ignore_term_if_unlimited(&mut self, problem: &Problem) {
         if problem.limits.iter().all(|&limit| limit == ANY_TERM || limit < self.term) {
             self.term = problem.limits.iter().filter(|&&limit| limit != ANY_TERM).max().map_or(0, |last| last + 1);

@@ -60,10 +60,10 @@ pub(super) fn search(problem: &Problem, steps: &mut usize) -> Found<Vec<TermStep
 #[derive(Clone, Copy)]
 struct State {
     term: u32,
-    /// The number of required elections that have already taken place.
+    /// The number of elections that have already taken place, of those that the rows imply.
     past: usize,
     sets: Sets,
-    /// The number of further leaders that are allowed in terms without a required election.
+    /// The number of further leaders allowed that write nothing, and only replicate old entries.
     spare: u32,
     /// The length of the committed prefix.
     committed: usize,
@@ -85,7 +85,7 @@ struct Choice {
 struct Attempt<'a> {
     problem: &'a Problem,
     steps: usize,
-    /// Whether the limit on spare leaders has cut off a path, so that a higher limit might succeed.
+    /// Whether the limit on leaders that write nothing has cut off a path, so that a higher limit might succeed.
     needs_more_spares: bool,
     failures: Vec<Failures>,
     path: Vec<Choice>,
@@ -113,7 +113,8 @@ impl<'a> Attempt<'a> {
         self.spend(1)?;
         let problem = self.problem;
         let next = problem.required.get(state.past);
-        // Give up if a required commit is overdue, or no required election is left: only those winners write entries.
+        // Give up if a commit that the rows require can no longer happen: its last term has passed, or no leader that
+        // writes entries is left.
         let is_unmet = |claim: &&problem::Claim| problem.tree.logs[claim.log].len() > state.committed;
         if problem.claims.iter().filter(is_unmet).any(|claim| claim.by < state.term || next.is_none()) {
             return Ok(None);
@@ -140,7 +141,8 @@ impl<'a> Attempt<'a> {
             Some(next) => self.visit(State { term: next.term, ..state })?,
             None => None,
         };
-        // Cache this state as failed before trying leaders that write nothing. That prunes those that change no log.
+        // Cache this state as failed before trying leaders that write nothing. A leader that changes no log then leads
+        // back to a cached state, and is pruned.
         self.failures[state.past].add(key);
         if found.is_some() || next.is_some_and(|next| next.term == state.term) {
             return Ok(found);
@@ -172,6 +174,7 @@ impl<'a> Attempt<'a> {
     }
 
     /// Tries each leader and set of voters for an election won with the log `base`, which the winner extends to `top`.
+    /// Both are indexes into the tree of logs. `named` is the winner, if the rows state it.
     fn elect(&mut self, state: &State, base: usize, top: usize, named: Option<usize>) -> Found<Sets> {
         let (problem, sets, older) = (self.problem, &state.sets, up_to(base));
         let votes = majority(problem.servers) - 1;
@@ -180,7 +183,8 @@ impl<'a> Attempt<'a> {
         if able.len() <= votes {
             return Ok(None);
         }
-        // Prefer other voters to a server that may already hold its final log, if that log is too up to date to vote.
+        // Try last the voters that may already hold their final log, if that log is more up to date than the
+        // candidate's. Their vote would rule that possibility out.
         let loses_goal =
             |server: usize| problem.goal[server] != Set::MAX && sets[server] & problem.goal[server] > older;
         able.sort_by_key(|&server| loses_goal(server));
@@ -204,8 +208,8 @@ impl<'a> Attempt<'a> {
         Ok(None)
     }
 
-    /// The possible leaders: servers that can hold `base`, one per group of interchangeable servers. Those whose final
-    /// log has most of `top` come first.
+    /// The servers that can be elected with the log `base`, one per group of interchangeable servers. Those whose final
+    /// log shares the longest prefix with `top`, the leader's log after its writes, come first.
     fn candidates(&self, state: &State, able: &[usize], base: usize, top: usize, named: Option<usize>) -> Vec<usize> {
         let Problem { tree, kinds, goal, .. } = self.problem;
         let mut candidates: Vec<usize> = Vec::new();
@@ -261,7 +265,7 @@ impl<'a> Attempt<'a> {
         Ok(None)
     }
 
-    /// Walks the path backwards, and picks one log for each server and term.
+    /// Converts a successful search path to a history. From the last term back, picks one log for each server.
     fn history(&self, end: &Sets) -> Vec<TermStep> {
         let Problem { tree, goal, servers, .. } = self.problem;
         let mut logs: Vec<usize> = (0..*servers).map(|at| (end[at] & goal[at]).trailing_zeros() as usize).collect();

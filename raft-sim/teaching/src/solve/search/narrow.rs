@@ -50,13 +50,14 @@ impl Attempt<'_> {
         }
     }
 
-    /// The number of terms from the current one to `until` that have no required election.
+    /// The number of terms from the current one to `until` for which the rows imply no election.
     fn free_terms(&self, state: &State, until: u32) -> u32 {
         let coming = self.problem.required[state.past..].iter().take_while(|election| election.term <= until);
         until.saturating_sub(state.term - 1 + coming.count() as u32)
     }
 
-    /// Enforces that some server stores the tip of each branch written so far. Returns false if that is impossible.
+    /// Requires that some server still stores the last entry of each log branch that leaders have written so far. If
+    /// only one server can, that fixes its log. Returns false if none can.
     fn keep_branches(&self, state: &mut State) -> bool {
         loop {
             let (mut once, mut twice) = (0, 0);
@@ -76,8 +77,8 @@ impl Attempt<'_> {
         }
     }
 
-    /// The needed logs that only a spare leader, which writes nothing, can deliver. `None` if one of them is needed
-    /// before any term is free for such a leader.
+    /// The logs that the goal or a later election needs, and that only an extra leader without writes can deliver.
+    /// `None` if one of them is needed before any term is free for such a leader.
     fn wanted(&self, state: &State, offered: &Sets) -> Option<Set> {
         let problem = self.problem;
         let (mut wanted, mut available) = (0, 0);
@@ -96,7 +97,8 @@ impl Attempt<'_> {
         Some(wanted)
     }
 
-    /// Whether enough spare leaders and terms are left to deliver the wanted logs. Each branch needs its own leader.
+    /// Whether enough terms, and enough leaders that write nothing, are left to deliver the `wanted` logs. Logs that
+    /// diverge need separate leaders.
     fn has_enough_spare_leaders(&mut self, state: &State, wanted: Set) -> bool {
         let leaders = self.problem.tree.tips(wanted).count_ones();
         let has_terms = leaders == 0 || leaders <= self.free_terms(state, self.problem.last_term);

@@ -7,14 +7,15 @@ use crate::solve::{Row, SERVERS_MAX};
 /// For each server, the logs that it could hold.
 pub(super) type Sets = [Set; SERVERS_MAX];
 
-/// An election that must be won. `base` and `top` index the tree: the winner's log before and after its writes.
+/// An election that the rows imply. `base` and `top` are the winner's log before and after its writes, as indexes into
+/// the [`Tree`] of logs.
 pub(super) struct Required {
     pub(super) term: u32,
     pub(super) base: usize,
     pub(super) top: usize,
     pub(super) leader: Option<usize>,
-    /// The minimum number of later leaders that write nothing ("spare leaders"). They must deliver the voters' final
-    /// logs that are more up to date than `base`, and that no winner of a required election can send.
+    /// The minimum number of later leaders that write nothing ("spare leaders"). A voter whose final log is more up to
+    /// date than `base` gets that log after voting. If no leader implied by the rows has it, a spare one sends it.
     pub(super) reserve: u32,
 }
 
@@ -37,7 +38,8 @@ pub(in crate::solve) struct Problem {
     pub(super) claims: Vec<Claim>,
     /// A class for each server. Servers of one class have the same goal and term limit, and are interchangeable.
     pub(super) kinds: Vec<usize>,
-    /// For each number of completed elections, the tips of the log branches that their leaders wrote.
+    /// At position `n`: the logs written by the winners of the first `n` elections in `required`, except logs that are
+    /// a prefix of another.
     pub(super) written: Vec<Set>,
 }
 
@@ -113,7 +115,7 @@ impl Problem {
         wanted.map(|wanted| self.tree.tips(wanted).count_ones()).min().unwrap_or(u32::MAX)
     }
 
-    /// Whether every election is followed by enough unused terms for the spare leaders that it needs.
+    /// Whether each election is followed by enough unused terms for its `reserve` of leaders that write nothing.
     pub(super) fn has_room(&self) -> bool {
         self.required.iter().enumerate().all(|(at, election)| {
             let later = (self.required.len() - at - 1) as u32;

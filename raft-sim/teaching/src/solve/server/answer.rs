@@ -22,7 +22,7 @@ pub struct StepsAnswer {
     pub rows: Vec<Row>,
     /// The final state of each server whose log and term are known.
     pub servers: Vec<Option<ServerState>>,
-    /// The repaired followers whose rows give no term. The answer assumes that their term is at most the leader's.
+    /// The followers in `repairs` steps whose rows give no term. Their term is assumed to be at most the leader's.
     pub without_term: Vec<u32>,
     /// Each step with its result.
     pub steps: Vec<PlayedStep>,

@@ -53,7 +53,7 @@ pub enum StepsProblem {
     Entries { at_most: usize },
     /// An entry's index does not follow prevLogIndex.
     EntryIndex { expected: u32 },
-    /// A step lacks its sender or its receiver, or they are the same.
+    /// A step lacks one of its two servers, such as a message's sender, or names the same server for both.
     TwoServers,
     /// A server has no row.
     NoSuchServer { servers: usize },

@@ -110,7 +110,7 @@ impl Machine {
         match server.role() {
             Role::Candidate { .. } => {
                 state.role = ServerRole::Candidate;
-                // Filter the ordered voters, because sorting the votes would add 2 kB to the download of a figure.
+                // List the votes in the order of `voters`. Sorting them would add 2 kB to the figures' WebAssembly.
                 let voters = server.configuration().voters().iter();
                 state.votes = voters.filter(|id| server.votes().granted.contains(id)).map(|id| id.0).collect();
             }

@@ -54,10 +54,10 @@ impl LogsExercise {
 pub fn logs_exercises(seed: u64) -> impl Iterator<Item = LogsExercise> {
     let mut seen = BTreeSet::new();
     sequence(seed, Kind::Logs, move |rng| {
-        // Pick the answers first. Otherwise the answers that are easy to generate would dominate.
+        // Pick the exercise's correct answers first. Otherwise those that are easy to generate would dominate.
         let (winners, change) = (1 + rng.below(WINNERS_MAX), *rng.one_of(&CHANGES)?);
         loop {
-            // Four servers can win only if two have the same log.
+            // Four of the five servers can win the next election only if two servers have the same log.
             let different_logs = if winners == WINNERS_MAX || rng.permille(300) { SERVERS - 1 } else { SERVERS };
             let case = Case::draw_for_class(different_logs, rng);
             let mut sorted = case.logs.clone();

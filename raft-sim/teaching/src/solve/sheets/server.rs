@@ -62,7 +62,8 @@ fn requests(rng: &mut Rng) -> Option<Vec<PlayedCase>> {
     Some(cases)
 }
 
-/// Takes a request from a new game, because a later state of the same game would reveal an earlier answer.
+/// Takes one request from a newly generated game of "Be the server". Two from the same game would not do: the state
+/// before the later request would reveal the answer to the earlier one.
 fn request(rng: &mut Rng, is_wanted: impl Fn(&GameRound) -> bool) -> Option<PlayedCase> {
     let rounds: Vec<GameRound> = Game::draw(rng.next()).rounds.into_iter().filter(is_wanted).collect();
     let played = &rng.one_of(&rounds)?.played;

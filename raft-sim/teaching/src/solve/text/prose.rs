@@ -53,7 +53,7 @@ pub(super) fn without_prose(kind: Kind, text: &str) -> Option<SolvedText> {
         Kind::Logs if parse_rows(&text).is_err() && parse_rows_with_votes(&text).is_ok() => return None,
         Kind::Logs => parts.lines.len(),
     };
-    // Strip prose from the rows first. They are parsed together, so a sentence could cause an error in another line.
+    // First strip prose from the lines with logs: prose in one of them can cause a parse error in another.
     for at in 0..lines_of_rows {
         let line = parts.lines[at];
         if let Some(kept) = before_remark(line).or_else(|| has_foreign_words(line).then(|| rows_in(line))?) {
@@ -154,7 +154,7 @@ fn numbers(text: &str) -> usize {
     words.filter(|word| word.parse::<u32>().is_ok()).count()
 }
 
-/// Whether a line has unknown words, and cannot be part of any rows.
+/// Whether a line has unknown words, and cannot be part of the notation for logs.
 fn has_foreign_words(line: &str) -> bool {
     use RowsProblem as P;
     let is_final = |error: RowsError| match error.problem {

@@ -26,7 +26,7 @@ pub enum Doubt {
 pub struct ProseLine {
     /// The line, from 1.
     pub line: u32,
-    /// The words.
+    /// The text that was not understood.
     pub text: String,
 }
 

@@ -94,7 +94,7 @@ impl<'a> Label<'a> {
         self.value.is_some() && self.key.is_some_and(|key| is_among(key, "x y z"))
     }
 
-    /// Whether a compact label is ambiguous, like `Wfoo1`, `Retry`, or `Rp?` in a history with an append.
+    /// Whether a short label is ambiguous, unlike `Wx1`: `Wfoo1`, `Retry`, or `Rp?` in a history with an append.
     pub(super) fn has_doubtful_value(&self) -> bool {
         let Some(value) = self.value.filter(|value| self.is_compact && value.chars().count() > 1) else { return false };
         let is_all = |accepts: fn(char) -> bool| value.chars().all(accepts);
@@ -163,7 +163,7 @@ impl<'a> Label<'a> {
         Some(Self { is_compact: true, ..Self::new(kind, None, Some(cursor.since(start + 1))) })
     }
 
-    /// Interprets the first letter of a compact label's value as its key.
+    /// Interprets the first letter of the value as the key, so that `Wx1` writes 1 to x.
     pub(super) fn with_key(self) -> Self {
         let parts = self.value.filter(|value| self.is_compact && !cannot_be_key(value));
         let Some((key, value)) = parts.and_then(|parts| parts.split_at_checked(1)) else { return self };

@@ -78,7 +78,8 @@ impl<'a> Lines<'a> {
             if ends_sentence && is_title(cursor) && { cursor }.keyword(TITLE_WORDS) {
                 break;
             }
-            // Require a subject in the next sentence. Without one, it is unclear which client the sentence is about.
+            // After a full stop, the line may continue only with a client's name or an initial value. Otherwise it is
+            // unclear which client the next sentence is about.
             let has_subject = name(&mut { cursor }).is_some() || start_sentence(&mut { cursor }).is_some();
             if !(cursor.is_at_end() || cursor.sign("/") || (ends_sentence && has_subject)) {
                 return Err(cursor.unexpected());
@@ -136,7 +137,8 @@ fn lane<'a>(cursor: &mut Cursor<'a>) -> Result<Lane<'a>, HistoryError> {
         lane.time_line = lane.time_line.or(cursor.attempt(line_before_bar));
         let operation = Placed::read(cursor)?;
         let ends_sentence = operation.has_times() && cursor.attempt(full_stop).is_some();
-        // Allow trailing dashes only on a time line. After a bare label or a lone bar, they may mean its duration.
+        // Allow dashes after an operation only on a time line such as `---[Wx1]--->`. Elsewhere they may be meant as
+        // its duration.
         let is_on_line = lane.time_line.is_some() && matches!(operation.shape, Shape::Bar { .. });
         let is_bare = matches!(operation.shape, Shape::Bare);
         lane.operations.push(operation);

@@ -48,7 +48,7 @@ pub fn is_history(text: &str) -> bool {
 
 pub(super) fn parse(text: &str) -> Result<Parsed<'_>, HistoryError> {
     let parsed = parse_literally(text)?;
-    // Offer no interpretations if the columns look shifted: they would turn the wrong columns into numeric times.
+    // Report no ambiguous word if the bars look shifted: the suggested rewrites would turn wrong columns into times.
     spelling::doubt(&parsed).filter(|_| !parsed.history.columns_lost).map_or(Ok(parsed), Err)
 }
 
@@ -118,7 +118,7 @@ fn notation(lanes: &[Lane<'_>], placed: &[&Placed<'_>]) -> Result<HistoryNotatio
 
 /// Whether the bars look misaligned by a copy from a PDF or a web page, which collapses each run of spaces.
 fn seem_shifted(lanes: &[Lane<'_>]) -> bool {
-    // Indentation that all lines share is no evidence that the columns are intact.
+    // A gap before a bar shows that spaces survived copying, but indentation that all lines share does not.
     let margin = lanes.iter().filter(|lane| lane.name.is_none()).map(|lane| lane.operations[0].from).min();
     let is_packed = |lane: &Lane<'_>| {
         let mut free = margin.filter(|_| lane.name.is_none()).unwrap_or(lane.start.column());
@@ -150,7 +150,7 @@ fn name_clients(lanes: &[Lane<'_>], names: &mut Vec<String>) -> Vec<usize> {
 fn labels_with_keys<'a>(placed: &[&Placed<'a>]) -> Result<Vec<Label<'a>>, HistoryError> {
     let mut labels: Vec<_> = placed.iter().map(|placed| placed.label.with_key()).collect();
     if let Some(append) = placed.iter().find(|placed| placed.label.is_compact && placed.label.kind == Append) {
-        // Reject `Ap Wx1` and `Axa Rxa` as ambiguous, because their labels may be meant to include keys.
+        // If labels are read without keys, reject `Ap Wx1` and `Axa Rxa` as ambiguous: their `x` may be meant as a key.
         let has_number = |label: &Label<'_>| label.has_usual_key() && label.value.is_some_and(cannot_be_key);
         if labels.iter().any(has_number) || labels.iter().all(Label::has_usual_key) {
             return Err(append.error(Problem::UnclearKey));

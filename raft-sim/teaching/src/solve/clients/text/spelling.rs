@@ -45,7 +45,8 @@ fn unset_like_value<'a>(parsed: &Parsed<'_>, operation: &'a TypedOperation, atom
     unexplained(parsed, operation, atom).filter(|value| is_among(value, LIKE_UNSET))
 }
 
-/// The value that a read returned, if it is unquoted (`atom` is its text) and nothing can have stored it.
+/// The value that a read returned, if no write, append or initial value explains it. `atom` is the value as typed. A
+/// quoted value is meant literally, and gives `None`.
 fn unexplained<'a>(parsed: &Parsed<'_>, operation: &'a TypedOperation, atom: Option<&str>) -> Option<&'a str> {
     let value = operation.value.as_deref().filter(|_| operation.kind == Read && !atom.is_some_and(is_quoted))?;
     stored(parsed, &operation.key, value).all(|(part, stored)| part != stored).then_some(value)
@@ -80,7 +81,8 @@ pub(in crate::solve) fn readings(text: &str) -> Vec<Reading> {
     readings
 }
 
-/// Writes one interpretation, with quotes only if it needs them. Returns `None` if that interpretation is invalid.
+/// Rewrites the history under the assumptions `meanings`, with quotes only if needed. `None` if the result does not
+/// parse as intended.
 fn settled_text(parsed: &Parsed<'_>, meanings: &[Meaning]) -> Option<String> {
     let (bare, quoted) = (write(parsed, meanings, ""), write(parsed, meanings, "\""));
     let is_meant = |text: &String| parse(text).is_ok_and(|again| write(&again, &[], "\"") == quoted);

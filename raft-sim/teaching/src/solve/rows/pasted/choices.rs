@@ -18,7 +18,8 @@ pub(super) struct Choices {
 }
 
 impl Choices {
-    /// Returns the one of `options` that this attempt assumes. If it assumes none, records them and fails with `doubt`.
+    /// Resolves an ambiguity: returns the option that this attempt at parsing assumes. If it assumes none of `options`,
+    /// records them for further attempts, and fails with `doubt`.
     pub(super) fn choose(&mut self, options: &[Meaning], doubt: RowsError) -> Result<Meaning, RowsError> {
         options.iter().copied().find(|option| self.assumed.contains(option)).ok_or_else(|| {
             self.open = options.to_vec();

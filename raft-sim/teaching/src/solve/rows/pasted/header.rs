@@ -13,7 +13,7 @@ use crate::solve::{Meaning, RowsError, RowsProblem};
 const TITLES: [&str; 5] = ["slot", "position", "name", "id", "#"];
 /// Other words that a header may have. `term` is not allowed, because it would give a column another meaning.
 const CAPTIONS: [&str; 5] = ["logs", "entry", "entries", "terms", "条目"];
-/// The minimum number of rows that start with 1, 2, 3 … to suspect server numbers. Two such rows are common logs.
+/// From this number of rows on, a first column 1, 2, 3 … may be server numbers. Two logs often start with 1 and 2.
 const SUSPECTED_COLUMN_MIN: usize = 3;
 
 /// The index of the logs' first entry, and the line that states it.

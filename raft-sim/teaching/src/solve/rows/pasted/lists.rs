@@ -16,7 +16,7 @@ fn opened(line: &str) -> isize {
     line.matches(OPENING).count() as isize - line.matches(CLOSING).count() as isize
 }
 
-/// Removes the list around all logs, and puts each other list on one line.
+/// Removes the outer list that encloses all logs, and joins each list that spans several lines into one line.
 pub(super) fn unfold(lines: &mut [String]) {
     for line in lines.iter_mut() {
         if let Some(at) = line.find(OPENING)
@@ -65,7 +65,8 @@ fn unwrap(lines: &mut [String]) {
     }
 }
 
-/// Rewrites the lists whose structure tokenizing would lose. Call it after the pairs have been replaced.
+/// Normalizes lists such as `(1,1) (1,2)` and `1,1,2, 1,1`, whose boundaries tokenizing would lose. Call it after
+/// entries such as `(3,2)` have been replaced by their terms.
 pub(super) fn unify(lines: &mut [String]) -> Result<(), RowsError> {
     let is_one_line = lines.iter().filter(|line| line.contains(|sign: char| sign.is_ascii_digit())).count() == 1;
     for (number, line) in (1..).zip(lines) {

@@ -49,7 +49,8 @@ fn is_like_server(draft: &Draft, drafts: &[Draft]) -> bool {
     match draft.name.style {
         Style::Server => true,
         Style::Unnamed => false,
-        // Another row named by a word must have a log. Otherwise `Logs:` and `Answer:` would both count as servers.
+        // A word counts as a server's name only if another row named by a word has a log. Otherwise `Logs:` and
+        // `Answer:` would both count as servers.
         Style::Word => alike.any(has_log),
         _ => alike.next().is_some(),
     }

@@ -38,7 +38,7 @@ impl Name {
     /// The name of a row, and the tokens after it.
     pub(super) fn at_start(piece: &Piece) -> (Self, &[Token]) {
         let margin = piece.tokens.iter().take_while(|token| token.is("|\t")).count();
-        // `Follower 2` need not be the second server: the leader has no number.
+        // Treat `Follower 2` as a label and not as S2, because such numbers do not count the leader.
         if let [role @ Token::Word(word, _), Token::Number(digits), rest @ ..] = &piece.tokens[margin..]
             && role.keyword() == Some(Keyword::Filler)
             && (rest.first().is_some_and(|next| next.is(":=\t|[")) || is_note_before_colon(rest))

@@ -186,7 +186,8 @@ impl<'a> Parts<'a> {
         }
     }
 
-    /// The sender, from `from` or an id field. Course labs count from 0, so `from S2` agrees with the id 2 or 1.
+    /// The sender, from `from` or an id field such as `leaderId`. Course labs number servers from 0, so `from S2`
+    /// agrees with the id 2 or 1.
     fn sender(&mut self) -> Result<Option<u32>, StepsError> {
         match (self.optional(Field::From), self.optional(Field::SenderId)) {
             (Some((from, _)), Some((id, token))) if !matches!(from.checked_sub(id), Some(0 | 1)) => {

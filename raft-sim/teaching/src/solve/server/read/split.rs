@@ -56,7 +56,7 @@ pub(super) fn starts(tokens: &[Token<'_>]) -> Vec<usize> {
     let mut cursor = Cursor(tokens);
     while let Some(token) = cursor.peek() {
         let at = tokens.len() - cursor.0.len();
-        // Require the server and the verb on one line. A name at the end of a row is not the subject of the next line.
+        // Require `S1 gets` to be on one line. Otherwise the `S2` of `voted S2` could start a step on the next line.
         let is_one_line = cursor.0.get(2).is_some_and(|third| third.line == token.line);
         if is_one_line && let Some((_, verb)) = head(&mut cursor) {
             starts.push(at);

@@ -25,7 +25,7 @@ pub(super) fn keep_terms(
     let doubt = RowsProblem::Ambiguous.at(line, &lines[example.line][example.bytes.clone()]);
     let numeric: Vec<usize> = (0..2).filter(|&side| all(&runs).all(|pair| pair.number(side).is_some())).collect();
 
-    // In `[1,1], [1,2]`, each pair can be a log of two entries.
+    // In `[1,1], [1,2]`, each bracket may be a log of two entries instead of one entry.
     let is_alone = runs.len() == 1 && around.len() == 1;
     let can_be_logs = matches!(form, Form::Bracketed(_))
         && numeric.len() == 2
@@ -56,7 +56,7 @@ pub(super) fn keep_terms(
     let first_index = match form {
         Form::Keyed if all(&runs).all(|pair| pair.index.is_none()) => None,
         Form::Keyed => Some(counts_from(&runs, |pair| pair.index).ok_or(doubt)?),
-        // The other part is no index here, even if it counts up: it may be a command, or a position within the term.
+        // Here the part beside the term is no index, even if it counts up. It may be a command, or count within a term.
         Form::Bracketed('{') => None,
         Form::Joined('.') if side == 0 && counts_within_terms(&runs) => None,
         _ => counts_from(&runs, |pair| pair.number(1 - side)),
@@ -79,7 +79,8 @@ fn is_in_list(run: &Run, lines: &[String]) -> bool {
     lines[run.line][..run.bytes.start].trim_end().ends_with('[')
 }
 
-/// Whether a [`Run`] can only be pairs. A single `(1,2)` may be a log of two entries, and `1:2` a name and an entry.
+/// Whether the text of a [`Run`] can only mean entries of two parts. A single `(1,2)` may instead be a log of two
+/// entries, and `1:2` a server's name and an entry.
 fn must_be_pairs(run: &Run, lines: &[String]) -> bool {
     let first = &run.pairs[0];
     run.pairs.len() > 1
@@ -125,7 +126,7 @@ fn term_sides(runs: &[Run], form: Form, numeric: Vec<usize>) -> (Vec<usize>, boo
         (_, &[side]) if runs.iter().all(|run| run.pairs.len() == 1) => (numeric, !is_index(side)),
         (_, &[side]) => (numeric, first_index(side).is_none()),
         _ if all(runs).all(|pair| pair.number(0) == pair.number(1)) => (vec![0], true),
-        // Never certain for Go's `{1 101}`: the fields can be in any order, and the command is often a number.
+        // In Go's `{1 101}`, either field may be the term: their order is free, and the command is often a number.
         (Form::Bracketed('{'), _) => (numeric, false),
         (Form::Joined('.'), _) if counts_within_terms(runs) => (numeric, first_index(0).is_none()),
         _ if is_index(0) && first_index(1).is_none() => (vec![1], true),
