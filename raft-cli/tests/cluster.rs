@@ -13,7 +13,7 @@ use crate::support::cluster::{Cluster, PATIENCE, command, new_folder, request, w
 
 const ALL: [u32; 3] = [1, 2, 3];
 
-/// Reads the stream into a growing recording, as the page does.
+/// Reads the cluster's event stream into a growing recording, as the page does.
 struct Viewer {
     lines: Box<dyn Iterator<Item = Value>>,
     recorder: Recorder,
@@ -226,7 +226,7 @@ mod signals {
         cluster.input(json!({"kind": "resume", "server": old}));
         assert_eq!((status.join().unwrap(), cluster.get(old, "x").unwrap()), (200, "2".to_owned()));
 
-        // A server that ends without an input appears as a crash, with the reason.
+        // A server that is killed from outside appears in the event stream as a crash, with the reason.
         let mut viewer = Viewer::new(&cluster);
         send(cluster.status()["servers"][0]["pid"].as_u64().unwrap(), Signal::KILL);
         assert_eq!(viewer.read_until(r#""event":"crash""#)["server"], 1);

@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 use crate::lessons::{definition, file, shipped};
 
 const FACTS: &str = include_str!("fixtures/lesson-facts.txt");
-/// How late a learner acts who first lets the simulation run for a moment.
+/// The delay of a simulated learner who lets the run continue for a moment before acting.
 const LATE_US: u64 = 333_000;
 
 /// Inputs as JSON, in which a server or a value is easy to replace.
@@ -62,7 +62,8 @@ impl Task<'_> {
         verdict.unwrap_or_else(|| self.lesson.judge(self.step, &world.scenario(), &[], world.now().0).unwrap()).ending
     }
 
-    /// Whether `fact` holds at the end of `clip`, and its last read returns the same value as in the lesson's solution.
+    /// Whether `fact` holds at the end of `clip`. If the task has a read, the clip's last read must also return the
+    /// same value as in the lesson's own solution.
     fn is_true(&self, fact: Option<&Expression>, clip: &Clip) -> bool {
         let mut run = Replay::new(clip.scenario.clone()).unwrap();
         run.advance_to(clip.to, u64::MAX);

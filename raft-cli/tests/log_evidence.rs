@@ -100,7 +100,7 @@ fn check(log: &str) -> String {
     checked.out
 }
 
-/// The rows of the table without their times, with `|` between the cells.
+/// The rows of the table of leaderships that `check` prints for `log`, without times, and with `|` between the cells.
 #[track_caller]
 fn rows(log: &str) -> Vec<String> {
     let out = check(log);
@@ -130,7 +130,7 @@ const A1_LEADS: &str = "1 a1 candidate 2; 1 a1 a1 received MsgVoteResp from b2 a
 const A_LEADS: &str =
     "0 b follower; 0 c follower; 1 a timeout; 1 a candidate 2; 1.01 a raft: election won: tally=2; 1.01 a leader";
 
-/// Script lines for a failed Pre-Vote of Kafka 4 at second `at`. Two seconds later, `server` follows its leader again.
+/// Shorthand for [`kraft`]: `server` starts a Pre-Vote at second `at`, and follows its old leader again 2 s later.
 fn returns(server: u32, at: u32) -> String {
     let back = at + 2;
     format!(
@@ -143,7 +143,7 @@ fn returns(server: u32, at: u32) -> String {
 fn a_server_that_keeps_returning_to_a_dead_leader_has_none() {
     let ends = |starts: [u32; 2]| kraft(&format!("{} 108 3 timeout", each(starts, |at| returns(3, at))));
     assert_eq!(rows(&ends([100, 104])), ["6|S1 *", "-|none|unknown|at least 8.0 s, 2 failed elections"]);
-    // S3 was a follower for longer than its timeout between the two Pre-Votes, so the leader must have answered.
+    // Between these Pre-Votes, S3 stayed a follower for longer than its timeout, so it must have heard from the leader.
     assert_eq!(last_row(&ends([99, 104])), "-|none|unknown|at least 4.0 s, 1 failed election");
 }
 
@@ -259,7 +259,7 @@ fn no_leader_errors_a_minute_apart_do_not_prove_one_long_outage() {
     assert_eq!(last_row(&elected), "9|S1 a:1|unknown|at least 20.0 s");
     assert_eq!(rows(&hashicorp(&errors)), ["-|none|unknown|?"]);
     assert_eq!(rows(&hashicorp(&format!("{errors} 5000 a agent: Synced node info"))), ["?|?|unknown|?"]);
-    // KRaft logs every new leader, so there was none between these two lines, and they belong to one outage.
+    // KRaft logs every new leader, and none is logged here. So both timeouts belong to one period without a leader.
     let backs_off = each([0, 180], |at| format!("{at} 2 Election has timed out, backing off for 100ms"));
     assert_eq!(rows(&kraft(&backs_off)), ["-|none|unknown|at least 3 min 0 s"]);
 }

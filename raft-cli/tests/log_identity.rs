@@ -212,7 +212,7 @@ fn a_member_is_shown_by_the_name_that_it_logs_at_its_start() {
 
     let consul = folder.check_text(banner("bern", "dc1") + &hashicorp_election("00:03", "a:1", 2));
     assert_eq!(consul["leaderships"][0]["member_name"], "bern");
-    // Two servers log their names in this file. Either name could belong to the member b2, so neither is used.
+    // Both oslo and riga log their start in this file. Either could be the etcd member b2, so b2 gets no name.
     let merged = start("00:00.800", "oslo")
         + &start("00:00.900", "riga")
         + &member("00:01", "b2", "c1")

@@ -1,4 +1,5 @@
-//! Each log file or line prefix counts as one server. Also tests the default run, and logs of unknown systems.
+//! `check` counts each log file or line prefix as one server. Also tests which of several runs it picks by default, and
+//! logs of unknown systems.
 
 use serde_json::json;
 
@@ -30,7 +31,7 @@ fn each_file_of_warnings_is_a_server_whatever_its_name() {
         assert_eq!((&result["names"], left_out(&result)), (&json!(names), vec![]));
     }
     assert_eq!(folder.check("db1.log db2.log db3.log")["ends_without_leader"]["lower_bound"]["us"], 11_300_000);
-    // Both files name a leader that is neither of them, so it becomes a third server.
+    // Both logs time out waiting for the leader db3, which wrote neither of them. So db3 counts as a third server.
     assert_eq!(folder.check("a.log b.log")["names"], json!(["a", "b", "db3.example:8300"]));
     folder.write("db3.log", hashicorp("00:01.000", "failed to append to logs"));
     assert_eq!(leaders(&folder.check("db1.log db3.log")), ["db3@0"]);

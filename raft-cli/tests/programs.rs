@@ -131,7 +131,7 @@ fn an_exception_is_a_finding_with_its_line() {
 #[ignore = "slow"]
 fn both_python_adapters_use_utf8_whatever_the_code_page_is() {
     const TEXT: &str = "délai 超时";
-    // Standard error must still accept a lone surrogate.
+    // Switching standard error to UTF-8 must not make it fail on a lone surrogate, so the handler writes one.
     let handler = "(self, *arguments): sys.stderr.write(arguments[-1] + '\\ud800'); raise Exception(arguments[-1])";
     let general = format!(
         "import sys, raft_sim\nclass Raft(raft_sim.Server):\n def on_start(self): pass\n def on_propose{handler}\n\

@@ -19,7 +19,7 @@ fn stories() -> BTreeMap<String, Value> {
     serde_json::from_str(&std::fs::read_to_string(path).unwrap()).unwrap()
 }
 
-/// The trace of a story with its rule disabled. It stops at the first violation, before any harm.
+/// The trace of a "Break Raft" story, run with its Raft rule disabled. It ends at the first violation, before any harm.
 fn trace_of(story: &Value) -> String {
     let bytes = BASE64_URL_SAFE_NO_PAD.decode(story["off"]["run"].as_str().unwrap()).unwrap();
     let (mut world, header) = World::traced(Scenario::from_bytes(&bytes).unwrap()).unwrap();
@@ -59,7 +59,7 @@ fn the_first_violation_of_each_story_predicts_its_ending_and_names_no_other_rule
     for (rule, story) in stories() {
         let result: Value = serde_json::from_str(&raft_sim("check - --json", &trace_of(&story)).out).unwrap();
         let (evidence, risk) = (&result["evidence"], &result["evidence"]["risk"]);
-        // Skip stalls, which violate no property, and wrong reads, which are already the harm.
+        // Skip stories that end in a stall, which violates no property, or in a wrong read, which is itself the harm.
         if evidence.is_null() || evidence["violation"]["property"] == "linearizability" {
             continue;
         }

@@ -107,7 +107,8 @@ fn a_property_without_events_is_not_checked() {
 #[test]
 fn a_read_beyond_the_limits_is_undecided_also_in_an_earlier_run() {
     let folder = Folder::new("undecided-trace");
-    // The checker fixes the order of the first two writes long before the only read, which needs the other order.
+    // "a" and "b" are written concurrently. Only the final read shows that "a" came last, and the linearizability
+    // checker has had to settle on the other order long before.
     let appends: Vec<String> = (4..2_500).map(|at| format!("{at} append <{at}> {} {}", 2 * at, 2 * at + 1)).collect();
     let shown = (4..2_500).fold("a".to_owned(), |value, at| format!("{value}<{at}>"));
     let operations = format!("2 write a 0 2; 3 write b 1 3; {}; 9000 read {shown} 9000 9001", appends.join("; "));
@@ -207,7 +208,7 @@ fn a_long_write_is_shortened_in_the_harm() {
 #[test]
 fn an_append_is_not_blamed_for_a_text_that_two_others_can_form() {
     let folder = Folder::new("formed-text");
-    // "abxaby" has "ab" twice, but the second spans "xa" and "by". The real fault is that "by" was appended first.
+    // "ab" is not duplicated in "abxaby": the second "ab" spans "xa" and "by". The fault is that "xa" precedes "by".
     let trace = client_trace("", "2 append ab 0 1; 3 append by 2 3; 4 append xa 4 5; 5 read abxaby 6 7");
     let (text, _) = check(&folder, 1, &trace);
     assert_contains(&text, "the append x+=by. Client 4 then completed the append x+=xa.");

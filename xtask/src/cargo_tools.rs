@@ -59,8 +59,8 @@ impl Program {
         }
     }
 
-    /// The stamp that shows whether this program is up to date. Without it, cargo would compile the bindings generator
-    /// again whenever that is selected together with other programs.
+    /// The record of this program's last build, which shows whether it is up to date. Without it, cargo would compile
+    /// the bindings generator again whenever that is selected together with other programs.
     fn stamp(self, workspace: &Workspace) -> Result<Stamp, Error> {
         let file = target_directory()?.join(format!("{}.stamp", self.name()));
         Ok(Stamp::new(file, vec![workspace.root().join(FOLDER)], vec![self.compiled()?]))
@@ -99,7 +99,7 @@ fn compile(workspace: &Workspace, programs: &[Program]) -> Result<(), Error> {
 }
 
 fn selection(programs: &[Program]) -> Vec<String> {
-    // `play` and `build` wait for the generator, and selecting only its package needs fewer downloads.
+    // `play` and `build` wait for the bindings generator, and selecting only its package needs fewer downloads.
     let packages = if programs == [Program::Generator] { &[Program::Generator.name()] } else { PACKAGES.as_slice() };
     let packages = packages.iter().map(|package| format!("--package={package}"));
     packages.chain(programs.iter().map(|program| format!("--bin={}", program.name()))).collect()

@@ -10,7 +10,7 @@ use std::process::Command;
 
 const PACKAGES: [&str; 2] = ["ruff==0.17.8", "mypy==2.5.0"];
 const SETTINGS: &str = "tests/lint/ruff.toml";
-/// The project's Python programs. Both groups have a module `raft`, so mypy checks them separately.
+/// The project's Python sources, in two lists. Each list has a module `raft`, so mypy must check them separately.
 const SOURCES: [&[&str]; 2] = [
     &["examples/any-language"],
     &["raft-cli/src/own_raft/new/python", "tests/workshop/solutions", "web/src/programs/interpreters/python"],

@@ -8,9 +8,9 @@ use std::process::{Command, ExitCode};
 /// The first argument with which xtask starts itself as the reaper.
 const ARGUMENT: &str = "--adopt-orphans";
 
-/// Wraps a command in a reaper process. Returns `None` where that is not supported.
+/// Wraps a command in a process that adopts its orphans, so that their processor time counts. `None` where unsupported.
 pub(crate) fn around(command: &Command) -> Option<Command> {
-    // A test program cannot act as the reaper.
+    // The reaper is this same executable with `ARGUMENT`, which a test binary would not understand.
     if !cfg!(target_os = "linux") || cfg!(test) {
         return None;
     }
@@ -29,7 +29,7 @@ pub(crate) fn around(command: &Command) -> Option<Command> {
     Some(reaper)
 }
 
-/// Acts as the reaper if this process was started as one.
+/// If xtask was started with [`ARGUMENT`], runs the command after it, waits for its orphans, and returns its exit code.
 pub(crate) fn run_if_requested() -> Option<ExitCode> {
     let mut words = std::env::args_os().skip(1);
     let program = words.next().filter(|word| word == ARGUMENT).and_then(|_| words.next())?;
@@ -52,7 +52,7 @@ fn run(command: &mut Command) -> std::io::Result<u8> {
     unsafe { libc::prctl(libc::PR_SET_CHILD_SUBREAPER, 1 as libc::c_ulong) };
     // The timeout kills only the reaper, so the command must die with it.
     let die_with_reaper = || {
-        // SAFETY: as above.
+        // SAFETY: this call takes only numbers.
         unsafe { libc::prctl(libc::PR_SET_PDEATHSIG, libc::SIGKILL as libc::c_ulong) };
         Ok(())
     };

@@ -97,7 +97,7 @@ pub(crate) fn make(tools: &Tools, since: Option<&str>) -> Result<(), Error> {
         None => println!("The public API check is skipped. Enable it with `--since REV`."),
     }
     tools.site_with_go(Build::Shipped)?;
-    // Always rebuild the manual: it copies source files that the site's stamp does not cover.
+    // Always rebuild the manual: it copies source files whose changes do not trigger a rebuild of the site.
     step("Renew the manual (npm run manual)", |step| {
         step.run(&mut npm::npm(&workspace.web(), &["run", "manual"]))?.ok().map(drop)
     })?;

@@ -58,7 +58,8 @@ const WASM_TEST_PROGRAMS: [Program; 3] = [Program::WasmPack, Program::WasmBindge
 
 pub(crate) struct Tools {
     pub(crate) workspace: Workspace,
-    /// Whether the generator of bindings is compiled together with [`WASM_TEST_PROGRAMS`], which share its dependencies.
+    /// Whether this run needs [`WASM_TEST_PROGRAMS`]. The bindings generator shares their dependencies, so it is then
+    /// compiled together with them.
     expects_wasm_tests: AtomicBool,
     memos: Memos,
 }
@@ -72,14 +73,14 @@ struct Memos {
     browser: Memo<Browser>,
     other_browsers: Memo<Option<PathBuf>>,
     go: Memo<Go>,
-    /// Indexed by [`Build`].
+    /// The result of adding Go's compiler to each [`Build`] of the site.
     go_compiler: [Memo<()>; 2],
     web_packages: Memo<()>,
     browser_test_packages: Memo<()>,
     lint_packages: Memo<()>,
     python_environment: Memo<PathBuf>,
     python_linters: Memo<PathBuf>,
-    /// Indexed by [`Build`].
+    /// The result of bundling each [`Build`] of the site.
     site: [Memo<()>; 2],
     starter: Memo<()>,
 }
@@ -229,7 +230,8 @@ impl Tools {
         })
     }
 
-    /// Builds the quick site and then the starter. They cannot overlap, as cargo writes both engines to the same file.
+    /// Builds the site for quick tests, and then the reduced page that `play` serves first. They cannot overlap, as
+    /// cargo compiles the WebAssembly of both to the same file.
     pub(crate) fn quick_site_and_starter(&self) -> Result<(), Error> {
         self.site(Build::Quick)?;
         cached(&self.memos.starter, || site::build_starter(self))
@@ -258,7 +260,7 @@ fn find_browser() -> Option<Browser> {
     programs::find_program(&["chromedriver"]).map(|_| Browser { program })
 }
 
-/// `cargo xtask setup`: installs the tools of `play`, and those in `of_tests`.
+/// `cargo xtask setup`: installs the tools that `cargo xtask play` needs, and the test tools in `of_tests`.
 pub(crate) fn everything(tools: &Tools, of_tests: &[Need]) -> Result<(), Error> {
     tools.expect(of_tests);
     tools.wasm()?;

@@ -1,4 +1,5 @@
-//! Bundles the page around the engine: the site in dist/, a quick build of it for tests, or the early pages of `play`.
+//! Bundles the web page with its WebAssembly engine. Besides the shipped site in dist/, there is a quick build for
+//! tests, and two reduced builds that `cargo xtask play` serves early: the starter and the preview.
 
 use crate::error::Error;
 use crate::setup::{Tools, both};
@@ -34,10 +35,10 @@ const SOURCES: [&str; 22] = [
     "xtask/README.md",
 ];
 
-/// A build with all files of the site.
+/// The two complete builds of the site. The reduced pages that `cargo xtask play` serves early are not among them.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Build {
-    /// A build for tests, with a copy of the preview's WebAssembly module under each module's name.
+    /// A build for tests. To save time, all its WebAssembly modules are copies of one module that has all features.
     Quick,
     Shipped,
 }
@@ -72,7 +73,7 @@ pub(crate) fn build_and_report(
     Ok(())
 }
 
-/// `cargo xtask build --fast`. The shipped build's stamp hashes dist/, so this build is never mistaken for that one.
+/// `cargo xtask build --fast`. It overwrites dist/, which a later full build detects by the changed content.
 pub(crate) fn build_fast_and_report(tools: &Tools, with_go: bool) -> Result<(), Error> {
     let build = || {
         let ((), engine) = both(|| tools.web_packages(), || engine::build_fast(tools))?;
@@ -109,15 +110,16 @@ fn stamp(workspace: &Workspace) -> Stamp {
     Stamp::in_workspace(workspace, "page", &[SOURCES.as_slice(), &["web/pkg"]].concat(), workspace.dist())
 }
 
-/// The starter's folder for the modules that are compiled after it. web/bundling/starter.mjs writes it.
+/// The subfolder in which the starter, the reduced first page of `play`, later gets the WebAssembly modules that it
+/// lacks. web/bundling/starter.mjs writes it.
 pub(crate) const LATE: &str = "late/";
 
-/// The folder of the starter: the playground, the lessons and the essays, without the other modules and the manual.
+/// The folder of the starter: a reduced page that `play` serves first, with only the playground, lessons and essays.
 pub(crate) fn starter_folder(workspace: &Workspace) -> PathBuf {
     workspace.scratch().join("starter")
 }
 
-/// Only a checkout that has no engine yet gets a starter, because building it delays the preview.
+/// Whether `play` should first build a reduced page. That delays the fuller one, so only if no engine is compiled yet.
 pub(crate) fn needs_starter(workspace: &Workspace) -> bool {
     !engine::preview_folder(workspace).exists() && !engine::stamp(workspace).is_fresh()
 }
@@ -131,13 +133,15 @@ pub(crate) fn build_starter(tools: &Tools) -> Result<(), Error> {
         .make(|| bundle(workspace, "the playground, lessons and essays", &["--starter"], &engine, &folder))
 }
 
-/// The stamp of a build whose engine is not in web/pkg. site.rs is an input, because it has the bundler's options.
+/// The up-to-date check for the starter, the preview or the quick build, which compile their own engine instead of
+/// using web/pkg. site.rs is an input, because it has the bundler's options.
 fn early_build_stamp(workspace: &Workspace, name: &str, output: PathBuf) -> Stamp {
     let sources = [SOURCES.as_slice(), &engine::SOURCES, &["xtask/src/site.rs"]].concat();
     Stamp::in_workspace(workspace, name, &sources, output)
 }
 
-/// Adds the remaining modules to the starter. They are never replaced, so that they always match their bindings.
+/// Adds the WebAssembly modules that the reduced starter page lacks. This happens only once, so that they keep matching
+/// their JavaScript bindings.
 fn complete_starter(workspace: &Workspace, engine: &Path) -> Result<(), Error> {
     let folder = starter_folder(workspace);
     if folder.exists() && !folder.join(LATE).exists() {
@@ -146,7 +150,8 @@ fn complete_starter(workspace: &Workspace, engine: &Path) -> Result<(), Error> {
     Ok(())
 }
 
-/// The folder of the preview: the site without the self-contained builds.
+/// The folder of the preview, which `play` serves while dist/ is outdated. It lacks self-contained bundles, such as the
+/// single-file page.
 pub(crate) fn preview_folder(workspace: &Workspace) -> PathBuf {
     workspace.scratch().join("preview")
 }
@@ -166,7 +171,7 @@ pub(crate) fn build_preview(tools: &Tools) -> Result<(), Error> {
     })
 }
 
-/// Brings the quick build up to date, apart from Go's compiler.
+/// Brings the site for quick tests ([`Build::Quick`]) up to date, apart from Go's compiler.
 pub(crate) fn build_quick(tools: &Tools) -> Result<(), Error> {
     let workspace = &tools.workspace;
     let ((), engine) = both(|| tools.web_packages(), || engine::build_preview(tools))?;

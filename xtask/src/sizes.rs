@@ -36,7 +36,7 @@ impl Report {
         Self { recorded: Recorded::read(file), ..self }
     }
 
-    /// Writes the sizes that later builds are compared with. `reason` is stored with each download that needs one.
+    /// Writes the sizes that later builds are compared with. A download that grew too much requires `reason`.
     pub(crate) fn record(&self, file: &Path, reason: Option<&str>) -> Result<(), Error> {
         let grown: Vec<_> = self.downloads.iter().filter_map(|download| self.excess_growth(download)).collect();
         if reason.is_none() && !grown.is_empty() {
@@ -68,7 +68,7 @@ impl Report {
         self.excess_growth(download).map(|growth| format!("{growth}; undo that, or {RECORD_WITH_REASON}"))
     }
 
-    /// Describes the growth of a download if it needs a reason.
+    /// Describes a download's growth if it exceeds [`GROWTH_PERCENT_MAX`] of the recorded size.
     fn excess_growth(&self, &Download { name, bytes, .. }: &Download) -> Option<String> {
         let before = self.recorded.bytes(name)?;
         let is_excessive = bytes > before.saturating_mul(100 + GROWTH_PERCENT_MAX) / 100;

@@ -24,7 +24,7 @@ impl Stamp {
         Self { file, inputs, outputs }
     }
 
-    /// The stamp `name` for `inputs`, which are relative to the project's root.
+    /// Tracks whether `output` is up to date with `inputs` (relative to the project's root), in the file `NAME.stamp`.
     pub(crate) fn in_workspace(workspace: &Workspace, name: &str, inputs: &[&str], output: PathBuf) -> Self {
         let inputs = inputs.iter().map(|input| workspace.root().join(input)).collect();
         Self::new(workspace.scratch().join(format!("{name}.stamp")), inputs, vec![output])

@@ -49,7 +49,7 @@ impl Toolchain {
 
     /// Sets the environment for a command that calls cargo itself.
     pub(crate) fn prepare(&self, command: &mut Command) {
-        // Either variable would replace the linker's memory cap in .cargo/config.toml.
+        // Either variable would override the rustflags in .cargo/config.toml, which cap a WebAssembly module's memory.
         command.env_remove("RUSTFLAGS").env_remove("CARGO_ENCODED_RUSTFLAGS");
         if let Self::Debian { linker } = self {
             command
@@ -96,7 +96,7 @@ pub(crate) fn for_wasm(workspace: &Workspace) -> Result<Toolchain, Error> {
 /// A toolchain for a target without `std`, and cargo's options for it.
 pub(crate) type BareMetal = (Toolchain, &'static [&'static str]);
 
-/// Finds a toolchain for a target without `std`. If `wasm` needed Debian's toolchain, that is used here too.
+/// Finds a toolchain for a target without `std`. If the wasm32 toolchain `wasm` is Debian's, that is the fallback.
 pub(crate) fn for_bare_metal(workspace: &Workspace, wasm: &Toolchain) -> Result<BareMetal, Error> {
     let probe = Probe::new(workspace, BARE, "#![no_std]\nextern crate alloc;\n")?;
     let in_use = (Toolchain::InUse, [].as_slice());

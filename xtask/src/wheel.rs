@@ -23,7 +23,7 @@ pub(crate) fn build_and_report(tools: &Tools) -> Result<(), Error> {
     Ok(())
 }
 
-/// Writes the scripts into `out`, without the rest of the site and its five other modules.
+/// Writes the Python package's two figure scripts into `out`. Of the WebAssembly modules, only the figure's is built.
 pub(crate) fn build_scripts(tools: &Tools, out: &Path) -> Result<(), Error> {
     let workspace = &tools.workspace;
     engine::build_figure(tools)?;

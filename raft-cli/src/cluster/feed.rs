@@ -37,7 +37,7 @@ impl Feed {
         let _ = self.readers.send(bytes);
     }
 
-    /// Streams the kept windows, then all later lines. For a slow reader, the stream ends rather than skip lines.
+    /// Streams the lines kept for late readers, then all new lines. A slow reader's stream ends rather than skip any.
     pub(super) fn subscribe(&self) -> impl Stream<Item = Bytes> + use<> {
         let kept = [&self.previous_window[..], &self.current_window[..]].concat();
         let next = |mut reader: broadcast::Receiver<Bytes>| async { Some((reader.recv().await.ok()?, reader)) };

@@ -1,4 +1,4 @@
-//! Executes the page's inputs: signals processes, starts processes, and sends requests to the leader.
+//! Executes what the user requests on the page: signals or starts server processes, and sends requests to the leader.
 
 use std::error::Error;
 use std::sync::Arc;

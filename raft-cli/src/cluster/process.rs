@@ -64,7 +64,7 @@ impl Launcher {
         format!("127.0.0.1:{port}")
     }
 
-    /// Starts a process and waits for its first report.
+    /// Starts a server's process, and waits until it reports that it has started.
     pub(super) async fn start(&self, id: ServerId, http: &str, slowdown: u32) -> Result<(Process, Started), String> {
         let cannot_start = |why: String| format!("{id} cannot start: {why}");
         let mut process = self.spawn(id, http, slowdown).await.map_err(|error| cannot_start(error.to_string()))?;
@@ -101,8 +101,8 @@ impl Launcher {
             format!("--log-entries-max={LOG_ENTRIES_MAX}"),
             format!("--slow={slowdown}"),
         ]);
-        // A separate process group keeps the terminal's Ctrl+C from the server. If this command is killed while the
-        // server is paused, the operating system sends the server SIGHUP.
+        // A separate process group keeps the terminal's Ctrl+C from the server. A paused server still ends if `raft-sim
+        // cluster` is killed, because the operating system then sends it SIGHUP.
         #[cfg(unix)]
         command.process_group(0);
         command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).kill_on_drop(true);
@@ -158,7 +158,8 @@ impl Process {
                 line = reports.next_segment(), if has_reports => match line {
                     Ok(Some(line)) => match serde_json::from_slice(&line) {
                         Ok(report) => cluster.with(|state| state.relay.report(id, report)),
-                        // A kill can truncate the last report. That is safe, because a server reports before it sends.
+                        // A kill can truncate the last report. The trace stays consistent, because a server sends a
+                        // message only after reporting it in full.
                         Err(_) => {
                             has_reports = false;
                             drop(child.start_kill());

@@ -87,7 +87,7 @@ impl Observer for Reports {
         server_dir(&self.folder, server).is_dir()
     }
 
-    /// Writes the pending reports. Blocks while the pipe is full, so a server cannot run ahead of `raft-sim cluster`.
+    /// Writes the pending event reports. Blocks while the pipe is full, so a server cannot outrun `raft-sim cluster`.
     fn flush(&mut self) {
         let mut out = io::stdout().lock();
         if out.write_all(&self.reporter.take_lines()).and_then(|()| out.flush()).is_err() {

@@ -88,7 +88,7 @@ fn check_file(path: &Path) -> Result<(), Error> {
     Ok(())
 }
 
-/// The URL path of a file. The page shows the last segment, so characters that would need escaping become `_`.
+/// The URL path for a served file. The page displays the name, so characters that a URL would escape become `_`.
 fn target(number: usize, name: &OsStr) -> String {
     let name = name.to_string_lossy();
     format!(

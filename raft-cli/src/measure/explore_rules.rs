@@ -145,7 +145,7 @@ fn search(args: &ExploreRules, rule: Rule, seed: u64) -> Result<Searched, Scenar
     Ok(searched)
 }
 
-/// Shrinks the findings, and returns the shortest that can be replayed as a timed scenario.
+/// Shrinks the violating runs in `found`, and returns the shortest that can be replayed as a timed scenario.
 fn shortest_violation(search: &Search, found: &[Found]) -> Result<Option<Shortest>, ScenarioError> {
     let begun = CpuTime::now();
     let Some(Counterexample { scenario, property, steps, .. }) = shortest_story(search, found)? else {
@@ -154,7 +154,7 @@ fn shortest_violation(search: &Search, found: &[Found]) -> Result<Option<Shortes
     Ok(property.map(|property| Shortest::new(&scenario, Some(property.name()), steps.len(), &begun)))
 }
 
-/// Returns the shortest harmful run. Its steps are the sentences up to the harm, plus one sentence for the harm.
+/// Returns the shortest run that harms a client. Its length counts the narrated steps up to the harm, and the harm.
 fn shortest_harm(found: &[HarmfulRun]) -> Result<Option<Shortest>, ScenarioError> {
     let begun = CpuTime::now();
     let Some(story) = HarmStory::shortest(found)? else { return Ok(None) };

@@ -20,7 +20,7 @@ use crate::shared::progress::Progress;
 use crate::shared::{load, node_script};
 use crate::{Verdict, write_line};
 
-/// The timeout of one answer. The interpreter ends endless loops itself, but cannot interrupt a regular expression.
+/// How long the JavaScript interpreter may take to answer. It ends endless loops itself, but not a regular expression.
 const PATIENCE: Duration = Duration::from_secs(30);
 
 #[derive(clap::Args, Debug)]
@@ -53,7 +53,7 @@ pub(crate) struct WhatIfArgs {
 
 /// The reason why a search cannot continue.
 enum Stop {
-    /// The `kind`, `text` and `line` of a fault in the code.
+    /// The user's code does not load or has stopped its interpreter. The JSON has `kind`, `text` and `line`.
     Code(Value),
     Other(Error),
 }
@@ -112,7 +112,7 @@ fn read(path: &Path) -> Result<String, Error> {
 fn start(runner: &[OsString], role: &str, source: Option<&str>) -> Result<(Process, String), Stop> {
     let unusable = |error: ProgramError| Stop::Other(Error::Program(error.to_string()));
     let mut process = Process::start(runner, PATIENCE).map_err(unusable)?;
-    // The first answer shows that the runner works, so a later hang is the fault of the tested code.
+    // The interpreter answers before it gets the user's code, so a later hang is the fault of that code.
     process.exchange(&json!({"language": "javascript", "role": role}).to_string()).map_err(unusable)?;
     let loaded: Value =
         serde_json::from_str(&process.exchange(&json!({ "source": source }).to_string())?).unwrap_or_default();
@@ -151,7 +151,7 @@ fn search(
     Ok(continues.map(drop)?)
 }
 
-/// Prints an interim verdict. The search continues until it finds harm, but the user may want to fix the code first.
+/// Prints the verdict so far, so that the user can fix the code without waiting for the search for harm to end.
 fn announce(findings: &Findings) {
     let Some(comparison) = &findings.comparison else { return };
     let (name, ending) = (name_of(findings.verdict), comparison.changed.ending_text());

@@ -89,7 +89,7 @@ fn size(text: &str) -> Result<u64, String> {
 enum Ended {
     Violation,
     Depth,
-    /// No step leads to a new state.
+    /// No limit was reached: the search has visited every reachable state.
     Nothing,
     Memory,
     Time,

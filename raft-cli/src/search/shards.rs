@@ -37,7 +37,8 @@ impl FromStr for Shard {
     }
 }
 
-/// The examples for a subcommand. `options` select the work, and `merge` is the command that takes the result files.
+/// Help text that shows how to run the subcommand `name` in shards on Slurm and Kubernetes. `options` select the work,
+/// and `merge` is the command that takes the result files.
 ///
 /// Lines have at most 80 characters, because clap wraps longer ones. Slurm reads only unindented directives.
 pub(super) fn examples(name: &str, options: &str, merge: &str) -> String {

@@ -51,7 +51,7 @@ fn kill_group(leader: &mut Child) {
     let _ = kill_process_group(Pid::from_child(leader), Signal::KILL);
 }
 
-/// Windows needs no guard, because Ctrl+C reaches every process of the console.
+/// Windows needs no process that kills the group when raft-sim ends: Ctrl+C reaches every process of the console.
 #[cfg(windows)]
 fn spawn_guard(_leader: &Child) -> Option<Child> {
     None

@@ -1,4 +1,5 @@
-//! Checks the answer key of the log exercises by trying every election and delivery. Only the exercise's entries occur.
+//! Checks the answer key of the log exercises by trying every sequence of elections and AppendEntries. Leaders write
+//! only the entries that occur in the exercise.
 
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
@@ -48,8 +49,8 @@ fn deliveries(logs: Logs, leader: Log, mut add: impl FnMut(Logs)) {
     }
 }
 
-/// The states reachable by elections and deliveries, without new entries. A leader can still win after a delivery, so
-/// it is enough to let any server that could win make the next delivery.
+/// All sets of logs reachable from `states` by elections and replication, without new entries. Leaders need no
+/// tracking: one that has replicated could still win an election, so any server that could win may replicate next.
 fn futures(mut states: HashSet<Logs>) -> HashSet<Logs> {
     let mut open = Vec::from_iter(states.clone());
     while let Some(logs) = open.pop() {
@@ -78,14 +79,14 @@ fn is_possible(goal: Logs) -> bool {
                 add((sorted(logs), longer));
             }
         }
-        // Discard states that lack an entry of the goal from a past term, because no later leader can write it.
+        // `goal`'s entries up to this term must exist by now, as no later leader can write them. Discard other states.
         let past = || entries.iter().filter(|&entry| entry % 16 <= term);
         states.retain(|logs| past().all(|&entry| logs.iter().any(|&log| has(log, entry))));
     }
     futures(states).contains(&sorted(goal))
 }
 
-/// Replays the key's lines, such as "Term 3: S1 wins with S2 and S4; writes 2 entries; sends up to index 4 to S2."
+/// Replays answer key lines like "Term 3: S1 wins with S2 and S4; writes 2 entries; sends up to index 4 to S2."
 fn replay(mut logs: Logs, lines: &[String]) -> Logs {
     let mut previous = logs.iter().map(|log| log % 16).max().unwrap();
     for line in lines.iter().take_while(|line| line.starts_with("Term ")) {
@@ -167,7 +168,8 @@ fn mark_reason(logs: Logs, entry: Log, fate: &str, reasons: &[String]) {
     }
 }
 
-/// Checks the key's answer on whether the changed logs are possible, and returns the kind of its reason.
+/// `question` replaces one server's log, and asks whether Raft can produce the result. Checks the printed `answer`, and
+/// returns which kind of answer it is.
 fn mark_change(mut logs: Logs, question: &str, answer: &[String]) -> &'static str {
     let change = numbers(question);
     logs[change[0] - 1] = log_of(&change[1..]);
@@ -190,7 +192,7 @@ fn mark_sheet((questions, key): &(Parts, Parts)) -> [String; 2] {
     [format!("{winners} can win"), mark_change(logs, &questions[3][0], &key[3]).to_owned()]
 }
 
-/// Checks the keys of `count` exercises, and counts how often each kind of answer occurs.
+/// Checks the answer keys of `count` exercises, and counts how often each kind of answer occurs.
 pub(super) fn mark(count: usize, flags: &str) -> BTreeMap<String, usize> {
     let mut counts = BTreeMap::new();
     for sheet in sheets(count, flags) {

@@ -39,7 +39,7 @@ fn parts(text: &str) -> Parts {
     parts
 }
 
-/// The questions and the key of each exercise.
+/// Prints `count` exercises, and returns the questions and the answer key of each.
 fn sheets(count: usize, flags: &str) -> Vec<(Parts, Parts)> {
     let text = print(&format!("{count} {flags}"));
     let (questions, key) = text.split_once("Answer key").unwrap();

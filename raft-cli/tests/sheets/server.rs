@@ -21,7 +21,7 @@ impl Server {
         Self { is_follower: line.starts_with("follower"), term, voted, commit, log: log.to_vec() }
     }
 
-    /// Handles a request. Returns words that the key's reason must contain: as `Ok` on success, as `Err` on a refusal.
+    /// Handles an RPC. Returns words that the answer key must contain: as `Ok` on success, as `Err` on a refusal.
     fn receive(&mut self, request: &str) -> Result<&'static str, &'static str> {
         let [1, from, term, index, its_term, ref rest @ ..] = numbers(request)[..] else { panic!("{request}") };
         if term < self.term {

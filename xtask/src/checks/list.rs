@@ -14,7 +14,7 @@ pub(super) struct Check {
     pub(super) name: &'static str,
     pub(super) about: &'static str,
     subject: Subject,
-    /// The required tools. Their installation starts with the run, before this check does.
+    /// The tools that this check requires. Their installation begins as soon as `cargo xtask test` starts.
     pub(super) needs: &'static [Need],
     /// Builds the check's prerequisites, in steps that have their own progress lines.
     pub(super) prepare: fn(&Tools, &Selection) -> Result<(), Error>,
@@ -44,7 +44,7 @@ impl Check {
     }
 }
 
-/// In the slow tier, this check runs last and alone: it fills both cores, and its long tests have time limits.
+/// The check that runs last and alone among the slow checks: it fills both cores, and its tests have time limits.
 pub(super) const ALONE: &str = "browser";
 
 /// If this check fails, no further check starts: the rest of the slow tier tests the site, and takes much longer.
@@ -60,14 +60,14 @@ pub(super) fn checks(tier: Tier) -> &'static [Check] {
     match tier {
         // Cheap checks come first, so that their failures show early.
         Tier::Static => &[FMT, TYPES, CRATES, LINT, NO_STD, FEATURES, CLIPPY_WASM, CLIPPY],
-        // `wasm` waits for wasm-pack, and then uses one core. All others run beside it.
+        // Two checks run at once. `WASM` is long and mostly uses one core, so all others run beside it.
         Tier::First => &[CORE, WASM, QUICK_SITE, WEB, BROWSER],
-        // Checks that wait for the site come last. The site's build ends on one core, so earlier checks use the other.
+        // Checks that need the built site come last. That build ends on one core, so the Rust checks run beside it.
         Tier::Slow => &[SHIPPED_SITE, NATIVE, OUTSIDE, GO, PYTHON, WEB, LAYOUT, SLOW_BROWSER],
     }
 }
 
-/// Finds a check by name, in `tier` or else in another. In the first tier, `native` and `go` run their quick tests.
+/// Finds a check by name, preferring those of `tier`. So `--only native` also works outside the slow tier.
 pub(super) fn find(tier: Tier, name: &str) -> Option<&'static Check> {
     [tier].into_iter().chain(Tier::ALL).flat_map(checks).find(|check| check.name == name)
 }

@@ -151,7 +151,7 @@ fn run_while_installing(tools: &Tools, checks: &[&Check], selection: &Selection)
     })
 }
 
-/// Returns a row for each check that was started. Only a failure of [`GATE`] keeps the others from starting.
+/// Runs the checks, and returns a result for each that started. Once the check [`GATE`] has failed, no other starts.
 fn run_in_order(checks: &[&Check], tier: Tier, run: impl Fn(&Check) -> Row + Sync) -> Vec<Row> {
     let is_open = AtomicBool::new(true);
     let run_if_open = |check: &&Check| {
@@ -189,7 +189,7 @@ fn run_check(tools: &Tools, check: &Check, selection: &Selection) -> Row {
     let (result, processor) = measure(|| {
         let log = new_log(tools, selection.tier, check.name)?;
         (check.prepare)(tools, selection)?;
-        // Wait for all tools only now, so that `prepare` can run while tools that it does not use are installed.
+        // Wait for the check's tools only now, so that `prepare` overlaps with installations that it does not need.
         check.needs.iter().try_for_each(|need| tools.install(*need))?;
         logged_step(check.about, Some(log), |step| match (check.run)(tools, selection, step)? {
             Verdict::Holds => Ok(()),
@@ -209,7 +209,7 @@ fn run_check(tools: &Tools, check: &Check, selection: &Selection) -> Row {
     Row { name: check.name, counts, failures, took: began.elapsed(), processor }
 }
 
-/// Fails if a check ran no tests, unless only one crate or feature is selected, which may have none for a runner.
+/// Fails if a check ran no tests. That is allowed with `--crate` or `--feature`, which may select none of its tests.
 fn require_tests(counted: Counts, scope: &Scope) -> Result<(), Error> {
     if counted == Counts::default() && scope.is_project() {
         return Err(Error::unfit("no test was run", "expected at least one test"));

@@ -13,7 +13,7 @@ use std::process::Command;
 /// Selecting this crate also selects the `raft-sim-*` crates. It holds their integration tests, one program for each.
 const FACADE: &str = "raft-sim";
 
-/// The tests of raft-core's rules, which both `--crate raft-core` and `--crate raft-tests` select.
+/// The package with the tests of raft-core's rules. Both `--crate raft-core` and `--crate raft-tests` select it.
 const CORE_TESTS: &str = "raft-tests-core";
 
 pub(super) struct OneCrate<'a> {

@@ -1,4 +1,4 @@
-//! The checks of the page, on the build of the site that their tier uses.
+//! The checks of the web page. The first tier runs them on a quick build of the site, the slow tier on the shipped one.
 
 use super::runner::Runner;
 use super::rust_tests;
@@ -30,7 +30,8 @@ pub(super) fn build_site(tools: &Tools, selection: &Selection) -> Result<(), Err
     tools.site(build(selection.tier))
 }
 
-/// Builds the tier's site. Adding Go's compiler takes minutes, so the first tier uses the native compiler instead.
+/// Builds the site that `tier` tests. Only the shipped build gets Go's compiler for the browser, which takes minutes to
+/// add. Tests of the quick build use this machine's Go instead.
 fn build_site_of_tier(tools: &Tools, tier: Tier) -> Result<(), Error> {
     match build(tier) {
         Build::Quick => tools.site(Build::Quick),
@@ -96,7 +97,7 @@ pub(super) fn unit_tests(tools: &Tools, selection: &Selection, step: &Step) -> R
 pub(super) fn user_code(tools: &Tools, selection: &Selection, step: &Step) -> Result<Verdict, Error> {
     let mut node = tools.go()?.node(&tools.workspace)?;
     node.args(["--test", "--test-reporter=spec"]);
-    // By default Node leaves one core free.
+    // Use all cores. By default, Node's test runner leaves one free.
     let cores = std::thread::available_parallelism().map_or(1, usize::from);
     node.arg(format!("--test-concurrency={cores}"));
     node.args(files(tools, selection, &USER_CODE_TESTS)?).envs(locations(tools, selection.tier));

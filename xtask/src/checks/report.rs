@@ -9,7 +9,7 @@ use crate::step::seconds;
 use std::path::Path;
 use std::time::Duration;
 
-/// All errors share this number of lines, so that the end of a log names as many failures as possible.
+/// The number of output lines to divide among all failures, so that the end of a CI log names as many as possible.
 const ERROR_LINES: usize = 60;
 const LINES_PER_ERROR_MIN: usize = 2;
 const LINES_PER_ERROR_MAX: usize = 15;
@@ -87,7 +87,8 @@ fn left_to_other_tiers(selection: &Selection) -> String {
     }
 }
 
-/// Sums the tests of all checks. A check without tests counts as one test if it failed, or if no check has tests.
+/// Sums the tests of all checks. A check without tests, such as a linter, counts as one failed test if it failed. If it
+/// passed, it counts only when no check has tests.
 pub(super) fn total(rows: &[Row]) -> Counts {
     let has_tests = rows.iter().any(|row| row.counts.is_some());
     let as_one_test =

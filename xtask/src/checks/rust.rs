@@ -10,8 +10,8 @@ use std::process::Command;
 
 const NATIVE_CRATES: [&str; 3] = ["--workspace", "--exclude", WASM_CRATE];
 
-/// Turns off incremental compilation, to avoid the cost of its state. These checks still share the compiled macros and
-/// build scripts of dependencies with the tests.
+/// Turns off incremental compilation, to avoid the cost of saving its state. Compiled macros and build scripts of
+/// dependencies are still shared with the tests.
 const NOT_INCREMENTAL: [(&str, &str); 1] = [("CARGO_INCREMENTAL", "0")];
 
 /// Workspaces with their own lock files, which keep other Raft libraries out of the main lock file.
@@ -76,7 +76,7 @@ pub(super) fn outside(tools: &Tools, _: &Selection, step: &Step) -> Result<Verdi
     for manifest in OUTSIDE_MANIFESTS {
         let mut check = cargo(tools, &["check", "--locked", "--workspace", "--all-targets", "--manifest-path"]);
         check.arg(manifest).arg("--target-dir").arg(target);
-        // Use the same debug setting everywhere: builds with different profiles share nothing.
+        // Match the main workspace's `debug = false`, or cargo would compile the shared dependencies again.
         holds(step, check.env("CARGO_PROFILE_DEV_DEBUG", "false"))?;
     }
     Ok(Verdict::Holds)

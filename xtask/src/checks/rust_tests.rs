@@ -22,8 +22,8 @@ const LAYOUT_TESTS: [&str; 2] = ["layout::", "typescript::"];
 /// The options that run the slow tests, which are `#[ignore]`d, except those whose names start with `manual_`.
 const SLOW_TESTS: [&str; 3] = ["--ignored", "--skip", "manual_"];
 
-/// The tests whose libraries take long to compile. Their package is not a default member. Selected alone, it would get
-/// other features than the default members, and compile the simulator again.
+/// Cargo's arguments for the tests whose dependencies compile slowly. Their package is not a default member. With
+/// `--package` instead of `--workspace`, cargo would resolve other features and compile the simulator again.
 const WITH_HEAVY_LIBRARIES: [&str; 5] = ["test", "--workspace", "--exclude", WASM_CRATE, "--test=libraries"];
 
 const SHARD_OF_HEAVY_LIBRARIES: Shard = Shard::Two;
@@ -33,7 +33,7 @@ const SHARD_OF_HEAVY_LIBRARIES: Shard = Shard::Two;
 const CORE_ALONE: [&str; 3] =
     ["--package=raft-core", "--package=raft-tests-core", "--config=profile.dev.package.raft-core.opt-level=0"];
 
-/// A test program's options that print each test's time. They are unstable, so it needs `RUSTC_BOOTSTRAP`.
+/// Options that make a test binary print each test's time. They are unstable, so the binary needs `RUSTC_BOOTSTRAP`.
 const REPORT_TIME: [&str; 2] = ["-Zunstable-options", "--report-time"];
 
 /// Sets `RUSTC_BOOTSTRAP` for test programs, but not for the compiler.
@@ -41,7 +41,7 @@ const TIMED_RUNNER: &str = r#"target."cfg(unix)".runner=["env","RUSTC_BOOTSTRAP=
 
 const WASM_PACK_TEST: [&str; 4] = ["test", "--headless", "--chrome", WASM_CRATE];
 
-/// With the profile of `play`, the tests reuse its build of raft-sim.
+/// The wasm tests use the same cargo profile as `cargo xtask play`, so that they reuse its build of raft-sim.
 const WASM_PROFILE: [&str; 2] = ["--profile", "preview"];
 
 /// Compiles the tests, and also the command and the examples, which tests run.
@@ -174,7 +174,7 @@ mod tests {
     fn the_tests_with_heavy_libraries_reuse_the_compiled_simulator() {
         let (usual, heavy) = (libraries(&[]), libraries(&["--workspace", "--exclude", WASM_CRATE]));
         assert!(usual.iter().any(|(library, _)| library.starts_with("serde_json ")));
-        // Only the command uses regex, and these tests do not compile the command.
+        // regex may differ: only the program `raft-sim` uses it, which the tests with heavy libraries do not need.
         let changed: Vec<_> = usual.difference(&heavy).filter(|(library, _)| !library.starts_with("regex")).collect();
         assert!(changed.is_empty(), "add the features that differ to tests/Cargo.toml: {changed:?}");
     }

@@ -10,7 +10,8 @@ use std::path::{Path, PathBuf};
 pub(crate) enum Tier {
     /// Reads and compiles the sources, and runs no tests.
     Static,
-    /// The README's test command. It compiles the simulator only as `play` does, and uses the quick build of the site.
+    /// The quick tests, which a plain `cargo xtask test` runs. They compile the simulator only as `cargo xtask play`
+    /// does, and use a quick build of the site.
     First,
     /// All other tests. Uses the site as it is shipped.
     Slow,
@@ -23,7 +24,7 @@ impl Tier {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum Scope {
     All,
-    /// The slow tests that every shard runs, and one shard of the rest.
+    /// One CI run's share of the slow tests: a fixed set that every shard includes, and a third of the others.
     Shard(Shard),
     Crate(&'static str),
     /// A folder in [`FEATURE_FOLDERS`], or a prefix of test file names.
@@ -66,7 +67,8 @@ pub(crate) const CRATES: [&str; 11] = [
 /// Each subfolder is a feature of the page, and has its unit tests in `test/`.
 const FEATURE_FOLDERS: &str = "web/src/features";
 
-/// The features of the page, each with the name prefixes of its test files and folders outside its own folder.
+/// The page's features that `--feature` can select. Each has the name prefixes of its test files and test folders that
+/// lie outside the feature's own folder.
 pub(crate) const FEATURES: [(&str, &[&str]); 7] = [
     ("changes", &["change", "whatif"]),
     ("cluster", &["cluster"]),
@@ -77,7 +79,7 @@ pub(crate) const FEATURES: [(&str, &[&str]); 7] = [
     ("workshop", &["workshop"]),
 ];
 
-/// The test files of one runner.
+/// The test files that one test runner, such as pytest or Playwright, runs together.
 pub(super) struct Suite {
     folders: &'static [&'static str],
     /// Whether the suite also includes the folder `test/` of each feature.
@@ -90,11 +92,12 @@ pub(super) struct Suite {
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Division {
     QuickInFirstTier,
-    /// The first tier runs the quick files only on request, so every shard of the slow tier runs them.
+    /// Every shard of the slow tier also runs the files without `.slow.` in their name. The first tier runs those only
+    /// if `--only` or `--feature` selects them.
     QuickInSlowTier,
-    /// Each file counts as slow, whatever its name.
+    /// Every file counts as a slow test, even without `.slow.` in its name.
     AllSlow,
-    /// The runner divides the tests within each file.
+    /// Every file is passed to the test runner, which itself selects the quick or the slow tests within it.
     ByRunner,
 }
 

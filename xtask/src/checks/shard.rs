@@ -5,7 +5,7 @@
 use std::collections::BTreeSet;
 use std::fmt;
 
-/// A slow Rust test or test file is in the fixed part if its name has one of these prefixes. These tests cover
+/// Every shard runs the slow Rust tests and test files whose names have one of these prefixes. These tests cover
 /// compatibility with releases, and guards against untrusted input.
 const FIXED: [&str; 10] = [
     "releases",
@@ -35,8 +35,8 @@ impl Shard {
         Self::ALL.into_iter().find(|shard| shard.to_string() == name)
     }
 
-    /// Selects the fixed tests and every third of the rest. Tests with adjacent names often take equally long, so this
-    /// balances the shards.
+    /// Selects this shard's slow tests: those that match [`FIXED`], and every third of the rest. Tests with adjacent
+    /// names often take equally long, so this balances the shards.
     pub(super) fn select<T: Ord>(self, slow_tests: BTreeSet<T>, name: impl Fn(&T) -> &str) -> BTreeSet<T> {
         let is_fixed = |test: &T| FIXED.iter().any(|start| name(test).starts_with(start));
         let (mut selected, others): (BTreeSet<T>, _) = slow_tests.into_iter().partition(is_fixed);

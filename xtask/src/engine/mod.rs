@@ -81,7 +81,7 @@ pub(crate) fn build_starter(tools: &Tools) -> Result<PathBuf, Error> {
     let workspace = &tools.workspace;
     let folder = workspace.scratch().join("starter-pkg");
     Stamp::in_workspace(workspace, "starter-engine", &SOURCES, folder.clone()).make(|| {
-        // Use the preview's profile, so that the preview reuses the macros and most dependencies.
+        // Use the profile of `build_preview`, which runs next and can then reuse the macros and most dependencies.
         let mut cargo = cargo_rustc(workspace, &tools.wasm()?, "preview");
         cargo.args(own_crates_at_level("preview", 0)).args(["--features", SHARED_LIBRARY_FEATURES]);
         cargo.args(STARTER_MODULES.iter().flat_map(|module| ["--features", module.features]));
@@ -90,7 +90,8 @@ pub(crate) fn build_starter(tools: &Tools) -> Result<PathBuf, Error> {
     Ok(folder)
 }
 
-/// Runs `cargo`, which has the preview's profile, and writes its module into `folder` under the name of each module.
+/// Runs `cargo`, which must use the profile `preview`, to compile one WebAssembly module that stands in for all
+/// `modules`. Writes it into `folder` once under each of their names.
 fn build_combined(
     tools: &Tools,
     about: &str,
@@ -123,7 +124,7 @@ fn own_crates_at_level(profile: &str, level: u8) -> impl Iterator<Item = String>
     OWN_CRATES.iter().map(move |name| format!("--config=profile.{profile}.package.{name}.opt-level={level}"))
 }
 
-/// The file that cargo writes for a profile. Each module overwrites it.
+/// The .wasm file that cargo writes for a profile. Compiling any of the site's modules overwrites it.
 fn compiled(workspace: &Workspace, profile: &str) -> PathBuf {
     workspace.target().join(toolchain::WASM).join(profile).join("raft_wasm.wasm")
 }

@@ -20,7 +20,7 @@ pub(super) struct Module {
     pub(super) goal: Goal,
 }
 
-/// The purpose of a module's optimisation.
+/// What a WebAssembly module is optimised for.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Goal {
     /// Readers wait for this module before they see anything.
@@ -76,7 +76,7 @@ pub(super) const MODULES: [Module; 6] = [PLAYGROUND, FIGURE, LESSON, TRACE, HOST
 /// each third-party library.
 pub(super) const SHARED_LIBRARY_FEATURES: &str = "serde/default,serde_json/alloc";
 
-/// The features with which all modules share one build of our own crates. The linker drops unused code.
+/// With these features, all WebAssembly modules share one build of our own crates. The linker drops unused code.
 pub(super) const SHARED_SIMULATOR_FEATURES: &str = "raft-sim/figure,raft-sim/lesson";
 
 #[cfg(test)]
@@ -101,7 +101,7 @@ mod tests {
             builds.entry(library).or_default().insert(features);
         }
         assert!(builds.keys().any(|library| library.starts_with("raft-core ")));
-        // raft-sim only re-exports its crates, so compiling it again takes no time.
+        // raft-wasm differs per module by design. raft-sim may too: it only re-exports crates, so it compiles at once.
         let may_differ = |library: &str| library.starts_with("raft-wasm ") || library.starts_with("raft-sim ");
         builds.retain(|library, features| features.len() > 1 && !may_differ(library));
         assert!(builds.is_empty(), "add the features that differ to the shared ones: {builds:?}");

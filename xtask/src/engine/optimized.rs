@@ -27,7 +27,7 @@ pub(super) enum Effort {
 }
 
 impl Effort {
-    /// All modules have one profile, so that they share the compiled libraries, macros and build scripts.
+    /// The cargo profile. All WebAssembly modules use the same, to share compiled libraries, macros and build scripts.
     fn profile(self) -> &'static str {
         match self {
             Self::Full => "wasm",
@@ -43,7 +43,7 @@ pub(super) fn build(tools: &Tools, modules: &[Module], effort: Effort, folder: &
     let compile_all = move || {
         for module in modules {
             if sender.send((module, compile(tools, module, effort)?)).is_err() {
-                // `bind_all` has failed, and reports its own error.
+                // The receiver is gone because `bind_all` has failed. It reports its own error.
                 break;
             }
         }

@@ -18,11 +18,11 @@ pub(super) const BUILDING_HEADER: &str = "Raft-Playground-Building";
 /// Keeps the service worker from hiding a failed build behind its cached copy (web/src/storage/offline/answers.ts).
 const FAILED_HEADER: &str = "Raft-Playground-Build-Failed";
 
-/// A reduced page that a new checkout serves while its preview is first built. It is never rebuilt.
+/// A reduced page that `play` serves in a new checkout until a fuller build, the preview, is ready. Never rebuilt.
 pub(super) struct Starter {
     pub(super) folder: PathBuf,
     pub(super) built: OnceLock<()>,
-    /// Set when the preview takes over, or shows its failure.
+    /// Set if no starter is needed, or once the next build, the preview, has ended. Requests then go to later builds.
     pub(super) retired: OnceLock<()>,
 }
 
@@ -31,8 +31,8 @@ impl Starter {
         Self { folder, built: OnceLock::new(), retired: OnceLock::new() }
     }
 
-    /// Answers from the starter, or returns `None` to leave the request to the later builds. Those must not start
-    /// before the starter is built, because the preview's module is compiled to the same file.
+    /// Answers from the starter, the reduced first page, or returns `None` to leave the request to the fuller builds.
+    /// Those must not start before the starter is built, because cargo compiles their WebAssembly to the same file.
     fn answer(&self, name: &str, request: &Request) -> Option<Response> {
         if self.retired.get().is_some() {
             return if name.starts_with(site::LATE) { found(&self.folder, request) } else { None };
@@ -91,7 +91,7 @@ impl Answer for Builds {
 
 impl Builds {
     fn go_file(&self, file: &str, request: &Request) -> Response {
-        // The page asks for the other files only after it has the manifest.
+        // Only the manifest triggers the build of Go's compiler: the page requests the other files after it has that.
         match if file == go::MANIFEST { self.go.request() } else { Status::Ready } {
             Status::Ready => file_of(&self.dist, request),
             Status::Building => being_built(),
@@ -101,12 +101,12 @@ impl Builds {
 }
 
 /// Whether the client retries this file after a 503, as pages and wasm loaders do. A browser does not retry a script,
-/// so that answer must wait for the build.
+/// so a request for one must block until the build ends.
 fn can_ask_again(name: &str) -> bool {
     name.is_empty() || ["/", ".html", ".txt", ".wasm"].iter().any(|end| name.ends_with(end))
 }
 
-/// Whether the file is the classic script, the widget or the single-file page. A preview lacks these.
+/// Whether the file is a self-contained bundle (non-module script, widget, single-file page). Previews lack these.
 fn is_self_contained(name: &str) -> bool {
     let is_element = name.starts_with("raft-playground.") || name.starts_with("raft-figure.");
     is_element && [".html", ".iife.js", ".widget.js"].iter().any(|end| name.ends_with(end))

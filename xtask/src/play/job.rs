@@ -15,7 +15,7 @@ enum State {
     #[default]
     Idle,
     Running,
-    /// The error is reported once. The next request builds again, because the cause may have been fixed.
+    /// The build failed. The error is reported once. The next request builds again, as the cause may have been fixed.
     Failed(Error),
 }
 

@@ -101,7 +101,7 @@ fn a_new_checkout_serves_the_starter_while_all_else_waits() {
     play.builds.starter.retired.set(()).unwrap();
     assert!(play.get("/").ends_with("\npreview"));
     finish(&play.builds.site, &play.site);
-    // A page that was opened from the starter still gets its own files.
+    // A tab that still shows the starter page gets that build's files, although newer builds are ready.
     for file in ["/lesson-CCCC3333.js", "/late/raft_wasm_trace_bg.wasm", "/late/raft_wasm_trace.js"] {
         assert!(play.get(file).ends_with("\nstarter"), "{file}");
     }
@@ -119,7 +119,7 @@ fn the_preview_is_served_until_the_complete_site_is_built() {
     finish(&play.builds.site, &play.site);
     assert!(play.get("/").ends_with("\nsite"));
     assert!(play.get("/raft-playground.lessons.html").ends_with("\nsite"));
-    // A page that was opened from the preview still gets its lazy chunks.
+    // A tab that still shows the preview gets that build's lazily loaded scripts, although the full site is ready.
     assert!(play.get("/late-AAAA1111.js").ends_with("\npreview"));
     assert!(play.get("/late-BBBB2222.js").starts_with("404"));
 }

@@ -34,8 +34,8 @@ pub(super) struct Download {
     pub(super) bytes_max: u64,
 }
 
-/// Every download with its limit. The first load's limit is a promise to readers. Each other limit is a round number
-/// about 15 % above the size at the time it was set.
+/// Every download with its size limit. The limit for the page's first load is promised to users. Each other limit is a
+/// round number about 15 % above the size at the time it was set.
 pub(super) fn downloads(dist: &Path, files: &[Weight]) -> Result<Vec<Download>, Error> {
     let site = Site { dist, files };
     let first_load = site.first_load()?;
@@ -62,7 +62,7 @@ struct Site<'a> {
 }
 
 impl Site<'_> {
-    /// The file whose name begins with `start`. A module's name continues with a hash.
+    /// The file whose name begins with `start`. Only a prefix is known, because a .wasm file's name contains a hash.
     fn file(&self, start: &str) -> Result<&Weight, Error> {
         self.files.iter().find(|file| file.name.starts_with(start)).ok_or_else(|| self.lacks(start))
     }
@@ -108,7 +108,7 @@ impl Site<'_> {
     }
 }
 
-/// Measures every module and script of the site, and the other files that belong to a download.
+/// Measures every WebAssembly module and script of the site, and the other files that count towards a size limit.
 pub(super) fn weigh_files(dist: &Path) -> Result<Vec<Weight>, Error> {
     let mut paths = BTreeSet::new();
     find(dist, &mut paths)?;

@@ -15,9 +15,9 @@ use crate::shared::output::{counted, escape};
 
 /// The maximum number of leader changes that are explained without `--why`.
 const EXPLAINED_MAX: usize = 10;
-/// The maximum number of log lines quoted under each heading below the table, without `--why`.
+/// Without `--why`, each section below the table of leaderships quotes at most this many log lines.
 const QUOTED_MAX: usize = 6;
-/// The maximum number of warnings quoted above the table.
+/// The maximum number of the logs' most frequent warnings that are quoted above the table of leaderships.
 const FREQUENT_MAX: usize = 5;
 /// A shortened quote keeps this many characters at each end.
 const END_CHARS: usize = 75;
@@ -34,7 +34,8 @@ impl<'a> Table<'a> {
         Self { trace, files, table: trace.leadership_table() }
     }
 
-    /// Writes the headline, warnings, table and reasons. Without `all_reasons`, only the longest outages are explained.
+    /// Writes the table of leaderships, with a headline and the logs' warnings above it, and the reasons for leader
+    /// changes below. Without `all_reasons`, only the changes with the longest outages are explained.
     pub(crate) fn write(&self, all_reasons: bool, out: &mut impl Write) -> io::Result<()> {
         writeln!(out, "{}", self.headline())?;
         for &server in &self.table.unordered {

@@ -43,7 +43,7 @@ struct ZonedClock {
     has_times: bool,
 }
 
-/// A [`Place`] with its time formatted as text.
+/// An event's position in the trace and in the input files, with its time formatted as text.
 #[derive(Serialize)]
 struct Moment {
     #[serde(flatten)]
@@ -52,7 +52,7 @@ struct Moment {
     has_time: bool,
 }
 
-/// A [`Bound`] with the times of its two log lines formatted as text.
+/// A lower or upper bound on a duration: the time between two log lines.
 #[derive(Serialize)]
 struct Between {
     us: u64,

@@ -53,7 +53,7 @@ const LISTED_MAX: usize = 20;
 /// The result as a line of JSON.
 #[derive(Serialize)]
 struct Outcome<'a> {
-    /// Only says whether a violation was found. It is kept for existing scripts; `conclusion` is more precise.
+    /// "violated" or "holds", even if nothing could be checked. Existing scripts read it; `conclusion` is more precise.
     verdict: &'static str,
     conclusion: Conclusion,
     lines: u64,
@@ -73,7 +73,7 @@ struct Outcome<'a> {
     runs: u32,
     names: &'a [String],
     member_names: &'a [Option<String>],
-    /// The input files. The field `file` of a source is an index into this list.
+    /// The input files. Wherever this JSON refers to an input line, its field `file` is an index into this list.
     files: Vec<String>,
     clock_corrections_us: &'a [i64],
     run_names: &'a [String],
@@ -113,7 +113,7 @@ struct Evidence<'a> {
     #[serde(flatten)]
     source: Source,
     violation: &'a Violation,
-    /// The line number of each source in `related`.
+    /// The line numbers of the input lines in `related`, without their files.
     lines: Vec<u32>,
     related: Vec<Source>,
     doubt: Option<Gap>,

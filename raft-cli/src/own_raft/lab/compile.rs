@@ -11,8 +11,8 @@ use crate::shared::error::Error;
 use crate::shared::output::{note, stderr};
 use crate::shared::require::require;
 
-/// The levels to which overlay/main.go can adapt a lab, highest first. Each has the warning to print if the tests
-/// compile only at a lower level.
+/// The levels to which overlay/main.go can instrument a Go lab's code, from most to least. Each has the warning to
+/// print if the tests compile only at a later level.
 const LEVELS: [(&str, &str); 3] = [
     ("traced", "The tests do not compile with tracing, so they run without it"),
     ("timed", "The tests do not compile with interruptible loops, so a loop that never waits stops the clock"),
@@ -58,7 +58,7 @@ impl Go {
                 levels[..tried].iter().for_each(|(_, loss)| note!("{loss}"));
                 return Ok(());
             }
-            // Keep only the latest errors: the last level changes the lab least, so its errors are the lab's own.
+            // Keep only the last attempt's errors. It changes the user's code least, so they are the user's own.
             errors = [output.stderr, output.stdout].concat();
             if output.status.success() || folder.join("tests.json").is_file() {
                 break;
@@ -93,7 +93,7 @@ fn capture(folder: &Path, overlay: &Path, arguments: &[String]) -> Result<Output
     let mut go = Command::new("go");
     go.args(["test", "-trimpath", "-vet=off", "-exec", &format!("node \"{}\"", folder.join("capture.mjs").display())]);
     go.arg("-overlay").arg(overlay).args(arguments).envs([("GOOS", "js"), ("GOARCH", "wasm")]);
-    // The overlay turns a lab without go.mod into a module.
+    // If the user's code has no go.mod, the `-overlay` file adds one, so Go must run in module mode.
     if fs::read_to_string(overlay).is_ok_and(|text| text.contains("go.mod\":")) {
         go.env("GO111MODULE", "on");
     }

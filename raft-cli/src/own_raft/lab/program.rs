@@ -76,7 +76,7 @@ impl Program {
         let mut group = ProcessGroup::spawn(&mut node).map_err(&failed)?;
         let status = loop {
             let status = group.leader.try_wait().map_err(&failed)?;
-            // On Windows, Ctrl+C also ends the child. Sleep before the check, so that `interrupted()` is set by then.
+            // On Windows, Ctrl+C also ends the child. Sleep, so that `is_stopped` can tell that from a failure.
             std::thread::sleep(Duration::from_millis(10));
             if is_stopped() {
                 return Ok(None);

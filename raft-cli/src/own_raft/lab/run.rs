@@ -16,7 +16,7 @@ use crate::shared::error::Error;
 use crate::shared::output::{escape, note};
 use crate::shared::output_file::{Kind, OutputFile};
 
-/// The prefixes of the lines that the Go code in added/ prints.
+/// The prefixes of the lines that our own Go code (in added/) prints among the output of the user's tests.
 const LIMIT_PREFIX: &str = "raft-sim lab: ";
 const TRACED_PREFIX: &str = "raft-sim traces ";
 const UNTRACED_PREFIX: &str = "raft-sim does not trace: ";
@@ -108,7 +108,7 @@ pub(super) fn check_outputs(args: &Lab) -> Result<(), Error> {
     }
     match open_kept(&kept_path(args, args.seed, "log"), "log") {
         Err(error) if args.keep => return Err(error),
-        // Only warn: runs that pass write nothing, so a lab in a read-only folder can still be tested.
+        // Only warn: runs that pass write nothing, so code in a read-only folder can still be tested.
         Err(error) => note!("warning: failed runs cannot be kept; choose another folder with --out. {error}"),
         Ok(_) => {}
     }
@@ -119,12 +119,12 @@ pub(super) fn run_and_check(args: &Lab, program: &Program, seed: u32, stop: &Ato
     let Some(exit) = program.run(seed, args.stall_seconds, stop)? else { return Ok(None) };
     let mut output = TestOutput::read(&program.file(seed, "log"))?;
     let path = program.file(seed, "jsonl");
-    // The overlay's tracer omits tests that it cannot trace, so the file may be empty.
+    // The tracing code that we add to the user's tests omits tests that it cannot trace, so the file may be empty.
     if output.is_traced_by_overlay && fs::metadata(&path).is_ok_and(|file| file.len() == 0) {
         drop(fs::remove_file(&path));
     }
     let mut trace = if path.is_file() { violations(&path).transpose() } else { None };
-    // An invalid trace from the overlay's tracer is not the user's fault, so it must not change the verdict.
+    // If our added tracing code wrote an invalid trace, that is not the user's fault and must not change the verdict.
     if let (true, Some(Err(error))) = (output.is_traced_by_overlay, &trace) {
         output.untraced.insert(0, format!("the recorded states cannot be checked ({error})"));
         trace = None;
@@ -147,7 +147,7 @@ pub(super) fn run_and_check(args: &Lab, program: &Program, seed: u32, stop: &Ato
     Ok(Some(run))
 }
 
-/// Copies a file or a folder. Returns whether any file was copied.
+/// Copies a file or a folder, and returns whether any file was copied. `extension` decides what may be overwritten.
 fn copy(from: &Path, to: &Path, extension: &str) -> Result<bool, Error> {
     if from.is_dir() {
         return fs::read_dir(from).map_err(in_file(from))?.try_fold(false, |any, entry| {
@@ -216,7 +216,7 @@ impl TestOutput {
         match (exit.limit, self.limit) {
             _ if exit.passed => Tests::Passed,
             (Some(limit), None) if failures.is_empty() => Tests::Limited(limit),
-            // The run hit the limit only after these tests had failed, so the limit cannot have caused the failures.
+            // A limit of `raft-sim lab` stopped the run only after these tests had failed, so it did not cause that.
             (Some(_), None) => Tests::Failed(failures),
             (_, Some(limit)) if failures.is_empty() => Tests::Limited(limit),
             (_, Some(limit)) => Tests::Limited(format!("{limit}; this may be the cause of {failures}")),

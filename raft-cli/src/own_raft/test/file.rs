@@ -14,7 +14,7 @@ use super::protocol::Connection;
 use crate::shared::error::Error;
 use crate::shared::{load, node_script};
 
-/// Built from web/src/build/runner.ts.
+/// The Node.js script that runs the user's Raft in a sandboxed interpreter. Built from web/src/build/runner.ts.
 pub(crate) const RUNNER: &str = "raft-runner.mjs";
 
 pub(super) struct SourceFile {
@@ -39,7 +39,7 @@ struct Refusal {
 }
 
 impl Problem {
-    /// The problem for an interpreter that hangs or has exited. It can hang in a built-in, as in `7**(10**7)`.
+    /// Reports that the interpreter of the user's code hangs or has exited. It can hang in a built-in: `7**(10**7)`.
     pub(crate) fn stopped(error: &ProgramError) -> Self {
         let why = error.to_string();
         let text = format!("The interpreter hangs or has ended: {}", why.lines().next().unwrap_or_default());
@@ -68,7 +68,7 @@ impl SourceFile {
     pub(super) fn start(&self, patience: Duration, hooks: bool) -> Result<Connection, NoResult> {
         let mut process = Process::start(&self.runner, patience)?;
         let request = json!({"language": self.language, "hooks": hooks}).to_string();
-        // The first answer shows that the runner works, so a later hang is the fault of the tested code.
+        // The interpreter answers before it gets the user's code, so a later hang is the fault of that code.
         let ready = process.exchange(&request)?;
         let loaded = process.exchange(&json!({"source": self.source}).to_string());
         match serde_json::from_str(&loaded.map_err(|error| NoResult::Code(Problem::stopped(&error)))?) {

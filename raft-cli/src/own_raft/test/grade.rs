@@ -136,13 +136,13 @@ impl Grade {
             None => writeln!(out, "Schedule {seed} fails. The faults and commands that it needs: {inputs}")?,
         }
         write_inputs(&story(&finding.failure), SENTENCES_SHOWN, out)?;
-        // A mark points to a step of the tested code. If its clue says that the step may be correct, it is no cause.
+        // A mark points to a handler call in the tested code. Blame no call whose clue says that it may be correct.
         let is_at_cause =
             |mark: &Mark| mark.kind == MarkKind::Failure || mark.clue.as_ref().is_none_or(StepClue::is_cause);
         let step_of =
             |kind| marks.iter().find(|mark| mark.kind == kind && is_at_cause(mark)).and_then(|mark| self.step(mark));
         finding.write_run(|kind| step_of(kind).unwrap_or_default(), out)?;
-        // A stall may have no known cause, but still a related step that is worth showing.
+        // If no handler call can be blamed, as after some stalls, a related call may still be worth showing.
         let typical = marks
             .iter()
             .find(|mark| mark.kind == MarkKind::Cause && (failed.cause_text.is_none() || !is_at_cause(mark)));
@@ -161,7 +161,7 @@ impl Grade {
         Ok(writeln!(out)?)
     }
 
-    /// Describes where a step ran, such as ", in onTimer of S2 (raft.js:118)".
+    /// Names the handler call that a mark points to, such as ", in onTimer of S2 (raft.js:118)".
     fn step(&self, Mark { server, line, step, .. }: &Mark) -> Option<String> {
         let handler = step.as_ref().map(|step| format!(", in {} of {server}", escape(&step.handler)));
         let line = line.map(|line| format!(" ({})", self.place(line)));

@@ -5,8 +5,8 @@ use raft_sim::hosted::{Failure, HARM_RUNS, Search};
 use super::pool::Pool;
 use crate::shared::interrupt::interrupted;
 
-/// Adds the result of the harm search to `failure`. If the program breaks during the search, the failure is kept. With
-/// `--harm`, the harmful run's trace replaces the failure's trace.
+/// Searches for a run in which `failure` leads to harm, such as a lost write, and stores the result in `failure`.
+/// Errors of the tested program are ignored. With `--harm`, the harmful run's trace replaces the failure's trace.
 pub(super) fn with_harm(pool: &Pool<'_>, search: &Search, mut failure: Failure) -> Failure {
     // Existing scripts read the JSON field `harm`, so `--json` runs the search too.
     if !(pool.args.harm || pool.args.json) || interrupted() {

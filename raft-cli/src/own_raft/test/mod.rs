@@ -119,7 +119,7 @@ fn keep_trace(args: &Test, file: OutputFile, failure: &Failure, out: &mut impl W
 /// Whether `raft-sim test` wrote this trace header. No field names that command, so the whole header is compared.
 pub(crate) fn is_own_header(header: &Value) -> bool {
     let Some(servers) = header["servers"].as_u64().and_then(|servers| servers.try_into().ok()) else { return false };
-    // The header of a stage's trace equals the header of a random search with `checks_disks`, so two cases suffice.
+    // `--stage` needs no case of its own: it writes the same header as a random search with `checks_disks`.
     [false, true].into_iter().any(|checks_disks| {
         let own = Cluster { servers, profile: Profile::General, checks_disks }.header().to_json();
         serde_json::from_str(&own).is_ok_and(|own: Value| own == *header)

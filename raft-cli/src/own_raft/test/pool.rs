@@ -15,7 +15,7 @@ use crate::shared::interrupt::interrupted;
 pub(super) struct Pool<'a> {
     pub(super) args: &'a Test,
     pub(super) file: Option<SourceFile>,
-    /// The copies that no thread is using.
+    /// The running copies of the tested program that no thread is using.
     idle: Mutex<Vec<Connection>>,
 }
 
@@ -64,7 +64,7 @@ impl<'a> Pool<'a> {
         Ok(result)
     }
 
-    /// Starts a copy outside the pool. With `hooks`, the interpreter of a tested file reports source line numbers.
+    /// Starts the tested program outside the pool. With `hooks`, a JavaScript or Python file reports its line numbers.
     pub(super) fn start(&self, hooks: bool) -> Result<Connection, NoResult> {
         match &self.file {
             Some(file) => file.start(self.patience(), hooks),
@@ -80,8 +80,8 @@ impl<'a> Pool<'a> {
         Duration::from_millis(self.args.step_timeout)
     }
 
-    /// Replays `failure` and returns the end of the program's standard error. It uses a new process, because a pooled
-    /// one has output of other schedules. Returns nothing for a tested file, or if the replay does not fail alike.
+    /// Replays `failure` in a new process, as a pooled one has output of other runs. Returns the end of its standard
+    /// error, or nothing for a JavaScript or Python file, or if the replay does not fail in the same way.
     pub(super) fn stderr_at(&self, search: &Search, failure: &Failure) -> Vec<String> {
         let repeat = || {
             let process = self.start_process().ok()?;

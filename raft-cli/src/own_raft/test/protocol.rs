@@ -61,7 +61,7 @@ impl Connection {
     }
 }
 
-/// The general protocol.
+/// Drives a program that speaks the general protocol, as opposed to the handler protocol (docs/any-language.md).
 impl Program for Process {
     fn step(&mut self, server: ServerId, now: Time, command: Command<'_>) -> Result<Report, ProgramError> {
         ask(self, server, now, command).and_then(|answer| report_in(self, &answer))

@@ -19,7 +19,7 @@ const INPUTS_SHOWN: usize = 30;
 pub(super) struct Finding {
     #[serde(flatten)]
     pub(super) failure: Failure,
-    /// Whether the schedule failed again in a replay.
+    /// Whether the failure occurred again when its inputs were replayed.
     pub(super) repeats: bool,
     /// The last lines of the program's standard error in a replay of the failure.
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -29,7 +29,7 @@ pub(super) struct Finding {
 #[derive(Serialize)]
 pub(super) struct Summary {
     search: Search,
-    /// The number of schedules without a finding of a new kind.
+    /// The number of random runs that passed. With `--keep-going`, failures of a kind already reported are ignored.
     pub(super) passed: u64,
     pub(super) coverage: Coverage,
     pub(super) findings: Vec<Finding>,
@@ -47,7 +47,7 @@ impl Finding {
         Ok(writeln!(out)?)
     }
 
-    /// Writes the likely cause and the failure. `place` returns the source location that follows each timestamp.
+    /// Writes the likely cause and the failure, each with its time. `place` returns the source location of either.
     pub(super) fn write_run(&self, place: impl Fn(MarkKind) -> String, out: &mut impl Write) -> Result<(), Error> {
         let Failure { at, symptom, .. } = &self.failure;
         if let Some((at, cause)) = self.failure.likely_cause() {

@@ -32,7 +32,7 @@ pub(super) fn run(args: &Test, pool: &Pool<'_>, out: &mut impl Write) -> Result<
     let mut summary = Summary::new(&search);
     let first_seed = u64::from(args.seed.unwrap_or(0));
     let end_seed = first_seed + args.schedules.unwrap_or(SCHEDULES);
-    // With `--keep-going`, a failed schedule runs again with that kind of failure ignored, as it may hide another kind.
+    // With `--keep-going`, a failed seed runs again with that kind of failure ignored, as it may hide another kind.
     while let Some(failure) = first_failure(pool, &search, first_seed + summary.passed..end_seed, &mut summary)? {
         let _progress = Progress::waiting("Shortening a failed schedule");
         let shorter = pool.with(|program| search.shorten(program, &failure, &mut |_| {}))?;

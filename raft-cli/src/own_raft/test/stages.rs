@@ -68,7 +68,7 @@ pub(super) fn run(args: &Test, pool: &Pool<'_>, out: &mut impl Write) -> Result<
     Ok((verdict, grade.failure.map(|failed| failed.finding.failure)))
 }
 
-/// Runs a stage's tests on all threads. The first call measures the program's timing and stores it in `measured`.
+/// Runs a stage's tests on all threads. The first call measures the program's election timeout into `measured`.
 fn first_failure(
     pool: &Pool<'_>,
     measured: &mut Option<Workshop>,

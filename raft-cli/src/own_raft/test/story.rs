@@ -18,7 +18,7 @@ const SERVERS: u32 = 5;
 /// One sentence, which can cover several inputs with the same `template`.
 struct Sentence {
     at_us: u64,
-    /// The text, with `{}` in place of the subjects.
+    /// The sentence's text, with `{}` where the list of `subjects` goes.
     template: String,
     subjects: Vec<String>,
     /// The number of messages that the sentence covers, or 0 if its inputs do not act on messages.
@@ -70,8 +70,8 @@ fn input_sentences(failure: &Failure) -> Vec<Sentence> {
     let sent = events::<Sent>(failure).map(|it| (it.message, it)).collect();
     let mut sentences: Vec<Sentence> = Vec::new();
     for new in failure.schedule.inputs.iter().map(|timed| sentence(timed, &sent)) {
-        // Heartbeats are too many to list. So while consecutive inputs act on messages, an input that an earlier
-        // sentence already describes only raises that sentence's count.
+        // Inputs that hold, drop or release heartbeats are too many to list. So within a series of inputs on messages,
+        // one that an earlier sentence already describes only raises that sentence's count.
         let mut about_messages = sentences.iter_mut().rev().take_while(|old| old.messages > 0);
         if let Some(old) = about_messages.find(|old| old.includes(&new)) {
             old.messages += new.messages;
@@ -121,7 +121,7 @@ fn message_of<'a>(action: &Action, sent: &'a BTreeMap<u64, Sent>) -> Option<(&'s
     Some((verb, sent.get(message)?))
 }
 
-/// The sentence template and the subject for an input, or `None` for inputs that the stages do not use.
+/// A sentence that narrates an input, and the server for its `{}`, if any. `None` for inputs that no stage uses.
 fn words(action: &Action) -> Option<(String, Option<String>)> {
     let of = |template: &str, server: &ServerId| (template.to_owned(), Some(server.to_string()));
     let plain = |sentence: &str| (sentence.to_owned(), None);

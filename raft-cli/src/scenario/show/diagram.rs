@@ -57,7 +57,7 @@ pub(super) enum End {
     Arrived,
     /// Dropped, for example at random or because the receiver was down.
     Lost,
-    /// Stopped by a wall or a cut link.
+    /// Stopped by a network partition or a cut link.
     Blocked,
 }
 
@@ -176,7 +176,7 @@ const fn role_after(event: &Event) -> Option<RoleName> {
     }
 }
 
-/// Whether a decision is worth drawing. Timer resets, empty appends and routine bookkeeping are not.
+/// Whether a server's event gets a row in the diagram. Timer resets, empty appends and routine bookkeeping do not.
 pub(super) const fn changes_something(event: &Event) -> bool {
     !matches!(
         event,
@@ -191,7 +191,7 @@ pub(super) const fn changes_something(event: &Event) -> bool {
     )
 }
 
-/// Whether a decision makes the message that caused it worth drawing, even if the decision itself is not drawn.
+/// Whether a server's event makes the message that caused it worth drawing, even if the event itself is not drawn.
 const fn shows_an_effect(event: &Event) -> bool {
     changes_something(event) || matches!(event, Event::FollowerMatches { .. })
 }

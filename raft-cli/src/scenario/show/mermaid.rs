@@ -49,7 +49,7 @@ fn lanes(row: &Row) -> Vec<Lane> {
     }
 }
 
-/// The name of a lane. Clients 0 and 1 share a name, because both send the user's own requests.
+/// A participant's name in the diagram. Clients 0 and 1 share one, because both send the user's own requests.
 fn name(lane: Lane) -> String {
     match lane {
         Lane::Client(0 | 1) => "Client".into(),

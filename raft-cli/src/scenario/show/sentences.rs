@@ -6,7 +6,7 @@ use raft_sim::{EventKind, Input, ReadError, Retry};
 use super::sequence::Lane;
 use crate::scenario::run::milliseconds;
 
-/// Describes a server's decision. Frequent decisions get a shorter text than their `Display` form.
+/// Describes an event at a server. Frequent events get a shorter text than their `Display` form.
 pub(super) fn decision(event: &Event) -> String {
     match *event {
         Event::ElectionTimedOut { .. } => "timed out".into(),

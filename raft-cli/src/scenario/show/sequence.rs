@@ -40,7 +40,7 @@ pub(super) struct Row {
     pub(super) request: Option<u64>,
 }
 
-/// Runs `world` until `step` returns false, and returns the rows from `from_us` on.
+/// Runs `world` until `step` returns false, and returns the diagram's arrows and notes from time `from_us` on.
 pub(super) fn rows(world: &mut World, from_us: u64, all: bool, step: impl Fn(&mut World) -> bool) -> Vec<Row> {
     let (mut sequence, mut seen) = (Sequence::default(), 0);
     loop {
@@ -63,9 +63,9 @@ struct Sequence {
     rows: Vec<Row>,
     /// The record numbers of AppendEntries and their replies that have had no effect so far. Most are heartbeats.
     idle: BTreeSet<u64>,
-    /// Maps the number of each record that a message delivery caused to the number of that delivery.
+    /// Maps each event record that a message delivery caused to the record of that delivery, both by number.
     arrivals: BTreeMap<u64, u64>,
-    /// The record number of the latest request, by sender, receiver and message name.
+    /// The number of the event record that delivered the latest request, by sender, receiver and message name.
     requests: BTreeMap<(Lane, Lane, &'static str), u64>,
     /// Maps each reply in flight to the record number of its request's delivery.
     replies: BTreeMap<u64, u64>,
@@ -75,13 +75,13 @@ const CLIENT_REQUEST: &str = "request";
 const READ_INDEX: &str = "ReadIndex";
 
 impl Sequence {
-    /// Adds the row for a record. Without `all`, records that change nothing get no row.
+    /// Adds the arrow or note for an event record. Without `all`, events that change nothing are left out.
     fn add(&mut self, record: &Record, all: bool) {
         let arrival = record.cause.and_then(|cause| self.arrivals.get(&cause)).copied();
         self.arrivals.extend(arrival.map(|arrival| (record.number, arrival)));
         match &record.happening {
             EventKind::Sent { label } | EventKind::Duplicated { label, .. } => {
-                // A ReadIndex reply is caused by a later round of heartbeats, so its request must be looked up by name.
+                // Heartbeat replies cause a ReadIndex reply, so `arrival` is not its request. Look that up by name.
                 let asked = (Lane::Server(label.to), Lane::Server(label.from), READ_INDEX);
                 let request =
                     if label.name.starts_with(READ_INDEX) { self.requests.get(&asked).copied() } else { arrival };
@@ -105,7 +105,7 @@ impl Sequence {
                 }
             }
             other => {
-                // A refused message gets a note, so its arrow must be kept.
+                // The diagram gets a note about the refusal, so it must also keep the arrow of the refused message.
                 if let (EventKind::Refused { .. }, Some(arrival)) = (other, arrival) {
                     self.idle.remove(&arrival);
                 }
@@ -176,7 +176,7 @@ impl Sequence {
     }
 }
 
-/// Removes the replies whose requests are not among the rows.
+/// Removes each reply's arrow if the diagram does not show its request.
 pub(super) fn without_lone_replies(mut rows: Vec<Row>) -> Vec<Row> {
     let shown: BTreeSet<_> = rows.iter().map(|row| row.number).collect();
     rows.retain(|row| row.request.is_none_or(|request| shown.contains(&request)));

@@ -41,7 +41,7 @@ struct Exploration<'a> {
     search: Search,
     name: String,
     experiment: Experiment,
-    /// The `search` fields of old result lines that are already known to match this experiment.
+    /// The flags (field `search`) of results from version 0.1.3 or earlier that are known to match this search.
     accepted_names: BTreeSet<String>,
     stored: Coverage,
     sum: Sum,
@@ -194,7 +194,7 @@ fn invalid(why: ScenarioError) -> Error {
     Error::Scenario(why.to_string())
 }
 
-/// Shrinks the findings, and returns the shortest that can be replayed as a timed scenario.
+/// Shrinks the runs in `found`, and returns the shortest that can be replayed as a timed scenario.
 pub(crate) fn shortest_story(search: &Search, found: &[Found]) -> Result<Option<Counterexample>, ScenarioError> {
     let mut all: Vec<Shrunk> = found.iter().map(|found| search.shrink(found)).collect::<Result<_, _>>()?;
     all.sort_by_key(|shrunk| shrunk.actions.len());

@@ -72,7 +72,7 @@ impl Settings {
             .with("shares", list([swarm, weighted, macros, priorities, coverage])))
     }
 
-    /// The field `search` of a line: the flags as they were given, with `-` for a default.
+    /// The text for the field `search` of a stored result: the flags as they were given, with `-` for a default.
     pub(super) fn name(&self) -> String {
         let rules = self.rules_off.iter().map(|rule| rule.name()).collect::<Vec<_>>().join("+");
         let or = |number: Option<u32>| number.map_or_else(|| "-".to_owned(), |number| number.to_string());
@@ -86,7 +86,7 @@ impl Settings {
         )
     }
 
-    /// The inverse of [`Self::name`]. Lines up to version 0.1.3 have no other record of their settings.
+    /// The inverse of [`Self::name`]. Results from version 0.1.3 or earlier have no other record of their settings.
     pub(super) fn from_name(name: &str) -> Option<Self> {
         let (flags, goal) = name.split_once(", goal ").unwrap_or((name, "violation"));
         let [seed, on, servers, spares, actions, shares, rules] = flags.split(", ").collect::<Vec<_>>()[..] else {
@@ -103,7 +103,7 @@ impl Settings {
             rules_off: rules.strip_prefix("without ")?.split('+').flat_map(rule).collect(),
             goal: goal.parse().ok()?,
         };
-        // A part that failed to parse has become a default, so the round trip gives a different name.
+        // A value that failed to parse has silently become a default. Detect that by formatting the settings again.
         (settings.name() == name).then_some(settings)
     }
 }

@@ -13,7 +13,8 @@ pub(crate) struct Coverage {
     fingerprints: BTreeMap<u64, String>,
     /// The seed or epoch ranges that the results were planned to cover.
     planned: BTreeSet<[u64; 2]>,
-    /// The span of seeds or epochs in each old file that records no planned range. Holes in it reveal a missing shard.
+    /// The span of seeds or epochs in each file from version 0.1.3 or earlier, which stores no planned range. A number
+    /// that is missing within a span reveals a missing shard.
     old_spans: BTreeMap<PathBuf, [u64; 2]>,
 }
 

@@ -21,12 +21,12 @@ pub(crate) trait Stored: DeserializeOwned {
     const UNIT: &str;
     /// The command that merges lines of this type.
     const MERGE: &str;
-    /// The information that lines up to version 0.1.3 lack, for use in a notice.
+    /// What version 0.1.3 and earlier did not store in a result. It completes a notice: "… which did not record".
     const UNRECORDED: &str;
 
     /// The seed or epoch of this result.
     fn number(&self) -> u64;
-    /// A text that is equal whenever the same work is repeated.
+    /// A digest of the result. Running the same seed or epoch again with the same settings gives the same digest.
     fn fingerprint(&self) -> String;
     /// The start and end of the range that all shards were planned to cover together. `None` up to version 0.1.3.
     fn range(&self) -> Option<[u64; 2]>;

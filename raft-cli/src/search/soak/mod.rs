@@ -64,7 +64,7 @@ impl Soak {
     }
 }
 
-/// The default stays at version 1, so that the same arguments give the same experiment as in earlier releases.
+/// A notice about the default of `--scenario-version`. That stays 1, so that a seed gives the same run as before.
 const DEFAULT_VERSION_NOTE: &str =
     "These runs have scenario version 1. To test the behaviour that raft-node uses, add --scenario-version 4.";
 
@@ -95,7 +95,7 @@ pub(crate) fn plan() -> impl TypedValueParser<Value = Plan> {
         .map(|name| Plan::ALL.iter().copied().find(|plan| plan.name() == name).unwrap_or(Plan::Calm))
 }
 
-/// The number of results from version 0.1.3 or earlier that are run again, to verify them before a soak resumes.
+/// Before a soak resumes, at most this many results of version 0.1.3 or earlier are run again to verify their settings.
 const REPEATED_MAX: usize = 8;
 const RESUME_REMEDY: &str = "Use the same settings and version, or another file for --out";
 
@@ -152,7 +152,7 @@ fn run_planned(plan: Plan, planned: &Planned) -> Outcome {
     }
 }
 
-/// Adds the settings that select the scenario of a seed.
+/// Adds to `experiment` the settings that, together with a seed, determine the generated scenario.
 fn with_faults(experiment: Experiment, plan: &str, duration_us: u64, scenario_version: u32) -> Experiment {
     let duration = if duration_us.is_multiple_of(1_000_000) {
         format!("{}s", duration_us / 1_000_000)
@@ -185,10 +185,10 @@ fn resume(path: &Path, args: &Soak, experiment: &Experiment) -> Result<(Sum, Cov
     Ok((sum, stored))
 }
 
-/// Repeats an old result's seed and compares fingerprints, because old results do not record their disabled rules. A
-/// rule that changes none of the repeated runs goes unnoticed. `merge` makes no such check.
+/// Runs the seed of a result from version 0.1.3 or earlier again, because such results do not record their disabled
+/// rules. Fails if the run differs. A rule that does not affect the run goes unnoticed. `merge` makes no such check.
 fn require_same_run(args: &Soak, old: &Outcome) -> Result<(), String> {
-    // Later versions decide Linearizability for more histories, so they may stop the same run at a different point.
+    // This version decides Linearizability for more histories than 0.1.3 did, so it may end the same run elsewhere.
     let may_end_elsewhere = old.undecided > 0 || old.property.as_deref() == Some(Property::Linearizability.name());
     if may_end_elsewhere || run_seed(args, old.seed).fingerprint == old.fingerprint {
         return Ok(());

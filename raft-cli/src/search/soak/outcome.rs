@@ -35,11 +35,12 @@ pub(crate) struct Outcome {
     pub(crate) undecided: u64,
     /// The number of applied inputs of each kind.
     pub(crate) inputs: BTreeMap<String, u64>,
-    /// The longest times in any quiet period to elect a leader, answer clients and agree, in microseconds.
+    /// The slowest recovery in any period without faults, in microseconds: until a leader is elected, until clients get
+    /// answers, and until the servers agree.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) slowest_us: Option<[u64; 3]>,
     pub(crate) fingerprint: String,
-    /// The settings of the run. Lines up to version 0.1.3 lack this field and `range`.
+    /// The settings of the run. Results stored by version 0.1.3 or earlier lack this field and `range`.
     pub(crate) experiment: Option<Experiment>,
     pub(crate) range: Option<[u64; 2]>,
 }
@@ -111,7 +112,7 @@ pub(crate) enum Ended {
     Unlivable { why: String },
 }
 
-/// The ending of a run that is too short to judge. Correct servers may need a whole quiet period to make progress.
+/// Marks a run as undecided because it is too short. Correct servers may need a long fault-free time to make progress.
 fn too_short(plan: Plan, state: impl fmt::Display) -> Ended {
     let seconds = plan.quiet_period_us() / 1_000_000;
     Ended::Undecided {

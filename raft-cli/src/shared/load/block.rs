@@ -19,8 +19,8 @@ pub(super) fn read(text: &str, path: &Path) -> Result<ScenarioFile, String> {
     tag.scenario = named_scenario(&block, path)?;
     let figure = Figure::new(&tag).map_err(|mistake| located(&mistake))?;
     let outline = figure.outline();
-    // A figure's notices are errors here, except those about logs that Raft cannot produce. `Source::load` warns about
-    // such logs itself.
+    // What a figure only warns about is an error here. Logs that Raft cannot produce are the exception, because
+    // `Source::load` warns about those itself.
     if let Some(slip) =
         outline.notices.iter().find(|one| !matches!(one.expected, Expected::Reachable | Expected::MoreRows))
     {

@@ -67,7 +67,7 @@ impl Source {
 }
 
 impl Loaded {
-    /// The end of the run: `--until` if given, otherwise the later of the default and the link's time.
+    /// The time at which to end the run: `--until` if given, otherwise `default_us`, or a link's opening time if later.
     pub(crate) fn until_us(&self, given: Option<u64>, default_us: u64) -> Result<u64, Error> {
         if given.is_none() && self.moment_us > LINK_MOMENT_US_MAX {
             let why = format!("its moment is later than 1h; pass --until {}us to run that far", self.moment_us);

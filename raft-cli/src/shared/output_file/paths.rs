@@ -10,7 +10,7 @@ pub(crate) fn resolve(path: &Path) -> io::Result<PathBuf> {
     let path = path::absolute(path)?;
     let missing = match path.canonicalize() {
         Err(error) if error.kind() == io::ErrorKind::NotFound => error,
-        // This includes the error for a cycle of links, which ends the recursion.
+        // Success, or another error. A cycle of symbolic links is such an error, so it cannot cause endless recursion.
         result => return result,
     };
     let Some(folder) = path.parent() else { return Err(missing) };

@@ -27,7 +27,8 @@ const CACHE_FOREVER: &str = "public, max-age=31536000, immutable";
 /// Identifies the single-file build under any file name. That page sets its own policy, with the hashes of its scripts.
 const SINGLE_FILE_MARK: &str = r#"<script type="text/plain" id="raft-playground-script">"#;
 
-/// Pages that set their own security policy, because in a sandboxed frame WebKit lets a header's `'self'` match no URL.
+/// Pages that set their own Content Security Policy. In a sandboxed frame, WebKit lets `'self'` match no URL if the
+/// policy comes from a header.
 const FRAME_PAGES: [&str; 2] = ["embed.html", "figure.html"];
 
 /// A request without its body, which static files do not need.
@@ -70,7 +71,7 @@ impl Response {
         for (name, value) in own.into_iter().chain(security) {
             response = response.header(name, value);
         }
-        // Only `self.header` can be invalid. A plain response has none, so the recursion ends.
+        // Only `self.header` can make `body` fail. The fallback response has no such header, so the recursion ends.
         response.body(self.body).unwrap_or_else(|_| Self::plain(StatusCode::BAD_REQUEST).with_headers())
     }
 }

@@ -5,7 +5,7 @@ use pulldown_cmark::{Event, Options, Parser, Tag};
 
 /// Markers whose content is indented by four spaces: the admonitions ("boxes") and tabs of MkDocs, and a definition.
 const BOX_SIGNS: [&str; 7] = ["!!! ", "??? ", "???+ ", "=== ", "===+ ", "===! ", ":   "];
-/// The replacement for a marker: a list item, whose content is also indented by four spaces.
+/// The Markdown list marker that replaces each of the [`BOX_SIGNS`]. Its content is indented by four spaces too.
 const ITEM: &str = "-   x";
 
 /// Rewrites each of the [`BOX_SIGNS`] as a list item, so that its indented content is not parsed as code.

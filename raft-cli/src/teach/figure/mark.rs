@@ -11,7 +11,8 @@ use crate::shared::output_file::paths::{is_same, resolve};
 const NOTES: &str = "data-notes";
 const CHECKSUM: &str = "data-checksum";
 
-/// Returns the content for the file `picture`: `svg` with attributes for the path of `notes` and for a checksum.
+/// Returns the content for the file `picture`: `svg`, with attributes for a checksum and for the path of `notes`, the
+/// lecture notes that the picture is drawn from.
 pub(super) fn marked(svg: &str, picture: &Path, notes: &Path) -> io::Result<String> {
     let body = svg.strip_prefix("<svg").unwrap_or(svg);
     let notes = relative_path(picture, notes)?;
@@ -23,8 +24,8 @@ pub(crate) fn is_marked(text: &str) -> bool {
     text.starts_with(&still::marked("<svg"))
 }
 
-/// The reason, if any, not to replace a saved picture: it was edited, or belongs to other notes. Pictures from
-/// version 0.1.3 record neither their notes nor a checksum, and are always replaced.
+/// The reason, if any, not to overwrite a saved picture: it was edited, or was drawn from other lecture notes than
+/// `notes`. Pictures from version 0.1.3 record neither their source nor a checksum, and are always overwritten.
 pub(crate) fn objection(picture: &Path, text: &str, notes: &Path) -> Option<String> {
     let (owner, rest) = attribute(text, NOTES)?;
     if attribute(rest, CHECKSUM).is_none_or(|(stored, body)| stored != checksum(body)) {
@@ -32,7 +33,7 @@ pub(crate) fn objection(picture: &Path, text: &str, notes: &Path) -> Option<Stri
     }
     let owner = percent_decode_str(owner).decode_utf8_lossy();
     let owner_path = resolve(picture).ok()?.with_file_name(&*owner);
-    // If the recorded notes no longer exist, they may have been renamed to `notes`, so replacing is allowed.
+    // If the file that the picture was drawn from is gone, it may have been renamed to `notes`, so allow overwriting.
     let is_of_others = owner_path.exists() && !is_same(notes, &owner_path);
     is_of_others.then(|| format!("the picture belongs to other notes, {owner}"))
 }

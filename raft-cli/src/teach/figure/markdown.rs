@@ -122,7 +122,7 @@ impl Reader<'_> {
         self.page.push(html, range, origin);
     }
 
-    /// Finds tags in what CommonMark parses as text: all tags of MDX, and figure tags that contain, say, a blank line.
+    /// Finds tags that CommonMark takes for text: all tags of MDX, and figure tags that contain, say, a blank line.
     fn take_text(&mut self, range: Range<usize>) {
         let text = self.text;
         for (offset, _) in text[range.clone()].match_indices(['<', '{']) {

@@ -28,7 +28,7 @@ use crate::shared::{load, node_script};
 use notes::Notes;
 use tags::{Form, Found, Syntax};
 
-/// Built from web/src/build/figure-runner.ts.
+/// The Node.js script that draws the figures. Built from web/src/build/figure-runner.ts.
 const RUNNER: &str = "raft-figure-runner.mjs";
 /// The wall-clock timeout for drawing one figure.
 const PATIENCE: Duration = Duration::from_secs(60);
@@ -73,7 +73,7 @@ struct Drawing {
     sentence: String,
     /// The fragment of a link to the Playground.
     link: String,
-    /// The `id` of a block.
+    /// The `id` that the figure's `raft` block sets, if any. It names the picture's file.
     id: Option<String>,
 }
 
@@ -92,7 +92,7 @@ enum Answer {
         mistake: String,
         /// The line of the mistake within a `raft` block, counted from 1.
         line: Option<usize>,
-        /// The file that a `raft` block refers to. The runner needs its text to draw the block.
+        /// The scenario file that a `raft` block refers to. The request must be repeated with the text of that file.
         src: Option<String>,
     },
 }
@@ -110,14 +110,15 @@ pub(crate) fn figure(args: &Args, out: &mut impl Write) -> Result<(), Error> {
             "found no <raft-figure> tag or raft block outside of comments and code",
         ));
     }
-    // Open the output files early, unless there is a `raft` block: its id names its file, and only drawing reveals it.
+    // Open the output files before drawing, to fail early. That is impossible with a `raft` block: its id names its
+    // file, and only the drawing script parses that id.
     let has_blocks = figures.iter().any(|figure| matches!(figure.form, Form::Block(_)));
     let opened = (!has_blocks).then(|| open_pictures(args, &figures, &[])).transpose()?;
     let drawings = draw_all(args, &figures)?;
     let files = opened.map_or_else(|| open_pictures(args, &figures, &drawings), Ok)?;
     let pictures = figures.iter().zip(drawings.iter().map(|drawing| drawing.inline.as_str()));
     let changed = args.embed.then(|| still::embed(&notes.text, pictures)).filter(|text| *text != notes.text);
-    // Unchanged notes may be read-only, so open them only if they change. Do so before any picture is written.
+    // Open the notes file for writing only if its text changes, as it may be read-only. Do so before saving pictures.
     if let Some(text) = &changed {
         if !still::reads_the_same(&notes.text, &figures, text, syntax) {
             let why = "embedded pictures would change how the notes are read; save the pictures without --embed";
@@ -208,7 +209,7 @@ fn draw(args: &Args, runner: &mut Process, figure: &Found) -> Result<Answer, Err
         serde_json::from_str(&answer).map_err(|_| broken(runner.wrong("is no picture", answer.as_bytes())))
     };
     match ask(figure.attributes.get("src").map(|src| src.trim()).filter(|src| !src.is_empty()), None)? {
-        // Only the runner parses blocks, so it reports a block's `src`. Ask again with the text of that file.
+        // Only the drawing script parses `raft` blocks. If one names a file in `src`, ask again with that file's text.
         Answer::Wrong { src: Some(src), line, .. } => ask(Some(&src), line),
         answer => Ok(answer),
     }

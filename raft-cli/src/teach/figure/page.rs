@@ -5,7 +5,8 @@ use std::ops::Range;
 use html5gum::{DefaultEmitter, StringReader, Tokenizer};
 use pulldown_cmark::TagEnd;
 
-/// A placeholder for the tags that Markdown writes between HTML blocks. The form feed sets it apart from a real `<br>`.
+/// Stands in for the tags that a Markdown renderer would write after an HTML block or a code block. The form feed sets
+/// it apart from a real `<br>`.
 pub(super) const BREAK: &str = "<br\u{c}>";
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

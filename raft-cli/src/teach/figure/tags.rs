@@ -58,13 +58,13 @@ pub(super) struct Found {
 
 /// How a figure is written in the notes. Ranges are byte offsets in the notes.
 pub(super) enum Form {
-    /// A tag without a picture.
+    /// A `<raft-figure>` tag that contains no picture.
     Empty { start_tag: Range<usize>, starts_line: bool },
     /// A tag with a picture that this command embedded earlier, and the range of that picture.
     Embedded(Range<usize>),
-    /// A tag in which the author has written a child with `slot="still"`.
+    /// A `<raft-figure>` tag with the author's own picture: a child with `slot="still"`.
     OwnStill,
-    /// A tag that CommonMark parses as text.
+    /// A `<raft-figure>` tag that CommonMark parses as text instead of HTML.
     Text,
     /// A `raft` block and its text, which starts on the figure's line.
     Block(String),
@@ -159,7 +159,7 @@ impl Finder<'_> {
         } else if attributes.get("slot").is_some_and(|slot| slot == "still")
             && let Some(form @ (Form::Empty { .. } | Form::Embedded(_))) = self.open_form()
         {
-            // Treat the picture as the author's, until `end` finds that it is marked and complete.
+            // Assume the author's own picture. `end` revises that if it has our `MARK` attribute and its end tag.
             *form = Form::OwnStill;
             picture_start = attributes.contains_key(MARK).then(|| self.page.start_in_notes(tag.span.start));
         }

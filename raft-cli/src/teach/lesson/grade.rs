@@ -43,7 +43,7 @@ fn encoding_named(label: &str) -> Result<&'static Encoding, &'static str> {
     Encoding::for_label_no_replacement(label.as_bytes()).ok_or("expected a name such as gbk, big5 or windows-1250")
 }
 
-/// A lesson whose codes are accepted. It is simulated only when the first code needs it.
+/// A lesson whose completion codes are accepted. It is simulated only when the first such code is graded.
 struct Accepted {
     name: String,
     id: u32,
@@ -115,7 +115,7 @@ fn accepted(paths: &[PathBuf], steps: &str) -> Result<Vec<Accepted>, Error> {
     paths.iter().map(load).collect()
 }
 
-/// Adds the earlier releases of each shipped lesson in `lessons`, so that their codes are accepted too.
+/// Adds the earlier releases of each shipped lesson in `lessons`, so that their completion codes are accepted too.
 fn with_earlier_versions(mut lessons: Vec<Accepted>) -> Vec<Accepted> {
     for (name, earlier) in shipped::earlier() {
         let current = shipped::all().find(|(other, _)| *other == name).map(|(_, definition)| definition.id());

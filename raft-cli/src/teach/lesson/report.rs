@@ -19,7 +19,7 @@ const CSV_HEADER: &str =
 /// A spreadsheet evaluates a cell as a formula if it starts with one of these characters.
 const FORMULA_STARTS: &str = "=+-@＝＋－＠";
 
-/// The grade of one code.
+/// The grade of one completion code.
 #[derive(Default, Serialize)]
 pub(super) struct Row {
     pub(super) line: usize,
@@ -28,7 +28,7 @@ pub(super) struct Row {
     pub(super) lesson: Option<String>,
     pub(super) complete: bool,
     pub(super) result: String,
-    /// The first other line that has the same code.
+    /// The first other input line that has the same completion code.
     pub(super) same_as: Option<usize>,
     #[serde(flatten)]
     pub(super) grade: Option<Grade>,
@@ -92,7 +92,8 @@ fn csv_cells(row: &Row) -> impl Iterator<Item = String> {
     identity(row).into_iter().chain([row.complete.to_string(), row.result.clone(), same_as]).chain(counts).chain(steps)
 }
 
-/// Puts an apostrophe before each possible formula. In many countries, a spreadsheet also starts a cell at a semicolon.
+/// Puts an apostrophe before text that a spreadsheet could run as a formula. That includes text after a semicolon,
+/// which separates cells in many countries.
 fn without_formulas(cell: &str) -> String {
     let guarded = |part: &str| {
         let start = part.trim_start_matches(|letter: char| letter.is_whitespace() || letter == '"');

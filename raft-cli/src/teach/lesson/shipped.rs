@@ -2,9 +2,11 @@
 
 use raft_sim::lesson::Definition;
 
-/// Generated from `lessons/` by `RAFT_BLESS=1 cargo test -p raft-cli lessons::`. Each title is a lesson's name.
+/// The shipped lessons without their prose, each under the heading `# NAME`. To regenerate the file from `lessons/`,
+/// run `RAFT_BLESS=1 cargo test -p raft-cli lessons:: -- --ignored`.
 const SHIPPED: &str = include_str!("shipped.txt");
-/// Earlier releases of lessons. When a lesson's scenes, times or goals change, copy its old `shipped.txt` part here.
+/// Earlier releases of lessons, kept so that their completion codes stay valid. When a lesson's scenes, times or goals
+/// change, copy its old section of `shipped.txt` into this file.
 const RELEASED: &str = include_str!("released.txt");
 
 /// The shipped lessons and questions with their names. A question's name starts with `questions/`.

@@ -8,7 +8,7 @@ use crate::shared::error::Error;
 use crate::shared::output_file::OutputFile;
 use crate::{Verdict, write_line};
 
-/// The maximum number of outcomes for which an order of the operations is printed.
+/// An example order of the operations is printed for at most this many outcomes (possible results of the reads).
 const ORDERS_MAX: usize = 16;
 
 pub(super) fn write(

@@ -25,7 +25,7 @@ pub(super) fn verdict(answer: &Answer) -> String {
     }
 }
 
-/// The user's label for a log, if it ends in a digit, like `S0`. It replaces the server's id, to avoid two numbers.
+/// The user's label for a server's log, if it ends in a digit. Such a label replaces the id: `S1 (S0)` would confuse.
 fn numbered_label(row: &Row) -> Option<&str> {
     row.label.as_deref().filter(|label| label.ends_with(|sign: char| sign.is_ascii_digit()))
 }
@@ -38,7 +38,7 @@ fn title(server: ServerId, row: &Row) -> String {
     }
 }
 
-/// Replaces `S1` to `S9` in the sentences by the labels of their rows.
+/// Replaces the server ids `S1` to `S9` in `sentences` by the labels that the user gave to those servers' logs.
 pub(super) fn with_labels(rows: &[Row], sentences: &str) -> String {
     let label = |after: &str| rows.get(after.get(..1)?.parse::<usize>().ok()?.checked_sub(1)?)?.label.as_deref();
     let mut parts = sentences.split('S');

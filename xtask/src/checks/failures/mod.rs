@@ -55,7 +55,7 @@ fn tidied(lines: &[&str]) -> Vec<String> {
     kept.iter().map(|line| line[indentation..].trim_end().to_owned()).collect()
 }
 
-/// Each line that `heading` accepts, with the lines up to the next heading or end.
+/// Splits `text` into named sections. One starts where `heading` returns a name, and ends at the next or at `is_end`.
 fn sections<'a>(
     text: &'a str,
     heading: impl Fn(&'a str) -> Option<&'a str>,
@@ -110,13 +110,13 @@ pub(super) fn node(text: &str) -> Vec<Failure> {
         let title = line.strip_prefix("✖ ")?;
         Some(title.strip_suffix("ms)").and_then(|timed| timed.rsplit_once(" (")).map_or(title, |(name, _)| name))
     }
-    // The output may hold several runs. Each list ends at the first line that is neither indented nor a heading.
+    // The output may hold several lists of failures. Each ends at a line that is neither indented nor a heading.
     let is_in_list = |line: &&str| line.is_empty() || ["  ", "✖ ", "test at "].iter().any(|it| line.starts_with(it));
     let mut failures = Vec::new();
     for rest in text.split("✖ failing tests:\n").skip(1) {
         let list = rest.lines().take_while(is_in_list).collect::<Vec<_>>().join("\n");
         for (name, error) in sections(&list, heading, |line| line.starts_with("test at ")) {
-            // If a file cannot be loaded, the list says only "test failed". The real error precedes its first mention.
+            // A test file that cannot load is listed only as "test failed". Its error is above its first `✖` line.
             if error.first() == Some(&"  'test failed'") {
                 let before = text.split(&format!("✖ {name}")).next().unwrap_or_default();
                 let is_error = |line: &&str| line.split([' ', ':']).next().is_some_and(|word| word.ends_with("Error"));
@@ -149,7 +149,7 @@ pub(super) fn pytest(text: &str) -> Vec<Failure> {
     let Some((details, summary)) = text.rsplit_once(" short test summary info ") else { return Vec::new() };
     let failure = |title: &str| match title.split_once(" - ") {
         Some((name, error)) => Failure::of_test(name, &[error]),
-        // A file that cannot be imported has its error only in the details.
+        // For a test file that cannot be imported, the error is not in the summary line but in the details above.
         None => {
             let mut section = details.lines().skip_while(|line| !line.contains(title));
             Failure::of_test(title, section.find_map(|line| line.strip_prefix("E ")).as_slice())

@@ -7,16 +7,16 @@ use std::sync::LazyLock;
 use raft_sim::lesson::Code;
 use regex::{Match, Regex};
 
-/// The maximum number of lines or groups of letters that are joined into one code.
+/// A completion code that line breaks or spaces have split is rejoined from at most this many pieces.
 const PIECES_MAX: usize = 100;
-/// The maximum number of trailing words to strip from a code, as in `CODE-Eve-Adams`.
+/// The maximum number of trailing words to strip from a completion code, as in `CODE-Eve-Adams`.
 const SUFFIXES_MAX: usize = 4;
 /// Soft hyphens and zero-width characters, which web pages add to long words.
 const INVISIBLE: [char; 5] = ['\u{ad}', '\u{200b}', '\u{200c}', '\u{2060}', '\u{feff}'];
 const DASHES: [char; 5] = ['‐', '‑', '–', '—', '－'];
 
 static TYPED_PREFIX: LazyLock<Regex> = LazyLock::new(|| regex(r"(?i)raft ?([0-9]) ?[-‐‑–—－]"));
-/// The next piece of a code, after any whitespace and the `>` of a quoted mail.
+/// The next piece of a completion code that was split, after any whitespace and the `>` of a quoted mail.
 static PIECE: LazyLock<Regex> = LazyLock::new(|| regex(r"^[\s>]*([-A-Za-z0-9_‐‑–—－]+)"));
 static CODE: LazyLock<Regex> = LazyLock::new(|| regex(r"(?i:raft)[0-9]-[-A-Za-z0-9_]*"));
 
@@ -25,7 +25,7 @@ fn regex(pattern: &str) -> Regex {
     Regex::new(pattern).expect("a valid pattern")
 }
 
-/// Repairs each code in a text that can be made valid, and surrounds it with spaces. Line numbers are preserved.
+/// Repairs the completion codes in `text` where possible, and puts spaces around them. Line numbers are preserved.
 pub(super) fn mend(text: &str) -> String {
     let text = text.replace(INVISIBLE, "");
     let prefixes: Vec<Match<'_>> = TYPED_PREFIX.find_iter(&text).collect();
@@ -42,7 +42,7 @@ pub(super) fn mend(text: &str) -> String {
     mended + &text[copied..]
 }
 
-/// The valid code at the start of `rest`, and the number of bytes of `rest` that it occupies.
+/// Rebuilds a valid completion code from `prefix` and the start of `rest`. Also returns the bytes used from `rest`.
 fn restore(prefix: &str, rest: &str) -> Option<(String, usize)> {
     let (mut joined, mut end) = (prefix.to_owned(), 0);
     for _ in 0..PIECES_MAX {
@@ -60,13 +60,13 @@ fn restore(prefix: &str, rest: &str) -> Option<(String, usize)> {
     None
 }
 
-/// Returns a valid code, if replacing dashes gives one. Autocorrection turns one or two hyphens into a dash.
+/// Returns a valid completion code, if replacing dashes gives one. Autocorrection turns one or two hyphens into a dash.
 fn with_hyphens(typed: &str) -> Option<String> {
     let candidates = ["-", "--"].into_iter().take(if typed.is_ascii() { 1 } else { 2 });
     candidates.map(|hyphens| typed.replace(DASHES, hyphens)).find(|code| Code::parse(code).is_ok())
 }
 
-/// Splits a text that [`mend`] has repaired into the remaining text and the codes, including damaged codes.
+/// Separates the completion codes, including damaged ones, from the rest of a text. Call [`mend`] on the text first.
 pub(super) fn split(text: &str) -> (String, Vec<String>) {
     let (mut rest, mut codes, mut copied) = (String::new(), Vec::new(), 0);
     for code in CODE.find_iter(text) {

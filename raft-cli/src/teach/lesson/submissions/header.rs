@@ -19,7 +19,7 @@ const CODE_WORDS: &str = "code codes response answer antwort código codice kod 
 const BLANKS: [&str; 6] = ["", "-", "anonymous", "anonym", "匿名", "(空)"];
 
 pub(super) struct Header {
-    /// The index of the header among the records. Earlier records are titles.
+    /// The index of the header among the CSV records. Any records above it are titles.
     pub(super) position: usize,
     pub(super) cells: Vec<String>,
     /// Groups of columns that may hold a name, best first. The first group with a value gives a record's name.
@@ -57,7 +57,8 @@ impl Header {
     }
 }
 
-/// Finds a table's header: a record before the first code, with a heading above the codes and no date or address.
+/// Finds the header of a CSV table: a record above the first completion code, with a heading in that code's column, and
+/// without a date or mail address.
 fn in_table(records: &[Record]) -> Option<usize> {
     let first_code = records.iter().position(|record| record.code_column.is_some());
     let code_column = first_code.and_then(|at| records[at].code_column).unwrap_or(1);
@@ -69,8 +70,8 @@ fn in_table(records: &[Record]) -> Option<usize> {
     let candidates = || (0..first_code.unwrap_or(records.len())).filter(|&at| may_be_header(&records[at]));
     let is_known = |cell: &String| asks_for_name(&cell.to_lowercase()) || mentions_code(cell);
     candidates().find(|&at| records[at].cells.iter().any(is_known)).or_else(|| {
-        // No heading is known, so guess, but only if some cell holds just a code. Otherwise the text may be a list, in
-        // which "Berg, Jon" above "Okafor, Mira CODE" is a learner without a code.
+        // No heading is recognised, so guess, but only if some cell holds just a completion code. Otherwise the text
+        // may be a typed list, in which "Berg, Jon" above "Okafor, Mira CODE" is a learner who gave no code.
         let is_code = |cell: &String| !cell.is_empty() && codes::split(cell).0.trim().is_empty();
         records.iter().flat_map(|record| &record.cells).find(|cell| is_code(cell))?;
         let guess = candidates().find(|&at| !records[at].is_comment())?;
@@ -79,7 +80,7 @@ fn in_table(records: &[Record]) -> Option<usize> {
     })
 }
 
-/// Finds a typed list's header: a first line with a word such as "code". Any other first line is a learner.
+/// Finds the header of a manually typed list: a first line with a word such as "code". Any other line names a learner.
 fn in_list(records: &[Record]) -> Option<usize> {
     let first = records.iter().position(|record| !record.is_comment())?;
     (records[first].code_column.is_none() && mentions_code(&records[first].cells[0])).then_some(first)

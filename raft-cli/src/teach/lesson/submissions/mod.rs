@@ -10,7 +10,7 @@ use records::Record;
 /// Characters that separate or surround a name and a code in a typed line.
 const PUNCTUATION: &str = ",;\"|，；：“”<>";
 
-/// One code of a learner, or a learner without a code.
+/// One completion code of a learner, or a learner who gave none.
 pub(super) struct Submission {
     /// The line at which the record starts, from 1.
     pub(super) line: usize,
@@ -19,7 +19,7 @@ pub(super) struct Submission {
     pub(super) code: Option<String>,
 }
 
-/// The learner and the codes found in one record.
+/// The learner and the completion codes found in one CSV record or typed line.
 struct Entry {
     line: usize,
     name: String,
@@ -66,10 +66,10 @@ impl Entry {
     }
 }
 
-/// Assigns a name that is on a line of its own to the nameless codes below it.
+/// Assigns a name that is on a line of its own to the nameless completion codes below it.
 fn with_names_from_above(entries: Vec<Entry>) -> Vec<Entry> {
     let mut joined: Vec<Entry> = Vec::new();
-    // The line of the latest code that got its name from above.
+    // The line number of the latest completion code that took its learner's name from an earlier line.
     let mut borrowed_at = None;
     for mut entry in entries.into_iter().filter(|entry| !entry.name.is_empty() || !entry.codes.is_empty()) {
         if entry.name.is_empty()
@@ -85,7 +85,7 @@ fn with_names_from_above(entries: Vec<Entry>) -> Vec<Entry> {
     joined
 }
 
-/// The learner's name in a typed line: everything except codes, mail addresses, dates and labels such as "Name:".
+/// The learner's name in a typed line: all but completion codes, mail addresses, dates and labels such as "Name:".
 fn typed_name(record: &Record) -> String {
     let cells = record.cells.iter().filter(|cell| record.cells.len() == 1 || !is_date(cell));
     let mut words: Vec<String> = cells.flat_map(|cell| typed_words(&cell.replace('：', ": "))).collect();
@@ -94,7 +94,7 @@ fn typed_name(record: &Record) -> String {
     name.trim_end_matches([' ', ':', '-', '–', '—', '_', '=']).trim_start_matches([' ', ':', '-', '_']).to_owned()
 }
 
-/// The words of a cell, without its codes. A word must contain a letter or a digit.
+/// The words of a cell, without completion codes. A word must contain a letter or a digit.
 fn typed_words(cell: &str) -> Vec<String> {
     let (text, _) = codes::split(cell);
     let words = text.split(|letter: char| letter.is_whitespace() || PUNCTUATION.contains(letter));

@@ -2,11 +2,11 @@
 
 use super::codes;
 
-/// The usual separators. On a tie the later one wins, because names and numbers often contain commas.
+/// The usual CSV separators. If two fit a text equally well, the later wins, as names and numbers often contain commas.
 const SEPARATORS: [u8; 4] = *b",|;\t";
-/// Characters that people type next to a code, and that never count as separators.
+/// Characters that people type next to a completion code, and that are never taken for a CSV separator.
 const TYPED: &[u8] = b"\"'`()<>[]{}.:-_=";
-/// The minimum length of a code. A shorter match is an example in a question, such as "raft1-…".
+/// The minimum length of a completion code. A shorter match is an example in a form's question, such as "raft1-…".
 const CODE_CHARS_MIN: usize = 18;
 
 pub(super) struct Record {
@@ -14,7 +14,7 @@ pub(super) struct Record {
     pub(super) line: usize,
     /// The trimmed cells. At least one cell contains a letter or a digit.
     pub(super) cells: Vec<String>,
-    /// The index of the first cell with a code.
+    /// The index of the first cell with a completion code.
     pub(super) code_column: Option<usize>,
 }
 
@@ -48,7 +48,7 @@ pub(super) fn split(text: &str) -> Vec<Record> {
     best.map_or_else(|| as_lines(text), |(_, records)| records)
 }
 
-/// The characters before and after the first code, as candidates for an unusual separator.
+/// The punctuation before and after the first completion code, as candidates for an unusual CSV separator.
 fn beside_first_code(text: &str) -> impl Iterator<Item = u8> {
     let sides = codes::split(text).1.first().and_then(|code| text.split_once(code.as_str()));
     let around = [' ', '"'];
@@ -78,7 +78,7 @@ fn as_csv(text: &str, separator: u8) -> Vec<Record> {
     records
 }
 
-/// The most frequent number of cells, among the records with a code if there are any.
+/// The most frequent number of cells per record. If any records have a completion code, only those count.
 pub(super) fn usual_width(records: &[Record]) -> usize {
     let has_codes = records.iter().any(|record| record.code_column.is_some());
     let counted = records.iter().filter(|record| record.code_column.is_some() == has_codes);
@@ -87,7 +87,8 @@ pub(super) fn usual_width(records: &[Record]) -> usize {
     widths.chunk_by(usize::eq).max_by_key(|equal| equal.len()).map_or(0, |equal| equal[0])
 }
 
-/// Scores a separator: the number of records with the usual width, and that width. `None` if they form no table.
+/// Rates how well a CSV separator has split a text: returns how many records have the most frequent number of cells,
+/// and that number. `None` if the records form no table.
 fn fit(records: &[Record], has_open_quote: bool) -> Option<(usize, usize)> {
     let width = usual_width(records);
     // Reject this split if an unclosed quotation mark has joined several learners' lines into one cell.

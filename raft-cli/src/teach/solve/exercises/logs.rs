@@ -20,7 +20,8 @@ const FATES: [&str; 3] = [
 
 pub(super) struct SolvedLogs {
     drawn: LogsExercise,
-    /// The solution when the exercise's crashed servers cannot vote. That affects who can win, but not what survives.
+    /// The solution for the exercise's logs. Crashed servers cannot vote in it, which affects who can win an election,
+    /// but not which entries survive.
     answer: Answer,
     changed: Answer,
 }

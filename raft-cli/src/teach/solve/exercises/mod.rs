@@ -45,7 +45,7 @@ struct Sheet {
     exercise: usize,
     #[serde(flatten)]
     logs: Option<SolvedLogs>,
-    /// The name is plural because the flattened `logs` already has a field `history`.
+    /// One exercise on a client history. The name is plural because the flattened `logs` has a JSON field `history`.
     #[serde(skip_serializing_if = "Option::is_none")]
     histories: Option<HistoryExercise>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -72,7 +72,7 @@ impl Sheet {
     }
 }
 
-/// Generates the sheets. Without `kinds`, they are the basic log exercises, so that teachers' old seeds still work.
+/// Generates one sheet per student. Empty `kinds` gives only the basic log exercises, so old seeds keep their sheets.
 fn sheets(seed: u64, kinds: &[Kind]) -> impl Iterator<Item = Sheet> {
     let has = |kind| kinds.contains(&kind) || kinds.contains(&Kind::All);
     let narrow = kinds.is_empty().then(|| exercises(seed)).into_iter().flatten().map(Into::into);
