@@ -13,7 +13,7 @@ use crate::replication::RoundCause;
 use crate::types::Unhashed;
 use crate::{CatchUp, CatchingUp, Configuration, Effect, Effects, Event, Round, Server, ServerId, Time};
 
-/// The leader abandons a membership change if a learner has not caught up after this many rounds (D§4.2.1).
+/// The leader abandons a membership change if a learner still lags after this many catch-up rounds (D§4.2.1).
 const ROUNDS_MAX: u32 = 10;
 
 /// The leader abandons a change if a learner makes no progress for this many times `election_timeout_us_max`.

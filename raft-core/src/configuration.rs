@@ -320,7 +320,7 @@ impl From<&Configuration> for Members {
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub(crate) struct Configurations {
     base: Arc<Configuration>,
-    /// Sorted by index.
+    /// The configurations in log entries, each with its entry's index. Sorted by index.
     in_log: Vec<(Index, Arc<Configuration>)>,
 }
 

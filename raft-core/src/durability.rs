@@ -108,7 +108,7 @@ impl Server {
         self.saves.issued = self.saves.issued.next();
         let number = self.saves.issued;
         if effects.are_saved_at_once() {
-            // The caller completes this save before it executes any later effect.
+            // With `Effects::saved_at_once`, the caller completes this save before it executes any later effect.
             self.saves.durable_index = self.log.last_index();
         } else if self.saves.log_changed.is_some() || snapshot.is_some() {
             self.saves.unfinished.push_back((number, self.log.last_index()));

@@ -14,7 +14,7 @@ use crate::{Configuration, EntryId, Index, Log, Save, SaveNumber, ServerId, Term
 pub struct Snapshot {
     /// The last entry that the snapshot covers: lastIncludedIndex and lastIncludedTerm.
     pub last_included: EntryId,
-    /// The configuration as of that entry: lastConfig (D Fig. 5.3).
+    /// The configuration as of the snapshot's last entry: lastConfig (D Fig. 5.3).
     pub configuration: Arc<Configuration>,
     /// The serialized state machine. Raft does not interpret it.
     #[cfg_attr(feature = "serde", serde(with = "crate::byte_string"))]
@@ -33,7 +33,7 @@ impl fmt::Debug for Snapshot {
 pub struct Durable {
     /// The latest term this server has seen.
     pub current_term: Term,
-    /// The candidate that this server voted for in that term, if any.
+    /// The candidate that this server voted for in `current_term`, if any.
     pub voted_for: Option<ServerId>,
     /// The latest snapshot, if any. At a start, the caller must restore the state machine from it.
     #[cfg_attr(feature = "serde", serde(default))]
@@ -221,7 +221,7 @@ pub enum InvalidStart {
     TermFalls {
         /// The entry's index.
         index: Index,
-        /// Its term.
+        /// The entry's term.
         found: Term,
         /// The term of the previous entry.
         after: Term,
@@ -230,7 +230,7 @@ pub enum InvalidStart {
     EntryFromTheFuture {
         /// The entry's index.
         index: Index,
-        /// Its term.
+        /// The entry's term.
         found: Term,
         /// The server's term.
         current_term: Term,
@@ -297,14 +297,14 @@ pub enum InvalidStartState {
     },
     /// A leader or candidate has not voted for itself.
     VotedForAnother {
-        /// The vote on its disk.
+        /// The vote on the server's disk.
         voted_for: Option<ServerId>,
     },
     /// A leader or candidate is neither a voter nor a former voter whose removal is still uncommitted.
     NotAVoter,
     /// A candidate has a vote from a server that is not a voter in its configuration.
     VoteOfNoVoter {
-        /// That server.
+        /// The server that gave the vote.
         from: ServerId,
     },
     /// A candidate has a quorum of votes, so it would already be leader.

@@ -48,7 +48,7 @@ pub enum Effect {
     /// This server is no longer the leader. The outcome of its uncommitted proposals is unknown: each may still be
     /// committed or be replaced, at an unknown time.
     LeadershipLost {
-        /// The index after the commit index. The outcome of the entries from here to `last` is unknown.
+        /// The index after the commit index. Entries from this index to `last` may still be committed or replaced.
         uncertain_from: Index,
         /// The last entry in this server's log.
         last: EntryId,
@@ -84,7 +84,7 @@ pub struct Save {
     pub number: SaveNumber,
     /// The current term.
     pub current_term: Term,
-    /// The candidate that this server voted for in that term, if any.
+    /// The candidate that this server voted for in `current_term`, if any.
     pub voted_for: Option<ServerId>,
     /// A new snapshot. It replaces the previous snapshot and the entries that it covers. Apply it before `log`.
     ///

@@ -47,7 +47,7 @@ pub enum Event {
     BecameCandidate {
         /// The new term.
         term: Term,
-        /// The votes counted and needed. Its own vote counts only once it is durable.
+        /// The votes counted and needed. The candidate's own vote counts only once it is durable.
         votes: Tally,
     },
     /// A quorum has voted for this server.
@@ -77,7 +77,7 @@ pub enum Event {
     },
     /// This server started a Pre-Vote, to check whether it could win the next term.
     BecamePreCandidate {
-        /// The term of the possible election.
+        /// The term in which this server would start an election: its current term plus one.
         next_term: Term,
         /// The Pre-Votes counted and needed.
         votes: Tally,
@@ -104,7 +104,7 @@ pub enum Event {
         /// The target.
         to: ServerId,
     },
-    /// The leader has heard from a quorum since its last check.
+    /// The leader has heard from a quorum since its last quorum check (CheckQuorum).
     QuorumHeard {
         /// The number of voters heard from, including the leader, and the number needed.
         heard: Tally,
@@ -113,7 +113,7 @@ pub enum Event {
     PreVoteGranted {
         /// The requester.
         candidate: ServerId,
-        /// The term of the possible election.
+        /// The term in which the requester would start an election.
         next_term: Term,
         /// The requester's last entry.
         candidate_last: EntryId,
@@ -198,7 +198,7 @@ pub enum Event {
     },
     /// A follower removed entries that conflict with the leader's.
     EntriesRemoved {
-        /// The first one removed.
+        /// The first entry removed.
         first: EntryId,
         /// The last index removed.
         last: Index,
@@ -225,7 +225,7 @@ pub enum Event {
         follower: ServerId,
         /// The index at which the logs differ.
         prev_log_index: Index,
-        /// The term of the follower's entry at that index, or `None` if its log is too short.
+        /// The term of the follower's entry at `prev_log_index`, or `None` if its log is too short.
         conflict_term: Option<Term>,
         /// The follower's previous nextIndex.
         next_index_before: Index,
@@ -250,7 +250,7 @@ pub enum Event {
     },
     /// Another configuration took effect.
     ConfigurationInForce {
-        /// The index of its entry, or zero if it is the initial configuration or comes from the snapshot.
+        /// The index of the configuration's entry, or zero for the initial configuration or a snapshot's.
         index: Index,
         /// The number of members of each kind.
         members: Members,
@@ -266,9 +266,9 @@ pub enum Event {
     CatchUpRound {
         /// The learner.
         learner: ServerId,
-        /// The number of the round, counted from 1.
+        /// The number of the catch-up round, counted from 1.
         round: u32,
-        /// The duration of the round, in microseconds.
+        /// The duration of the catch-up round, in microseconds.
         took_us: u64,
         /// Whether the round took less than the shortest election timeout, which ends the catch-up.
         caught_up: bool,
@@ -388,7 +388,7 @@ pub enum Event {
     FollowerLostEntries {
         /// The follower.
         follower: ServerId,
-        /// The highest index that it had acknowledged.
+        /// The highest index that the follower had acknowledged.
         match_index_before: Index,
     },
 }
@@ -397,7 +397,7 @@ pub enum Event {
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize), serde(rename_all = "snake_case"))]
 pub enum NewConfiguration {
-    /// It was appended to the log (P§6).
+    /// The configuration was appended to the log (P§6).
     Appended,
     /// A later configuration was truncated from the log, so this earlier one applies again.
     Truncated,
@@ -451,7 +451,7 @@ pub enum StepDown {
     },
     /// A configuration in which this server is not a voter was committed (D§4.2.2).
     Removed {
-        /// The index of that configuration.
+        /// The index of the configuration entry in which this server is not a voter.
         index: Index,
     },
 }
@@ -482,7 +482,7 @@ pub enum VoteRefusal {
     /// The voter recently started or heard from a leader. A leader may still hold a lease, which relies on this server
     /// not voting (D§6.4.1).
     LeaseMayRun {
-        /// The time since that contact or start, in microseconds.
+        /// The time since the voter last heard from a leader or started, in microseconds.
         us_ago: u64,
     },
     /// This server is not a voter in its own configuration. This reason occurs only if the rule `PromotedLearnerVotes`
@@ -527,7 +527,7 @@ pub enum Ignored {
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize), serde(tag = "because", rename_all = "snake_case"))]
 pub enum AppendRefusal {
-    /// Its sender is in an older term (P§5.1).
+    /// The append's sender is in an older term (P§5.1).
     OlderTerm {
         /// The sender's term.
         leader_term: Term,
@@ -536,7 +536,7 @@ pub enum AppendRefusal {
     },
     /// The log ends before the entry that should precede the new ones (P§5.3).
     LogTooShort {
-        /// The entry that should precede them.
+        /// The entry that should precede the new entries.
         prev: EntryId,
         /// This server's last index.
         last_index: Index,

@@ -63,7 +63,7 @@ impl Server {
         self.release_forwarded_reads(effects);
     }
 
-    /// Answers the reads whose index is applied, in the order in which they were requested.
+    /// Answers the forwarded reads whose read index has been applied, in the order in which they were requested.
     pub(crate) fn release_forwarded_reads(&mut self, effects: &mut Effects) {
         for serial in self.forwarded.applied(self.last_applied) {
             if let Some(ForwardedRead { read, read_index: Some(read_index), .. }) = self.forwarded.remove(serial) {

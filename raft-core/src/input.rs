@@ -104,7 +104,7 @@ pub enum Rejected {
     LeaderHasNoElectionTimer,
     /// This server heard from a leader, or started, so recently that a leader's lease may still be valid (D§6.4.1).
     LeaseMayRun {
-        /// The time since that contact or start, in microseconds.
+        /// The time since this server last heard from a leader or started, in microseconds.
         us_ago: u64,
     },
     /// This server cannot start an election, because it is not a voter. A removed voter can start one until it knows
@@ -187,14 +187,14 @@ pub enum Rejected {
     /// A message names an impossible entry: exactly one of its index and term is zero, or a snapshot ends at index
     /// zero.
     NoSuchEntry {
-        /// The named entry.
+        /// The impossible index and term.
         entry: EntryId,
     },
     /// An entry's term is zero or lower than that of an earlier entry. Terms in a log never decrease (P§5.3).
     TermFalls {
         /// The index of the entry.
         index: Index,
-        /// Its term.
+        /// The entry's term.
         found: Term,
         /// The term of the earlier entry.
         after: Term,
@@ -244,7 +244,7 @@ pub enum Rejected {
     /// The proposal would exceed [`Limits::uncommitted_bytes_max`](crate::Limits::uncommitted_bytes_max). The leader is
     /// overloaded or has no quorum.
     TooMuchUncommitted {
-        /// The uncommitted bytes including this proposal.
+        /// The size of the uncommitted commands in bytes, including the rejected proposal.
         found: usize,
         /// The limit.
         limit: usize,

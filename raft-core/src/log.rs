@@ -124,7 +124,7 @@ impl Entry {
 /// Consecutive entries of one term. Cloning and slicing share the memory.
 #[derive(Clone, Default)]
 pub struct Entries {
-    /// Zero if there are no entries.
+    /// The term of all these entries, or zero if there are none.
     term: Term,
     storage: Storage,
     /// The range `from..to` selects these entries within `storage`.
@@ -326,7 +326,7 @@ pub struct Log {
     /// The last entry that a snapshot covers, or [`EntryId::START`] without one.
     base: EntryId,
     last: EntryId,
-    /// Sorted by index, without gaps.
+    /// The stored entries, as slices that each have one term. Sorted by index, without gaps.
     runs: Vec<Run>,
     /// `runs[first_unmerged..]` are the small runs that may still be merged. They all have the log's last term.
     first_unmerged: usize,
@@ -336,10 +336,10 @@ pub struct Log {
 /// A run (a slice of consecutive entries) with at least this many entries is never merged with another run.
 const LARGE_RUN: usize = 32;
 
-/// Small runs are merged once they have this many entries in total.
+/// The small slices of entries (`Run`s) at the log's end are merged once they have this many entries in total.
 const UNMERGED_ENTRIES_MAX: u64 = 64;
 
-/// A lookup by index checks the last run and up to this many runs before it. Only then does it use a binary search.
+/// A lookup by index scans the last slice of entries (`Run`) and up to this many before it, then uses binary search.
 const SCANNED_RUNS_MAX: usize = 4;
 
 impl Log {
@@ -392,7 +392,7 @@ impl Log {
         size_of_val(self.runs.as_slice())
     }
 
-    /// The position in `runs` of the run that contains the entry at `index`, if that entry is stored.
+    /// The position in `runs` of the slice that contains the entry at `index`, if that entry is stored.
     #[cfg_attr(not(target_family = "wasm"), inline(always))]
     fn run_of(&self, index: Index) -> Option<usize> {
         if index <= self.base.index || index > self.last.index {
@@ -438,7 +438,7 @@ impl Log {
         self.term_at(entry.index) == Some(entry.term)
     }
 
-    /// The stored entries from `from` to `to`, inclusive, as runs of one term. Each run comes with its first index.
+    /// The stored entries from `from` to `to`, inclusive, as slices of one term. Each slice comes with its first index.
     pub fn between(&self, from: Index, to: Index) -> impl Iterator<Item = (Index, Entries)> + '_ {
         let from = from.max(self.first_index());
         let at = self.run_of(from).unwrap_or(self.runs.len());
@@ -449,7 +449,7 @@ impl Log {
     }
 
     /// Returns the entries from `from` to `to`, inclusive, without copying them. The result stops before `to` if the
-    /// run that contains `from` ends earlier.
+    /// stored slice of entries (`Run`) that contains `from` ends earlier.
     #[cfg_attr(not(target_family = "wasm"), inline(always))]
     pub(crate) fn share(&mut self, from: Index, to: Index) -> Entries {
         match self.run_of(from).map(|at| &self.runs[at]) {
@@ -459,13 +459,13 @@ impl Log {
         }
     }
 
-    /// The slow path of [`Self::share`], for a range that is not exactly one run.
+    /// The slow path of [`Self::share`], for a range that is not exactly one stored slice of entries (`Run`).
     fn share_part(&mut self, from: Index, to: Index) -> Entries {
         let Some(mut at) = self.run_of(from) else { return Entries::NONE };
         let end = self.runs[at].end();
         if at >= self.first_unmerged && end <= to && end <= self.last.index {
-            // The range spans several small runs, so merge them into one. The next follower usually needs the same
-            // range, and can then share the merged run.
+            // The range spans several small slices of entries, so merge them into one. The next follower usually needs
+            // the same range, and can then share the merged slice.
             self.merge_small_runs();
             at = self.first_unmerged;
         }
@@ -497,7 +497,7 @@ impl Log {
         if term == self.base.term {
             return self.base.index.max(Index(1));
         }
-        // Terms never decrease, so a binary search finds the start.
+        // Terms never decrease, so a binary search finds the first entry of `term`.
         let first = self.runs.partition_point(|run| run.entries.term() < term);
         self.runs.get(first).map_or(index, |run| run.first).min(index)
     }
@@ -575,7 +575,7 @@ impl Log {
         }
     }
 
-    /// Merges the small runs at the end, and excludes the result from later merges.
+    /// Merges the small slices of entries (`Run`s) at the log's end, and excludes the result from later merges.
     fn seal_runs(&mut self) {
         self.merge_small_runs();
         self.first_unmerged = self.runs.len();
@@ -658,7 +658,7 @@ impl FromIterator<Entry> for Log {
 }
 
 impl Extend<Entry> for Log {
-    /// Appends the entries, grouping consecutive entries of one term into a run.
+    /// Appends the entries. Consecutive entries of one term are stored together as one slice.
     fn extend<I: IntoIterator<Item = Entry>>(&mut self, entries: I) {
         let mut run: (Term, Vec<Payload>) = (Term::ZERO, Vec::new());
         for Entry { term, payload } in entries {
@@ -672,7 +672,7 @@ impl Extend<Entry> for Log {
     }
 }
 
-/// Equality ignores how the entries are split into runs.
+/// Two logs with the same entries are equal, however those entries are split into slices in memory.
 impl PartialEq for Log {
     fn eq(&self, other: &Self) -> bool {
         (self.base, self.last) == (other.base, other.last)

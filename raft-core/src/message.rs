@@ -46,7 +46,7 @@ pub enum Body {
     /// A server asks whether it could win an election, before it increments its term (D§9.6). The request changes no
     /// term or vote.
     PreVote {
-        /// The term of that election: the sender's term plus one.
+        /// The term in which the sender would start an election: its current term plus one.
         next_term: Term,
         /// The index of the sender's last entry.
         last_log_index: Index,
@@ -66,7 +66,7 @@ pub enum Body {
     AppendEntries {
         /// The index of the entry just before the new ones. The receiver must have it, with the same term.
         prev_log_index: Index,
-        /// The term of that entry.
+        /// The term of the entry at `prev_log_index`.
         prev_log_term: Term,
         /// The new entries, which all have the same term. There may be none. The first has the index `prev_log_index` +
         /// 1.
@@ -89,9 +89,9 @@ pub enum Body {
     InstallSnapshot {
         /// The index of the last entry that the snapshot covers.
         last_included_index: Index,
-        /// The term of that entry.
+        /// The term of the last entry that the snapshot covers.
         last_included_term: Term,
-        /// The configuration as of that entry: lastConfig (D Fig. 5.3).
+        /// The configuration as of the snapshot's last entry: lastConfig (D Fig. 5.3).
         configuration: Arc<Configuration>,
         /// The position of this chunk in the snapshot, in bytes.
         offset: u64,
@@ -142,7 +142,7 @@ pub enum AppendOutcome {
     Conflict {
         /// The `prev_log_index` of the refused append. The leader uses it to ignore outdated replies.
         prev_log_index: Index,
-        /// The term of the follower's entry at that index, or `None` if its log is too short.
+        /// The term of the follower's entry at `prev_log_index`, or `None` if its log is too short.
         conflict_term: Option<Term>,
         /// The follower's first index with `conflict_term` or, if its log is too short, its last index plus one.
         conflict_index: Index,
@@ -157,7 +157,7 @@ pub enum AppendOutcome {
 pub enum SnapshotOutcome {
     /// The follower needs more chunks.
     Wants {
-        /// The offset of the next byte that it needs.
+        /// The offset of the next snapshot byte that the follower needs.
         offset: u64,
     },
     /// The follower has everything that the snapshot covers: it installed the snapshot or had already committed those

@@ -17,7 +17,7 @@ pub(crate) struct Saves {
     pub(crate) unfinished: VecDeque<(SaveNumber, Index)>,
     /// The index up to which the current log is durable.
     pub(crate) durable_index: Index,
-    /// The term of the latest save.
+    /// The `current_term` that the latest save contains.
     pub(crate) term_saved: Term,
     /// Whether the term or the vote has changed since the latest save.
     pub(crate) state_changed: bool,

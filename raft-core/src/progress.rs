@@ -104,7 +104,7 @@ pub(crate) struct SentData {
     /// The last index in the probing append, or the byte offset at which the sent chunks end. Zero if nothing is
     /// tracked, for example because every heartbeat resends the data anyway.
     pub(crate) end: u64,
-    /// How often the heartbeat timer has fired since the data was sent, counted up to [`Self::TIMEOUTS`].
+    /// How often the heartbeat timer has fired since the append or chunks were sent, at most [`Self::TIMEOUTS`].
     timeouts: u8,
     /// The heartbeat round that started when `timeouts` was last incremented.
     round: Round,
@@ -115,7 +115,7 @@ impl SentData {
     /// may be sent just after the data and overtake it.
     const TIMEOUTS: u8 = 2;
 
-    /// Starts tracking data that was just sent.
+    /// Starts tracking a probing append or snapshot chunks just sent. `end` is the last index or end offset.
     pub(crate) const fn up_to(end: u64) -> Self {
         Self { end, timeouts: 0, round: Round::ZERO }
     }
@@ -155,7 +155,7 @@ pub enum Flow {
 }
 
 impl Progress {
-    /// The progress of a follower whose log is unknown. The first probe starts at `next_index` (P§5.3).
+    /// The progress of a follower whose log is unknown. The first append to it starts at `next_index` (P§5.3).
     pub(crate) const fn fresh(id: ServerId, next_index: Index) -> Self {
         Self {
             id,
@@ -180,9 +180,9 @@ impl Progress {
     pub(crate) fn is_new_conflict(&self, prev_log_index: Index) -> bool {
         prev_log_index > self.match_index
             && match self.flow {
-                // Only the reply to the latest probe counts.
+                // Only a refusal of the latest probing append is new information.
                 Flow::Probe { .. } => prev_log_index.next() == self.next_index,
-                // Several appends are in flight, and a refusal of any of them counts.
+                // Several appends are in flight, and a refusal of any of them is new information.
                 Flow::Replicate => prev_log_index < self.next_index,
                 Flow::Snapshot { .. } => false,
             }
@@ -197,7 +197,7 @@ impl Progress {
         prev_log_index <= self.match_index && round > self.match_round.0 && !matches!(self.flow, Flow::Snapshot { .. })
     }
 
-    /// Switches to probing after a refusal.
+    /// Starts searching for the last matching entry (`Flow::Probe`), after the follower refused an append.
     pub(crate) fn probe_from(&mut self, next_index: Index) {
         if self.flow == Flow::Replicate {
             self.window = WINDOW_AFTER_CONFLICT;
@@ -285,8 +285,8 @@ pub struct CatchingUp {
     pub(crate) stays_joint: bool,
     /// The new voters that have not caught up yet.
     pub learners: Vec<CatchUp>,
-    /// Each learner must reply to this heartbeat round or a later one, to show that it is running. Zero if the change
-    /// appends an entry that adds learners, because acknowledging that entry shows the same.
+    /// Each learner must reply to this heartbeat round or a later one, to show that it is running. Zero if the
+    /// membership change appends an entry that adds learners: acknowledging that entry also shows they are running.
     pub(crate) heartbeat_round: Unhashed<Round>,
 }
 
@@ -295,10 +295,10 @@ pub struct CatchingUp {
 pub struct CatchUp {
     /// The learner.
     pub learner: ServerId,
-    /// The number of the round, counted from 1.
+    /// The number of the catch-up round, counted from 1.
     pub round: u32,
-    /// The index that the learner must reach to complete the round.
+    /// The index that the learner must reach to complete the catch-up round.
     pub upto: Index,
-    /// The time at which the round began.
+    /// The time at which the catch-up round began.
     pub began: Time,
 }

@@ -77,7 +77,7 @@ impl Server {
         let has_saved = self.durable_index() >= index;
         let has_confirmed = |id| leading.follower(id).is_some_and(|follower| follower.match_index >= index);
         let mut tally = self.tally(|id| if id == self.id { has_saved } else { has_confirmed(id) });
-        // This tally must agree with the commit decision. So test the disabled rules in `reached_by_quorum`'s order.
+        // `reached_by_quorum` decides commits. Test the disabled rules in the same order, so that this tally agrees.
         if !self.follows(Rule::QuorumIsMoreThanHalf) {
             tally.old = None;
         } else if self.follows(Rule::JointNeedsBothMajorities) && self.counts_itself_though_removed() {

@@ -29,7 +29,7 @@ pub(crate) struct WaitingRead {
     pub(crate) asked_by: ServerId,
     /// The [`ReadId`] of a local read, or the `context` in a follower's `ReadIndex` request.
     pub(crate) id: u64,
-    /// `None` until the leader has committed an entry of its own term.
+    /// The index that the read must reflect. `None` until the leader has committed an entry of its own term.
     pub(crate) read_index: Option<Index>,
     /// The heartbeat round that a quorum must reply to: the first one that starts after `read_index` is set.
     pub(crate) round: Round,
@@ -85,7 +85,7 @@ pub(crate) struct ForwardedRead {
     /// The id in the request and its reply. It is never reused, so a late reply cannot be matched with another read.
     pub(crate) context: u64,
     pub(crate) read: ReadId,
-    /// `None` until the leader has replied.
+    /// The index that must be applied before the read is answered. `None` until the leader has replied.
     pub(crate) read_index: Option<Index>,
     pub(crate) deadline: Time,
 }
@@ -96,7 +96,7 @@ pub(crate) struct ForwardedReads {
     /// One slot per read, oldest first, and therefore sorted by deadline. The slot of a finished read holds `None`, and
     /// is removed once all older reads have finished.
     slots: VecDeque<Option<ForwardedRead>>,
-    /// The number of slots that were removed from the front.
+    /// The number of finished reads that were removed from the front of `slots`.
     removed: u64,
     /// The read index and serial number of each read that the leader has answered, in ascending order.
     answered: VecDeque<(Index, u64)>,
@@ -154,7 +154,7 @@ impl ForwardedReads {
         self.answered.partition_point(|&other| other < (read_index, serial))
     }
 
-    /// The serial numbers of the reads whose index is applied, oldest first.
+    /// The serial numbers of the forwarded reads whose read index is at most `last_applied`, oldest first.
     pub(crate) fn applied(&self, last_applied: Index) -> Vec<u64> {
         let mut serials = Vec::new();
         for &(_, serial) in self.answered.iter().take_while(|(read_index, _)| *read_index <= last_applied) {

@@ -45,8 +45,8 @@ pub(crate) enum RoundCause {
     /// The heartbeat timer fired, this server won an election, or the caller passed
     /// [`Input::Heartbeat`](crate::Input::Heartbeat).
     Timer,
-    /// A read or a membership change needs new replies. These rounds can follow each other quickly, so they do not
-    /// count as firings of the heartbeat timer.
+    /// A read or a membership change needs new replies. Such heartbeat rounds can follow each other quickly, so they do
+    /// not count towards the two timer firings after which unacknowledged data counts as lost.
     Request,
 }
 
@@ -184,7 +184,7 @@ impl Server {
                 self.send_appends(position, effects);
             }
             Flow::Replicate => {
-                // The empty append follows all sent entries, so its consistency check fails if one of them was lost.
+                // The heartbeat is an empty append after all sent entries, so the follower refuses it if one was lost.
                 self.send_appends(position, effects);
                 self.send_append(position, (0, 0), effects);
             }
@@ -296,7 +296,7 @@ impl Server {
         match follower.flow {
             // Keep sending the snapshot until the follower has everything that it covers.
             Flow::Snapshot { last_included_index, .. } if follower.match_index < last_included_index => {}
-            // An outdated reply to an append that was sent before the probe: keep probing.
+            // This reply answers an append from before the search for a matching entry began, so keep searching.
             Flow::Probe { .. } if match_index < follower.next_index.previous() => {}
             // This reply answers a heartbeat, not the probe. Keep waiting: the probe's entries may still be in flight.
             Flow::Probe { .. } if match_index.0 < probe.end && !probe.is_overdue(follower.round) => {}

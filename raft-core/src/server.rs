@@ -47,9 +47,9 @@ pub struct Votes {
 /// The election timer of a follower or candidate.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct ElectionTimer {
-    /// The time of the last reset.
+    /// The time of the timer's last reset.
     pub started: Time,
-    /// The time at which it expires.
+    /// The time at which the timer expires.
     pub deadline: Time,
 }
 
@@ -68,13 +68,13 @@ pub struct ElectionTimer {
 pub struct Server {
     pub(crate) id: ServerId,
     pub(crate) options: Options,
-    /// With the feature `mutations`, the disabled rules are the last field of `options` instead. Keep this field
+    /// The disabled rules. With the feature `mutations`, they are the last field of `options` instead. Keep this field
     /// directly after `options`, so that a server has the same hash with and without that feature.
     #[cfg(all(feature = "rule-switches", not(feature = "mutations")))]
     pub(crate) disabled_rules: crate::RuleSet,
     pub(crate) limits: Unhashed<Limits>,
 
-    // Figure 2, persistent.
+    // The persistent state of the paper's Figure 2.
     pub(crate) current_term: Term,
     pub(crate) voted_for: Option<ServerId>,
     pub(crate) log: Log,
@@ -83,7 +83,7 @@ pub struct Server {
     /// The newest compacted entries ([`Limits::tail_entries`]), which end where `log` begins. Empty if none are kept.
     pub(crate) tail: Unhashed<Log>,
 
-    // Figure 2, volatile.
+    // The volatile state of the paper's Figure 2.
     pub(crate) commit_index: Index,
     pub(crate) last_applied: Index,
     pub(crate) role: Role,

@@ -84,7 +84,7 @@ fn can_keep_all_after(tail: &Log, base: Index, bytes_max: usize) -> bool {
     }
     let mut bytes = 0;
     for (_, entries) in tail.between(base.next(), tail.last_index()) {
-        // Only bytes are limited here. Without an overhead per entry, any number of empty commands would fit.
+        // Only the byte limit applies here, so add an overhead per entry. Otherwise any number of empty commands fit.
         bytes += entries.bytes() + entries.len() * Limits::COMMAND_OVERHEAD_BYTES;
     }
     bytes <= bytes_max

@@ -8,7 +8,7 @@ use crate::arguments::{small_number, whole_number};
 use crate::errors::{range_error, type_error};
 use crate::read::tree;
 
-/// A replay of a run, in which expressions are evaluated.
+/// A replay of a run, in which conditions on the cluster's state (docs/goals.md) are evaluated.
 #[wasm_bindgen]
 pub struct Evaluator {
     start: Replay,
@@ -52,7 +52,7 @@ impl Evaluator {
         }
         self.target = target;
         let has_reached_target = self.replay.advance_to(target, max_steps);
-        // A violation stopped the replay before the target. The original run continued past it, so do the same.
+        // A violation stopped the replay before `time_us`. The original run continued past it, so do the same.
         if self.replay.world().is_stopped() && self.replay.world().now().0 < target.time_us {
             self.replay.continue_after_violation();
             return Ok(None);

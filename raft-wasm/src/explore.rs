@@ -19,7 +19,7 @@ use crate::time_slice::TimeSlice;
 #[wasm_bindgen]
 pub struct Explorer {
     search: Search,
-    /// The latest epoch's result. It is cached because `story` is usually called next, for one of its counterexamples.
+    /// The result of the latest batch of runs. It is cached because `story` usually needs one of its counterexamples.
     latest: Option<Epoch>,
 }
 
@@ -71,7 +71,7 @@ impl Explorer {
         Ok(Self { search: request.search().map_err(|error| request_error(&error, RangeError::new))?, latest: None })
     }
 
-    /// Simulates the 64 runs of an epoch, and stops early after ten counterexamples.
+    /// Simulates the batch of 64 random runs with this `number`, and stops early after ten counterexamples.
     /// The result depends only on the request and `number`.
     pub fn epoch(&mut self, number: f64) -> Result<JsValue, JsValue> {
         let number = whole_number(number, "number")?;
@@ -87,7 +87,7 @@ impl Explorer {
         view
     }
 
-    /// Shrinks the counterexample `found[at]` of an epoch's result, and returns it as a scenario with a description.
+    /// Shrinks the counterexample `found[at]` that `epoch` returned. Returns it as a scenario with a description.
     /// Null if there is no such counterexample, or if its steps cannot be expressed as a scenario's timed inputs.
     pub fn story(&mut self, epoch: f64, at: f64) -> Result<JsValue, JsValue> {
         let (number, at) = (whole_number(epoch, "epoch")?, small_number(at, "at")? as usize);

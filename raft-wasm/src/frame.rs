@@ -17,7 +17,7 @@ use crate::records::{
     VOTER, WALL_OPEN_LEFTWARD, WALL_OPEN_RIGHTWARD, WALL_PASS_SHIFT, WallRecord, lanes,
 };
 
-/// One frame's records.
+/// The data that the page needs to draw one picture of the cluster.
 #[derive(Default)]
 pub(crate) struct Frame {
     header: Header,
@@ -93,7 +93,7 @@ impl Frame {
         address(&raw const self.header)
     }
 
-    /// Builds a `Header` with the time, the event count, and the length, record size and address of the vectors.
+    /// Builds a `Header` with the time, the event count, and each record vector's length, record size and address.
     fn layout(&self, now: Time, events: u64) -> Header {
         Header {
             version: LAYOUT_VERSION,

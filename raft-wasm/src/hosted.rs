@@ -74,7 +74,7 @@ impl Program for Bridge<'_> {
     }
 
     fn save(&mut self) -> Option<Box<dyn Any>> {
-        // If `save` fails for lack of memory, the run continues without this checkpoint.
+        // If the JavaScript object cannot copy the servers' state for lack of memory, continue without a checkpoint.
         let image = self.servers.save().ok().filter(|image| !image.is_undefined())?;
         Some(Box::new(image))
     }
@@ -141,7 +141,7 @@ impl HostedSearch {
         Bridge::run(servers, |program| Search::measure(program, cluster.servers, cluster.profile)).map(|it| text(&it))
     }
 
-    /// Creates a search from a result of `measure`.
+    /// Creates a search from the JSON settings that `HostedSearch.measure` returns.
     #[wasm_bindgen(constructor)]
     pub fn new(settings: &str) -> Result<Self, JsValue> {
         parse(settings).map(Self)
@@ -159,13 +159,13 @@ impl HostedSearch {
         Bridge::run(servers, |program| self.0.run(program, seed)).map(|outcome| self.outcome(&outcome))
     }
 
-    /// Replays a schedule, and returns its outcome as JSON.
+    /// Replays a schedule (a seed, network settings and timed actions), and returns its outcome as JSON.
     pub fn replay(&self, servers: &Servers, schedule: &JsValue) -> Result<String, JsValue> {
         let schedule = read_schedule(schedule, self.0.cluster.servers)?;
         Bridge::run(servers, |program| self.0.replay(program, &schedule)).map(|outcome| self.outcome(&outcome))
     }
 
-    /// Replays `schedule` until it violates a safety property.
+    /// Replays `schedule` (a seed, network settings and timed actions) until it violates a safety property.
     /// Then tries random continuations, looking for damage such as a lost write.
     /// Returns JSON, which is `null` if the schedule violates no property.
     pub fn harm(&self, servers: &Servers, schedule: &JsValue) -> Result<String, JsValue> {
@@ -207,7 +207,7 @@ struct WiringView {
 struct LinkView {
     from: ServerId,
     to: ServerId,
-    /// Always null: in a hosted run, no link goes up and down periodically.
+    /// Whether the link goes up and down periodically. Always null, because runs of the user's servers lack this fault.
     flap: (),
     #[serde(flatten)]
     setting: LinkSetting,
@@ -223,7 +223,7 @@ pub struct HostedWiring {
 
 #[wasm_bindgen]
 impl HostedWiring {
-    /// Validates the whole schedule, but applies none of its actions yet.
+    /// Starts with no faults. Validates all timed actions in `schedule`, but applies none of them yet.
     #[wasm_bindgen(constructor)]
     pub fn new(cluster: &str, schedule: &JsValue) -> Result<Self, JsValue> {
         let cluster: Cluster = parse(cluster)?;
@@ -251,7 +251,7 @@ impl HostedWiring {
         self.wiring.add_server();
     }
 
-    /// Returns to the state before the first action.
+    /// Undoes all applied actions, so that the network and the servers are as at the start of the run.
     pub fn reset(&mut self) {
         self.wiring = Wiring::new(self.cluster, self.schedule.link);
     }

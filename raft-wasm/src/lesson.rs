@@ -66,7 +66,7 @@ impl Lesson {
         small_result(self.0.plan(index(step)?).map_err(refuse)?)
     }
 
-    /// The whole scenario that this step is taken from. The step itself shows only one period of that scenario.
+    /// The whole scenario that this lesson step is taken from. The step itself shows only one period of that scenario.
     pub fn scene(&self, step: f64) -> Result<JsValue, JsValue> {
         small_result(self.0.scene(index(step)?).map_err(refuse)?)
     }
@@ -86,7 +86,7 @@ impl Lesson {
         small_result(&self.0.advise(index(step)?, &read_inputs(inputs)?, now).map_err(refuse)?)
     }
 
-    /// For a step that asks for a range of election timeouts: the part of the goal that this range misses, or null.
+    /// For a lesson step that asks for a range of election timeouts: which part of its goal this range misses, or null.
     pub fn advise_on_range(&self, step: f64, min_ms: f64, max_ms: f64) -> Result<JsValue, JsValue> {
         small_result(&self.0.advise_on_range(index(step)?, read_range(min_ms, max_ms)?).map_err(refuse)?)
     }

@@ -113,14 +113,14 @@ impl Recording {
         small_result(&self.view().source(small_number(event, "event")?))
     }
 
-    /// The number of the first event from this line of a file, or else from the nearest earlier line with an event.
-    /// Only events that were kept for playback count. 0 if there is none.
+    /// The number of the first event that came from this line of an input file, or else from the nearest earlier line.
+    /// Of a long trace, only the events kept for playback are searched. 0 if there is none.
     pub fn event_at(&self, file: f64, line: f64) -> Result<u32, JsValue> {
         let source = Source { file: small_number(file, "file")?, line: small_number(line, "line")? };
         Ok(self.view().event_at(source).unwrap_or(0))
     }
 
-    /// Goes to the moment right after an event, or as close to it as the part kept for playback allows.
+    /// Goes to the moment right after an event. If only part of a long trace is playable, goes as close as possible.
     pub fn seek_event(&mut self, event: f64) -> Result<(), JsValue> {
         self.view_mut().seek_event(small_number(event, "event")?);
         Ok(())
@@ -147,7 +147,7 @@ impl Recording {
         self.view_mut().step_back()
     }
 
-    /// Like `Playground.seek`, but a time outside the part kept for playback goes to the nearest end of that part.
+    /// Like `Playground.seek`. If only part of a long trace is playable, a time outside it goes to its nearest end.
     pub fn seek(&mut self, time_us: f64, events: Option<f64>) -> Result<(), JsValue> {
         let events = events.map_or(Ok(u32::MAX), |events| small_number(events, "events"))?;
         self.view_mut().seek(Moment { time_us: whole_number(time_us, "time_us")?, events });

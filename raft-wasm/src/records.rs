@@ -6,7 +6,7 @@
 /// Increase this number whenever the layout of a record changes.
 pub(crate) const LAYOUT_VERSION: u32 = 5;
 
-/// A frame contains at most this many entries of each log: the last ones.
+/// The data for one picture (a frame) contains at most this many entries of each log: the last ones.
 pub(crate) const ENTRY_SLOTS: usize = 12;
 
 /// The value of `timer_left` and `timer_total` for a server without an election timer.
@@ -57,18 +57,19 @@ pub(crate) const LINK_BY_WALL: u32 = 2;
 pub(crate) const LINK_FLAPS: u32 = 4;
 /// The link's settings differ from the run's defaults. The loss and delay bits below are 0 unless this bit is set.
 pub(crate) const LINK_CUSTOM: u32 = 8;
-/// The ten bits from this position up hold the lost messages per thousand, rounded up.
+/// In a link's `u32`, the ten bits from this position up hold the lost messages per thousand, rounded up.
 pub(crate) const LINK_LOSS_SHIFT: u32 = 4;
-/// The sixteen bits from this position up hold `delay_us_max` in milliseconds, rounded up.
+/// In a link's `u32`, the sixteen bits from this position up hold `delay_us_max` in milliseconds, rounded up.
 pub(crate) const LINK_DELAY_SHIFT: u32 = 16;
 
 // The bits of `WallRecord::openings`. Left and right are as seen when looking along the wall from end a to end b.
 pub(crate) const WALL_OPEN_LEFTWARD: u32 = 1;
 pub(crate) const WALL_OPEN_RIGHTWARD: u32 = 2;
-/// The bits from this position up hold how many messages per thousand pass in a blocked direction, rounded up.
+/// In `WallRecord::openings`, the bits from this position up hold how many messages per thousand still cross the wall
+/// in a blocked direction, rounded up.
 pub(crate) const WALL_PASS_SHIFT: u32 = 4;
 
-/// The time of a frame, and the locations of its records. Addresses are in bytes from the start of linear memory.
+/// The simulated time of one picture, and the addresses of its records, in bytes from the start of linear memory.
 #[derive(Clone, Copy, Default, Debug)]
 #[repr(C)]
 pub(crate) struct Header {
@@ -149,7 +150,7 @@ pub(crate) struct ServerRecord {
     pub(crate) learners_hi: u32,
     /// The quorum size of the old voters; 0 unless the configuration is joint.
     pub(crate) old_needed: u32,
-    /// The last index that its snapshot covers; 0 without a snapshot.
+    /// The last index that the server's snapshot covers; 0 without a snapshot.
     pub(crate) snapshot_index: u32,
     pub(crate) snapshot_bytes: u32,
     /// The server's faults, as a sum of [`SLOW`] and the `CLOCK_*` and `DISK_*` bits.

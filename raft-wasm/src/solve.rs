@@ -27,7 +27,7 @@ struct PlayedRows {
     playback: Playback,
 }
 
-/// The solver's functions. They have no state.
+/// Functions that solve and generate exam questions about Raft. They have no state.
 #[wasm_bindgen]
 pub struct Solver;
 

@@ -41,11 +41,11 @@ impl Trace {
             return Ok(None);
         }
         let mut text = self.header.take().map_or_else(String::new, |header| header.to_json() + "\n");
-        // The target may lie between two events of the same microsecond, where `advance` cannot stop.
-        // So `advance` runs to one microsecond before the target. Then `run_until` does the rest, without `max_steps`.
+        // The replay may have to end between two events of the same microsecond, where `advance` cannot stop. So
+        // `advance` stops one microsecond before the end. Then `run_until` does the rest, without `max_steps`.
         let is_near_end = self.target.time_us.checked_sub(1).is_none_or(|before| {
             let advanced = self.world.advance(before.saturating_sub(self.world.now().0), max_steps);
-            // A violation stopped the replay before the target. The original run continued past it, so do the same.
+            // A violation stopped the replay early. The original run continued past that violation, so do the same.
             if advanced.violation && self.world.now().0 < self.target.time_us {
                 self.world.continue_after_violation();
                 return false;

@@ -59,7 +59,7 @@ impl ChangeSearch {
         Ok(false)
     }
 
-    /// A counter that rises whenever the `comparison` in `findings()` is replaced.
+    /// A counter that rises whenever the search replaces the run that it offers as evidence (`findings().comparison`).
     pub fn revision(&self) -> u32 {
         self.0.revision()
     }

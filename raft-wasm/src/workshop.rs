@@ -63,7 +63,7 @@ pub struct WorkshopTests {
 
 #[wasm_bindgen]
 impl WorkshopTests {
-    /// The stages as JSON: each one's name, the names of its scripted tests, and its number of random tests.
+    /// The exercise's stages as JSON: each one's name, the names of its scripted tests, and its number of random tests.
     pub fn outline() -> String {
         let outline = |stage: &Stage| {
             let situations = Vec::from_iter(stage.situations.iter().map(|situation| situation.name));
@@ -100,7 +100,7 @@ impl WorkshopTests {
         self.result(stage, &outcome)
     }
 
-    /// Replays `schedule` until it violates a safety property.
+    /// Replays `schedule` (a seed, network settings and timed actions) until it violates a safety property.
     /// Then tries random continuations, looking for damage such as a lost write.
     /// Returns JSON, which is `null` if the schedule violates no property.
     pub fn harm(&mut self, stage: f64, schedule: &JsValue) -> Result<String, JsValue> {
@@ -116,7 +116,7 @@ impl WorkshopTests {
         self.workshop.notes(&mut self.plain, stage).map(|notes| text(&notes)).map_err(program_error)
     }
 
-    /// Replays a schedule, and returns JSON as `run` does. If `shortens` is true, a failing schedule is also shrunk.
+    /// Replays a test's seed and timed actions, and returns JSON as `run` does. `shortens` also shrinks a failing test.
     pub fn replay(&mut self, stage: f64, schedule: &JsValue, shortens: bool) -> Result<String, JsValue> {
         let stage = stage_numbered(stage)?;
         let search = self.workshop.search(stage);

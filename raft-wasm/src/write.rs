@@ -33,7 +33,7 @@ const RECENT_BYTES_MAX: usize = 24;
 
 thread_local! {
     static RECENT: RefCell<Vec<(String, JsValue)>> = const { RefCell::new(Vec::new()) };
-    /// Sorted by address and length.
+    /// The cached JavaScript copies of static strings, sorted by each string's address and length.
     static STATIC_TEXTS: RefCell<Vec<StaticText>> = const { RefCell::new(Vec::new()) };
 }
 

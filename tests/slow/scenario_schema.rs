@@ -205,8 +205,8 @@ fn omitted_fields_have_the_defaults_of_the_schema() {
     assert!(tried.len() > 50, "{tried:?}");
 }
 
-/// The rules between fields, which a schema cannot express. Each has the field names that the parser's error can name,
-/// and a part of the error's "expected" text. The schema must refuse everything else that the parser refuses.
+/// The constraints between fields, which a schema cannot express. Each lists the fields that the parser's error can
+/// name, and a part of the error's "expected" text. The schema must refuse everything else that the parser refuses.
 const BETWEEN_FIELDS: &[(&[&str], &str)] = &[
     // Server ids must exist in the scenario, and some must differ.
     (&["server", "from", "to", "voters", "old", "learners", "groups", "voted_for"], "1 to "),
@@ -237,7 +237,7 @@ const BETWEEN_FIELDS: &[(&[&str], &str)] = &[
     (&["refused", "prev_log_index", "match_index"], " only"),
 ];
 
-/// The index in `BETWEEN_FIELDS` of the rule that caused a parser error, if any.
+/// The index in `BETWEEN_FIELDS` of the constraint that caused a parser error, if any.
 fn between_fields(error: &str) -> Option<usize> {
     let (field, expected) = (error.split(" is ").next()?, error.split_once("; expected ")?.1);
     let name = field.rsplit('.').next()?.split('[').next()?;

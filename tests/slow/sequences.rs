@@ -149,7 +149,7 @@ impl World {
 
     fn in_flight(&self, choice: u8) -> Option<usize> {
         let count = self.cluster.network.len();
-        // Squaring favours old messages, so that some requests and their replies both get delivered.
+        // Squaring `choice` favours old messages, so that some requests and their replies both get delivered.
         (count > 0).then(|| usize::from(choice) * usize::from(choice) * count / (256 * 256))
     }
 
@@ -379,7 +379,8 @@ impl World {
         gone.into_iter().for_each(|id| self.cluster.crash(id));
     }
 
-    /// Whether all running servers have applied the leader's log, which must end in its term and not be joint.
+    /// Whether all running servers have applied the leader's whole log. That log must also end with an entry of the
+    /// leader's term, and its configuration must not be joint.
     fn agree(&self, leader: u32) -> bool {
         let of_leader = self.cluster.server(leader);
         let last = of_leader.log().last();

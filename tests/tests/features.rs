@@ -1,6 +1,6 @@
 //! Adding raft-sim to a build does not change raft-core for the other crates.
 //!
-//! This crate enables `mutations` for the whole workspace, so these tests call the compiler themselves.
+//! This crate enables the feature `mutations` for the whole workspace, so these tests call the compiler themselves.
 
 use std::path::Path;
 use std::process::Command;

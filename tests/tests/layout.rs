@@ -30,7 +30,7 @@ const SIM_LAYERS: [(&str, &[&str]); 4] = [
 
 /// The layers of raft-core's modules. A module imports only from its own layer and the layers after it.
 const CORE_LAYERS: &[&str] = &[
-    // Rules.
+    // Raft's logic.
     "step election replication durability membership catch_up snapshots tail reads forwarded_reads transfer \
      leader_contact message_checks start_state",
     // State.
@@ -182,7 +182,7 @@ fn dependents(name: &str) -> Vec<String> {
     packages.map(|package| package.split('"').nth(1).unwrap().to_owned()).collect()
 }
 
-/// Only the crate raft-sim depends on `teaching` and `hosted`, so an edit in one of them does not recompile the other.
+/// No crate but raft-sim depends on its subcrates `teaching` and `hosted`, so editing one does not recompile the other.
 #[test]
 fn the_crates_of_the_simulator_form_two_branches() {
     assert_eq!(dependents("raft-sim-teaching"), ["raft-sim"]);

@@ -52,8 +52,8 @@ fn every_rule_has_stored_searches() {
     assert_eq!(rules, Rule::ALL, "a line for each rule, in order");
 }
 
-/// A rule whose median search needed at most five runs must still be detected within twenty. The margin is needed
-/// because a seed may give a different run than when the fixture was recorded.
+/// If the stored searches detected a disabled rule in a median of at most five runs, a search must still do so within
+/// twenty. The margin is needed because a seed may give a different run than when the fixture was recorded.
 #[test]
 fn rules_detected_within_five_runs_are_still_detected_quickly() {
     let mut looked_at = 0;

@@ -60,7 +60,7 @@ fn all(name: &str) -> Vec<Explored> {
     all
 }
 
-/// For rules whose absence the search for violations cannot detect, the reason.
+/// Why the search finds no violation with this rule disabled, or `None` if it should find one.
 const fn why_undetectable(rule: Rule) -> Option<&'static str> {
     Some(match rule {
         Rule::CandidateYieldsToLeader | Rule::TimerResetOnlyByLeaderOrVote | Rule::PreVoteIsNoContact => {
@@ -103,7 +103,7 @@ fn every_rule_is_found_by_a_search_or_cannot_be() {
     }
 }
 
-/// Decodes the unpadded base64url of a page link.
+/// Decodes unpadded base64url, the encoding of a scenario in a Playground URL.
 pub(crate) fn bytes_of(text: &str) -> Vec<u8> {
     let six = |letter: u8| match letter {
         b'A'..=b'Z' => letter - b'A',
@@ -121,7 +121,7 @@ pub(crate) fn bytes_of(text: &str) -> Vec<u8> {
     text.as_bytes().chunks(4).flat_map(bytes).collect()
 }
 
-/// Each stored counterexample still violates a recorded property, and violates none once the rule is enabled.
+/// Each stored counterexample still violates a property stored for its rule, and violates none with the rule enabled.
 #[test]
 fn the_stored_counterexamples_violate_a_property_only_without_their_rule() {
     let mut played = 0;

@@ -10,7 +10,7 @@ use serde::Deserialize;
 
 use crate::rules_explored::bytes_of;
 
-/// A duration that is longer than any stored story.
+/// A duration that is longer than any run stored in rules-harm.jsonl.
 const DURATION_US: u64 = 20_000_000;
 
 #[derive(Deserialize)]
@@ -36,7 +36,7 @@ impl Explored {
     }
 }
 
-/// Runs a scenario until it shows the harm named at the end of its `text`. Returns that harm, or else the worst one.
+/// Runs a scenario until the damage named at the end of its `text` occurs. Returns it, or else the worst damage seen.
 fn harm_of(scenario: Scenario) -> Option<Harm> {
     let text = scenario.text.clone().unwrap();
     let mut world = World::new(scenario).unwrap();
@@ -47,7 +47,7 @@ fn harm_of(scenario: Scenario) -> Option<Harm> {
     world.harm().cloned()
 }
 
-/// Each stored story, with its rule.
+/// Each scenario stored in rules-harm.jsonl, with the rule that it disables.
 pub(crate) fn stories() -> impl Iterator<Item = (Rule, Scenario)> {
     all().into_iter().filter_map(|explored| Some((explored.rule, explored.scenario()?)))
 }

@@ -5,7 +5,7 @@ use raft_sim::{Harm, History, Input, Moment, RequestMessage, RequestStatus, Scen
 
 use crate::rules_harm::stories;
 
-/// A story's harm occurs within this time after its last input.
+/// In each stored counterexample, damage such as a lost write occurs within this time after the last input.
 const AFTER_US: u64 = 1_000_000;
 
 fn end_us(scenario: &Scenario) -> u64 {

@@ -18,13 +18,13 @@ use serde_json::{Value, json};
 const PAGE_FILE: &str = "web/src/views/story/stories.json";
 const STEPS_MAX: usize = 11;
 
-/// Rules without a story. For these, the page explains why, or opens the story of a modified Raft.
+/// Rules without a narrated example run. For these, the page explains why, or shows a run of a modified Raft.
 const WITHOUT_STORY: [Rule; 3] = [Rule::TermAndVoteInOneWrite, Rule::AckBoundedByLog, Rule::SnapshotEdgeChecked];
 
 #[derive(Deserialize)]
 #[serde(untagged, deny_unknown_fields)]
 enum Script {
-    /// Steps that end in harm. They run on the first of the rule's search configurations.
+    /// Steps that end in damage such as a lost write. They run with the first settings that the rule's search uses.
     Harm {
         steps: Vec<String>,
         servers: Option<u32>,
@@ -77,7 +77,7 @@ impl Script {
     }
 }
 
-/// Shortens the very long timeouts that searches use. A user who plays on after the story then soon sees timers fire.
+/// Shortens the very long timeouts that searches use, so that timers soon fire if the user continues the run.
 fn with_short_timers(mut run: NarratedRun) -> NarratedRun {
     if !run.steps.iter().any(|step| matches!(step.opening, Some(Opening::Wait { .. }))) {
         let (end_us, options) = (run.steps.last().unwrap().at.0, &mut run.scenario.options);
@@ -253,7 +253,8 @@ fn variables(node: &Node) -> Vec<(bool, Variable)> {
     all
 }
 
-/// Returns the first step after which the two runs differ, and adds a differing variable, if any, to that step.
+/// Finds the first step after which the runs without and with a rule differ. Notes a differing server variable, if any,
+/// in that step, and returns the step.
 fn mark_difference(off: &mut NarratedRun, on: &mut NarratedRun) -> usize {
     for step in 0..off.steps.len() {
         let [broken, whole] = [&*off, &*on].map(|run| replayed_until(run, run.steps[step].at));
@@ -280,7 +281,7 @@ fn add_later_violations(run: &mut NarratedRun) {
     world.continue_after_violation();
     world.advance(run.steps.last().unwrap().at.0, u64::MAX);
     let mut check = OrderedCheck::new(header.to_json().as_bytes()).unwrap();
-    // After a line that contradicts the earlier ones, further findings would be unreliable.
+    // Stop at the first trace line that contradicts the earlier ones, because later findings would be unreliable.
     let _ = world.take_trace().iter().try_for_each(|line| check.push_line(line.to_json().as_bytes()).map(drop));
     let violations = check.findings().iter().map(|finding| &finding.violation);
     // Skip state rollbacks: the checker's State Machine Safety forbids them, but the paper's does not.

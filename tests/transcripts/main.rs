@@ -30,7 +30,7 @@ impl Runner {
         Self { cluster: Cluster::with_logs(term, &logs, &options).unwrap(), options, groups: Vec::new() }
     }
 
-    /// Runs one command and returns its output. The results of calls are ignored, because the cluster records refusals.
+    /// Runs one transcript command and returns its output. Errors are ignored here, because the cluster records them.
     fn run(&mut self, line: &str) -> Vec<String> {
         let (command, args) = line.split_once(' ').unwrap_or((line, ""));
         let servers = || numbers::<u32>(args).into_iter();

@@ -1,4 +1,4 @@
-//! The methods that move through time and between branches.
+//! The methods that move through time and between branches, which are alternative versions of a run.
 
 use js_sys::{Boolean, Number};
 use raft_sim::format::value::ValueTree;

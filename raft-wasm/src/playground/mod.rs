@@ -148,7 +148,7 @@ struct Progress {
 }
 
 impl Playground {
-    /// Calls `run`, and returns the flags for what it changed.
+    /// Calls `run`, and returns the bits of `flags.rs` for what happened, such as an election or a commit.
     fn simulate(&mut self, run: impl FnOnce(&mut History) -> Progress) -> u32 {
         let (elections, commits) = (self.history.world().elections_won(), self.history.world().commits());
         let progress = run(&mut self.history);

@@ -15,7 +15,7 @@ pub(crate) struct RecordedViolationView {
     violation: ViolationView,
     id: Property,
     event: u32,
-    /// `None` if the event is outside the part of a long trace that is kept for playback.
+    /// When the violation occurred. `None` if it is outside the part of a long trace that is kept for playback.
     moment: Option<Moment>,
     source: Source,
     /// Set if the violation may be a false alarm, because the trace lacks some information.

@@ -28,7 +28,7 @@ pub trait Cluster {
     /// The cluster's counters.
     fn tally(&mut self) -> &mut Tally;
 
-    /// Lets the servers take turns until no message is in flight.
+    /// Delivers each server's queued messages in turn, until no message is in flight.
     fn settle(&mut self) {
         let servers = self.tally().applied.len();
         let (mut at, mut quiet) = (0, 0);

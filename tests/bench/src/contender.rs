@@ -21,7 +21,7 @@ pub enum Contender {
     RaftLazy,
     /// raft-rs with `batch_append`.
     RaftBatch,
-    /// raft-rs with `batch_append` and lazy commits.
+    /// raft-rs with `batch_append`. Followers learn of a commit with the next append.
     RaftBatchLazy,
     /// Like `RaftBatchLazy`, and each batch of commands is one proposal and one append.
     RaftTogether,

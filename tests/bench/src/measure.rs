@@ -12,7 +12,7 @@ use crate::scenario::Scenario;
 pub struct Cost {
     /// CPU time in nanoseconds.
     pub ns: f64,
-    /// Allocations.
+    /// The number of heap allocations.
     pub allocations: f64,
     /// Messages between servers.
     pub messages: f64,
@@ -72,7 +72,7 @@ impl Summary {
         Spread::of(self.runs.clone())
     }
 
-    /// The median ratio of this case's CPU time to `other`'s. Dividing within each round cancels the machine's drift.
+    /// The median ratio of this case's CPU time to `other`'s. Pairing runs of one round cancels drift in machine speed.
     #[must_use]
     pub fn times(&self, other: &Self) -> f64 {
         Spread::of(self.runs.iter().zip(&other.runs).map(|(own, others)| own / others).collect()).median

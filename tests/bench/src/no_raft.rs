@@ -30,7 +30,7 @@ impl NoRaft {
         cluster.heartbeat();
         cluster.settle();
         assert!(cluster.nodes[0].role().is_leader());
-        // Reset the counters, because the configuration and term entries so far were counted as commands.
+        // Reset the counters: noraft's initial entries, for the configuration and the term, were counted as commands.
         cluster.tally = Tally::new(servers);
         cluster
     }

@@ -12,11 +12,11 @@ const FOLLOWER: ServerId = ServerId(2);
 /// Where reads are requested, and what they wait for.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ReadCase {
-    /// At the leader, for a round of heartbeats.
+    /// The reads wait at the leader for a round of heartbeats.
     Leader,
-    /// At a follower, for the leader's reply.
+    /// The reads wait at a follower for the leader's reply.
     Follower,
-    /// At a follower that gets the replies in reverse order, and then waits for the commit of their index.
+    /// The reads wait at a follower, first for the leader's replies (in reverse order), then for their index to commit.
     LaggingFollower,
 }
 

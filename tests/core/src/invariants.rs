@@ -66,7 +66,7 @@ pub fn assert_sound(server: &Server) {
     }
 }
 
-/// Asserts that `story` violates nothing with the rule enabled, and violates `property` with it disabled.
+/// Asserts that the test steps in `story` violate nothing with `rule` enabled, and violate `property` with it disabled.
 #[track_caller]
 pub fn assert_guards(property: &str, rule: Rule, options: &Options, story: impl Fn(&Options) -> Vec<String>) {
     assert_eq!(story(options), Vec::<String>::new(), "violations with the rule enabled");

@@ -255,7 +255,7 @@ impl Journey {
             Action::Compact => {
                 let (base, applied) = (cluster.server(id).log().base().index, cluster.server(id).last_applied());
                 if cluster.compact(id, base.0 + 1 + draws.below(applied.since(base))).is_err() {
-                    // Discard this rejection, which `refused_messages` would mistake for the rejection of a message.
+                    // Remove the rejected compaction from the list, or `refused_messages` would report it as a message.
                     cluster.refused.pop();
                 }
             }
@@ -275,7 +275,7 @@ impl Journey {
                     let _ = cluster.propose(id, &format!("c{numbered}.{at}"));
                 }
                 if draws.below(2) == 0 {
-                    // Sometimes a few other servers do receive those entries.
+                    // Sometimes let a few other servers receive the entries that were just proposed.
                     let mate = draws.some(servers) & draws.some(servers);
                     settle(cluster, mate | 1 << id);
                 }
@@ -308,7 +308,7 @@ impl Journey {
         let some = draws.some(servers) | draws.some(servers);
         let voters = (1..=servers).filter(|id| some >> id & 1 == 1).map(ServerId);
         let change = Change { catch_up: draws.below(4) == 0, ..Change::to_voters(voters) };
-        // Skip an empty set of voters. `refused_messages` would mistake its rejection for that of a message.
+        // An empty set of voters would be rejected, and `refused_messages` would report that as a rejected message.
         if some > 0 {
             let _ = cluster.step(leader, Input::Reconfigure(change));
         }
@@ -365,7 +365,7 @@ pub struct Happened {
 }
 
 impl Happened {
-    /// Adds the events of one run.
+    /// Adds one run's events to the counts.
     pub fn count(&mut self, cluster: &Cluster) {
         for (_, event) in &cluster.events {
             match event {

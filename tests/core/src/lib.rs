@@ -80,7 +80,7 @@ impl Cluster {
     /// # Errors
     /// If a disk's content is invalid.
     pub fn with_disks(disks: Vec<(ServerId, Durable)>, options: &Options) -> Result<Self, InvalidStart> {
-        // Only a mistake in a test can give no ids or duplicate ids, so an arbitrary error is good enough.
+        // The ids are empty or duplicated, which only a mistake in a test can cause. So any error will do.
         let Ok(configuration) = Configuration::of_voters(disks.iter().map(|(id, _)| *id)) else {
             return Err(InvalidStart::TermOutOfRange(Term::LIMIT));
         };

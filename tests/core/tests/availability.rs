@@ -93,7 +93,7 @@ fn a_learner_is_not_abandoned_while_its_snapshot_or_log_advances() {
             cluster.compact(1, 61).unwrap();
         }
         cluster.change(1, promoting(&[1, 2, 3, 4])).unwrap();
-        // At one round trip per heartbeat, S4 needs 4.5 s to catch up. The legacy limits give up after 3 s regardless.
+        // At one round trip per heartbeat, S4 catches up in 4.5 s. With `Limits::legacy`, the leader gives up at 3 s.
         for _ in 0..80 {
             cluster.wake(1);
             cluster.deliver(|message| message.from.0 != 4);

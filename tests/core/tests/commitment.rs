@@ -17,7 +17,7 @@ fn up_to_c(options: &Options) -> Cluster {
     cluster.lose_all();
     cluster.propose(5, "three").unwrap();
     cluster.lose_all();
-    // (c) S5 crashes and S1 restarts. S1 loses term 3, in which the others have already voted, and wins term 4.
+    // (c) S5 crashes and S1 restarts. S1 loses term 3, in which S3 and S4 have already voted for S5, and wins term 4.
     cluster.crash(5);
     cluster.restart(1).unwrap();
     assert!(!cluster.elect(1, &[1, 2, 3, 4]));

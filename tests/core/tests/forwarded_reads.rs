@@ -21,7 +21,7 @@ fn receive(cluster: &mut Cluster, body: Body) {
     cluster.step(2, Input::Receive(message)).unwrap();
 }
 
-/// Appends and commits one entry after `last` on S2.
+/// Makes S2 append and commit one entry after the index `last`.
 fn commit_after(cluster: &mut Cluster, last: u64) {
     let (prev_log_index, prev_log_term) = (Index(last), Term(last.min(1)));
     let (entries, leader_commit) = (entries_of(1, last + 1..=last + 1), Index(last + 1));

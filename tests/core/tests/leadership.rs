@@ -97,7 +97,7 @@ fn a_pre_vote_for_an_earlier_term_does_not_count() {
     cluster.time_out(1);
     cluster.deliver(|message| matches!(message.body, Body::PreVote { .. }));
     let old: Vec<_> = cluster.network.drain(..).collect();
-    // While those replies are delayed, S2 wins term 1 and crashes. S1 then starts a Pre-Vote for term 2.
+    // While the replies to S1's Pre-Vote are delayed, S2 wins term 1 and crashes. S1 then starts a Pre-Vote for term 2.
     cluster.time_out(2);
     cluster.deliver(|_| true);
     assert_eq!(cluster.server(1).current_term(), Term(1));
@@ -123,7 +123,7 @@ fn a_single_server_needs_nobodys_pre_vote() {
 fn with_check_quorum_a_leader_that_hears_from_no_quorum_steps_down() {
     let run = |answering: &[u32]| {
         let mut cluster = led_by_s1(false, true);
-        // The first quorum check still counts the replies from the election, so several rounds are needed.
+        // The leader's first quorum check still counts the replies from its election, so run several heartbeats.
         let mut group = vec![1];
         group.extend(answering);
         for _ in 0..10 {

@@ -134,7 +134,7 @@ fn an_adaptive_tail_shrinks_only_when_the_follower_has_caught_up() {
 
 const CHUNKS: usize = 1_024;
 
-/// Transfers a snapshot with a round trip of 50 ms. `disturb` runs every 25 ms. Returns milliseconds and chunks sent.
+/// Sends a snapshot over a 50 ms round trip, and calls `disturb` every 25 ms. Returns (duration in ms, chunks sent).
 fn transfer(ahead: u8, mut disturb: impl FnMut(&mut Cluster, u64)) -> (u64, usize) {
     let options = Options { snapshot_chunk_bytes: 4, ..Options::default() };
     let mut cluster = limited(&options, |limits| limits.snapshot_chunks_ahead = ahead);

@@ -3,7 +3,7 @@
 use raft_core::{AppendOutcome, Body, Configuration, Durable, Event, Index, Message, Options, ServerId};
 use raft_tests_core::{Cluster, assert_sound, entries, ids, led};
 
-/// The follower and its former matchIndex, if the event reports a loss.
+/// For a `FollowerLostEntries` event, the follower and its former matchIndex.
 const fn loss(event: &Event) -> Option<(u32, u64)> {
     match event {
         Event::FollowerLostEntries { follower, match_index_before } => Some((follower.0, match_index_before.0)),

@@ -29,7 +29,7 @@ fn a_configuration_takes_effect_when_it_is_appended() {
     let members = Members { voters: 4, old: None, learners: 0 };
     let in_force = Event::ConfigurationInForce { index: Index(2), members, reason: NewConfiguration::Appended };
     assert!(cluster.events.contains(&(1, in_force)) && cluster.events.contains(&(2, in_force)));
-    // Two of the three old voters have the entry, but committing it needs three of the four new voters.
+    // Two of the three old voters have the configuration entry, but it commits only on three of the four new voters.
     assert_eq!(cluster.server(1).commit_index(), Index(1));
     cluster.deliver(|message| message.to.0 == 4 || message.from.0 == 4);
     assert_eq!(cluster.server(1).commit_index(), Index(2));
@@ -304,7 +304,7 @@ fn leadership_is_transferred_only_to_a_voter() {
         let refused = Err(Rejected::NoTransferTo { to: ServerId(id) });
         assert_eq!(cluster.step(1, Input::Transfer(ServerId(id))), refused);
     }
-    // A voter that the joint configuration is removing cannot be the target either.
+    // Leadership cannot be transferred to a voter that the joint configuration is removing either.
     cluster.change(1, staying_joint(&[1, 2, 4])).unwrap();
     cluster.deliver(|_| true);
     let refused = Err(Rejected::NoTransferTo { to: ServerId(3) });

@@ -142,7 +142,7 @@ fn two_majorities_in_one_term(mut cluster: Cluster) -> Vec<String> {
 
 #[test]
 fn figure_10_two_disjoint_majorities_elect_two_leaders_of_one_term() {
-    // Add two voters in one change. Without the rule, only the new majority counts.
+    // Add two voters in one change. With `JointNeedsBothMajorities` disabled, a majority of the new voters suffices.
     let at_once = |options: &Options| {
         let mut cluster = led(3, 2, options);
         cluster.change_voters(1, &[1, 2, 3, 4, 5]).unwrap();

@@ -38,7 +38,7 @@ fn abandoned(cluster: &Cluster) -> Vec<u32> {
     abandoned.collect()
 }
 
-// Learners.
+// Tests of learners.
 
 #[test]
 fn a_learner_is_sent_the_log_and_counts_neither_for_commits_nor_for_elections() {
@@ -99,7 +99,7 @@ fn figure_4_4_an_empty_voter_can_leave_a_cluster_stuck_and_a_learner_cannot() {
     assert!(with_s4(promoting(&[1, 2, 3, 4])));
 }
 
-// Catching up.
+// Tests of new voters that first catch up as learners.
 
 #[test]
 fn a_new_voter_learns_first_and_is_promoted_when_it_has_caught_up() {
@@ -203,7 +203,7 @@ fn a_promotion_is_abandoned_if_the_learner_never_answers() {
         cluster.beat(1);
         assert!(now(&cluster, 1).since(began) < 4_000_000, "it waits for ever");
     }
-    // The leader waits for ten maximum election timeouts.
+    // The leader abandons the change only after ten maximum election timeouts.
     assert!(now(&cluster, 1).since(began) >= 3_000_000);
     assert_eq!(abandoned(&cluster), [4]);
     assert_eq!(cluster.configuration(1), "1 2 3 + 4");
@@ -289,7 +289,7 @@ fn a_learner_that_was_promoted_and_does_not_know_it_votes() {
     assert!(!promoted_unknowingly(&without(Rule::PromotedLearnerVotes, Options::default())), "two of three are alive");
 }
 
-// Removing servers.
+// Tests of removing servers.
 
 #[test]
 fn a_removed_leader_does_not_count_itself_and_leads_until_it_is_committed() {
@@ -314,7 +314,7 @@ fn a_removed_leader_does_not_count_itself_and_leads_until_it_is_committed() {
     });
     assert_eq!(counted.map(|voters| (voters.have, voters.needed)), Some((2, 2)));
     assert_eq!(cluster.stepped_down(1), Some(StepDown::Removed { index: Index(3) }));
-    // The remaining servers may still commit the proposal that follows the removal.
+    // S1 reports an unknown outcome for entry 4, which follows its removal: the other servers may still commit it.
     let lost = Effect::LeadershipLost { uncertain_from: Index(4), last: EntryId::new(4, 1) };
     assert!(cluster.told.contains(&(1, lost)));
     assert!(cluster.elect(2, &[2, 3]));

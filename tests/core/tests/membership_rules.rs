@@ -56,7 +56,7 @@ fn a_truncated_configuration_that_counts_elects_a_second_leader() {
         assert!(cluster.elect(2, &[2, 3, 4]));
         cluster.beat(2);
         assert_eq!(cluster.log(1), [1, 2]);
-        // S2 adds S5, and commits that with S4 and S5. S1 and S3 are a majority only of the overwritten configuration.
+        // S2 adds S5, and commits that with S4 and S5. S1 and S3 are a majority only if S4's removal still applies.
         cluster.change_voters(2, &[1, 2, 3, 4, 5]).unwrap();
         cluster.beat_among(2, &[2, 4, 5]);
         assert_eq!(cluster.server(2).commit_index(), Index(3));
@@ -132,7 +132,7 @@ fn holders_of_a_re_adding(options: &Options) -> (usize, usize) {
     cluster.deliver_among(&[1, 5]);
     cluster.change_voters(1, &[1, 2, 3, 4]).unwrap();
     cluster.lose_all();
-    // S2 wins term 2 and overwrites those entries. S1 then wins term 3, without a restart in between.
+    // S2 wins term 2 and overwrites S1's uncommitted entries. S1 then wins term 3, without a restart in between.
     assert!(cluster.elect(2, &[1, 2, 3, 4]));
     assert!(cluster.elect(1, &[1, 2, 3, 4]));
     cluster.change_voters(1, &[1, 2, 3, 4]).unwrap();

@@ -238,7 +238,7 @@ fn start(text: &str) -> Cluster {
     cluster
 }
 
-/// Delivers the message `arrives` to S1 in the state `begin`, and formats the result as a row.
+/// Delivers the message `arrives` to S1 in the state `begin`, and formats the result in the notation of the tables.
 fn played(begin: &str, arrives: &str) -> String {
     let mut cluster = start(begin);
     let outcome = cluster.step(1, Input::Receive(message(arrives)));
@@ -257,7 +257,7 @@ fn in_one_line(text: &str) -> String {
     text.split_whitespace().collect::<Vec<&str>>().join(" ")
 }
 
-/// Asserts that each row is right, and that the table covers every role with a lower, equal and higher term.
+/// Asserts that S1 reacts as each row of `table` says, and that each role gets a lower, an equal and a higher term.
 fn check(table: &str) {
     let mut begin = String::new();
     let mut there = BTreeSet::new();

@@ -172,7 +172,7 @@ fn section_5_3_a_longer_log_than_the_leaders_is_cut_to_it() {
 
 #[test]
 fn section_5_3_a_heartbeat_is_checked_like_any_append() {
-    // Follower (f) of Figure 7 has eleven entries, but its tenth differs from the leader's, so the check fails.
+    // Figure 7's follower (f) has eleven entries, but its tenth differs from the leader's, so it refuses the heartbeat.
     let logs: [&[u64]; 2] = [&[1, 1, 1, 4, 4, 5, 5, 6, 6, 6], &[1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3]];
     let mut cluster = Cluster::with_logs(7, &logs, &as_in_the_figures()).unwrap();
     cluster.time_out(1);
@@ -395,7 +395,7 @@ fn section_8_a_new_leader_does_not_know_what_is_committed_until_an_entry_of_its_
             cluster.wake(1);
         }
         assert!(cluster.server(1).commit_index() >= Index(2));
-        // S2 leads next. It has the entry, but acknowledgements of an older term's entry do not let it commit.
+        // S2 leads next. It has S1's entry, but cannot commit an entry of an older term by counting acknowledgements.
         cluster.crash(1);
         cluster.crash(2);
         cluster.restart(2).unwrap();

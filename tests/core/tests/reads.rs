@@ -140,7 +140,7 @@ fn a_lease_begins_with_the_first_round_that_a_quorum_answers_and_counts_from_its
     };
     assert!(!until.is_empty() && until.iter().all(|&until| until <= 250_000 + 136_363), "{until:?}");
 
-    // Check the exact end: the lease runs from the start of the round, not from its replies 40 ms later.
+    // Check the lease's exact end: it runs from when the heartbeats were sent, not from their replies 40 ms later.
     let (mut cluster, _) = with_lease(&leases());
     let began = cluster.server(1).next_wake_up().0;
     set_all_clocks(&mut cluster, began);
@@ -267,7 +267,7 @@ fn a_leaders_clock_that_runs_slower_than_the_bound_reads_stale_and_the_logs_stay
     let mut cluster = on_a_slow_clock(&leases(), 75_000);
     assert_eq!(cluster.reads_ready(), [(1, 1, 1)]);
     assert_stale(&cluster);
-    // Only linearizability is violated. After the heal, all logs agree.
+    // The stale read is the only violation. Once the partition heals, all logs agree.
     cluster.wake(3);
     cluster.deliver(|_| true);
     cluster.wake(3);
@@ -279,7 +279,7 @@ fn a_leaders_clock_that_runs_slower_than_the_bound_reads_stale_and_the_logs_stay
 
 #[test]
 fn a_forced_timeout_is_rejected_while_a_lease_may_depend_on_the_server() {
-    // Only S3 has answered S1's last round; S2 has not heard from S1 for an election timeout.
+    // Only S3 has answered S1's last heartbeats; S2 has not heard from S1 for an election timeout.
     let (mut cluster, began) = with_lease(&leases());
     set_all_clocks(&mut cluster, began + 150_000);
     cluster.step(1, Input::WakeUp).unwrap();
@@ -481,8 +481,8 @@ fn no_read_is_stale_in_random_runs() {
     }
 }
 
-/// Each rule has a seed whose run violates a property with that rule disabled. If a code change alters that run, the
-/// following seeds are tried.
+/// For each listed rule, a random run with a known seed violates a property once the rule is disabled. If a code change
+/// alters that run, the test tries the next seeds.
 #[test]
 #[ignore = "slow"]
 fn random_runs_detect_each_disabled_rule() {

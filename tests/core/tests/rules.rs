@@ -217,7 +217,7 @@ fn counting_an_overwritten_save_marks_unsaved_entries_as_durable() {
 #[test]
 fn resetting_the_timer_on_every_request_blocks_the_only_electable_server() {
     let stood = |options: &Options| {
-        // S2's log is older, so its request is refused. S1, whose log is newer, must still time out.
+        // S2's log is older, so S1 refuses its vote request. That request must not postpone S1's own timeout.
         let mut cluster = three(1, [&[1, 1], &[1], &[1]], options);
         let due = cluster.server(1).election_timer().unwrap().deadline;
         cluster.pass(1, due);
@@ -402,7 +402,7 @@ fn a_match_index_of_an_earlier_leadership_commits_an_entry_that_the_follower_lac
         cluster.propose(1, "b").unwrap();
         cluster.deliver_among(&[1, 2]);
         assert_eq!(cluster.progress(1, 2), Some((3, 2)));
-        // S5 leads term 2, and its one entry overwrites both.
+        // S5 leads term 2, and its one entry overwrites S1's two entries.
         assert!(cluster.elect(5, &[3, 4, 5]));
         cluster.propose(5, "c").unwrap();
         cluster.wake(5);
@@ -413,7 +413,7 @@ fn a_match_index_of_an_earlier_leadership_commits_an_entry_that_the_follower_lac
         cluster.propose(1, "d").unwrap();
         cluster.deliver_among(&[1, 3]);
         assert_eq!((cluster.log(1), cluster.log(2), cluster.log(3)), (vec![2, 3], vec![2], vec![2, 3]));
-        // S1 crashes. S2 wins term 4 with S4 and S5, and none of the three has that entry.
+        // S1 crashes. S2 wins term 4 with S4 and S5, and none of the three has S1's new entry 2.
         cluster.crash(1);
         assert!((0..3).any(|_| cluster.elect(2, &[2, 4, 5])));
         cluster.propose(2, "e").unwrap();

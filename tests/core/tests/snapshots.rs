@@ -447,8 +447,8 @@ fn random_runs_violate_no_property() {
     }
 }
 
-/// Each rule has a seed whose run violates the named property with that rule disabled. If a code change alters that
-/// run, the following seeds are tried.
+/// For each listed rule, a random run with a known seed violates the named property once the rule is disabled. If a
+/// code change alters that run, the test tries the next seeds.
 #[test]
 #[ignore = "slow"]
 fn random_runs_detect_each_disabled_rule() {

@@ -24,7 +24,7 @@ pub(super) struct Declaration {
     pub(super) name: String,
     pub(super) attributes: Vec<Attribute>,
     pub(super) shape: Shape,
-    /// Whether the type derives `Serialize`. If not, Rust only reads it.
+    /// Whether the type derives `Serialize`. If not, Rust only deserializes it.
     pub(super) is_written: bool,
 }
 

@@ -39,7 +39,7 @@ struct Named {
     is_imported: bool,
 }
 
-/// Writes the types of one target.
+/// Generates the types of one TypeScript file.
 pub(super) struct Generator<'a> {
     sources: &'a Sources,
     target: &'a Target,
@@ -160,7 +160,7 @@ impl<'a> Generator<'a> {
         if is_skipped.is_some_and(|condition| condition == "Option::is_none") {
             value = value.trim_end_matches(" | null").to_owned();
         }
-        // If Rust only reads a type, the page may omit its `Option` fields.
+        // If Rust only deserializes a type, the page may omit its `Option` fields.
         let is_unneeded_option = !of.is_written && value.ends_with(" | null");
         if is_unneeded_option {
             value = format!("{} | undefined", value.trim_end_matches(" | null"));

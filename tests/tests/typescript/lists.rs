@@ -69,7 +69,7 @@ fn lists(sources: &Sources) -> Vec<(&'static str, Vec<Value>)> {
     ]
 }
 
-/// Sample data with Rust's sentence for each. The page receives only the data, and has its own copy of the wording.
+/// Sample values, each with the sentence that Rust formats from it, to test the page's own copy of the wording.
 fn sentences(sources: &Sources) -> Vec<(&'static str, Vec<Value>)> {
     let worded = |name, file, numberings, english: fn(&Value) -> String| {
         let all = samples(sources, name, file, numberings);
@@ -129,7 +129,7 @@ fn risk(damage: &Value) -> String {
     shown::<Risk>(&json!({ "damage": damage, "has_story": false }))
 }
 
-/// The sentence for a log line of S2 that names no peer.
+/// The sentence that describes a line of this kind in S2's text log, if the line names no other server.
 fn log_line(kind: &Value) -> String {
     read::<ReasonKind>(kind).sentence(ServerId(2), None)
 }

@@ -43,7 +43,7 @@ impl<'a> Sampler<'a> {
         let of_variant = |variant: &Variant| {
             let name = json!(snake_case(&variant.ident.to_string()));
             let Some(tag) = attributes.get("tag") else { return vec![name] };
-            // Number each variant from the start, so that adding a variant does not change the other samples.
+            // Restart the sample numbers for each variant, so that adding a variant does not change other samples.
             let kind = Map::from_iter([(tag.clone(), name)]);
             Self::new(self.sources, self.numbering).of_fields(kind, &variant.fields, &declaration.file)
         };

@@ -49,7 +49,7 @@ pub(crate) async fn first_write(cluster: &Cluster) {
 }
 
 async fn attempt(system: System, address: SocketAddr) -> Result<()> {
-    // The time limit keeps the number of open connections low.
+    // Each attempt opens a connection, so time it out to keep the number of open connections low.
     let write = async { Client::connect(system, address).await?.put(KEY, value(KEY, 0)).await };
     timeout(Duration::from_secs(1), write).await?
 }

@@ -86,7 +86,7 @@ impl Load {
         self.write_while(move || Instant::now() < end).await
     }
 
-    /// Checks that a sample of the keys has its last acknowledged values.
+    /// Reads back a sample of the keys, and checks that each has its last acknowledged value.
     pub(crate) async fn read_back(&self, mut reader: Client) -> Result<()> {
         for (key, last) in self.0.iter().flat_map(|writer| writer.keys.iter().step_by(SAMPLE_STEP)) {
             let Some(last) = last else { continue };

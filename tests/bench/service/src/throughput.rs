@@ -9,7 +9,7 @@ use crate::load::Load;
 use crate::statistics::percentile_ms;
 use crate::usage::processor_time;
 
-/// The title and the number of decimals of each figure.
+/// The title and the number of decimals of each column of results.
 pub(crate) const COLUMNS: [(&str, usize); 5] =
     [("writes/s", 0), ("p50, ms", 2), ("p99, ms", 2), ("servers' CPU µs/write", 0), ("clients' CPU µs/write", 0)];
 

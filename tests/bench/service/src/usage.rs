@@ -13,7 +13,7 @@ const TICK: Duration = Duration::from_millis(10);
 /// User and system time of all threads.
 pub(crate) fn processor_time(pid: u32) -> Result<Duration> {
     let stat = fs::read_to_string(format!("/proc/{pid}/stat"))?;
-    // The name, which may contain spaces, is field 2. The times are fields 14 and 15.
+    // Field 2 is the process name, which may contain spaces. Fields 14 and 15 are the user and system time.
     let (_, fields) = stat.rsplit_once(')').context("expected a name in /proc/PID/stat")?;
     let ticks: Result<u32, _> = fields.split_whitespace().skip(11).take(2).map(str::parse::<u32>).sum();
     Ok(TICK * ticks?)

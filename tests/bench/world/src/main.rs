@@ -79,7 +79,7 @@ fn spread(mut costs: Vec<Cost>) -> [Cost; 3] {
 
 const ROUNDS: usize = 9;
 
-/// The simulated seconds per round, chosen so that a round takes about a quarter of a second.
+/// The simulated seconds per measurement, chosen so that one takes about a quarter of a second of real time.
 const fn seconds(scene: Scene, servers: u32) -> u64 {
     match scene {
         Scene::Idle => 40_000 / servers as u64,

@@ -1,4 +1,4 @@
-//! Tables for votes, pre-votes and TimeoutNow.
+//! Tables of how a server in each role reacts to votes, pre-votes and TimeoutNow. See `message_tables.rs`.
 
 use super::*;
 

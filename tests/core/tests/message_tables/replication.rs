@@ -1,4 +1,4 @@
-//! Tables for appends and snapshots.
+//! Tables of how a server in each role reacts to appends and snapshots. `message_tables.rs` explains the notation.
 
 use super::*;
 

@@ -322,13 +322,13 @@ fn a_followers_read_may_wait_for_a_snapshot() {
 
 #[test]
 fn a_followers_read_fails_when_its_leader_is_gone_refuses_or_does_not_answer() {
-    // Another leader is elected.
+    // The follower's read fails if another leader is elected.
     let mut cluster = led_by_s1(&as_in_the_figures());
     cluster.read(2, 1).unwrap();
     cluster.lose_all();
     assert!(cluster.elect(3, &[2, 3]));
     assert_eq!(failed(&cluster), [(2, 1, ReadFailure::LeadershipLost)]);
-    // The follower itself starts an election.
+    // The read fails if the follower itself starts an election.
     let mut cluster = led_by_s1(&as_in_the_figures());
     cluster.read(2, 1).unwrap();
     cluster.time_out(2);
@@ -343,10 +343,10 @@ fn a_followers_read_fails_when_its_leader_is_gone_refuses_or_does_not_answer() {
     cluster.deliver_one(asks).unwrap();
     let refusal = cluster.network.pop().unwrap();
     assert!(matches!(refusal.body, Body::ReadIndexReply { read_index: None, .. }), "{refusal:?}");
-    // Reset the reply's term to 1, because the higher term alone would already end the read.
+    // Reset the reply's term to 1. A higher term would fail the read by itself, and the refusal would go untested.
     cluster.step(2, Input::Receive(Message { term: Term(1), ..refusal })).unwrap();
     assert_eq!(failed(&cluster), [(2, 1, ReadFailure::NotLeader)]);
-    // No reply arrives.
+    // The read fails if no reply from the leader arrives.
     let mut cluster = led_by_s1(&as_in_the_figures());
     cluster.read(2, 1).unwrap();
     cluster.lose_all();

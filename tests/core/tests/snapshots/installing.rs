@@ -19,7 +19,7 @@ fn figure_13_step_6_entries_after_the_last_included_one_are_kept() {
     assert_eq!(cluster.server(2).log().base(), EntryId::new(3, 2));
     let kept = Event::SnapshotInstalled { leader: ServerId(1), last_included: EntryId::new(3, 2), kept: 2 };
     assert!(cluster.events.contains(&(2, kept)));
-    // The kept entries are still valid: the next append commits them.
+    // The entries that S2 kept after the snapshot are still valid: the next append commits them.
     cluster.step(2, Input::Receive(message(1, 2, 3, append((5, 3), Entries::NONE, 5)))).unwrap();
     assert_eq!(cluster.applied(2), ["1.1", "2.1", "3.2", "4.2", "5.3"]);
     assert_eq!(cluster.disk(2).unwrap().log, *cluster.server(2).log());
@@ -207,7 +207,7 @@ fn nothing_is_acknowledged_before_the_snapshot_is_on_disk() {
     assert_eq!(cluster.server(3).durable_index(), Index(5));
     assert!(cluster.network.iter().any(is_chunk_reply));
     assert_eq!(cluster.disk(3).unwrap().snapshot.as_ref(), cluster.server(3).snapshot());
-    // If S3 crashes before the save, it has nothing, and the leader's matchIndex for it is still 0.
+    // If S3 crashes before the snapshot is saved, it restarts empty, and the leader's matchIndex for it is still 0.
     lost.crash(3);
     lost.restart(3).unwrap();
     assert_eq!((lost.server(3).last_applied(), lost.progress(1, 3)), (Index(0), Some((6, 0))));

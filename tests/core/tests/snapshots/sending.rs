@@ -154,7 +154,7 @@ fn chunks_of_an_older_snapshot_do_not_discard_those_of_a_newer_one() {
     cluster.deliver(|_| true);
     assert_eq!(installed(&cluster, 3), [EntryId::new(6, 1)]);
 
-    // An old snapshot whose entries are all committed is ignored, and must not discard a partly received one either.
+    // S3 ignores a snapshot whose entries it has all committed, and keeps the newer one that it has partly received.
     write_without_s3(&mut cluster, &["eta"]);
     cluster.compact(1, 7).unwrap();
     cluster.crash(1);
@@ -194,7 +194,7 @@ fn a_leader_that_compacts_during_a_transfer_finishes_it_before_sending_the_newer
     cluster.propose(1, "zeta").unwrap();
     cluster.deliver(|message| message.from.0 != 3 && message.to.0 != 3);
     cluster.compact(1, 6).unwrap();
-    // Restarting the transfer at each compaction could keep every snapshot from arriving.
+    // S1 keeps sending the older snapshot. If each compaction restarted the transfer, it might never finish.
     deliver_chunk(&mut cluster);
     assert_eq!(chunks(&cluster), [(20, true)]);
     assert_eq!(flow(&cluster, 1, 3), Flow::Snapshot { last_included_index: Index(5), offset: 20 });
