@@ -56,7 +56,7 @@ fn hashicorp(script: &str) -> Trace {
     })
 }
 
-/// a1 is elected in term 2. Then the script continues.
+/// Loads etcd logs in which a1 is elected in term 2, and then the events of `script` happen.
 fn led_by_a1(script: &str) -> Trace {
     etcd(&format!(
         "0 a1 starts 0; 0 b2 starts 0; 0 c3 starts 0
@@ -88,7 +88,7 @@ fn table(trace: &Trace) -> Vec<String> {
     rows.chain(ends_without_leader.iter().map(|outage| format!("none {}", describe(outage)))).collect()
 }
 
-/// The rows after a1's election.
+/// Runs `script` after a1's election, and returns the rows of the leadership table that follow a1's row.
 fn changes(script: &str) -> Vec<String> {
     let rows = table(&led_by_a1(script));
     assert_eq!(rows[0], "a1 2 Start 1002");

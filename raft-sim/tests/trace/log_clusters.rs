@@ -75,7 +75,7 @@ fn of_day_ms(at: Time) -> i64 {
     (at.0 / 1_000 % DAY_MS) as i64
 }
 
-/// The longest time from an action to the first line that shows it.
+/// The longest time from an action on the cluster, such as killing the leader, to the first log line that shows it.
 fn longest_notice_ms(cluster: &str, truth: &Truth) -> i64 {
     match (cluster, &*truth.action.0) {
         // NATS has an election timeout of up to 9 s, and takes up to 20 s to notice a lost quorum.
@@ -120,7 +120,8 @@ fn check_except(cluster: &str, causes: &[(&str, ChangeCause)], unseen: Option<Te
         assert!(at_most_ms >= end_ms - truth.action.1, "{truth:?} {row:?}");
         found_causes.push((&*truth.action.0, outage.cause));
     }
-    // The first outage counts as the cluster's start only if the log has terms. Nothing else shows a new cluster.
+    // The first outage is attributed to the cluster's start only if the log has terms. Only terms show that a cluster
+    // is new.
     let start = table.rows[0].term.map(|_| ("start", ChangeCause::Start));
     assert_eq!(found_causes, [start.as_slice(), causes].concat());
 }
@@ -160,14 +161,15 @@ fn nomad_without_names_agrees_with_the_truth() {
 
 #[test]
 fn nats_without_terms_agrees_with_the_truth() {
-    // The second leader that is killed starts again before the election.
+    // After the second kill, the killed leader restarts before the next election, so the reported cause is a restart.
     let restart = ("kill", ChangeCause::Restart);
     check("nats", &[KILL, unknown(PAUSE), unknown(TRANSFER), restart, unknown(KILL_FOLLOWERS), STOP]);
 }
 
 #[test]
 fn nats_with_debug_lines_agrees_with_the_truth() {
-    // After the second kill, n2 led for 11 ms. The API never showed that, and no line states why it ended.
+    // After the second kill, n2 led term 5 for 11 ms. The polling that produced `truth.txt` missed that, and no log
+    // line states why it ended.
     let causes = [KILL, PAUSE, TRANSFER, unknown(KILL), unknown(KILL_FOLLOWERS), STOP_WITH_TRANSFER];
     check_except("nats-debug", &causes, Some(Term(5)));
 }
@@ -178,7 +180,7 @@ fn kraft_agrees_with_the_written_truth() {
     check("kraft-4", &[KILL, KILL_FOLLOWERS, STOP_WITH_TRANSFER]);
 }
 
-/// The leaders with their causes, and the cause of an outage at the end.
+/// Loads log lines. Returns each leader with the cause of the outage before it, and the cause of a final outage.
 fn excerpt(lines: &str) -> (Vec<(String, Option<ChangeCause>)>, Option<ChangeCause>) {
     let trace = crate::trace_formats::load(&[lines]);
     let table = trace.leaderships();
@@ -220,7 +222,7 @@ fn the_name_and_the_node_id_of_a_nats_server_are_one_server() {
     assert_eq!(excerpt(lines), (vec![("n1".to_owned(), None)], None));
 }
 
-/// Separate code finds the leaders for the page's animation (`hearsay.rs`) and for the table (`leaders.rs`).
+/// The leaders in the events (`hearsay.rs`) and in the table of leaderships (`leaders.rs`) are found by separate code.
 #[test]
 fn the_events_and_the_table_name_the_same_leader_for_each_term() {
     for cluster in ["etcd", "etcd-text", "kraft-3", "kraft-4"] {

@@ -1,4 +1,4 @@
-//! No row of the table contradicts what a line proves about its writer.
+//! Tests that no row of the table of leaderships contradicts what a log line proves about the server that wrote it.
 
 use raft_core::ServerId;
 use raft_sim::trace::{Ending, ReasonKind, RoundedDuration, TableRow, Trace};

@@ -75,7 +75,7 @@ fn lines_of(text: &str) -> Vec<Line> {
 const COLLECTORS: [&str; 9] =
     ["plain", "journal", "journal json", "compose", "kubectl prefix", "grep -n", "kubectl time", "cri", "docker json"];
 
-/// Wraps a line as a collector would. The collectors from "journal" to "grep -n" name the server.
+/// Wraps a line as the log collector `collector` would. The first five collectors below add the server's name.
 fn collected(collector: &str, server: &str, Line { time, text }: &Line) -> String {
     // The journal's host is in another time zone.
     let hour = (time[..2].parse::<u32>().unwrap() + 2) % 24;

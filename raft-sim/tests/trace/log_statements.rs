@@ -1,4 +1,5 @@
-//! Tests that no stated fact is dropped: a win, a list of voters, the lack of a leader, or a server's name.
+//! Tests that reading a log drops no fact that a line states: an election win, a list of voters, the lack of a leader,
+//! or a server's name.
 
 use raft_core::ServerId;
 use raft_sim::trace::{ChangeCause, Ending, ReasonKind, Trace, TraceEvent};
@@ -64,7 +65,7 @@ fn a_member_that_joins_begins_no_run() {
     assert_eq!(trace.runs, 1);
 }
 
-/// Consul's errors at these seconds, followed by other lines.
+/// Loads a Consul log that has `error` at each of `seconds`, followed by the lines `others`.
 fn after_errors(error: &str, seconds: &[u32], others: &[&str]) -> Trace {
     let line = |at: &u32| format!("@{:02}:{:02}.250Z [ERROR] agent: sync failed: error=\"{error}\"", at / 60, at % 60);
     of(&[&[&seconds.iter().map(line).collect::<Vec<_>>().join("\n")], others])
@@ -82,7 +83,8 @@ fn a_servers_outage_counts_from_its_first_error_about_the_leader() {
     let elected = |seconds| rows(&after_errors(OWN_ERROR, seconds, &[FIRST_TIMEOUT, ELECTION[0], ELECTION[1]]));
     assert_eq!(elected(&[117]), ["S1, term 5, Unknown*, AtLeast 3.0 s"]);
     assert_eq!(elected(&[10, 45, 70, 100]), ["S1, term 5, Unknown*, AtLeast 1 min 50 s"]);
-    // If the outage had continued through the long pause, Consul would have repeated the error.
+    // The errors at seconds 20 and 100 are separate outages. In one outage, Consul would have repeated the error
+    // between them.
     assert_eq!(elected(&[10, 20, 100]), ["none, Unknown*, AtLeast 10.0 s", "S1, term 5, Unknown*, AtLeast 20.0 s"]);
     let only_errors = after_errors(OWN_ERROR, &[10, 45], &[]);
     assert_eq!(rows(&only_errors), ["none, Unknown*, AtLeast 35.0 s"]);

@@ -1,4 +1,4 @@
-//! A property holds only after its check has examined a recorded fact.
+//! Tests that a property is reported to hold only if the trace has events for its check to examine.
 
 use std::collections::BTreeSet;
 
@@ -41,7 +41,7 @@ fn holding(trace: &Trace) -> BTreeSet<Property> {
 }
 
 fn random_run(seed: u64) -> (World, String) {
-    // Short runs of the swarm rarely change their members.
+    // Short random runs rarely change their members, so every tenth seed uses a scenario that does.
     if seed.is_multiple_of(10) {
         let scene = serde_json::from_str::<ScenarioFile>(scenes::json("single-server-change").unwrap()).unwrap();
         return traced_run(scene.scenario, 5_000_000);
@@ -56,7 +56,7 @@ fn no_property_holds_in_a_trace_without_the_events_that_it_needs() {
     for seed in 0..30 {
         let (_, text) = random_run(seed);
         let held = holding(&load(&[&text]));
-        // An initial state can show a leader, entries and commits at once, so it is always removed.
+        // Always remove the `begin` lines, because one initial state can show a leader, entries and commits at once.
         let kinds: BTreeSet<&str> = text.lines().filter_map(kind_of).filter(|&kind| kind != "begin").collect();
         for round in 0..4 {
             let is_kept = |&(number, _): &(u64, &str)| draw_between(0, 2, &[seed, round, number]) > 0;

@@ -1,6 +1,7 @@
 //! Fuzzes the reader with mutated traces. Each must be read or refused without a panic.
 //!
-//! The slow test tries 10,000. `cargo test --release --test trace trace_fuzz:: -- --ignored` adds ten million.
+//! `cargo test --release --test trace trace_fuzz:: -- --ignored` runs both ignored tests: one tries 10,000 traces, and
+//! the other ten million.
 
 use raft_core::random::{draw, draw_between};
 use raft_sim::World;

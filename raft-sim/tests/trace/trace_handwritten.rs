@@ -62,7 +62,8 @@ const TWO_SAVED: &[&str] = &[
     "2 commit index=2",
 ];
 
-/// Asserts that the trace holds without the last note, and violates `property` with the message `text` with it.
+/// Asserts that the trace of `before` and `notes` violates `property` with the message `text`, and that it has no
+/// violation without its last line.
 #[track_caller]
 fn breaks(property: Property, observed: &str, before: &[&str], notes: &[&str], text: &str) {
     let header = format!("\"servers\":3,\"observed\":[{observed}]");
@@ -118,7 +119,8 @@ fn a_minimal_trace_holds_and_small_changes_violate_it() {
     let but =
         vec!["applied entries, as the trace has no `apply`", "state machine contents, as the trace has no `state`"];
     assert_eq!(accepted.verdict(Property::StateMachineSafety), Verdict::Holds { but });
-    // With that append, S1 has created an entry of term 1 without being its leader.
+    // The full `story` includes S1's append after its restart, which creates an entry of term 1 without being its
+    // leader.
     assert_eq!(checked(MINIMAL, story).evidence.unwrap().violation.property, Property::OneAuthorPerTerm);
     // Let S3 win term 3 instead of S2, although S3 lacks a committed entry.
     let other: Vec<String> = early.iter().map(|note| note.replace("2 leader term=3", "3 leader term=3")).collect();

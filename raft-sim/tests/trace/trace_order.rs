@@ -1,6 +1,6 @@
-//! Ordering by causes, and checks that continue after a violation.
+//! Tests of ordering events by their causes, and of checks that continue after a violation.
 //!
-//! `RAFT_SEEDS=1000 cargo test --test trace trace_order::correct` checks more runs.
+//! `RAFT_SEEDS=1000 cargo test --test trace trace_order::correct -- --ignored` checks more runs.
 
 use raft_core::random::draw_between;
 use raft_core::{Index, Rule, ServerId, Term};
@@ -172,7 +172,7 @@ fn an_unsaved_term_is_not_explained_by_a_vote_that_was_cleared_before() {
     assert!(matches!(causes[..], [Some(cause)] if cause.kind.is_about_saving()), "{causes:?}");
 }
 
-/// The position and the kind of the first finding's cause.
+/// The position and the kind of the departure from Raft's rules that explains the trace's first violation.
 fn first_cause(observed: &str, events: &str) -> Option<(usize, DepartureKind)> {
     load(&[handwritten(observed, events)]).likely_causes()[0].map(|cause| (cause.position, cause.kind))
 }

@@ -45,7 +45,7 @@ impl Operator {
         self.wait_timeouts(count);
     }
 
-    /// Lets a fault last, and sometimes adds a second one.
+    /// Waits while a fault is in effect. With `may_overlap`, sometimes injects a second fault meanwhile.
     fn last(&mut self, may_overlap: bool) {
         self.wait_a_while();
         if may_overlap && self.dice.below(4) == 0 {

@@ -37,7 +37,7 @@ pub(super) struct Verdict {
     /// The indexes in `Truth::reigns` of the leaderships that the report lists.
     pub(super) named: BTreeSet<usize>,
     pub(super) lower_bounds: u64,
-    /// The number of lower bounds that are not marked as one server's view.
+    /// The number of lower bounds on outages that the report does not attribute to a single server.
     pub(super) shared_bounds: u64,
     pub(super) upper_bounds: u64,
     pub(super) right_causes: u64,
@@ -177,7 +177,8 @@ impl Judge<'_> {
     fn outage(&mut self, row: &TableRow, outage: &Outage) {
         let start = self.at(outage.start);
         let gaps = self.gaps(start.saturating_sub(self.tick), start + self.tick);
-        // This kind of row only states that a shutdown has begun, which the method `cause` checks.
+        // A row with a stop or restart and no length only states that a shutdown has begun, so the leader may still
+        // work. The method `cause` checks such a row.
         let is_shutdown = row.length.is_none() && outage.cause == ChangeCause::Restart;
         self.require(!gaps.is_empty() || is_shutdown, "outage: a leader works at its start");
         let lost = self.truth.lost_campaigns().filter(|at| gaps.iter().any(|gap| gap.contains(at))).count();
@@ -214,7 +215,8 @@ impl Judge<'_> {
         Some(number)
     }
 
-    /// The shortest real duration that fits a displayed length. A bound already allows for the clock's resolution.
+    /// The shortest real duration that the displayed `length` allows. The clock's resolution is not subtracted from a
+    /// lower bound, which already allows for it.
     fn least_us(&self, length: &RoundedDuration) -> u64 {
         shown_us(length).saturating_sub(if length.relation == Relation::AtLeast { MS } else { self.tick })
     }

@@ -1,4 +1,5 @@
-//! Tests the judge: it must find each false statement planted in a true report, and must fail an empty report.
+//! Tests the comparison of reports with simulated runs (`judge`). It must find each false statement planted in a true
+//! report, and an empty report must fail.
 
 use raft_core::{ServerId, Term};
 use raft_sim::trace::{ChangeCause, Ending, LeadershipTable, Outage, RowKind, TableRow};

@@ -107,7 +107,8 @@ fn a_sample_of_excerpts_is_true() {
     check(0..900);
 }
 
-/// Each seed gives a rare excerpt that suggests a cause, an ending, a leader or a bound that no line proves.
+/// Each seed gives a rare log excerpt that suggests something that no line proves, such as a cause or a leader. The
+/// report on it must still make no false statement.
 #[test]
 fn misleading_excerpts_are_true() {
     for seed in [

@@ -15,7 +15,7 @@ pub(super) enum System {
     Consul,
     /// Consul with the wording of 1.7, without Pre-Vote.
     OldConsul,
-    /// hashicorp/raft without announcements, with Pre-Vote.
+    /// Nomad: hashicorp/raft with Pre-Vote, and without Consul's announcements of new leaders.
     Nomad,
     Nats,
     NatsDebug,

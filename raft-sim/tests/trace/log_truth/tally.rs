@@ -1,4 +1,4 @@
-//! Sums the verdicts: the false statements, and the share of questions that the reports answer.
+//! Sums the results over many log excerpts: the reports' false statements, and the share of facts that they recover.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -17,7 +17,8 @@ pub(super) struct Tally {
     pub(super) false_excerpts: u64,
     /// The excerpts with each kind of false statement.
     false_statements: BTreeMap<&'static str, BTreeMap<System, Vec<LinesAndSeed>>>,
-    /// For each kind of answer and its required percentage: the number of answers given, and the number possible.
+    /// For each kind of fact and the percentage of it that reports must state: how many they stated, and how many they
+    /// could.
     answers: BTreeMap<(&'static str, u64), (u64, u64)>,
 }
 

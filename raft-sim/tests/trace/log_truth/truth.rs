@@ -93,12 +93,12 @@ impl Truth {
         self.reigns.iter().rposition(|reign| reign.elected <= at)
     }
 
-    /// Whether a higher term was won before this reign.
+    /// Whether a higher term was won before the leadership `reigns[number]` began.
     pub(super) fn is_overtaken(&self, number: usize) -> bool {
         self.reigns[..number].iter().any(|earlier| earlier.term > self.reigns[number].term)
     }
 
-    /// The times in which a leader works, and one of these servers follows it or is that leader.
+    /// The times in which a leader has a working majority, and one of `servers` follows that leader or is that leader.
     pub(super) fn led_for(&self, servers: &[ServerId]) -> Vec<Range<u64>> {
         let mut spans = Vec::new();
         for reign in &self.reigns {

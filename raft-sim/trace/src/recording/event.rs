@@ -15,7 +15,7 @@ use crate::trace::log_tree::Place;
 /// The number of an event, from 1. Zero stands for no event.
 pub(super) type Number = u32;
 
-/// The server of events that belong to none.
+/// The placeholder server id for events that belong to no server.
 pub(super) const NO_SERVER: ServerId = ServerId(0);
 
 pub(super) struct Event {
@@ -70,7 +70,7 @@ pub(super) enum Kind {
     Restore(Index),
     Save(Written),
     Send(Box<Message>),
-    /// The event's cause is the send. The label is missing if the trace lacks that send.
+    /// A message arrives. The event's cause is the message's `Send`; the [`Label`] is `None` if the trace lacks that.
     Receive(Option<Label>),
     Progress {
         follower: ServerId,

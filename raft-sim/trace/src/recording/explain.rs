@@ -19,7 +19,7 @@ impl Recording {
         self.event(number).filter(|_| number <= self.position)?;
         let mut reasons: Vec<(Number, Option<usize>, bool)> = vec![(number, None, true)];
         let mut place = 0;
-        // Expand only the first cause of each event. The caller can ask separately about the others.
+        // Follow only the first cause of each event further back. The caller can ask separately about the other causes.
         while let Some(&(number, _, true)) = reasons.get(place) {
             let next = reasons.len();
             for cause in self.causes(number, entry).into_iter().flatten() {

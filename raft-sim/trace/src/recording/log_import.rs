@@ -38,7 +38,8 @@ pub(super) struct LogImport {
     kept: Vec<bool>,
     /// The position of each server's last line.
     last_lines: Vec<Option<usize>>,
-    /// The event number for each trace position so far. An omitted position has the previous event's number.
+    /// For each trace event imported so far, its number in the recording. An omitted event has the previous one's
+    /// number.
     numbers: Vec<Number>,
     next_statement: usize,
 }
@@ -78,7 +79,7 @@ impl LogImport {
         } else if !ends_nothing {
             let is_untimed = self.is_untimed(trace, event.source);
             let has_more = event.fact.is_some() || statement.is_some() || is_untimed;
-            // Do not mark an inferred restart as assumed, because the server's own line proves it.
+            // Do not mark an inferred restart as assumed: it was inferred from a line that the server itself wrote.
             let assumed = event.assumed && !matches!(event.fact, Some(TraceEvent::Restart(..)));
             let logged = has_more.then(|| Box::new(Logged { assumed, is_untimed, statement, ..Logged::default() }));
             // The web page has the text of an original log. Store the text only for a log converted to `raft_trace`.
@@ -175,7 +176,8 @@ impl Recording {
         let unnamed = &leaderships.before_unnamed_leaders;
         let unnamed =
             unnamed.get(unnamed.partition_point(|outage| outage.start.at_us.plus(outage.duration_us) < event.at));
-        // Use only an outage that has begun, because a server can also campaign or step down without causing one.
+        // Use only an outage that has begun by this event. A server can also campaign or step down without causing an
+        // outage, and a later outage does not explain that.
         let has_begun = |outage: &&Outage| event.at.plus(SAME_MOMENT_US) >= outage.start.at_us;
         let outage = outage.iter().chain(unnamed).filter(has_begun).min_by_key(|outage| outage.start.position);
         let reasons =

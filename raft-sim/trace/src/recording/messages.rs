@@ -159,7 +159,7 @@ pub struct RecordedMessage {
     pub ends_at: Time,
     /// The state.
     pub state: MessageState,
-    /// How far an ended message has faded, from 0 to [`SEEN_AFTER_END_US`].
+    /// How far the drawing has faded since the message's flight ended, from 0 to [`SEEN_AFTER_END_US`].
     pub faded: u64,
     /// True if the trace records no messages, and this one was inferred from a vote or a copied entry.
     pub inferred: bool,

@@ -84,7 +84,7 @@ struct Setup {
     first: Configuration,
     no_members: Configuration,
     configuration_from: ConfigurationFrom,
-    /// The bits of [`unknown`] that all servers have.
+    /// The parts of the state that the trace shows for no server, as flags from [`unknown`].
     unknown: u32,
     is_log: bool,
     /// Whether the log lacks a line for a follower's change of term.
@@ -132,14 +132,14 @@ pub struct Recording {
     /// The time of each server's last event, by the server's number.
     last_lines: Vec<Option<Time>>,
     is_complete: bool,
-    /// The state at the end of the viewable window.
+    /// The cluster's state after the last viewable event.
     latest: Cluster,
     /// The `send` events in the viewable window, by message number and receiver.
     sends: BTreeMap<(u64, ServerId), Number>,
     /// The delays of the first received messages, sorted for the median.
     delays_us: Vec<u64>,
     violations: Vec<RecordedViolation>,
-    /// The search for wrong steps. Present only while a violation may still need its cause.
+    /// The steps so far that depart from Raft's rules. `Some` only while they may be needed to explain a failure.
     departures: Option<WrongSteps>,
     /// Set by an annotation: the next candidate has not voted for itself.
     next_lacks_own_vote: bool,
@@ -198,13 +198,15 @@ impl Recording {
         &self.violations
     }
 
-    /// The first step of a growing recording that departs from Raft's rules. It may explain a lack of progress.
+    /// In a recording that is still growing, the first step that departs from Raft's rules. It may explain a lack of
+    /// progress.
     #[must_use]
     pub fn first_departure(&self) -> Option<Departure> {
         self.departures.as_ref()?.likely_cause(None)
     }
 
-    /// The step of a growing recording after which a follower cannot accept its leader's requests.
+    /// In a recording that is still growing, the departure from Raft's rules after which `follower` cannot accept its
+    /// leader's requests.
     #[must_use]
     pub fn cause_of_refusals(&self, follower: ServerId) -> Option<Departure> {
         let list = self.departures.as_ref().filter(|_| follower.0 > 0)?;

@@ -7,19 +7,19 @@ use super::Recording;
 use super::event::{Event, Kind, Number};
 use crate::trace::Source;
 
-/// The result of a move forward.
+/// The result of playing a recording forward.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 #[non_exhaustive]
 pub struct Played {
     /// The requested time or the end was reached.
     pub reached: bool,
-    /// The move stopped at a violation. The next move continues after it.
+    /// Playing stopped at a violation. The next call continues after it.
     pub violation: bool,
     /// A server won an election.
     pub leader: bool,
     /// A commit index changed.
     pub commit: bool,
-    /// At least one event was passed.
+    /// At least one event was played.
     pub any: bool,
 }
 
@@ -74,7 +74,7 @@ impl Recording {
         self.event(number).map(|event| event.source)
     }
 
-    /// The first viewable event of a line, or else of the nearest earlier line of its file.
+    /// The first viewable event of the input line `wanted`, or else of the nearest earlier line in the same file.
     #[must_use]
     pub fn event_at(&self, wanted: Source) -> Option<u32> {
         let (mut found, mut nearest) = (None, 0);

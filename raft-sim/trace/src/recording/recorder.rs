@@ -213,7 +213,8 @@ impl Recorder {
         Ok(())
     }
 
-    /// Ends the files, and does a slice of the remaining work. Returns true when done, and at once in other modes.
+    /// Ends the input in [`Mode::File`], and does a part of the remaining work. Call it until it returns true. In the
+    /// other modes, it returns true at once.
     ///
     /// # Errors
     /// Those of [`Loader::finish`] and [`TraceCheck::finish`]. The recording then stays empty.

@@ -30,7 +30,7 @@ pub mod unknown {
     pub const MEMBERS: u32 = 128;
     /// The election timer, which no trace shows.
     pub const TIMER: u32 = 256;
-    /// The server's lines have ended, so all its values may be outdated.
+    /// The server has stopped writing lines to the trace or log, so all its values may be outdated.
     pub const SILENT: u32 = 512;
     /// The role and the term come from other servers' lines.
     pub const INFERRED: u32 = 1_024;
@@ -38,7 +38,7 @@ pub mod unknown {
     pub const END: u32 = 2_048;
 }
 
-/// The time after its last line from which a running server counts as silent.
+/// A running server counts as silent once this much time has passed since its last line in the input.
 const SILENT_AFTER_US: u64 = 1_000_000;
 
 /// A server at the viewed moment. A crashed server has the values of its disk.
@@ -79,7 +79,7 @@ pub struct RecordedServer<'a> {
     pub followers: Option<Vec<(ServerId, Index, Index)>>,
     /// Its position on the canvas.
     pub position: Position,
-    /// Bits of [`unknown`].
+    /// The parts of its state that the trace does not show, as flags from [`unknown`].
     pub unknown: u32,
     /// The time of its last line, if its lines have ended early.
     pub silent_since: Option<Time>,
@@ -158,7 +158,8 @@ impl Recording {
         if shown.term.is_none() {
             server.unknown |= unknown::TERM;
         }
-        // A log does not list the members, so a candidate's votes cannot be compared with a majority.
+        // An ordinary log does not list the members, so a candidate's votes cannot be compared with a majority. Show
+        // them as unknown.
         if shown.term.is_none() || server.role == RoleName::Candidate {
             server.unknown |= unknown::VOTE;
         }

@@ -13,7 +13,7 @@ pub(super) enum Known {
     /// No line has shown a role yet, or a leadership has ended without a line.
     #[default]
     Nothing,
-    /// The server writes no line from this time to its restart.
+    /// The role is unknown, because the server logs nothing from this time until its restart.
     NotSince(Time),
     /// The role is inferred from other servers' lines.
     Inferred,
@@ -58,7 +58,8 @@ pub(super) struct Elected {
 }
 
 impl Elected {
-    /// Whether this election is later than event `number` in `term`. Compares the terms if both are known.
+    /// Whether this election is later than the event `number`, which happened in `term`. Compares the terms if both are
+    /// known, or else the event numbers.
     pub(super) fn is_after(self, term: Option<Term>, number: Number) -> bool {
         match term {
             Some(term) if self.term != Term::ZERO => self.term > term,
@@ -84,7 +85,7 @@ impl Cluster {
             logged.statement,
             Some(Statement::Became(..) | Statement::Started(_) | Statement::LeaderIs(..) | Statement::Voted(..))
         );
-        // A line without a state change can only confirm that the server is a follower.
+        // If the line changes no state, the only role that it can confirm is that of a follower.
         let follows = match logged.statement {
             Some(Statement::Became(role, _)) => role == ServerRole::Follower,
             Some(Statement::LeaderIs(leader, _)) => leader != id,

@@ -17,7 +17,8 @@ use crate::trace::{self, Departure, Finding, Source, Statement};
 /// The number of events between two checkpoints.
 const BLOCK_EVENTS: u32 = 1_024;
 
-/// A first event later than this implies a clock that counts from, say, 1970. That event is then shown as time 0.
+/// If the first event is later than this, the trace's clock counts from a distant origin, such as 1970. That event is
+/// then shown as time 0.
 const FIRST_EVENT_US_MAX: u64 = 10_000_000;
 
 /// A change of role that has no event of its own, as when a candidate hears from the leader.
@@ -64,7 +65,8 @@ impl Recording {
         if let Kind::Send(message) = &self.event(send)?.kind { Some(message) } else { None }
     }
 
-    /// The message that event `send` sent. Also records that its block has a message in flight up to `until`.
+    /// The message that event number `send` sent. Also records that this event's [`Block`] has a message in flight up
+    /// to `until`.
     pub(super) fn message_mut(&mut self, send: Number, until: Time) -> Option<&mut Message> {
         let (block, index) = self.slot(send)?;
         let block = self.blocks.get_mut(block)?;

@@ -8,7 +8,7 @@ use crate::trace::{LeadershipTable, NEAR_US, Outage, Trace};
 enum Rank {
     /// A state change, a line that the table of leaderships or a failure refers to, or a server's last line.
     Needed,
-    /// A note near a change of leader.
+    /// A log line without a state change that is near a change of leader.
     Near,
     Other,
 }

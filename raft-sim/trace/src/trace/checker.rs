@@ -370,7 +370,8 @@ impl TraceChecker {
             }
             TraceEvent::Crash(_, disk) => {
                 self.write(id, disk)?;
-                // Without `save` events, only the crash's term can prove that a restart has lost a saved term.
+                // Without `save` events, only the term on disk that a `crash` event states can prove that the next
+                // restart has lost a saved term.
                 if let Some((term, _)) = disk.term.filter(|_| !self.observes(Observed::Save)) {
                     self.checkers.traced_saved_term(id, term);
                 }

@@ -46,7 +46,8 @@ impl Clock {
         RoundedDuration { relation, us, text: self.duration_text(shown_us) }
     }
 
-    /// Rounds a lower bound. `us` is the sum of `spans` measured intervals. Returns `None` if it rounds to 0.
+    /// Rounds a lower bound down for display, or returns `None` if that gives 0. `us` is the sum of `spans` measured
+    /// intervals, and the clock's error is subtracted once for each.
     pub(super) fn at_least(self, us: u64, spans: u64) -> Option<RoundedDuration> {
         let bound_us = us.saturating_sub(self.error_us(spans));
         let shown_us = bound_us - bound_us % self.step_us(bound_us);
@@ -58,7 +59,8 @@ impl Clock {
         if self.resolution_us >= SECOND_US { self.resolution_us.saturating_mul(spans) } else { 0 }
     }
 
-    /// Rounds an upper bound. `us` is the sum of `spans` measured intervals.
+    /// Rounds an upper bound up for display. `us` is the sum of `spans` measured intervals, and the clock's error is
+    /// added once for each.
     pub(super) fn at_most(self, us: u64, spans: u64) -> RoundedDuration {
         let bound_us = us.saturating_add(self.error_us(spans)).max(1);
         let step_us = self.step_us(bound_us);

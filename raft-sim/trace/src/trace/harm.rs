@@ -20,7 +20,7 @@ impl Trace {
 }
 
 impl OrderedCheck {
-    /// [`Trace::harm`] for the events that this check has taken.
+    /// Like [`Trace::harm`], for the `events` that have been checked so far.
     pub(crate) fn harm(&self, events: &[Event]) -> Option<Harm> {
         harm_of(events.iter(), &self.findings, self.assumed)
     }
@@ -125,7 +125,8 @@ impl<'a> Pass<'a> {
         log.extend((from.0..).map(Index).zip(entries));
     }
 
-    /// Keeps the log up to `last`, the end that the restart states. Without it, all entries count as unknown.
+    /// Handles a restart: keeps the server's log up to `last`, the last entry that the restart event states. Without
+    /// `last`, all its entries count as unknown.
     fn restart(&mut self, server: ServerId, last: Option<EntryId>) {
         let kept = last.filter(|&last| self.has(server, last)).map_or(Index::ZERO, |last| last.index);
         self.write(server, kept.next(), &[]);

@@ -51,8 +51,8 @@ pub struct Trace {
     pub linearizability: Linearizability,
     /// The kind, zone and resolution of the times.
     pub clock: Clock,
-    /// The statements in the lines of an ordinary log, in order. Each keeps its [`text`](Self::text), but the texts of
-    /// clues may take at most a quarter of the byte limit.
+    /// The statements in the lines of an ordinary log, in order. Each keeps its [`text`](Self::text), but lines that
+    /// give only a possible reason for a leader change may take at most a quarter of the byte limit.
     pub statements: Vec<Stated>,
     /// The panics and failures that the input itself records.
     pub failures: Vec<RecordedFailure>,
@@ -128,7 +128,7 @@ impl Trace {
         Conclusion::of_all(self.verdicts.iter().map(PropertyVerdict::conclusion).chain(self.earlier_runs))
     }
 
-    /// The line and the key of the first read for which the search for an order reached its limit.
+    /// The input line and the key of the first client read at which the linearizability search reached its limit.
     #[must_use]
     pub fn first_undecided_read(&self) -> Option<(Source, &str)> {
         let answer = self.event(self.first_undecided?)?;

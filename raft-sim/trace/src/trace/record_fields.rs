@@ -1,6 +1,7 @@
 //! The meaning of the fields and columns in which log collectors export a line.
 
-/// The content of a field. If two fields name the server, the earlier variant is the more precise.
+/// The meaning of a field in a log collector's record. If two fields name the server, the one whose variant is listed
+/// first is more precise.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(super) enum Meaning {
     /// The log line, or the message text if the program itself logs JSON.
@@ -13,7 +14,7 @@ pub(super) enum Meaning {
     File,
     Program,
     Process,
-    /// Further fields, which a table holds as text in one column.
+    /// Further fields, which a CSV export packs as text into one column.
     Labels,
 }
 

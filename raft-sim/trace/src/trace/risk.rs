@@ -16,7 +16,8 @@ use super::{DepartureKind, Saved};
 pub struct Risk {
     /// The broken rule; `None` if the finding does not identify a single rule.
     pub rule: Option<Rule>,
-    /// The damage in the rule's counterexample. Without a rule, the damage that the violated property prevents.
+    /// The damage in the counterexample for a Raft without `rule`. If `rule` is `None`, the damage that the violated
+    /// property prevents.
     pub damage: Damage,
     /// Whether the web page has a story (a narrated counterexample) for the rule, at `?break=` and the rule's name.
     pub has_story: bool,
@@ -63,7 +64,8 @@ impl Risk {
             | Rule::ReadContextIsUnique
             | Rule::LeaseEndsWithTransfer
             | Rule::LeaseRespectsDrift => Damage::StaleRead,
-            // These two rules have no story on the page. Their tests violate State Machine Safety and Log Matching.
+            // The web page has no counterexample for these two rules. In the tests, disabling them violates State
+            // Machine Safety and Log Matching.
             Rule::AckBoundedByLog => Damage::WrongState,
             Rule::SnapshotEdgeChecked => Damage::DifferentLogs,
             Rule::QuorumIsMoreThanHalf

@@ -43,7 +43,8 @@ pub enum Proof<S = ServerId> {
     HasLeader(Option<S>),
     /// The writer had no leader even before its election timer expired.
     HadNoLeader,
-    /// The writer has won an election. For this and the next three variants, another thread logs the line, maybe late.
+    /// The writer has won an election. Another thread logs this line, so it may be late. The same holds for `HasLed`,
+    /// `HasSteppedDown` and `HasCampaigned`.
     HasWon,
     /// The writer has sent a message as the leader.
     HasLed,
@@ -84,7 +85,7 @@ pub enum Clue {
     Restored,
     /// The writer has no leader, and the line starts no election.
     NoLeader,
-    /// The writer has heard that a leader was elected. The line may come seconds later.
+    /// The writer has heard that a leader was elected, possibly seconds after the election.
     NewLeader,
     /// The leader announces that it will give up its role.
     Resigns,

@@ -15,14 +15,14 @@ use super::{Content, Observed, Source, Verdict};
 #[serde(tag = "kind", rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum Gap {
-    /// The trace lacks an event.
+    /// The trace does not record a kind of event that the check needs.
     NotObserved {
         /// The event's name. An optional event has the name that the header's `observed` uses.
         event: &'static str,
     },
     /// The trace has no votes.
     NoVotes,
-    /// The header disables the rule.
+    /// The trace's header disables the Raft rule that this property checks.
     DisabledInHeader,
     /// The user excluded the property.
     Excepted,
@@ -32,7 +32,7 @@ pub enum Gap {
     TextOnly,
     /// A converter copied entries from the leader's log, so they match by construction.
     AssumedEntries,
-    /// Assumed entries have no values, so configuration entries are unknown.
+    /// A converter inferred log entries without their values, so configuration entries are unknown.
     NoConfigurations,
     /// Invalid lines were skipped.
     SkippedLines,
@@ -47,14 +47,14 @@ pub enum Gap {
     ClientClocks,
     /// A commit has an earlier timestamp than the saves that it needs. This was treated as clock skew.
     CommitOrder {
-        /// The first such commit.
+        /// The input line of the first commit that precedes its saves.
         source: Source,
     },
     /// A server's lines end before those of the others.
     MissingLines,
-    /// A server has no line.
+    /// The input has no line from one of the servers.
     SilentServer {
-        /// The first such server.
+        /// The first server without any input line.
         server: ServerId,
     },
     /// No server has an event.
@@ -63,7 +63,7 @@ pub enum Gap {
     NoAnswers,
     /// The check of an earlier run in the file is undecided.
     UndecidedRun {
-        /// The first such run, from 1.
+        /// The number of the first undecided run, from 1.
         run: u32,
     },
     /// Some of the [skipped lines](Self::SkippedLines) are invalid or incomplete events, which may hide a violation.
@@ -88,7 +88,7 @@ impl fmt::Display for Gap {
 }
 
 impl Gap {
-    /// A description of the gap without its field values.
+    /// An English phrase for what was not checked, or why. It omits the values of the variant's fields.
     const fn phrase(self) -> &'static str {
         match self {
             Self::NotObserved { .. } | Self::NothingToCheck { .. } => "events that the trace lacks",
@@ -159,7 +159,7 @@ impl PropertyVerdict {
         }
     }
 
-    /// The verdict with its gaps in English.
+    /// The verdict, with the unchecked parts or the reason for not checking as English text.
     #[must_use]
     pub fn in_words(&self) -> Verdict {
         let part = |&gap: &Gap| {

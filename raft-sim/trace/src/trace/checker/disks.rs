@@ -11,7 +11,7 @@ use super::super::server_states::ServerState;
 pub(super) struct Committed {
     /// The highest commit index in the initial state. Entries up to this index are not tracked.
     pub(super) begun: Index,
-    /// The committed entries after `begun`. `lines` has the number of the line that first committed each.
+    /// The committed entries after index `begun`. `lines` has the number of the trace line that first committed each.
     pub(super) places: Vec<Place>,
     pub(super) lines: Vec<u64>,
 }

@@ -19,14 +19,14 @@ const NEED_ONE_COMMITTED_LOG: &[Property] = &[
     Property::MembershipSafety,
 ];
 
-/// The further checks that assume that index and term identify an entry.
+/// The checks, besides `NEED_ONE_COMMITTED_LOG`, that assume that an index and a term identify an entry.
 const NEED_MATCHING_LOGS: &[Property] =
     &[Property::LeaderAppendOnly, Property::LogMatching, Property::OneAuthorPerTerm, Property::IndexesNeverFall];
 
 #[derive(Debug, Default)]
 pub(crate) struct Recovery {
     enabled: bool,
-    /// Whether the checkers' copies of the logs are out of date.
+    /// Whether the safety checkers' copies of the servers' logs are out of date after a violation.
     pub(super) logs_lost: bool,
     violated: Vec<Property>,
     /// The first violation of each property, until the caller takes it.

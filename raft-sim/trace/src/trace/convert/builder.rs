@@ -39,8 +39,8 @@ pub(crate) struct Builder {
     /// The name of each file. Like `selected_run`, it is set just before the converter's `finish`.
     pub(crate) file_names: Vec<String>,
     pub(crate) selected_run: Option<u32>,
-    /// The chosen run and the names of all runs. The log converter's `finish` sets this and the next three fields: the
-    /// file of each line without a server, the skipped lines, and an error that ended the conversion.
+    /// The chosen run and the names of all runs. The log converter's `finish` sets this field and the next three, which
+    /// hold the file of each line without a server, the skipped lines, and an error that ended the conversion.
     pub(crate) runs: Option<(u32, Vec<String>)>,
     pub(crate) unused_lines: Vec<u32>,
     pub(crate) skipped: Vec<(Source, String)>,
@@ -174,7 +174,7 @@ impl Builder {
         });
     }
 
-    /// Ends the current line, which becomes a note if it caused no event.
+    /// Ends the current input line. If it caused no event, it becomes a note: an event with text only.
     pub(super) fn end_line(&mut self, server: ServerId, text: &str) {
         if self.events.len() == self.first_of_line {
             self.note(server);
@@ -257,7 +257,8 @@ impl Builder {
         self.servers[index_of(server)].sent.clear();
     }
 
-    /// Turns a server's votes and messages from the term `from` on into notes.
+    /// Retracts a server's votes and messages from the term `from` on. Their events remain as notes, which are not
+    /// checked.
     fn retract(&mut self, server: ServerId, from: Term) {
         while let Some((_, id)) = self.servers[index_of(server)].sent.pop_if(|(term, _)| *term >= from) {
             self.events[id].fact = None;

@@ -93,7 +93,8 @@ impl EtcdTla {
         }))
     }
 
-    /// Matches receives with sends of identical messages, in order. If some were lost, the times decide.
+    /// Gives each receive the message number of a send with identical content, in order. If some of these messages were
+    /// lost, the timestamps decide which send it is.
     fn number_messages(&mut self) {
         let keyed =
             |(position, row): (usize, &Row)| Some((row.message.as_ref()?.hash, row.step == Step::Receive, position));

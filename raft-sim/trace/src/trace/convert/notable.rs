@@ -9,10 +9,11 @@ use super::dialect::Parsed;
 use super::{time, wording};
 use crate::trace::{Clue, Source, Statement};
 
-/// The number of leading words that are searched for a log level. `PREFIXED_HEAD_WORDS` applies to a level in capitals.
+/// The number of leading words that are searched for a log level. A level in capitals is searched for in the first
+/// `PREFIXED_HEAD_WORDS` words.
 const HEAD_WORDS: usize = 5;
 const PREFIXED_HEAD_WORDS: usize = 16;
-/// Limits the memory for a log in which every line is different.
+/// The maximum number of distinct message wordings. It limits the memory for a log in which every line is different.
 const WORDINGS_MAX: usize = 10_000;
 /// Messages that always accompany a recognised line, and so are not reported as unrecognised.
 const ROUTINE: [&str; 2] = ["Attempting durable transition", "Update peers from leader"];

@@ -8,11 +8,12 @@ use crate::trace::{Event, LoadError, LoadErrorKind, Source, TraceEvent, syntax};
 pub(super) struct RaftTrace {
     header: Option<FullHeader>,
     latest_header: Source,
-    /// A bit set of the servers with events. `seen_before_header` has those with no event since the latest header.
+    /// A bit set of the servers that have had an event. `seen_before_header` has those among them that have had none
+    /// since the latest header line.
     seen: u64,
     seen_before_header: u64,
     has_client_events: bool,
-    /// A second header that follows only client events. The next event shows whether it starts a new run.
+    /// A second header line that only client events precede. The next event shows whether it starts a new run.
     undecided_header: Option<FullHeader>,
 }
 
@@ -21,7 +22,8 @@ fn missing_header() -> LoadError {
 }
 
 impl RaftTrace {
-    /// Handles a header. A repeated header starts the next run, unless it may only introduce another server's lines.
+    /// Handles a header line. A repeated header starts the next run, unless it may just be the start of another
+    /// server's trace of the same run.
     fn add_header(&mut self, header: FullHeader, out: &mut Builder) -> Result<(), LoadError> {
         let Some(first) = &self.header else {
             self.header = Some(header);

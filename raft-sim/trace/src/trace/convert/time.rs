@@ -203,7 +203,8 @@ fn continues_head(rest: &str) -> bool {
         Some(first) if first.starts_with("{\"") => true,
         // capnslog writes `I | `.
         Some(first) if first.len() == 1 && words.clone().nth(1) == Some("|") => true,
-        // A level in lower case can be a word of a sentence, except between zap's tabs.
+        // A lower-case word such as "error" may be part of a sentence. It counts as a log level only after a tab, as
+        // the logger zap writes it.
         _ => words.take(2).any(|word| {
             is_level(word) && (rest.starts_with('\t') || !word.bytes().all(|byte| byte.is_ascii_lowercase()))
         }),

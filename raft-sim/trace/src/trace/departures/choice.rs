@@ -32,14 +32,16 @@ pub struct Effect {
 #[derive(Clone, Copy, PartialEq, Eq, Default)]
 #[doc(hidden)]
 pub enum Reach {
-    /// A fitting step of one of `Effect::servers`, in the failure's term or at the failure's index.
+    /// A wrong step of one of `Effect::servers` that can lead to the failure, and concerns its term or index.
     #[default]
     OwnServer,
-    /// A fitting step of any server.
+    /// A wrong step of any server that can lead to the failure.
     Fitting,
-    /// Any departure in the failure's term.
+    /// A wrong step that concerns the failure's term or index, and is a proven departure from Raft's rules or can lead
+    /// to the failure.
     OwnTerm,
-    /// Any fitting step or departure. Steps that concern the failure's term or index are preferred.
+    /// Any wrong step that can lead to the failure or is a proven departure from Raft's rules. Steps that concern the
+    /// failure's term or index are preferred.
     Anywhere,
 }
 
@@ -71,7 +73,8 @@ impl Effect {
             _ if is_out_of_order => (Consequence::WrongApply, Reach::OwnServer),
             _ => (Consequence::WrongLog, Reach::Anywhere),
         };
-        // With `OwnServer`, only the first listed server broke the rule. Others may be the candidates it voted for.
+        // With `OwnServer`, only the violation's first server broke the rule. The others may be candidates that it
+        // voted for.
         let count = if reach == Reach::OwnServer { 1 } else { servers.len() };
         Self {
             kinds: vec![kind],
@@ -90,14 +93,15 @@ impl Effect {
         let candidates = || steps.iter().filter(|step| rank(step) == Some(best));
         let first = candidates().min_by_key(|step| step.order())?;
         if self.waiting.is_some_and(|waiting| first.at >= waiting.from) {
-            // During a stall, later steps only repeat the first one.
+            // During a stall, later wrong steps only repeat the first one, so report the first.
             return Some(first);
         }
         let alike = candidates().filter(|step| step.fault.is_like(first.fault));
         alike.min_by_key(|step| (Reverse(self.closeness(step)), step.order()))
     }
 
-    /// Ranks a step by whether it concerns the failure, then by whether it fits. `None` if it cannot be the cause.
+    /// Ranks a wrong step as a cause: by whether it concerns the failure's term or index, then by whether it can lead
+    /// to that kind of failure. `None` if it cannot be the cause.
     fn rank(&self, step: &WrongStep, repeating: &[&WrongStep]) -> Option<(bool, bool)> {
         let fits = self.fits(step, repeating);
         let concerns = self.concerns(step) || (fits && self.is_during_stall(step));
@@ -159,8 +163,8 @@ impl Effect {
         // Prefer the latest step, because earlier damage to a log may have been repaired. For two leaders, prefer the
         // first: a vote is lost only once per term.
         let recency = if step.leads_to.contains(&Consequence::TwoLeaders) { 0 } else { step.position };
-        // A leader commits up to the last index of the reply that it counts. So prefer a false reply that ends at the
-        // failure's index. Later replies may still be in flight.
+        // A leader commits up to the last index of the reply that it counts. So prefer a false acknowledgement that
+        // ends at the failure's index. Later ones may not have reached the leader yet.
         let ends_there = self.indexes.zip(step.indexes).is_some_and(|(failed, claimed)| failed.last == claimed.last);
         let is_counted = ends_there && step.leads_to.contains(&Consequence::Miscount);
         (is_in_term, self.servers.contains(&step.server), is_counted, step.terms.last, recency)

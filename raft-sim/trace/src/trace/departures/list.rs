@@ -86,14 +86,15 @@ impl WrongSteps {
         }
     }
 
-    /// The step that explains a failure at the latest event.
+    /// The wrong step that explains `effect`, a failure at the latest event.
     pub fn cause(&self, effect: &Effect) -> Option<WrongStep> {
         let step = effect.cause(&self.steps)?;
         let misleading = self.misled(step).and_then(|effect| effect.cause(&self.steps));
         Some(*misleading.filter(|earlier| earlier.position <= step.position).unwrap_or(step))
     }
 
-    /// Treats `step` as a failure whose cause must be found, if another server's false message could have provoked it.
+    /// If another server's false message could have provoked `step`, describes `step` as a failure, so that its own
+    /// cause can be searched for.
     fn misled(&self, step: &WrongStep) -> Option<Effect> {
         let (kind, servers, indexes) = match step.departure()?.kind {
             Kind::VoteForOlderLog { candidate, .. } => (Consequence::UndeservedVote, vec![candidate], None),
@@ -111,7 +112,8 @@ impl WrongSteps {
             effect.terms = self.terms_of(&effect.servers);
         }
         match violation.kind() {
-            // This violation lists the servers that have the entry, but the suspects are those that lack it.
+            // This violation lists the servers that have the entry. Look for the cause at the leader and at those that
+            // lack it.
             Some(ViolationKind::CommittedWithoutQuorum { leader, index, .. }) => {
                 effect.servers = self.lacking(leader, index);
                 effect.servers.push(leader);
@@ -152,7 +154,7 @@ impl WrongSteps {
         one.is_some() && one == other
     }
 
-    /// The servers that lack a leader's entry.
+    /// The servers that lack the entry that `leader` has at `index`.
     pub fn lacking(&self, leader: ServerId, index: Index) -> Vec<ServerId> {
         self.rules.lacking(leader, index)
     }

@@ -309,7 +309,8 @@ impl Rules {
             return None;
         }
         if let Some((_, sent)) = server.received.filter(|&(when, sent)| when == at && sent.term < term) {
-            // Entries of a later term cannot come from this message. They come from other work that waited for a lock.
+            // A message cannot carry entries of a later term than its own. Such entries were appended by other work
+            // that waited for a lock, so the message was not accepted.
             let is_from_message = entries.iter().all(|entry| entry.term <= sent.term);
             return is_from_message.then_some(Kind::OlderTermAccepted { term, sender_term: sent.term });
         }

@@ -26,10 +26,11 @@ pub struct WrongStep {
 pub enum Fault {
     /// A departure that the trace events prove.
     Departure(DepartureKind),
-    /// A success reply up to an index that the log lacks. Another field of the reply may limit that claim.
+    /// A success reply that acknowledges entries up to this index, although the sender's log ends earlier. It is no
+    /// proven fault, because another field of the reply may limit what it acknowledges.
     Unstored(Index),
-    /// A mistake that was found in the messages of a user's program. `number` is its index in the caller's list of
-    /// lapses. Lapses of the same kind have the same `rule`.
+    /// A mistake that the caller found in the messages of a user's Raft program. `number` is its index in the caller's
+    /// list of such mistakes. Mistakes of the same kind have the same `rule`.
     Lapse { number: usize, rule: usize },
 }
 
@@ -53,7 +54,7 @@ pub enum Consequence {
     UnsavedTerm,
     /// The server receives a vote although the voter's log is newer.
     UndeservedVote,
-    /// The leader counts entries that the server lacks.
+    /// The leader counts the server as having entries that it lacks.
     Miscount,
     /// The server never catches up again.
     StuckServer,
@@ -119,7 +120,8 @@ impl WrongStep {
         matches!(self.fault, Fault::Departure(_))
     }
 
-    /// The sort key. At the same position, a lapse precedes a departure, because it can name the handled message.
+    /// The sort key. At the same trace position, a [`Fault::Lapse`] precedes a [`Fault::Departure`], because it can
+    /// name the message that was handled.
     pub(super) const fn order(&self) -> (usize, bool) {
         (self.position, self.is_proven())
     }

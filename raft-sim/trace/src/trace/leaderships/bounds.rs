@@ -12,7 +12,7 @@ use crate::trace::{Source, Trace};
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
 pub struct Bound {
-    /// The time between the lines.
+    /// The time from the log line `from` to the log line `to`.
     pub us: u64,
     /// The earlier line.
     pub from: Place,
@@ -24,9 +24,9 @@ pub struct Bound {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize)]
 #[non_exhaustive]
 pub struct Bounds {
-    /// There was no leader between these lines.
+    /// The lower bound: an interval between two log lines in which there was no leader.
     pub at_least: Option<Bound>,
-    /// There was a leader at each of these lines.
+    /// The upper bound: an interval that contains the outage, between two log lines at which there was a leader.
     pub at_most: Option<Bound>,
 }
 
@@ -43,13 +43,13 @@ impl Bounds {
 }
 
 impl Trace {
-    /// Whether any line has a time. Otherwise the times of the events only give their order.
+    /// Whether any input line has a timestamp. Otherwise the events' times are artificial, and only give their order.
     #[must_use]
     pub fn has_times(&self) -> bool {
         self.untimed.is_empty() || self.events().any(|event| self.has_time(event.source))
     }
 
-    /// Whether a line has a time. Otherwise the time of its events only gives them a place in the order.
+    /// Whether an input line has a timestamp. Otherwise its events have an artificial time that only orders them.
     #[must_use]
     pub fn has_time(&self, line: Source) -> bool {
         self.untimed(line).is_none()
@@ -72,7 +72,7 @@ impl Trace {
 /// Compares lines by their timestamps, and allows for lines that have none.
 pub(super) struct Times<'a> {
     trace: &'a Trace,
-    /// The places of the timestamped lines that are next to lines without a timestamp.
+    /// The position and time of each timestamped log line that borders on lines without a timestamp.
     neighbours: BTreeMap<Source, Option<Place>>,
 }
 

@@ -16,7 +16,8 @@ use super::leaders::Leader;
 use super::members::Size;
 use crate::trace::convert::details;
 
-/// The interval from one leader's first line to the next leader's. `old` or `new` is `None` at the ends of the trace.
+/// The interval from the first log line that shows the leader `old` to the first that shows the next leader, `new`.
+/// `old` is `None` at the start of the trace, and `new` at its end.
 pub(super) struct Gap<'a> {
     pub(super) facts: &'a Facts<'a>,
     pub(super) old: Option<Leader<'a>>,
@@ -159,8 +160,8 @@ impl Gap<'_> {
                 && (period.holds || period.first == period.last || period.last_report == Some(period.last)));
         period.holds = is_open && period.found.is_none() && self.new.is_none();
         if period.first.position < self.from.position {
-            // A server may learn late of the leader at `from`. So keep a period that began before `from` only if the
-            // server campaigns, or reports having no leader, after `from`.
+            // The leader that appears at `from` may reach a server late. So keep a leaderless period that began before
+            // `from` only if the server campaigns, or reports having no leader, after `from`.
             let last_round = history.rounds_in(self.from, period.last).last().map(|round| round.line);
             last_round.into_iter().chain(period.last_report).find(|&line| times.are_in_order(self.from, line))?;
             (period.first, period.lost) = (later(self.from, times.at_or_after(period.first)?), None);
@@ -168,7 +169,7 @@ impl Gap<'_> {
         if period.last.position > self.to.position {
             (period.last, period.found) = (earlier(self.to, times.at_or_before(period.last)?), None);
         }
-        // Start at the old leader's step-down if no server started an election between that and this period.
+        // Extend the leaderless period back to the old leader's step-down, if no server started an election in between.
         if let Some(end) =
             self.own_end().filter(|_| period.lost.is_some() && period.lost == self.old.map(|it| it.line.leader))
         {
@@ -225,7 +226,8 @@ impl Gap<'_> {
         spans
     }
 
-    /// The highest number of elections that one server started in a span, excluding its last, which may have succeeded.
+    /// The number of failed elections in an outage, at the server that started the most. A server's last election is
+    /// not counted, because it may have succeeded.
     pub(super) fn failed_elections(&self, Span { period, seen_by }: Span) -> u32 {
         let times = &self.facts.times;
         // Ignore elections within the clock's error of the start of a cluster-wide outage. They may precede it.
@@ -241,7 +243,8 @@ impl Gap<'_> {
         witnesses.map(of_server).max().unwrap_or(0)
     }
 
-    /// The upper bound of the outage that starts at `first`: from the old leader's last line in its role until `to`.
+    /// The upper bound on the length of the outage that starts at `first`. It runs from the last log line that shows
+    /// the old leader in its role to `self.to`, where the next leader appears.
     pub(super) fn at_most(&self, first: Place) -> Option<Bound> {
         let times = &self.facts.times;
         if let Some(start) = self.cluster_start() {

@@ -16,7 +16,7 @@ use crate::trace::{Clue, Format, Proof};
 #[derive(Debug)]
 pub(super) struct Office {
     pub(super) term: Option<Term>,
-    /// The lines that prove that the server leads. The first is its election if `is_won`.
+    /// The log lines that prove that the server leads. If `is_won`, the first of them reports its election win.
     pub(super) proofs: Vec<Place>,
     pub(super) is_won: bool,
     /// The leader that the server followed just before.
@@ -39,7 +39,7 @@ pub(super) struct Office {
 pub(super) struct LeaderlessPeriod {
     pub(super) first: Place,
     pub(super) last: Place,
-    /// Whether the period is still open, and lasts until the next line about the server's state.
+    /// Whether the leaderless period is still open. It then lasts until the next log line about the server's state.
     pub(super) holds: bool,
     /// The leader whose loss starts the period. `found` is the first leader that the server follows afterwards.
     pub(super) lost: Option<ServerId>,
@@ -71,7 +71,7 @@ pub(super) struct Mention {
     pub(super) witness: ServerId,
     pub(super) leader: ServerId,
     pub(super) term: Option<Term>,
-    /// Whether the line refers to a leader that the witness already had, as opposed to one that it has just found.
+    /// Whether the line names a leader that its writer (`witness`) had earlier, not one that it has just found.
     pub(super) is_past: bool,
 }
 
@@ -174,7 +174,8 @@ impl History {
                 self.rounds.last_mut().into_iter().for_each(|it| it.is_repeat = true);
                 self.join_election_to_period(line);
             }
-            // A vote refusal proves a leader only in hashicorp/raft. An etcd candidate can also refuse under a lease.
+            // Only in hashicorp/raft does a vote refusal prove that the writer has a leader. In etcd, a candidate can
+            // also refuse a vote because of the leader lease.
             Sign::Proves(Proof::HasLeader(leader), _) if is_hashicorp => {
                 self.close_period();
                 leader.into_iter().for_each(|leader| self.add_mention(line, leader, None, false));
@@ -218,7 +219,7 @@ impl History {
         (self.step, self.asked) = (None, None);
     }
 
-    /// Closes the leaderless period at `place`, from which the server may have a leader.
+    /// Ends the server's leaderless period at `place`, the first log line at which it may have a leader again.
     fn close_period_at(&mut self, place: Place) {
         self.period().into_iter().for_each(|period| period.last = place);
         self.close_period();
@@ -294,7 +295,8 @@ impl History {
 
     fn leave_role(&mut self, line: Line<'_>, term: Option<Term>) {
         let is_deposed = self.office().is_some_and(|office| office.term.is_some() && term > office.term);
-        // If starts are not logged, a restarted process may have written this line, so it does not prove leadership.
+        // Unless restarts are logged, a restarted process may have written this line. The line then does not prove that
+        // the server led until here, which is why `logs_starts` is passed.
         let cause = if is_deposed { ChangeCause::HigherTerm } else { ChangeCause::Unknown };
         self.on_step_down(cause, line.place, line.logging.logs_starts);
     }
@@ -327,7 +329,8 @@ impl History {
     }
 
     fn add_mention(&mut self, line: Line<'_>, leader: ServerId, term: Option<Term>, is_past: bool) {
-        // A server may name its lost leader only after starting an election. Date that mention to the outage's start.
+        // A server may name the leader that it lost only after it has started an election. Date such a mention back to
+        // the start of its leaderless period.
         let place = self.period().filter(|_| is_past).map_or(line.place, |period| period.first);
         let mention = Mention { place, witness: line.writer, leader, term, is_past };
         self.mentions.push(mention);
@@ -387,8 +390,8 @@ impl History {
         if step == Step::Candidate && term.is_some() && self.office().is_some_and(|office| office.term == term) {
             return;
         }
-        // If the server still counts as leader, its step-down line is missing. End the leadership here, but do not add
-        // this line to `proofs`.
+        // If the server still counts as the leader, its step-down line is missing. End the leadership here. Do not add
+        // this line to `Office::proofs`, because the server may have stepped down much earlier.
         self.office().into_iter().for_each(|office| office.end = Some((ChangeCause::Unknown, place)));
         self.resume_period_after_return(line);
         if self.step.is_none_or(|before| step <= before.max(Step::Campaign)) {
@@ -408,7 +411,8 @@ impl History {
         self.extend_period_to_step_down(term.map(|term| Term(term.0.saturating_add(is_pre_vote.into()))));
     }
 
-    /// Splits the leaderless period before the latest election. The candidate skipped a term, so lines are missing.
+    /// Splits the leaderless period in two, between the server's last two elections. Call it if the server has skipped
+    /// a term: log lines are then missing, and it may have had a leader in between.
     fn split_period(&mut self) {
         if let ([.., before, latest], Some(period)) = (&self.rounds[..], self.periods.last_mut()) {
             let line = latest.line;
@@ -440,7 +444,8 @@ impl History {
             (_, Some((request, Sign::Clue(Clue::Transfer, _)))) => (request, ChangeCause::Transfer, true),
             _ if self.last_line.is_none() => (place, ChangeCause::Unknown, false),
             (Step::Candidate, _) if logging.logs_timeouts && !is_repeat => (place, ChangeCause::Transfer, false),
-            // No transfer request precedes, so infer a timeout. A filter that keeps this line also keeps requests.
+            // No transfer request was logged just before, so infer a timeout. A log that was filtered and still has
+            // this line would have kept such a request too.
             _ if is_repeat || (logging.logs_requests && (step == Step::Campaign || !logging.is_log)) => {
                 (place, ChangeCause::Timeout, false)
             }

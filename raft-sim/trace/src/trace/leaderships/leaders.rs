@@ -16,7 +16,8 @@ pub(super) struct Leader<'a> {
     pub(super) line: Mention,
     /// The leadership as the leader's own lines show it, if they do.
     pub(super) office: Option<&'a Office>,
-    /// Whether this leader is first named only after its successor appears. `line.place` is then the successor's.
+    /// Whether the log first names this leader after its successor has appeared. `line.place` is then the position of
+    /// the successor's line.
     pub(super) has_line_of_successor: bool,
 }
 
@@ -112,7 +113,8 @@ fn in_order<'a>(facts: &Facts<'_>, by_time: Vec<Leader<'a>>) -> (Vec<Leader<'a>>
     if !facts.trace.findings.is_empty() {
         return (by_time, Vec::new());
     }
-    // Split the list into parts, and sort each by term. A win without a term, or in another cluster, starts a new part.
+    // Split the leaderships into consecutive parts, each to be sorted by term. A win without a term, or in another
+    // cluster, starts a new part.
     let (mut parts, mut overtaken, mut highest) = (Vec::<Vec<Leader<'a>>>::new(), Vec::new(), None::<Mention>);
     for leader in by_time {
         let is_late = |higher: &Mention| {
@@ -143,14 +145,15 @@ fn in_order<'a>(facts: &Facts<'_>, by_time: Vec<Leader<'a>>) -> (Vec<Leader<'a>>
     (leaders, overtaken)
 }
 
-/// Whether a line that shows a leader without its term must refer to a leadership before `next`.
+/// Whether a log line that shows a leader but no term must refer to an earlier leadership than `next`.
 fn precedes(facts: &Facts<'_>, Leader { line, office, .. }: Leader<'_>, next: Leader<'_>) -> bool {
     let terms = &facts.servers[&line.witness].terms;
     let later_term = terms.get(terms.partition_point(|(place, _)| place.position < line.place.position));
     let is_lower = later_term.is_some_and(|&(_, term)| Some(term) <= next.line.term);
     let has_ended = office.is_some_and(|office| office.end.is_some()) && next.office.is_some();
     let is_other = line.leader != next.line.leader || has_ended;
-    // A follower can log the new leader before the winner does.
+    // A follower can log a new leader before that leader logs its win. So a line before the win of `next` counts only
+    // if it shows another leadership, or a leader that its writer had earlier.
     next.win().is_some_and(|win| (is_other || line.is_past) && facts.times.are_in_order(line.place, win))
         || (is_other && (is_lower || line.witness == next.line.witness))
 }
@@ -178,7 +181,8 @@ impl<'a> List<'a> {
         history.term_before(if line.is_past { earlier.last()?.last } else { line.place })
     }
 
-    /// Whether a line without a term can refer to a listed leadership. If so, updates `reached` to the first match.
+    /// Whether a log line that shows a leader but no term can refer to a leadership that is already in `self.leaders`.
+    /// If so, records in `reached` the earliest one that it can refer to.
     fn matches_listed(&mut self, Leader { line, office, .. }: Leader<'a>) -> bool {
         if office.is_some() {
             let same = self.leaders.last_mut().filter(|it| it.line.leader == line.leader && it.office.is_none());
@@ -191,7 +195,8 @@ impl<'a> List<'a> {
         let numbers = self.numbers.get(&line.leader).map_or(&[][..], Vec::as_slice);
         let possible = numbers.get(numbers.partition_point(is_over));
         self.reached.extend(possible.map(|&number| (line.witness, number)));
-        // If the named leader's own log covers this time, it would show a new election, so the line adds nothing.
+        // If the named leader's own log covers this time, that log would show any new win. So this line cannot reveal a
+        // further leadership.
         let since = self.leaders.last().map(|last| last.line.place).or((!line.is_past).then_some(line.place));
         let own = self.facts.servers.get(&line.leader).zip(since);
         possible.is_some() || own.is_some_and(|(history, since)| self.facts.covers(history, since, line.place))

@@ -18,7 +18,7 @@ pub(super) struct Majorities {
 pub(super) struct Size {
     /// An upper bound on the number of servers.
     pub(super) servers: usize,
-    /// The number of servers whose absence certainly leaves no majority.
+    /// The number of servers that must be unavailable so that the rest are certainly no majority.
     pub(super) blocking: usize,
 }
 
@@ -51,7 +51,8 @@ impl Majorities {
         Self { stated: ends.collect(), servers }
     }
 
-    /// The cluster's size between two lines. Membership can change, so this allows for every size stated around them.
+    /// The cluster's size from the log line `from` to the log line `to`. Membership can change, so the result allows
+    /// for every size that is stated in that interval or next to it.
     pub(super) fn between(&self, from: Place, to: Place) -> Option<Size> {
         let first = self.stated.partition_point(|&(position, _)| position <= from.position).saturating_sub(1);
         let last = self.stated.partition_point(|&(position, _)| position < to.position);

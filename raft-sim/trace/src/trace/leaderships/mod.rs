@@ -32,7 +32,7 @@ pub struct Leaderships {
     pub ends_without_leader: Option<Outage>,
     /// Whether the trace ends with an orderly shutdown of every server that has lines.
     pub ends_with_shutdown: bool,
-    /// The outages after which no line names the next leader. Each ends with its last election.
+    /// The outages after which no log line names the next leader. Each ends with the last election that starts in it.
     pub before_unnamed_leaders: Vec<Outage>,
 }
 
@@ -117,9 +117,9 @@ pub struct Reason {
     pub server: ServerId,
     /// The meaning of the line.
     pub kind: ReasonKind,
-    /// The other server that it concerns.
+    /// The other server that the line names, such as a peer that cannot be reached.
     pub other: Option<ServerId>,
-    /// A lower bound on the number of such lines around the outage. `place` is the first of them.
+    /// A lower bound on the number of log lines with this reason around the outage. `place` is the first of them.
     pub count: u32,
     /// The text of the line. It is empty for a line without a recognised meaning, unless all texts were kept.
     pub text: String,

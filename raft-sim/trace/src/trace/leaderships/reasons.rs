@@ -57,10 +57,12 @@ impl Hints {
     }
 }
 
-/// The reasons for an outage from `first` to `end`, the most direct first. `since` is the previous row's last line.
+/// The log lines that explain the outage from `first` to `end`, the most direct first. The search starts at `since`,
+/// the last line of the previous table row.
 pub(super) fn find(gap: &Gap<'_>, row: &TableRow, outage: &Outage, [since, first, end]: [Place; 3]) -> Vec<Reason> {
     let (trace, all) = (gap.facts.trace, &gap.facts.hints);
-    // Without a logged election, the old leader may first appear after the fault that deposes it. So start earlier.
+    // If the old leader's win is not logged, the first line that names it may follow the fault that deposes it. So also
+    // search before that line.
     let earlier = if since == gap.from && gap.old.is_some_and(|old| old.win().is_none()) { OUTER_HINTS_MAX } else { 0 };
     let hints = &all.0[all.before(since).saturating_sub(earlier)..];
     let (until_end, late) = hints.split_at(hints.partition_point(|hint| hint.place.position <= end.position));

@@ -1,4 +1,5 @@
-//! Chooses which outages become table rows. All are proven, so the choice only affects how useful the table is.
+//! Chooses which outages become rows of the leadership table. The log proves every one of these outages, so the choice
+//! affects only how useful the table is, not whether it is true.
 
 use super::bounds::{Bounds, since_us};
 use super::facts::Facts;
@@ -25,7 +26,8 @@ impl Group {
         Self { first: shown.period.first, last: shown.period.last, shown }
     }
 
-    /// Whether a span belongs to this group. The span must not begin before the group.
+    /// Whether a leaderless span is part of this outage: it overlaps the outage, or another server loses the same
+    /// leader soon after. The span must not begin before the outage.
     fn includes(&self, Span { period, seen_by }: Span) -> bool {
         let shown = self.shown.period;
         let is_same_loss = period.lost.is_some()
@@ -77,7 +79,7 @@ impl Gap<'_> {
             (Some(new), _) => {
                 let kind = if new.win().is_some() { RowKind::Elected } else { RowKind::ElectedEarlier };
                 let row = TableRow::led(kind, new.line, new.office.is_none());
-                // If this leader is only named after its successor appears, the preceding outage goes in the
+                // If the log first names this leader after its successor has appeared, the preceding outage goes in the
                 // successor's row.
                 let last = last.filter(|_| !new.has_line_of_successor);
                 rows.push(if let Some(group) = last { self.with_outage(row, group, since) } else { row });
@@ -115,8 +117,8 @@ impl Gap<'_> {
         groups
     }
 
-    /// The line that ends the old leadership or begins that leader's final shutdown, to show as an outage of its own.
-    /// `None` if a later line already shows the loss of this leader, such as a follower's timeout.
+    /// The log line that ends the old leadership or begins that leader's final shutdown, if it needs an outage row of
+    /// its own. `None` if a later line already shows the loss of this leader, such as a follower's timeout.
     fn shown_end(&self) -> Option<Place> {
         let history = self.facts.servers.get(&self.old?.line.leader)?;
         let stop = self.office()?.notice.filter(|_| self.new.is_none() && history.is_stopping);
@@ -148,8 +150,9 @@ impl Gap<'_> {
         }
     }
 
-    /// Chooses which of two spans of one outage to show. A span of the whole cluster is preferred, unless the other is
-    /// one server's repeated elections and twice as long. A span that lasts until the end of the log comes first.
+    /// Chooses which of two leaderless spans of one outage the table shows. One that lasts until the end of the log
+    /// wins. Otherwise a cluster-wide span wins, unless the other has one server's repeated elections and is at least
+    /// twice as long.
     fn better(&self, one: Span, other: Span) -> Span {
         let rank = |span: &Span| match span.seen_by {
             None => (span.period.holds, true, span.us().saturating_mul(2)),
@@ -181,12 +184,13 @@ impl Gap<'_> {
         groups.pop_if(is_last).or(self.old.and(self.win()).map(|win| Group::of(Span::of_cluster(win, win))))
     }
 
-    /// The line in which a server follows the old leader again.
+    /// The log line in which a server, after the leaderless `span`, follows the old leader again in the old term.
     fn resumption(&self, span: Span) -> Option<Mention> {
         let (old, found) = (self.old?.line, span.period.found?);
         let is_same = found.leader == old.leader && found.term.is_none_or(|term| Some(term) == old.term);
         let is_in_time = match self.new {
-            // The old leader is re-elected. A line with that election's timestamp may already mean the new leadership.
+            // The old leader is elected again later. A line that names it with the timestamp of that election may
+            // already mean its new term, so require a certain order.
             Some(new) if new.line.leader == old.leader => self.facts.times.are_in_order(found.place, self.to),
             Some(_) => found.place.position < self.to.position,
             None => true,
@@ -211,7 +215,8 @@ impl Gap<'_> {
         }
     }
 
-    /// Adds an outage to `row`. `since` is the last line of the previous outage between the same two leaders.
+    /// Adds an outage's cause and length to `row`. `since` is the last log line of the previous outage between the same
+    /// two leaders.
     fn with_outage(&self, mut row: TableRow, Group { first, last, shown }: Group, since: Option<Place>) -> TableRow {
         let shown = if row.kind == RowKind::Elected && self.is_trivial(shown) {
             Span::of_cluster(self.to, self.to)
@@ -226,7 +231,8 @@ impl Gap<'_> {
         let cause = self.cause(first, last, shown.seen_by, ends_office);
         let start = period.first;
         row.unwatched = !facts.servers.values().any(|history| self.has_run(history, start));
-        // A running follower notices a failure within its timeout, so an upper bound from a much older line is useless.
+        // A running follower notices a failed leader within its timeout. So drop an upper bound that starts long before
+        // the outage, unless no follower ran or the leader stopped.
         let is_stop = cause.is_some_and(|cause| cause.kind == ChangeCause::Restart);
         let at_most = is_change.then(|| self.at_most(start)).flatten();
         let at_most = at_most.filter(|bound| row.unwatched || is_stop || since_us(start, bound.from) <= NEAR_US);
@@ -255,7 +261,7 @@ impl Gap<'_> {
         TableRow { outage: Some(outage), ..row }
     }
 
-    /// Whether a server ran without a restart from the old leader's last line until `until`.
+    /// Whether the server of `history` ran without a restart from the old leader's last log line until `until`.
     fn has_run(&self, history: &History, until: Place) -> bool {
         let since = self.office().map_or(self.from, |office| office.last_line);
         let start = history.starts.get(history.starts.partition_point(|start| start.position < since.position));

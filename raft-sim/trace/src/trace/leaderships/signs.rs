@@ -33,7 +33,7 @@ pub(super) enum Sign {
     /// The server becomes a follower. The number is its election timeout in microseconds.
     Follows(Option<Term>, Option<u64>),
     Campaigns(Step, Option<Term>),
-    /// The server has no leader in this term. The line may name the leader that it lost.
+    /// The line's writer has no leader in the given term. The server, if given, is the leader that it lost.
     Lost(Option<ServerId>, Option<Term>),
     /// The server leaves a term that the given server led.
     Led(ServerId, Term),
@@ -96,8 +96,9 @@ pub(super) fn unordered(trace: &Trace) -> Vec<ServerId> {
     counts.into_keys().filter(|server| !ordered.contains(server)).collect()
 }
 
-/// The servers with a win that cannot be ordered. A win without a timestamp is placed as early as possible. Only terms
-/// can order it among the wins up to its server's next timestamp, so it and all those wins need a term.
+/// The servers with an election win whose order among the other wins is unknown. A win without a timestamp may have
+/// happened at any time up to its server's next timestamp. Only terms can order it among the wins of that interval, so
+/// it and all those wins need a term.
 fn winners_without_place(trace: &Trace) -> Vec<ServerId> {
     let win = |(position, event): (usize, &Event)| match event.fact {
         Some(TraceEvent::Leader(winner, term)) if !event.assumed => {
@@ -140,7 +141,7 @@ pub(super) fn for_each(trace: &Trace, left_out: &[ServerId], mut take: impl FnMu
         // In a log, roles and terms come from the statements, which include lines that change no state.
         let sign = of_event(event).filter(|sign| !is_log || matches!(sign, Sign::Vanished | Sign::Stopped));
         let is_about_others = is_log && matches!(event.fact, Some(TraceEvent::StepDown(_)));
-        // Skip the crash that was inferred from a start line, because it happened before that start.
+        // Skip a crash that was inferred from this line's report of a start. The crash happened before that start.
         sign.filter(|_| !is_about_others && !has_started).into_iter().for_each(|sign| take(place, server, sign));
         if !event.assumed {
             take(place, server, Sign::Alive);

@@ -27,7 +27,8 @@ pub struct LeadershipTable {
     pub has_times: bool,
     /// The lines in this table that have no timestamp, sorted by file and line. Show their line numbers instead.
     pub untimed: Vec<Source>,
-    /// The servers whose lines are left out. They lack times, so their order among the others is unknown.
+    /// The servers whose log lines the table ignores, because missing timestamps leave their order among the other
+    /// servers' lines unknown.
     pub unordered: Vec<ServerId>,
     /// The only server with lines, if they show an outage. If it was cut off, the others may have had a leader.
     pub only_witness: Option<ServerId>,
@@ -38,9 +39,9 @@ pub struct LeadershipTable {
     pub warnings: UnusedLines,
     /// The lines of `not_recognised` that are not in `warnings`.
     pub about_leaders: UnusedLines,
-    /// The errors and the lines about leaders that were not understood.
+    /// The unrecognised log lines that are errors or mention leaders.
     pub not_recognised: UnusedLines,
-    /// The errors that were understood, and that no row quotes.
+    /// The error lines that were recognised, and that no table row quotes.
     pub other_errors: UnusedLines,
 }
 
@@ -64,25 +65,26 @@ pub enum Ending {
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
 pub struct TableRow {
-    /// The event at `place`.
+    /// The kind of event that the row shows, which happens at `place`.
     pub kind: RowKind,
     /// The line at which the leadership starts or resumes. Without a known leader, the start of the outage.
     pub place: Place,
     /// The leader, if a line names one.
     pub leader: Option<ServerId>,
-    /// Its term, if a line states it.
+    /// The leader's term, if a log line states it.
     pub term: Option<Term>,
-    /// Whether the leader's own lines do not show this leadership.
+    /// Whether only other servers' log lines show this leadership.
     pub inferred: bool,
     /// The time without a leader, if the trace shows one.
     pub outage: Option<Outage>,
-    /// The line that states its cause, or that the cause is inferred from. `None` if the cause is unknown.
+    /// The log line that states the outage's cause, or that the cause is inferred from. `None` if the cause is unknown.
     pub cause_line: Option<Place>,
     /// The bounds of the outage's length.
     pub bounds: Bounds,
     /// Whether the outage may have begun long before its first line, because no follower was running to notice it.
     pub unwatched: bool,
-    /// The server that had no leader, if the others may have had one. `None` if only one server has lines.
+    /// The one server that is known to have had no leader, while the others may have had one. `None` if the outage
+    /// affected the whole cluster, or if the input has only one server's log.
     pub seen_by: Option<ServerId>,
     /// The outage's rounded length if the bounds are equal, or else the lower bound.
     pub length: Option<RoundedDuration>,
@@ -96,7 +98,7 @@ pub struct TableRow {
 pub enum RowKind {
     /// The leader was elected.
     Elected,
-    /// A line shows a leader that was elected before.
+    /// A log line shows a leader that was elected at an unknown earlier time.
     ElectedEarlier,
     /// A server follows the same leader again. If the line has no term, that leader may have been re-elected.
     Resumed,
@@ -110,13 +112,15 @@ pub enum RowKind {
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
 pub struct Totals {
-    /// The number of rows in the sum. Two rows can be one outage if no leader is known between them.
+    /// The number of outage rows in the sum. Two such rows may really be one outage, if no leader is known between
+    /// them.
     pub changes: usize,
-    /// The sum of their lengths if all are measured, or else of their lower bounds.
+    /// The sum of the outages' lengths if all are measured exactly, or else of their lower bounds.
     pub length: Option<RoundedDuration>,
-    /// The sum of their upper bounds, if all have one and not all are measured.
+    /// The sum of the outages' upper bounds, if all have one and not all are measured exactly.
     pub length_max: Option<RoundedDuration>,
-    /// The index of the row with the greatest [`weight_us`](TableRow::weight_us). It may be one server's view.
+    /// The index of the row with the longest outage, by [`weight_us`](TableRow::weight_us). That outage may have
+    /// affected only one server.
     pub longest_row: usize,
     /// Whether the bounds show that no other outage is longer.
     pub is_longest_certain: bool,
@@ -248,7 +252,7 @@ impl TableRow {
     }
 }
 
-/// The sum of lengths: measured, or as a lower and an upper bound.
+/// The total length of outages for display: an exact length and `None`, or else a lower and an upper bound.
 fn rounded(all: &[Bounds], clock: Clock) -> (Option<RoundedDuration>, Option<RoundedDuration>) {
     let lower = || all.iter().filter_map(|bounds| bounds.at_least);
     let lower_us = lower().fold(0, |sum, bound| bound.us.saturating_add(sum));

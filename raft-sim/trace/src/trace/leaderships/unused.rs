@@ -13,14 +13,14 @@ use crate::trace::{Source, Trace};
 const QUOTES_MAX: usize = 50;
 const WARNINGS_MAX: usize = 1_000;
 
-/// Lines that are quoted beside the table.
+/// A list of notable log lines, such as warnings, that a report quotes beside the table of leaderships.
 #[derive(Clone, Default, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
 pub struct UnusedLines {
-    /// The number of lines, including those whose quote was dropped.
+    /// The number of log lines of this kind, including those that `quotes` omits.
     pub count: u64,
-    /// One quote per wording. Except in `warnings`, there are at most 50, alternating between errors and other lines,
-    /// each with the latest first.
+    /// One example per wording (a message without its numbers and names). Except in `LeadershipTable::warnings`, there
+    /// are at most 50. They alternate between errors and other lines, each with the latest first.
     pub quotes: Vec<Quote>,
 }
 
@@ -28,9 +28,9 @@ pub struct UnusedLines {
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
 pub struct Quote {
-    /// The line of the example, which is usually the first.
+    /// The input line that is quoted as the example, usually the first with this wording.
     pub source: Source,
-    /// The event of the first line, if it has one.
+    /// The event of the first log line with this wording, if that line has an event.
     pub place: Option<Place>,
     /// The event of the last line.
     pub last: Option<Place>,
@@ -40,13 +40,13 @@ pub struct Quote {
     pub servers: Vec<ServerId>,
     /// Whether the lines have the log level of an error.
     pub is_error: bool,
-    /// The number of such lines, of all servers.
+    /// The number of log lines with this wording, from all servers.
     pub count: u64,
     /// The full text of the example line.
     pub text: String,
 }
 
-/// The fields of [`LeadershipTable`](super::LeadershipTable) with these names.
+/// The lists of quoted log lines, for the fields of the same names in [`LeadershipTable`](super::LeadershipTable).
 pub(super) struct Lists {
     pub(super) warnings: UnusedLines,
     pub(super) about_leaders: UnusedLines,

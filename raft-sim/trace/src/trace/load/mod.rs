@@ -77,7 +77,7 @@ pub struct Loader {
     pub(super) builder: Builder,
     pub(super) problems: Problems,
     pub(super) lines: u64,
-    /// For each file, the number of lines that belong to the format.
+    /// For each file, the number of lines that were recognised as the input's format.
     pub(super) lines_used: Vec<u64>,
     /// The number of the current run, from 1. A `raft_trace` file can hold several.
     pub(super) run: u32,
@@ -219,7 +219,8 @@ impl Loader {
                 (self.run, self.lines, vec![self.lines_used.iter().sum()]);
             return Ok(*check);
         }
-        // Report skipped quotations only for text logs. In a JSON trace, all other output is silently ignored.
+        // Report skipped text, such as a saved report that quotes a log, only if the input is a text log. In a JSON
+        // trace, all other output is silently ignored.
         if !self.reads_json() {
             self.unread.splice(..0, std::mem::take(&mut self.quotations.found));
         }
@@ -273,7 +274,8 @@ impl Loader {
         }
     }
 
-    /// Ends a run because a new header follows. Keeps it if it was selected, or is the first with a violation.
+    /// Ends the current run, because a new trace header follows. Keeps that run as the result if the caller selected it
+    /// or, without a selection, if it is the first with a violation.
     fn end_run(&mut self, header: FullHeader) -> Result<(), LoadError> {
         let mut ended = Self { run: self.run, ..Self::new(self.options.clone()) };
         std::mem::swap(&mut ended.builder, &mut self.builder);

@@ -41,7 +41,7 @@ struct Context {
     is_in_report: bool,
     follows_reason: bool,
     follows_json: bool,
-    /// The name and the filter from [`ANSWERS`].
+    /// The log store's name and jq filter from [`ANSWERS`], if the file looks like one of its query responses.
     answer: Option<(&'static str, &'static str)>,
     has_document: bool,
 }
@@ -49,7 +49,7 @@ struct Context {
 #[derive(Default)]
 pub(super) struct Quotations {
     context: Context,
-    /// The first line of a report, and of an unknown JSON document, in each file.
+    /// For each file, the first line of a saved `raft-sim check` report and of a JSON document of unknown form.
     pub(super) found: Vec<Skipped>,
 }
 

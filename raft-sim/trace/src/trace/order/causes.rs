@@ -56,7 +56,8 @@ impl Causes {
 
     fn add_lane(&mut self, events: &Events, lane: &[EventId], header: &Header) {
         let saves = header.observed.contains(&Observed::Save);
-        // An excerpt can begin long after the server entered its first visible term, so no event waits for that line.
+        // A log excerpt can begin long after the server entered the first term that it shows. So that first term change
+        // may be late, and is no cause for other events unless it starts a candidacy.
         let mut may_be_late = header.observed.len() <= 1;
         let mut leads = None;
         // The last entry of each term in each append that is not saved yet.
@@ -81,7 +82,8 @@ impl Causes {
                     leads = leads.filter(|&led| led == term);
                     let next = lane.get(at + 1).and_then(|&next| events[next].fact.as_ref());
                     let campaigns = matches!(next, Some(TraceEvent::Candidate(_)));
-                    // An inferred term change has the time of another server's line, which may follow the votes.
+                    // Do not index an inferred term change as a cause. It has the time of another server's line, which
+                    // may be later than the votes that would wait for it.
                     if !events[id].assumed && (!std::mem::take(&mut may_be_late) || campaigns) {
                         add((Kind::EnteredTerm, server, term.0, 0));
                     }
@@ -149,7 +151,7 @@ impl Causes {
         self.first((Kind::Stored, server.0, entry.term.0, entry.index.0))
     }
 
-    /// The commit of `index` by the latest leader up to `term` that commits anything.
+    /// The event in which a leader commits `index`. Only the latest term up to `term` with any commit is searched.
     pub(super) fn commit(&self, term: Term, index: Index) -> Option<EventId> {
         let end = self.sorted.partition_point(|(key, _)| *key <= (Kind::Committed, ANY, term.0, u64::MAX));
         let &((.., latest, _), _) = self.sorted[..end].last().filter(|(key, _)| key.0 == Kind::Committed)?;

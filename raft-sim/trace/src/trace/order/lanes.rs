@@ -24,7 +24,7 @@ impl Lane {
     }
 }
 
-/// The lane of an event that is a cause, and so belongs to a server.
+/// The index of the lane (event queue) of the event's server. Do not pass a client's event.
 pub(super) fn lane_of(event: &Event) -> usize {
     event.server.map_or(0, index_of)
 }

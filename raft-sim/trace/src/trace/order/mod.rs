@@ -129,8 +129,8 @@ impl TraceCheck {
         self.input.builder.clock.resolution_us as i64
     }
 
-    /// Whether a log's `Term` event comes from a line other than a candidacy. The server may then have entered the term
-    /// earlier, in a line that is missing.
+    /// Whether event `id` is a term change that an ordinary log shows in a line other than a candidacy. The server may
+    /// then have entered the term earlier, in a line that is missing.
     fn is_shown_late(&self, id: EventId) -> bool {
         let statements = &self.input.builder.statements;
         let of_line = statements[..statements.partition_point(|&(first, ..)| first <= id)].last();
@@ -148,7 +148,7 @@ impl TraceCheck {
         self.input.lines_used.len() > 1
     }
 
-    /// Sets the initial offset of each lane, and whether its messages are recorded.
+    /// Sets the initial clock offset of each server's lane (its event queue), and whether its messages are recorded.
     fn estimate_clocks(&mut self) {
         let (mut messages, mut all) = (Delays::new(self.servers), Delays::new(self.servers));
         let (mut requests, mut acknowledgements) = (false, false);
@@ -218,7 +218,8 @@ impl TraceCheck {
         !self.check.findings.is_empty()
     }
 
-    /// Releases the lanes whose awaited events have been checked, and moves their clocks forward by the time waited.
+    /// Unblocks the lanes (event queues) whose awaited events have been checked. Where clocks may differ, moves such a
+    /// lane's clock forward by the time that it waited.
     fn release_lanes(&mut self) {
         for lane in 0..self.servers {
             let (Some(wait), Some((time, id))) = (&self.lanes[lane].wait, self.heads[lane]) else { continue };
@@ -238,7 +239,7 @@ impl TraceCheck {
         }
     }
 
-    /// The lane with the earliest event whose causes are taken.
+    /// The lane (event queue) whose next event is the earliest of those whose causes have all been checked.
     fn next_ready(&mut self) -> Option<usize> {
         loop {
             let running = (0..self.lanes.len()).filter(|&lane| self.lanes[lane].wait.is_none());

@@ -20,7 +20,7 @@ use crate::trace::{ServerRole, TraceEvent};
 #[derive(Debug)]
 pub(super) enum Wait {
     Event(EventId),
-    /// Any commit of the index. The event is a commit that would end the wait.
+    /// Waits for any commit of this index. The event id is one commit that would end the wait.
     Commit(Index, EventId),
     /// A quorum of these votes or saves, which are listed by server.
     Quorum(Vec<Option<EventId>>),
@@ -80,7 +80,8 @@ impl TraceCheck {
                 self.lanes[lane].has_all_messages &= send.is_some();
                 Wait::Event(send?)
             }
-            // Recorded messages order this server's events. More waits would hide an action that precedes its message.
+            // The recorded messages already order this server's events. Waiting for implied causes too would hide a bug
+            // in which the server acts before the message arrives.
             _ if self.lanes[lane].has_all_messages => return None,
             _ => self.implied_wait(id, server, fact)?,
         };
@@ -105,9 +106,9 @@ impl TraceCheck {
         }
     }
 
-    /// Whether `win` should wait for `vote`. In an ordinary log, the deciding voters' lines can be missing, so a vote
-    /// logged after the win must not delay it. This also holds for the artificial time of a win without a timestamp,
-    /// because delaying that win would move later lines too.
+    /// Whether the election `win` must be ordered after `vote`. In an ordinary log, the deciding voters' lines can be
+    /// missing, so a vote logged after the win must not delay it. This also holds for the artificial time of a win
+    /// without a timestamp, because delaying that win would move later lines too.
     fn may_decide(&self, vote: EventId, win: EventId) -> bool {
         let (vote, win) = (&self.events[vote], &self.events[win]);
         let is_later = vote.at.0 >= win.at.0.saturating_add_signed(self.resolution_us().max(1));
@@ -128,8 +129,8 @@ impl TraceCheck {
     pub(super) fn break_cycle(&self) -> Option<usize> {
         let next = |&lane: &usize| Some(lane_of(&self.events[self.awaited(lane, self.lanes[lane].wait.as_ref()?)?]));
         let path = std::iter::successors(self.lanes.iter().position(|lane| lane.wait.is_some()), next);
-        // `path` follows the waits from lane to lane, so it is inside the cycle after one step per server. The
-        // likeliest cause is a premature commit, so prefer a lane that waits for a quorum or a commit.
+        // `path` follows the waits from lane to lane, so it is inside the cycle after one step per server. A cycle most
+        // likely comes from a premature commit, so prefer a lane that waits for a quorum or a commit.
         let cycle = path.skip(self.servers).take(self.servers);
         cycle.min_by_key(|&lane| (matches!(self.lanes[lane].wait, Some(Wait::Event(_))), self.heads[lane]))
     }

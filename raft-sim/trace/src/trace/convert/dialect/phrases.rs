@@ -6,7 +6,7 @@ use raft_sim_world::internal::EXACT;
 use crate::trace::convert::text::{term_of, value_of};
 use crate::trace::{Clue, Proof, Statement};
 
-/// The number of leading bytes that select the phrases to compare. No phrase is shorter.
+/// The number of leading bytes of a phrase that the lookup table uses. No phrase is shorter.
 const INDEXED: usize = 4;
 
 /// At most 128 phrases, each with its meaning.
@@ -64,7 +64,7 @@ impl Phrases<Reader> {
 /// The statement in a line, if it has one.
 pub(super) type Reading<'a> = Option<Statement<&'a str>>;
 
-/// Reads the statement around a phrase.
+/// A function that parses a log line's statement from the text around a phrase that was found in it.
 pub(super) type Reader = for<'a> fn(Found<'a>) -> Reading<'a>;
 
 /// The text around a phrase.

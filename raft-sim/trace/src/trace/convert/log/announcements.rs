@@ -22,7 +22,8 @@ const IGNORED: Option<Statement<NameId>> = Some(Statement::Proves(Proof::Nothing
 struct Nodes {
     /// For each node name, the servers that the lines identify with it. More than one is a contradiction.
     servers: BTreeMap<NameId, BTreeSet<NameId>>,
-    /// Pairs of a node name and a server that cannot be that node, because it heard the announcement as a follower.
+    /// Pairs of a Consul node name and a server that cannot be that node, because the server was a follower when it
+    /// heard that node announced as the leader.
     differ: BTreeSet<(NameId, NameId)>,
     /// The writers, and the servers that Raft's lines name.
     known: BTreeSet<NameId>,
@@ -63,7 +64,8 @@ pub(super) fn resolve(lines: &mut [Line], names: &mut Names) -> BTreeSet<NameId>
             let server = *resolved.entry(node).or_insert_with(|| nodes.server(names.server(node), &identified));
             line.set_statement(match (role, server) {
                 _ if copies.contains(&line.source) => IGNORED,
-                // A leader or candidate hears of its own win, which its lines show anyway, or of an earlier leader.
+                // At a leader or candidate, Consul's announcement names either the writer, whose log shows the win
+                // anyway, or an earlier leader.
                 (Some(ServerRole::Leader | ServerRole::Candidate), _) => IGNORED,
                 (Some(_), _) if server == line.writer => IGNORED,
                 (_, Some(server)) => Some(Statement::LeaderIs(server, None)),
@@ -86,7 +88,8 @@ fn drop_replays(own: &mut [Line]) {
     }
 }
 
-/// A new leader's first announcement names itself. Ignores those just after it, which may name its predecessor late.
+/// Ignores the leader announcements that a new leader logs just after its first one. The first names the new leader
+/// itself, but the others may be late announcements of its predecessor.
 fn drop_overtaken(own: &mut [Line]) {
     let (mut leads, mut own_us) = (false, None);
     for line in own {
@@ -101,7 +104,7 @@ fn drop_overtaken(own: &mut [Line]) {
     }
 }
 
-/// The announcements that another server, or an earlier process, has heard before.
+/// The lines that repeat a Consul leader announcement which another server, or an earlier process, has already logged.
 fn copies(lines: &[Line]) -> BTreeSet<Source> {
     let mut in_order: Vec<&Line> = lines.iter().filter(|line| announced(line).is_some() || line.is_start()).collect();
     in_order.sort_by_key(|line| line.time_us);
@@ -148,14 +151,16 @@ impl Nodes {
                         Some(ServerRole::Leader) if has_just_won => {
                             self.servers.entry(node).or_default().insert(writer);
                         }
-                        // A winner that is deposed at once hears its own announcement as a follower.
+                        // A winner that is deposed at once is a follower when it hears itself announced. So do not
+                        // conclude that the announced node is another server.
                         _ if has_just_won => {}
                         Some(ServerRole::Follower) => _ = self.differ.insert((node, writer)),
                         _ => {}
                     }
                     heard = Some(node);
                 }
-                // With timestamps in whole seconds, any of several announcements can be the leader's own, so use none.
+                // With timestamps in whole seconds, any of several leader announcements can be the one that names the
+                // writer. So use none of them to identify its node.
                 IGNORED if !line.has_fraction && role == Some(ServerRole::Leader) => role = None,
                 IGNORED if line.timed == Timed::Not => heard = None,
                 Some(Statement::Clue(Clue::Timeout, Some(leader))) => {

@@ -15,7 +15,7 @@ use crate::trace::convert::dialect::{self, META_GROUP};
 use crate::trace::version_2::FullHeader;
 use crate::trace::{Clue, Format, Gap, LoadError, LoadErrorKind, OrderedCheck, Statement};
 
-/// One run of one group.
+/// One run of one Raft group: its log from one fresh start of all members to the next.
 pub(super) struct Run {
     /// The index of the run's cluster.
     pub(super) cluster: usize,
@@ -58,8 +58,8 @@ pub(super) fn list_runs(
             _ => {}
         }
     }
-    // A `Clue` alone creates no Raft group. Add to the existing groups only the clues that distinguish hashicorp/raft's
-    // servers, or show that a server joins.
+    // A line with only a `Clue` creates no Raft group. Add such a line to an existing Raft group only if it helps to
+    // distinguish hashicorp/raft's servers, or can show that a server joins.
     let is_evidence = |line: &&Line| match line.statement() {
         Some(Statement::Clue(clue, _)) => places.format == Format::Hashicorp || clue == Clue::HigherTerm,
         _ => false,
@@ -111,7 +111,7 @@ fn origins_of<'a, 'b>(lines: impl Iterator<Item = &'b Line>, places: &Places<'a>
     segments.into_iter().map(|place| places.origin(place)).collect()
 }
 
-/// Keeps the lines of a group, and the lines of its members that are about no group.
+/// Keeps the log lines of the Raft group `group`, and those lines of its members that name no Raft group.
 pub(super) fn keep_group(lines: &mut Vec<Line>, group: NameId, places: &Places<'_>) {
     let origins = origins_of(lines.iter().filter(|line| line.group() == Some(group)), places);
     let is_member: Vec<bool> =

@@ -156,7 +156,7 @@ impl Cluster {
         (times.clone().min().unwrap_or_default(), times.max().unwrap_or_default())
     }
 
-    /// Whether the cluster's lines show roles, votes or starts, and so are enough for a run.
+    /// Whether the cluster's log lines show roles, votes or starts. That is enough to list the cluster as a run.
     pub(super) fn has_roles(&self) -> bool {
         super::origins::has_roles(&self.lines)
     }

@@ -17,7 +17,7 @@ use crate::trace::{ClockKind, Format, Source, Statement};
 
 /// The length of the line suffix that is hashed to find duplicates. A copy from syslog lacks the time and the level.
 const END_BYTES: usize = 24;
-/// The number of lines at the start of a stream that are tested for belonging to another system.
+/// The number of lines at the start of a stream that are tested for coming from another Raft implementation.
 const PROBED_LINES: u32 = 2_000;
 /// Time zones differ by multiples of this.
 const QUARTER_HOUR_US: i64 = 900_000_000;
@@ -186,7 +186,8 @@ impl Log {
         dialect::parse(self.format, text).statement.is_some()
     }
 
-    /// Whether a record or an unknown export holds several lines about Raft, of which only one is read.
+    /// Whether one input line holds several log lines about Raft, as a JSON record or an unknown export can. Only one
+    /// of them is read.
     fn is_joined(&self, text: &str) -> bool {
         let has_two = |gap: &str| text.split(gap).filter(|part| self.has_statement(part)).nth(1).is_some();
         ["},{\"", "}{\"", "\n", "\r"].into_iter().any(|gap| text.contains(gap) && has_two(gap))
@@ -213,7 +214,8 @@ impl Log {
         if !is_start && (writer.is_none() || statement.is_none() && cluster.is_none()) {
             return (name.filter(|_| writer.is_some()), None);
         }
-        // In a merged file, several servers can be starting at once, so use an earlier name only if it is unique.
+        // In a merged file, several servers can be starting at once. So give this writer a name from earlier startup
+        // lines only if they state exactly one.
         let early = std::mem::take(&mut stream.early_names);
         let early_name = early.first().copied().filter(|_| early.len() == 1);
         (name.or(early_name), cluster.or(stream.early_cluster.take()))
@@ -223,7 +225,8 @@ impl Log {
         wording.is_some_and(|wording| self.context.examples.insert((wording, stream, group)))
     }
 
-    /// Whether to store a line's text for reports. Clues can fill a whole log, so they get a quarter of the byte limit.
+    /// Whether to store a log line's text for reports. Lines with a `Clue`, and notable lines such as warnings, can
+    /// fill a whole log. So together they get a quarter of the byte limit.
     fn keeps_text(
         &mut self,
         text: &str,
@@ -262,7 +265,8 @@ impl Log {
         place
     }
 
-    /// Records a line of another system, if no line of this stream has been recognised yet.
+    /// Records in `other_systems` a line from another Raft implementation than the detected one. Only a stream's first
+    /// lines are tested, until one of them is understood.
     fn probe(&mut self, place: u32, text: &str, is_understood: bool, source: Source) {
         let left = &mut self.streams[place as usize].lines_to_probe;
         *left = if is_understood { 0 } else { left.saturating_sub(1) };

@@ -88,7 +88,7 @@ impl Opened<'_> {
         }
         let rest = match time::leading(line) {
             Some((stamp, rest)) => {
-                // Docker and Kubernetes write nanoseconds.
+                // A leading timestamp with nanoseconds and `Z` was added by Docker or Kubernetes.
                 let is_of_runtime = line.get(19..31).is_some_and(|end| end.starts_with('.') && end.ends_with("Z "));
                 self.after_time(rest).or(is_of_runtime.then_some(rest)).inspect(|_| self.stamp = Some(stamp))
             }
@@ -160,7 +160,8 @@ impl Opened<'_> {
         };
         let of_match = word.find(':').filter(|&end| is_file(&word[..end]));
         let of_context = word.find(".log-").map(|start| start + ".log".len()).filter(|&end| is_file(&word[..end]));
-        // In `n1.log-2026-04-20T10:00:00`, the colon belongs to the time.
+        // In `n1.log-2026-04-20T10:00:00`, a context line of grep, the first colon is part of the time and ends no file
+        // name.
         let of_context = of_context.filter(|&end| {
             starts_line(&line[end + 1..]) || without_number(&line[end + 1..]).is_some() || of_match.is_none()
         });

@@ -47,7 +47,7 @@ struct Process {
     term_is_old: bool,
     /// The highest term that the server must have saved.
     saved: Term,
-    /// The latest of the server's terms that had a leader.
+    /// The latest term that the server has entered and in which some server was the leader.
     led_term: Term,
     crash: Option<EventId>,
 }
@@ -82,8 +82,8 @@ fn number_servers(
         let Some(statement) = line.statement() else { continue };
         line.set_statement(statement.rename(|name| Some(names.server(name))));
         named.extend(match statement {
-            // A timeout's clue names the lost leader. Other clues can name clients or long-removed servers, so take
-            // from them only the leader that a vote refusal names.
+            // `Clue::Timeout` names the lost leader, which is a server. Other clues can name clients or long-removed
+            // servers, so take from them only the leader that a vote refusal names.
             Statement::Clue(clue, _) if clue != Clue::Timeout => {
                 peers::kept_leader(line, names).map(|leader| names.server(leader))
             }
@@ -144,7 +144,8 @@ pub(super) fn convert(
         let mut statement = line.statement().and_then(|statement| numbered(statement, &numbers));
         let number_of = |name| names.find(name).and_then(|name| numbers.get(&names.server(name)).copied());
         let mut proof = line.proof(format).and_then(|proof| proof.rename(number_of));
-        // The leader has no server number, but it is not the writer. So the writer is at least known to be a follower.
+        // If the named leader is no known server and cannot be the writer, the line still shows that the writer is a
+        // follower.
         if let (Some(writer), Some(Statement::LeaderIs(leader, term))) = (line.writer, line.statement())
             && !numbers.contains_key(&leader)
             && !peers.may_be(writer, leader)
@@ -215,7 +216,7 @@ impl Events<'_> {
         if self.out.events.len() == first {
             self.out.note(server);
         }
-        // The table has no row for an unidentified leader, so list the line as unrecognised.
+        // The table of leaderships has no row for a leader that matches no server, so list the line as unrecognised.
         if statement == Some(Statement::Clue(Clue::NewLeader, None)) {
             let text = line.content.as_ref().and_then(|content| content.text.as_deref());
             line.wording = text.and_then(|text| self.out.notable.read(line.source, text, &Parsed::default()));
@@ -302,7 +303,8 @@ impl Events<'_> {
         } else {
             self.crash(server, true);
             match self.processes[index_of(server)].crash.filter(|_| stated.is_some() && term < process.saved) {
-                // The restart has lost a saved term. Put it in the crash event, so that the checker sees the loss.
+                // The server restarts below a term that it must have saved. Record that term in the crash event, so
+                // that the checker sees the loss.
                 Some(crash) => {
                     let disk = OnDisk { term: Some((process.saved, None)), last: None };
                     self.out.events[crash].fact = Some(TraceEvent::Crash(server, disk));
@@ -336,8 +338,8 @@ impl Events<'_> {
         self.out.set_term(server, term);
         let process = &mut self.processes[index_of(server)];
         process.term_is_old = false;
-        // A term is logged before it is saved, so a crash may lose it. But once the server enters another term with a
-        // leader, the previous such term must be on its disk.
+        // A term is logged before it is saved, so a crash may lose the latest one. But when the server enters a term
+        // that had a leader, the previous term with a leader that it entered must be on its disk.
         if term > process.led_term && self.led_terms.contains(&term) {
             process.saved = process.saved.max(process.led_term).max(Term(1).min(Term(term.0 - 1)));
             process.led_term = term;
@@ -354,7 +356,7 @@ impl Events<'_> {
         }
         term.map_or(Ok(()), |term| self.enter_term(server, term))?;
         let process = &mut self.processes[index_of(server)];
-        // If a leader's line has no term, the term is known only from a candidacy just before it.
+        // If the line that reports a win has no term, the term is known only from a candidacy just before it.
         let knows_term = term.is_some() || (before == ServerRole::Candidate && !process.term_is_old);
         process.term_is_old |= term.is_none() && role == ServerRole::Candidate;
         match role {

@@ -20,7 +20,8 @@ struct Server {
     terms: Vec<(u64, Term)>,
     /// Whether the server's own lines have shown a role or a start so far.
     has_logged_role: bool,
-    /// Whether an event was inferred for the server. `leads` is true while it holds an inferred leadership.
+    /// Whether other servers' log lines have implied an event for this server. `leads` is true while the server is the
+    /// leader by such an inference.
     has_changed: bool,
     leads: bool,
     /// The leader that the server follows.
@@ -30,10 +31,10 @@ struct Server {
 /// The leader at the start of a log that begins in the middle of a leadership.
 struct FirstLeader {
     leader: ServerId,
-    /// The server whose line names the leader. `source` is that line.
+    /// The server whose log line names `leader`. `source` is that line.
     witness: ServerId,
     source: Source,
-    /// The earliest time at which the witness is assumed to follow this leader.
+    /// The earliest time at which `witness` is assumed to follow `leader`.
     from_us: u64,
 }
 
@@ -86,7 +87,8 @@ impl Hearsay {
                 }
                 Statement::LeaderLost(leader, _) => leader,
                 Statement::Led(leader, _) => Some(leader),
-                // After a campaign, the timeout may name the winner of that election instead of the first leader.
+                // A timeout names the leader that the writer has lost. If the writer has campaigned before, that may be
+                // the winner of that election, not the leader at the start of the log.
                 Statement::Clue(Clue::Timeout, leader) if !campaigned.contains(&writer) => leader,
                 // Only a leader writes these messages.
                 Statement::Clue(Clue::LostQuorum | Clue::LateHeartbeat | Clue::Resigns, _) => Some(writer),
@@ -109,8 +111,8 @@ impl Hearsay {
         self.servers[index_of(server)].has_changed
     }
 
-    /// Adds the event for `first_leader` if it is due: before that leader's own first line, or before the first line
-    /// from `from_us` on of the server that names it.
+    /// Adds the inferred election of the leader at the start of the log, if it must precede `line`. It precedes that
+    /// leader's own first line, and the first line of `FirstLeader::witness` from `from_us` on.
     pub(super) fn before_line(&mut self, writer: ServerId, line: &Line, out: &mut Builder) {
         let is_due = |first: &mut FirstLeader| {
             writer == first.leader || (writer == first.witness && line.time_us >= first.from_us)
@@ -159,7 +161,8 @@ impl Hearsay {
             .is_some_and(|(first_us, last_us)| (first_us..=last_us).contains(&now_us))
     }
 
-    /// Whether the leader's own lines neither state nor contradict this leadership.
+    /// Whether a leadership that another server's log reports should be added as an event. It should if `leader`'s own
+    /// log lines neither state nor contradict it.
     fn is_news(&mut self, leader: ServerId, term: Option<Term>, now_us: u64, out: &Builder) -> bool {
         let (server, state) = (&mut self.servers[index_of(leader)], out.state(leader));
         if state.role == ServerRole::Down {

@@ -32,7 +32,7 @@ pub(super) fn add_old_leaders(lines: &mut Vec<Line>, led_terms: &BTreeSet<Term>,
 pub(super) fn state_leaderships(own: &mut [Line], names: &mut Names) {
     let (mut has_won, mut follows_since_us) = (false, None);
     for line in own {
-        // Ignore a late step-down notice if no win was seen and a line has just named the successor.
+        // A step-down notice is late, and is ignored, if this server logged no win and has just named another leader.
         let is_overtaken = !has_won && follows_since_us.is_some_and(|since_us| line.time_us <= since_us + DISORDER_US);
         match (line.statement(), line.writer) {
             _ if names_other_leader(line, names) => follows_since_us = Some(line.time_us),

@@ -144,9 +144,9 @@ pub(super) struct Stream {
     pub(super) process: Option<u64>,
     /// The offset from the collector's times to the program's, and whether the program's times have a zone.
     pub(super) collector_shift: Option<(i64, bool)>,
-    /// The number of further lines to test for belonging to another system.
+    /// The number of further lines to test for coming from another Raft implementation.
     pub(super) lines_to_probe: u32,
-    /// The names, and in `early_cluster` the cluster id, from startup lines whose writer is not known yet.
+    /// The server names from startup lines whose writer is not known yet. `early_cluster` is the cluster id from them.
     pub(super) early_names: Vec<NameId>,
     pub(super) early_cluster: Option<NameId>,
 }

@@ -36,7 +36,7 @@ impl Names {
         self.ids.get(name).copied()
     }
 
-    /// Whether a name of hashicorp/raft has a port. The others are ids.
+    /// Whether a server name of hashicorp/raft is an address with a port, as opposed to a server id.
     pub(super) fn is_address(&self, id: NameId) -> bool {
         self.text(id).contains(':')
     }
@@ -57,7 +57,7 @@ impl Names {
         }
     }
 
-    /// Adds an alias for each name whose derived name also occurs.
+    /// Pairs each server name with the id that `derive` computes from it, if that id occurs in the log too.
     pub(super) fn add_derived(&mut self, derive: impl Fn(&str) -> Option<String>) {
         let pairs = self.ids.iter().filter_map(|(name, &id)| Some((id, *self.ids.get(&derive(name)?)?)));
         self.aliases.extend(pairs);
@@ -85,7 +85,8 @@ impl Names {
         self.parents[name as usize] = name;
     }
 
-    /// Merges the names in each alias pair, unless both names also have other partners, as with a reused address.
+    /// Merges the two names of each alias pair into one server. Skips a pair if both names are also in other pairs, as
+    /// happens when an address is reused.
     pub(super) fn apply_aliases(&mut self) {
         let is_wildcard = |name: &str| ["[::]:", "0.0.0.0:", ":"].iter().any(|host| name.starts_with(host));
         let mut wildcards = self.ids.iter().filter(|(name, _)| is_wildcard(name)).map(|(_, &id)| id);

@@ -59,7 +59,8 @@ pub(super) fn within_servers(lines: &mut Vec<Line>, places: &Places<'_>) -> Vec<
     delays_us
 }
 
-/// Whether `later`, which follows `earlier` in its stream, continues it after the clock was set back.
+/// Whether the log segment `later` continues the preceding segment `earlier` of the same stream, and is separate only
+/// because the clock was set back.
 fn continues(earlier: &Segment, later: &Segment) -> bool {
     earlier.stream == later.stream && later.start_us > earlier.start_us && !later.is_beside(earlier)
 }
@@ -105,8 +106,8 @@ fn follows(places: &Places<'_>, earlier: u32, end_us: u64, first: &Line) -> bool
     if places.origin(earlier) == places.origin(first.place) {
         !segment.goes_back && (first.time_us + DISORDER_US >= end_us || continues(before, segment))
     } else {
-        // Different files may be concurrent. Treat them as consecutive only if their overlap comes from a timestamp
-        // that is cut to whole seconds.
+        // Segments from different files or prefixes may be concurrent. Treat them as consecutive only if they seem to
+        // overlap because a timestamp is cut to whole seconds.
         !first.has_fraction && first.time_us < end_us && first.time_us / SECOND_US == end_us / SECOND_US
     }
 }
@@ -149,7 +150,8 @@ pub(super) fn across_servers(lines: &mut [Line], number: impl Fn(&Line) -> u32) 
         let mut term = Term::ZERO;
         for (rank, line) in (0..).zip(own) {
             term = term.max(line.term().unwrap_or_default());
-            // `hash` and `place` are not needed any more, so reuse them as sort keys.
+            // The fields `hash` and `place` are free by now, so reuse them as sort keys: the term and the writer's
+            // number.
             (line.hash, line.place, line.rank) = (u32::try_from(term.0).unwrap_or(u32::MAX), number(line), rank);
         }
     }

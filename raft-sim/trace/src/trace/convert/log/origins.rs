@@ -51,17 +51,18 @@ impl<'a> Places<'a> {
 /// An origin, and the [`Segment::section`] in it.
 type Section<'a> = (&'a str, u32);
 
-/// The servers that have written to each origin.
+/// The servers that have written to each origin, which is a line prefix or a file with its rotated copies.
 struct Origins<'a> {
     places: &'a Places<'a>,
-    /// The writers of each section, each with its segments by start time.
+    /// For each [`Section`] of a log, the servers that wrote in it, each with its segments by start time.
     owners: BTreeMap<Section<'a>, BTreeMap<NameId, BTreeMap<u64, Segment>>>,
     /// One known writer for each pair of an input file and an origin.
     taken: BTreeMap<(u32, &'a str), NameId>,
     nameless: BTreeSet<NameId>,
 }
 
-/// Assigns a writer to each segment that has none. `lines` must be sorted by segment. Returns the new servers.
+/// Assigns a server to each log [`Segment`] whose lines name no writer, and returns the servers that this creates.
+/// `lines` must be sorted by segment.
 pub(super) fn name_segments(
     lines: &mut [Line],
     places: &Places<'_>,
@@ -73,7 +74,8 @@ pub(super) fn name_segments(
         let (place, writers) = (segment[0].place, writers_of(segment));
         writers.iter().for_each(|&writer| origins.add(place, writer));
         if writers.is_empty() {
-            // Sort the segments that can create a server first, so that the others can be assigned to it.
+            // Handle first the segments that can create a server, so that the other segments can be assigned to those
+            // servers.
             let (section, start_us) = (places.section(place).1, places.segments[place as usize].start_us);
             unnamed.insert((!is_of_server(segment), !has_statements(segment), section, start_us, place));
         }
@@ -106,7 +108,8 @@ impl Origins<'_> {
         let (places, place) = (self.places, own[0].place);
         let (segment, path) = (&places.segments[place as usize], places.full_origin(place));
         let (has_roles, is_of_server) = (has_roles(own), is_of_server(own));
-        // A segment with only warnings may be a second output of a named server, so the two may overlap in time.
+        // A log segment without role changes, such as one with only warnings, may be a second output of a known server.
+        // It may then overlap that server's other segments in time.
         let competes_with = |owner| has_roles || (is_of_server && self.nameless.contains(owner));
         let owners = self.owners.get(&places.section(place)).into_iter().flatten();
         let mut fitting = owners.clone().filter(|(owner, all)| !competes_with(*owner) || !runs_beside(all, segment));
@@ -118,7 +121,8 @@ impl Origins<'_> {
                 let found = "a second log in this file: the time jumps back, or another process writes";
                 return Err(several_servers(found, own[0].source));
             }
-            // Create a server. If there is no server's log at all, treat even a client's log as one.
+            // Go on to create a server. If the input has no server's log at all, treat even a client's log as a
+            // server's.
             None if is_of_server || (self.owners.is_empty() && has_statements(own)) => {}
             _ => return Ok(None),
         }

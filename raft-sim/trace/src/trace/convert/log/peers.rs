@@ -8,7 +8,7 @@ use super::origins::{Places, segments_of, writers_of};
 use crate::trace::convert::dialect;
 use crate::trace::{Clue, Format, Statement};
 
-/// The facts about names that the lines of one Raft group prove.
+/// What one Raft group's log lines prove about which server names can belong to which writer.
 #[derive(Default)]
 pub(super) struct Peers {
     /// The writers whose name among their peers is unknown.
@@ -18,7 +18,8 @@ pub(super) struct Peers {
 }
 
 impl Peers {
-    /// Matches names with writers. `lines` must be sorted by segment. `nameless` writers have only a file or prefix.
+    /// Matches the server names in log messages with the servers that wrote the log. `lines` must be sorted by segment.
+    /// The writers in `nameless` are known only by a file name or a line prefix.
     pub(super) fn tie(lines: &mut [Line], nameless: &BTreeSet<NameId>, places: &Places<'_>, names: &mut Names) -> Self {
         // hashicorp/raft logs the address that it is bound to. The other systems use one id everywhere.
         let is_hashicorp = places.format == Format::Hashicorp;
@@ -96,7 +97,8 @@ fn unique<Key: Ord>(pairs: impl IntoIterator<Item = (Key, NameId)>) -> BTreeMap<
     values.into_iter().filter_map(|(key, value)| Some((key, value?))).collect()
 }
 
-/// The parts of prefixes and paths that only one writer has, as `nats-0` in `nats-0 nats`.
+/// Maps each part of a line prefix or file path that only one writer has to that writer. For example, `nats-0` is a
+/// part of the prefix `nats-0 nats`.
 fn labels<'a>(lines: &mut [Line], places: &Places<'a>) -> BTreeMap<&'a str, NameId> {
     let mut origins = BTreeSet::new();
     for segment in segments_of(lines) {

@@ -29,14 +29,15 @@ pub(super) fn unite(lines: &[Line], places: &Places<'_>, names: &mut Names) {
     }
 }
 
-/// Whether a server may be starting in this line, although a filter has removed the line of its start.
+/// Whether a log line may show a server's start, if a filter has removed the start line itself. That is so if the
+/// server becomes a follower, and the statement `before` gives no reason to step down.
 fn may_start(line: &Line, before: Option<Statement<NameId>>) -> bool {
     let steps_down = matches!(before, Some(Statement::Clue(Clue::LostQuorum | Clue::HigherTerm | Clue::Transfer, _)));
     line.statement() == Some(Statement::Became(ServerRole::Follower, None)) && !steps_down
 }
 
-/// Merges successive writer names if each begins with a start and no earlier name returns. If a start is only presumed,
-/// none of the names may appear as a peer either.
+/// Treats successive writer names in `lines` as one renamed server, if each name begins with a server start and no
+/// earlier name returns. If a start is only presumed, none of the names may appear as a peer either.
 fn unite_in<'a>(lines: impl Iterator<Item = &'a Line>, names: &mut Names) {
     let (mut seen, mut peers, mut renames) = (BTreeSet::new(), BTreeSet::new(), Vec::new());
     let (mut latest, mut has_led, mut has_started) = (None::<(NameId, u64)>, false, false);

@@ -22,7 +22,7 @@ struct Process {
     first_line: usize,
     /// Whether the process started in a term before any election. `None` if the lines show no start or no term.
     is_new: Option<bool>,
-    /// The process's first term after [`FIRST_TERM`], and whether it took part in that term's election.
+    /// The first term above [`FIRST_TERM`] that the process logs, and whether it took part in that term's election.
     next_term: Option<(Term, bool)>,
     /// The time of the process's last line with a term.
     last_term_us: Option<u64>,
@@ -48,7 +48,8 @@ impl RunState {
         }
     }
 
-    /// Whether `new` founds another cluster: its voters differ from the known ones, or it is the only voter.
+    /// Whether the process `new` founds another cluster: its voters differ from the current run's or, if those are
+    /// unknown, it is the only voter.
     fn differs_from(&self, new: &Process, format: Format) -> bool {
         let are_others = |voters: Voters| self.voters.map_or(voters.is_single, |(_, old)| old != voters);
         // etcd's voter list grows while a new cluster starts, so wait for a leader. KRaft's is complete from the start.
@@ -99,7 +100,7 @@ fn meets_others(line: &Line) -> bool {
     }
 }
 
-/// The starts of all runs after the first.
+/// The points at which a log is split into runs, because the whole cluster starts afresh.
 #[derive(Default)]
 pub(super) struct Boundaries {
     pub(super) times_us: Vec<u64>,
@@ -153,21 +154,22 @@ impl Boundaries {
         found
     }
 
-    /// The range of a server's lines that belongs to a run, counted from 0.
+    /// The index range of `writer`'s log lines that belongs to run number `run`, counted from 0.
     pub(super) fn range(&self, writer: Option<NameId>, run: usize) -> std::ops::Range<usize> {
         let firsts = self.first_lines.get(&writer).map_or(&[][..], Vec::as_slice);
         run.checked_sub(1).map_or(0, |before| firsts[before])..firsts.get(run).copied().unwrap_or(usize::MAX)
     }
 }
 
-/// A server's first process that starts at `from_us` or later, and not before its line `begun`.
+/// A server's first process that starts at or after both the time `from_us` and its log line at index `begun`.
 fn next_process(processes: &[Process], begun: usize, from_us: u64) -> Option<&Process> {
-    // The first entry stands for the lines before any start.
+    // Skip `processes[0]`, which is a placeholder for the log lines before any start.
     let started = &processes[1..];
     started.get(started.partition_point(|process| process.start_us < from_us || process.first_line < begun))
 }
 
-/// The number of servers that start afresh at or after `first`. `None` if any server continues in the old cluster.
+/// The number of servers that start afresh (in a term before any election) with the process `first` or later. `None` if
+/// any server continues in the old cluster.
 fn new_servers(servers: &[Vec<Process>], begun: &[usize], first: &Process) -> Option<usize> {
     let mut new = 0;
     for (processes, &begun) in servers.iter().zip(begun) {

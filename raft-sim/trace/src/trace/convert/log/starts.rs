@@ -71,7 +71,8 @@ pub(super) fn term_before(line: &Line) -> Term {
     Term(line.term().unwrap_or_default().0.saturating_sub(raises.into()))
 }
 
-/// The first line of the process whose Raft starts in the last of `lines`: the line after the longest recent silence.
+/// The index of a process's first log line, where the last of `lines` reports the start of its Raft. It is taken to be
+/// the line after the longest recent pause in the log.
 fn first_of_process(lines: &[Line]) -> usize {
     let start = lines.len() - 1;
     let can_belong = |&at: &usize| {

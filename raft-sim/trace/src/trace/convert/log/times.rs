@@ -86,7 +86,8 @@ fn is_newest_first(file: &[Line]) -> bool {
             term_rises += term.cmp(&before) as i64;
         }
     }
-    // A few lines from several servers can be pasted in any order, so their terms count too.
+    // The file is reversed if times and terms fall more often than they rise. Times alone can mislead, because a few
+    // lines from several servers can be pasted in any order.
     !times.is_empty() && rises + term_rises < 0
 }
 

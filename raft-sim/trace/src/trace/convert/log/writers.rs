@@ -35,7 +35,8 @@ pub(super) fn assign(
     origins::name_segments(lines, places, names)
 }
 
-/// Clears each writer that wrote no line with a statement, because its name may be a word that only looks like an id.
+/// Clears `Line::writer` for each name that is the writer of no recognised Raft message. Such a name may be a word that
+/// only looks like a server id.
 fn drop_unknown_names(lines: &mut [Line], format: Format, names: &mut Names) {
     lines.iter_mut().for_each(|line| line.writer = line.writer.map(|name| names.server(name)));
     // NATS and Kafka are exempt. NATS names its server only once, at the start, and Kafka's prefixes are unambiguous.
@@ -60,7 +61,8 @@ fn role_after(statement: Statement<NameId>) -> Option<ServerRole> {
 fn assign_by_context(segment: &mut [Line], writers: usize) {
     let mut order: Vec<NameId> = segment.iter().filter_map(|line| line.writer).collect();
     order.dedup();
-    // If each writer appears in one block and begins with a start, they are successive members on one host.
+    // If each writer's lines are contiguous, and each later writer logs a start, the writers are successive members on
+    // one host.
     let starts = segment.iter().filter(|line| line.is_start() && line.writer.is_some());
     let successors: BTreeSet<_> = starts.filter_map(|line| line.writer).filter(|&name| name != order[0]).collect();
     if order.len() == writers && successors.len() == writers - 1 {
@@ -96,8 +98,8 @@ fn assign_by_context(segment: &mut [Line], writers: usize) {
     }
 }
 
-/// Fails if a nameless hashicorp/raft server has role changes that only several servers can explain. `lines` must be
-/// grouped by server.
+/// Fails if hashicorp/raft lines that name no writer were assigned to one server, but have role changes that only
+/// several servers can explain. `lines` must be grouped by server.
 pub(super) fn check_not_merged(lines: &[Line], nameless: &BTreeSet<NameId>) -> Result<(), LoadError> {
     use ServerRole::{Candidate, Follower, Leader};
     let mut before = None;

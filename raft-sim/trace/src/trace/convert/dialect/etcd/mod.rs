@@ -9,7 +9,7 @@ use crate::trace::{Clue, Proof, ServerRole, Statement};
 enum Rule {
     /// The phrase starts a statement of the Raft library. The word before it may be the writer.
     Raft(Reader),
-    /// The phrase starts a statement of the program around the library.
+    /// The phrase starts a message of the program that embeds the Raft library, such as etcd's server.
     Server(Reader),
     /// The word before the phrase may be the writer.
     WriterBefore,
@@ -153,7 +153,8 @@ fn leader_is<'a>(leader: Option<&'a str>, found: Found<'a>) -> Reading<'a> {
     Some(Statement::LeaderIs(id(leader)?, Some(found.term(" at term ")?)))
 }
 
-/// Requires "starts an election", because an unpromotable server logs the same phrase and ignores the message.
+/// Parses the receipt of `MsgTimeoutNow` as a transfer. The line must say "starts an election", because a server that
+/// cannot become leader logs the same phrase and ignores the message.
 fn timeout_now(found: Found<'_>) -> Reading<'_> {
     about_next(Clue::Transfer, found).filter(|_| found.after.contains("starts an election"))
 }
@@ -218,7 +219,7 @@ pub(super) fn parse(line: &str) -> Parsed<'_> {
 
 pub(super) fn recognizes(line: &str) -> bool {
     let (parsed, is_of_library) = read(line);
-    // slog's compact format has the id in a heading above the lines.
+    // The compact format of the logger slog has the server's id in a heading above its lines.
     let is_heading = line.trim().strip_prefix("raft_id: ") == parsed.writer;
     parsed.writer.is_some() && (is_of_library || is_heading || line.contains("\"local-member-id\""))
 }

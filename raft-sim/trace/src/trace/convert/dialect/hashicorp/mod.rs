@@ -102,7 +102,8 @@ fn peer(found: Found<'_>) -> Option<&str> {
     of_record().or_else(of_field).or_else(of_sentence).filter(|name| !name.is_empty() && !name.contains('{'))
 }
 
-/// Other programs also log "failed to contact", so require the Raft library's format and a server's name.
+/// Parses "failed to contact". Other programs log it too, so the line must have hashicorp/raft's format and name a
+/// server.
 fn failed_contact(found: Found<'_>) -> Reading<'_> {
     clue(Clue::FailedContact, Some(peer(found)?)).filter(|_| is_of_library(found))
 }
@@ -123,7 +124,8 @@ fn entered_role(found: Found<'_>) -> Reading<'_> {
         _ => return None,
     };
     let has = |part: &str| found.before.contains(part) || found.after.contains(part);
-    // Report the leader only for text lines. JSON lines do not name their writer, so the address matches no server.
+    // Report the leader only for text lines. JSON lines do not name their writer, so the leader's address could not be
+    // matched with any server's log.
     if let Some(leader) = followed(found).filter(|_| role == ServerRole::Follower && has("Node at ")) {
         return Some(Statement::LeaderIs(leader, None));
     }

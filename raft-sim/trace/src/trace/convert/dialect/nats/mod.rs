@@ -106,7 +106,7 @@ fn route_closed(found: Found<'_>) -> Reading<'_> {
     clue(kind, remote.map(str::trim)).filter(|_| !has_reason(&["Duplicate Route", "Server Shutdown"]))
 }
 
-/// The server's name, in a line after its start.
+/// The server's own name, from the `Name:` line that NATS logs at its start.
 fn own_name(line: &str) -> Option<&str> {
     let name = line.split_once("  Name: ")?.1.trim();
     (!name.is_empty()).then_some(name)
