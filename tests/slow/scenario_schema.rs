@@ -210,11 +210,12 @@ fn omitted_fields_have_the_defaults_of_the_schema() {
 const BETWEEN_FIELDS: &[(&[&str], &str)] = &[
     // Server ids must exist in the scenario, and some must differ.
     (&["server", "from", "to", "voters", "old", "learners", "groups", "voted_for"], "1 to "),
+    (&["voted_for"], "0 to "),
     (&["to"], "a server other than from"),
     (&["server", "groups"], "each server once"),
     (&["bx, by"], "a point other than ax, ay"),
     // A maximum must be at least its minimum.
-    (&["us_max", "delay_us_max", "disk_us_max", "election_timeout_us_max"], " to "),
+    (&["us_max", "delay_us_max", "disk_us_max", "election_timeout_us_max"], "_min, which is "),
     (&["lease_reads"], "false without check_quorum"),
     // The initial state must be reachable by correct servers.
     (&["configuration", "log"], "a valid configuration"),

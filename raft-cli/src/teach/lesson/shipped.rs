@@ -3,7 +3,7 @@
 use raft_sim::lesson::Definition;
 
 /// The shipped lessons without their prose, each under the heading `# NAME`. To regenerate the file from `lessons/`,
-/// run `RAFT_BLESS=1 cargo test -p raft-cli lessons:: -- --ignored`.
+/// run `RAFT_BLESS=1 cargo test --test commands lessons:: -- --ignored`.
 const SHIPPED: &str = include_str!("shipped.txt");
 /// Earlier releases of lessons, kept so that their completion codes stay valid. When a lesson's scenes, times or goals
 /// change, copy its old section of `shipped.txt` into this file.
