@@ -52,7 +52,7 @@ enum Origin {
     /// Recovered from a backup or a surviving folder. The id is random.
     Recovered(String),
     /// Founded under version 0.1.0, which stored no identity. A server that joined under that version has no
-    /// `founders`, so it is compared by the `voters` at the time of its upgrade.
+    /// `founders`. A handshake then uses `voters`, recorded at the upgrade, to recognise a peer of the same cluster.
     Upgraded { founders: Vec<ServerId>, voters: Vec<ServerId> },
 }
 

@@ -1,4 +1,5 @@
-//! The reports of a server's process: its trace events, and its saves without the clients' data.
+//! The reports of a server's process: its trace events and its saves. Commands are shortened to a brief text, and
+//! snapshots omit their data.
 
 use raft_core::{
     AppendOutcome, Body, Command, Durable, Effect, Entries, Entry, EntryId, Index, Log, LogWrite, Message, Payload,

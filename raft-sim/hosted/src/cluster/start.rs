@@ -41,7 +41,8 @@ impl<'a> Start<'a> {
             Beginning { replica, commit: known.max(replica.disk.log.base().index), restarts: false }
         };
         let mut servers: Vec<Beginning<'a>> = replicas.map(plan).collect();
-        // A snapshot in flight may end at the highest commit index, so some `begin` must state that index.
+        // A snapshot in flight may end at the highest commit index. The checks must know that this index is
+        // committed, so one server's `begin` event must state it.
         let holds_all = |server: &&mut Beginning<'a>| committed.shared_with(&server.replica.disk.log) >= committed.last;
         if servers.iter().all(|server| server.commit < committed.last)
             && let Some(holder) = servers.iter_mut().find(holds_all)

@@ -54,7 +54,7 @@ impl World {
         }
     }
 
-    /// Sends the oldest queued request of a client, unless it still waits for an answer.
+    /// Sends a client's oldest queued request, unless the client still waits for the answer to an earlier one.
     pub(crate) fn send_next_request(&mut self, client: u32) {
         let Some(request) = self.clients.begin(self.now, client) else { return };
         let Request { server, asked: Asked { sequence, .. }, ref queued } = request;

@@ -73,7 +73,7 @@ pub struct StepNote {
     pub tests: Vec<(u32, bool)>,
     /// The step's field changes, followed by its effects, such as messages and saves.
     pub did: Vec<Change>,
-    /// The line, the text and the value of some expressions, if the guest reports them.
+    /// The line, source text and value of each expression that the interpreter of the user's code reports.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub values: Vec<(u32, String, String)>,
     #[serde(skip)]

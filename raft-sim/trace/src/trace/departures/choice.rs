@@ -19,7 +19,7 @@ const REPEATS_MIN: usize = 3;
 pub struct Effect {
     /// A wrong step fits the failure if it can lead to one of these consequences.
     pub kinds: Vec<Consequence>,
-    /// The servers at which the failure appears.
+    /// The servers at which to look first for the cause. Usually the failure appears at them.
     pub servers: Vec<ServerId>,
     pub terms: Span<Term>,
     pub indexes: Option<Span<Index>>,
