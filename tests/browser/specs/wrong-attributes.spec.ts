@@ -48,6 +48,9 @@ for (const [name, value] of [
   test(`${name}="${value}" at the start is named, and readonly holds`, FRESH, async ({ page }) => {
     const playground = await open(page, `${name}="${value}" readonly`);
     await expect(playground.host.getByRole('alert')).toContainText(`"${value}"`);
+    await expect(playground.host.getByRole('alert')).toContainText('This is not the intended run');
+    await playground.host.getByRole('alert').getByRole('button', { name: 'Close' }).click();
+    await expect(playground.host.getByRole('alert')).toHaveCount(0);
     await expectReadonly(playground);
   });
 }

@@ -18,6 +18,9 @@ import type { Feature } from './feature';
 import { Notice } from './notice';
 import { RunController } from './run-controller';
 
+/** The run from before an attribute changed, or the default in place of the one that the attributes ask for. */
+export type RunBehindFailure = 'unchanged' | 'default';
+
 /** The sheets that are fetched when somebody first wants them. */
 export type SheetName = 'help' | 'share' | 'search';
 
@@ -45,8 +48,8 @@ export class UiController extends RunController implements StageHost {
   panic: Panic | ErrorReport | null = null;
   /** Why the run could not start; otherwise empty. */
   failed = '';
-  /** Whether that was a later change of an attribute, so that the run from before it goes on. */
-  hasKeptRun = false;
+  /** Set if a run works behind that failure's message. */
+  runBehindFailure: RunBehindFailure | undefined;
   /** The report to copy if a bug prevented the start; otherwise empty. */
   failureReport = '';
   /** The download that has failed last. It is shown until the user closes it, or leaves the place. */
@@ -183,8 +186,8 @@ export class UiController extends RunController implements StageHost {
   }
 
   /** What stands in an attribute cannot be had. */
-  fail(error: unknown, hasKeptRun = false): void {
-    this.hasKeptRun = hasKeptRun;
+  fail(error: unknown, runBehindFailure?: RunBehindFailure): void {
+    this.runBehindFailure = runBehindFailure;
     this.failed = messageOf(error);
     this.failedDownload = isFailedDownload(error) ? error : undefined;
     this.failureReport = isExpected(error) ? '' : this.describeBug(error).report;

@@ -153,7 +153,7 @@ export class RaftPlaygroundElement extends PublicApi {
     else if (this.ui.hasBegun) {
       this.ui.clearFailure();
       this.loadedSettings?.applyBounds();
-      void this.playbackAttributes().then((settings) => settings.changed(name), (error: unknown) => this.ui.fail(error));
+      void this.playbackAttributes().then((settings) => settings.changed(name), (error: unknown) => this.ui.fail(error, 'unchanged'));
     }
   }
 
@@ -241,7 +241,7 @@ export class RaftPlaygroundElement extends PublicApi {
       this.ui.hasBegun = this.ui.live !== undefined;
       this.ui.arriving = false;
       this.rejectReady(error);
-      this.ui.fail(error);
+      this.ui.fail(error, this.ui.live && 'default');
     }
     this.ui.invalidate();
   }

@@ -126,7 +126,7 @@ export class PlaybackAttributes {
         await (featureOfAttributes(ui) ? this.open('attributes') : this.beginRun(plain));
       }
     } catch (error) {
-      ui.fail(error, true);
+      ui.fail(error, 'unchanged');
     }
     this.restoreReadonly();
     ui.invalidate();

@@ -1,4 +1,5 @@
 import { html, nothing, type TemplateResult } from 'lit';
+import type { RunBehindFailure } from '../controller/ui-controller';
 import type { Panic } from '../engine/simulation';
 import type { ErrorReport } from '../ui/errors';
 import { notLoaded } from '../ui/not-loaded';
@@ -19,11 +20,13 @@ export function panicSheet(panic: Panic | ErrorReport, close: () => void, copy: 
   </dialog>`;
 }
 
-/** What is shown in place of the stage when loading failed. With `close`, the earlier run is still there. */
-export function failure(message: string, copyReport?: () => void, failedDownload?: Error, close?: () => void): TemplateResult {
+/** What is shown in place of the stage when loading failed. With `behind`, a run works, and the message can be closed. */
+export function failure(message: string, copyReport?: () => void, failedDownload?: Error, behind?: { run: RunBehindFailure; close: () => void }): TemplateResult {
+  // After a bug, nobody knows the state of the run.
+  const head = behind && !copyReport ? { unchanged: WORDS.unchanged, default: WORDS.notAsAsked }[behind.run] : WORDS.failed;
   const copy = copyReport ? html`<button type="button" @click=${copyReport}>${WORDS.panic.copy}</button>` : nothing;
-  const back = close ? html`<button type="button" @click=${close}>${WORDS.notLoaded.close}</button>` : nothing;
-  return html`<section class="alert failure" role="alert" data-control><h2>${close && !copyReport ? WORDS.unchanged : WORDS.failed}</h2>${failedDownload ? notLoaded(failedDownload) : html`<p>${message}</p>`}${copy}${back}</section>`;
+  const back = behind ? html`<button type="button" @click=${behind.close}>${WORDS.notLoaded.close}</button>` : nothing;
+  return html`<section class="alert failure" role="alert" data-control><h2>${head}</h2>${failedDownload ? notLoaded(failedDownload) : html`<p>${message}</p>`}${copy}${back}</section>`;
 }
 
 /** Lies over a page that works on without the part. */

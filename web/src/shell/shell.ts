@@ -121,7 +121,7 @@ export class Shell {
     ui.subscribe({
       runReplaced: () => this.forget(),
       closeAlert: () => {
-        if (ui.failed && ui.hasKeptRun) this.closeFailure();
+        if (ui.failed && ui.runBehindFailure) this.closeFailure();
         else if (!ui.failed && !ui.place?.hasFailed) ui.showFailedDownload();
       },
       openMenu: (message) => this.menus.want().then((menus) => menus?.openChosen(message)),
@@ -310,7 +310,7 @@ export class Shell {
           </div>
           <div class="shelf">${logsAreInColumn ? nothing : logs}${notes}</div>
           ${live || ui.failed || arriving ? nothing : poster ? html`<img class="poster" part="poster" alt="" src=${poster} />` : html`<p class="loading">${WORDS.loading}</p>`}
-          ${ui.failed && !fullPage ? failure(ui.failed, ui.failureReport ? () => this.copy(() => ui.failureReport) : undefined, ui.failedDownload, ui.hasKeptRun ? this.closeFailure : undefined) : nothing}
+          ${ui.failed && !fullPage ? failure(ui.failed, ui.failureReport ? () => this.copy(() => ui.failureReport) : undefined, ui.failedDownload, ui.runBehindFailure && { run: ui.runBehindFailure, close: this.closeFailure }) : nothing}
         </div>
         ${card}
         ${full && !onlyWatches && !ui.recording && !ui.lesson?.actions?.() ? setupButton(ui.options, ui.serverCount) : nothing}

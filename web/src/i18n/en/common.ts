@@ -55,6 +55,7 @@ export const WORDS = spoken('page', {
   pressPlay: 'Time is paused. Press Play to see what follows.',
   readonly: 'You can watch, but this run cannot be changed.',
   unchanged: 'The run is unchanged',
+  notAsAsked: 'This is not the intended run',
   swiped: 'Up or down scrolls. To draw, start sideways.',
   arriving: 'Loading …',
   loading: 'Loading the cluster …',

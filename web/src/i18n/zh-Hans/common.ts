@@ -49,6 +49,7 @@ export const page: Catalogue['page'] = {
   pressPlay: '时间已暂停。按“播放”看看接下来会发生什么。',
   readonly: '这次运行只供观看，不能更改。',
   unchanged: '这次运行没有改变',
+  notAsAsked: '这不是原本要显示的运行',
   swiped: '上下滑动是滚动页面。画线请横向起笔。',
   arriving: '正在加载……',
   loading: '正在加载集群……',
