@@ -230,6 +230,14 @@ test.describe('the file that Share saves', () => {
     }
   });
 
+  test('fits into its frame on paper', FRESH, async ({ playground, page }, info) => {
+    await playground.elect();
+    const framed = await openNotes(page, await writeNotes(info, await saveForNotes(playground, info), []), true);
+    await page.emulateMedia({ media: 'print' });
+    await expect(framed.host.locator('.print-stage canvas')).toBeVisible();
+    expect(await framed.call((element) => element.getBoundingClientRect().bottom)).toBeLessThanOrEqual(HEIGHT);
+  });
+
   test('plays the story in a sandbox, 360 px wide', FRESH, async ({ playground, page }, info) => {
     await playground.call((element) => element.reset({ seed: 3 }));
     const line = await saveForNotes(playground, info);

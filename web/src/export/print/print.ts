@@ -80,7 +80,8 @@ export class Print {
 
   private draw(place: Element, live: Printed): void {
     const { scene, canvases } = momentCanvases(live.cluster, { width: WIDTH, height: STAGE_HEIGHT }, this.ui.stage?.painter);
-    place.replaceChildren(...this.head(live, scene.servers.count), figure('stage', PRINT.stage, ...canvases), figure('diagram', PRINT.diagram, picture(this.diagram(live, scene))));
+    const diagram = live.cluster.timeUs > 0 ? [figure('diagram', PRINT.diagram, picture(this.diagram(live, scene)))] : [];
+    place.replaceChildren(...this.head(live, scene.servers.count), figure('stage', PRINT.stage, ...canvases), ...diagram);
   }
 
   private head({ cluster, sceneTitle, seed, violation }: Printed, servers: number): HTMLElement[] {
