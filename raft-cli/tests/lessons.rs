@@ -182,7 +182,7 @@ fn the_table_separates_own_shown_partial_forged_cut_foreign_and_copied_work() {
         (partial.clone(), "mine 1/2 0 0/1 incomplete: lacks step 2"),
         (code(&path, |work| work[0].inputs.clear()), "mine 1/2 0 1/1 invalid: the replay misses the goal of step 1"),
         (own[..30].into(), "invalid: found a code that is cut"),
-        (code(&file("figure-8", ""), |_| {}), "for another lesson"),
+        (code(&file("figure-8", ""), |_| {}), "for another lesson, figure-8"),
         (String::new(), "no code"),
     ];
     let lines: Vec<_> = rows.iter().map(|(code, _)| format!("\"李 Ada\";\"{code}\"")).collect();

@@ -59,7 +59,7 @@ export class ShareHtml {
     const choice = (value: NotesForm): TemplateResult =>
       html`<label><input type="radio" name="notes-form" .checked=${value === form} @change=${() => this.choose(value)} />${SHARE.htmlForms[value]}</label>`;
     return html`${lesson ? nothing : html`<h3 class="head other-ways">${SHARE.otherWays}</h3>`}
-      ${isLocal(this.ui) ? html`<p class="too-long">${SHARE.onlyLocal}</p>` : nothing}
+      ${isLocal(this.ui) ? html`<p class="too-long">${SHARE.onlyLocal} ${lesson ? SHARE.lessonAsFile : nothing}</p>` : nothing}
       <div class="notes-html">
         <button type="button" data-part="copy-html" aria-describedby="about-html" @click=${() => this.ui.attempt(() => this.copy(form, folder))}>${SHARE.html}</button>
         ${hasChoice ? html`<span role="radiogroup" aria-label=${SHARE.htmlForm}>${FORMS.map(choice)}</span>` : nothing}

@@ -130,7 +130,10 @@ fn with_earlier_versions(mut lessons: Vec<Accepted>) -> Vec<Accepted> {
 fn replay(row: &mut Row, code: &str, lessons: &[Accepted], steps: &str) -> Result<String, LessonError> {
     let code = row.code.insert(Code::parse(code)?);
     let Some(accepted) = lessons.iter().find(|lesson| lesson.id == code.lesson) else {
-        return Ok("for another lesson or another version of it; name its file with --lesson".into());
+        return Ok(match shipped::all().find(|(_, definition)| definition.id() == code.lesson) {
+            Some((name, _)) => format!("for another lesson, {name}"),
+            None => "for another lesson or another version of it; name its file with --lesson".into(),
+        });
     };
     row.lesson = Some(accepted.name.clone());
     let lesson = accepted.lesson()?;

@@ -3,6 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { GUIDE } from '../../i18n/en/guide';
 import styles from '../../styles/guide.css';
+import scrollStyles from '../../styles/scroll-signs.css';
 import { adopt } from '../../ui/adopt-styles';
 import { button, type ButtonParts } from '../parts/button';
 
@@ -35,6 +36,7 @@ export interface Frame {
 
 /** Call it before adopting the guide's own sheet, which then overrides the frame's. */
 export function adoptFrame(root: ParentNode): void {
+  adopt(root, scrollStyles);
   adopt(root, styles);
 }
 
@@ -42,7 +44,7 @@ export function adoptFrame(root: ParentNode): void {
 export function guideFrame(frame: Frame): TemplateResult {
   const { name, text, controls, takeOver } = frame;
   return html`${guideHead(frame)}
-    <div class="guide-text" tabindex="0">${text}</div>
+    <div class="guide-text scroll-signs" tabindex="0">${text}</div>
     ${guideSteps(frame)}
     <div class="guide-controls">${controls}</div>
     ${takeOver ? frameButton(name, 'take-over', { label: GUIDE.takeOver, press: takeOver }) : nothing}`;
