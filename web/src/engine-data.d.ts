@@ -208,7 +208,10 @@ export type Rule =
 export type Risk = {
   /** The broken rule; null if the finding does not identify a single rule. */
   readonly rule: Rule | null;
-  /** The damage in the rule's counterexample. Without a rule, the damage that the violated property prevents. */
+  /**
+   * The damage in the counterexample for a Raft without `rule`. If `rule` is null, the damage that the violated
+   * property prevents.
+   */
   readonly damage: Damage;
   /** Whether the web page has a story (a narrated counterexample) for the rule, at `?break=` and the rule's name. */
   readonly has_story: boolean;
@@ -329,7 +332,7 @@ export type UserRequest = {
   readonly number: number;
   /** The server that sent or receives the latest message. */
   readonly server: number;
-  /** The leader that a refusal names. */
+  /** The leader that the server named when it refused the request. */
   readonly leader: number | null;
   /** The time at which the latest message was sent. */
   readonly sent_us: number;
@@ -379,7 +382,7 @@ export type MessageStatus =
   | 'lost';
 
 // prettier-ignore
-/** One step of a receiver. */
+/** One thing that a server or client does while it handles a message. */
 export type ReceiverStep =
   | { readonly reason: StepReason }
   | { readonly record: EventRecord };
@@ -407,7 +410,7 @@ export type MessageReading = {
 };
 
 // prettier-ignore
-/** How the receiver handled a message. `before` and `after` are its states, with only a short excerpt of its log. */
+/** How the receiver handled a message. `before` and `after` are the receiver's states, with only part of its log. */
 export type Reception = {
   readonly at_us: number;
   readonly before: ServerState | null;
@@ -432,12 +435,12 @@ export type LogFacts = {
 /** The verdict on one property, up to the current moment. */
 export type PropertyCheck = {
   readonly property: Property;
-  /** The section of the paper or dissertation that states it. */
+  /** The section of the paper or dissertation that states the property. */
   readonly section: string;
   readonly conclusion: Conclusion;
-  /** If its check has examined nothing yet, a fact that it would examine. */
+  /** The event, such as a commit, that must occur before the property can be checked. Null once it has occurred. */
   readonly need: Need | null;
-  /** Whether it is not checked, because it states a rule that is disabled. */
+  /** Whether the property's check is skipped, because the property only restates a rule that is disabled. */
   readonly is_disabled: boolean;
 };
 
@@ -479,7 +482,7 @@ export type Difference = {
 };
 
 // prettier-ignore
-/** A marked event. */
+/** An event that the timeline shows, such as an election or a commit. */
 export type TimelineMark = {
   /** The kind of the event. */
   readonly kind: JumpKind;
@@ -721,9 +724,9 @@ export type ChangeReason = {
   readonly server: number;
   /** The meaning of the line. */
   readonly kind: ReasonKind;
-  /** The other server that it concerns. */
+  /** The other server that the line names, such as a peer that cannot be reached. */
   readonly other: number | null;
-  /** A lower bound on the number of such lines around the outage. `place` is the first of them. */
+  /** A lower bound on the number of log lines with this reason around the outage. `place` is the first of them. */
   readonly count: number;
   /** The text of the line. It is empty for a line without a recognised meaning, unless all texts were kept. */
   readonly text: string;
@@ -767,7 +770,10 @@ export type LeadershipTable = {
   readonly has_times: boolean;
   /** The lines in this table that have no timestamp, sorted by file and line. Show their line numbers instead. */
   readonly untimed: readonly Source[];
-  /** The servers whose lines are left out. They lack times, so their order among the others is unknown. */
+  /**
+   * The servers whose log lines the table ignores, because missing timestamps leave their order among the other
+   * servers' lines unknown.
+   */
   readonly unordered: readonly number[];
   /** The only server with lines, if they show an outage. If it was cut off, the others may have had a leader. */
   readonly only_witness: number | null;
@@ -780,34 +786,37 @@ export type LeadershipTable = {
   readonly warnings: UnusedLines;
   /** The lines of `not_recognised` that are not in `warnings`. */
   readonly about_leaders: UnusedLines;
-  /** The errors and the lines about leaders that were not understood. */
+  /** The unrecognised log lines that are errors or mention leaders. */
   readonly not_recognised: UnusedLines;
-  /** The errors that were understood, and that no row quotes. */
+  /** The error lines that were recognised, and that no table row quotes. */
   readonly other_errors: UnusedLines;
 };
 
 // prettier-ignore
 /** A leadership with the outage before it, or an outage that no new leader ends. */
 export type LeadershipRow = {
-  /** The event at `place`. */
+  /** The kind of event that the row shows, which happens at `place`. */
   readonly kind: 'elected' | 'elected_earlier' | 'resumed' | 'unnamed_leader' | 'end';
   /** The line at which the leadership starts or resumes. Without a known leader, the start of the outage. */
   readonly place: Place;
   /** The leader, if a line names one. */
   readonly leader: number | null;
-  /** Its term, if a line states it. */
+  /** The leader's term, if a log line states it. */
   readonly term: number | null;
-  /** Whether the leader's own lines do not show this leadership. */
+  /** Whether only other servers' log lines show this leadership. */
   readonly inferred: boolean;
   /** The time without a leader, if the trace shows one. */
   readonly outage: Outage | null;
-  /** The line that states its cause, or that the cause is inferred from. null if the cause is unknown. */
+  /** The log line that states the outage's cause, or that the cause is inferred from. null if the cause is unknown. */
   readonly cause_line: Place | null;
   /** The bounds of the outage's length. */
   readonly bounds: { readonly at_least: Bound | null; readonly at_most: Bound | null };
   /** Whether the outage may have begun long before its first line, because no follower was running to notice it. */
   readonly unwatched: boolean;
-  /** The server that had no leader, if the others may have had one. null if only one server has lines. */
+  /**
+   * The one server that is known to have had no leader, while the others may have had one. null if the outage
+   * affected the whole cluster, or if the input has only one server's log.
+   */
   readonly seen_by: number | null;
   /** The outage's rounded length if the bounds are equal, or else the lower bound. */
   readonly length: RoundedDuration | null;
@@ -816,13 +825,13 @@ export type LeadershipRow = {
 };
 
 // prettier-ignore
-/** Lines that are quoted beside the table. */
+/** A list of notable log lines, such as warnings, that a report quotes beside the table of leaderships. */
 export type UnusedLines = {
-  /** The number of lines, including those whose quote was dropped. */
+  /** The number of log lines of this kind, including those that `quotes` omits. */
   readonly count: number;
   /**
-   * One quote per wording. Except in `warnings`, there are at most 50, alternating between errors and other lines,
-   * each with the latest first.
+   * One example per wording (a message without its numbers and names). Except in `LeadershipTable::warnings`, there
+   * are at most 50. They alternate between errors and other lines, each with the latest first.
    */
   readonly quotes: readonly QuotedLine[];
 };
@@ -830,9 +839,9 @@ export type UnusedLines = {
 // prettier-ignore
 /** A group of lines with the same wording. Lines without an event form a separate group. */
 export type QuotedLine = {
-  /** The line of the example, which is usually the first. */
+  /** The input line that is quoted as the example, usually the first with this wording. */
   readonly source: Source;
-  /** The event of the first line, if it has one. */
+  /** The event of the first log line with this wording, if that line has an event. */
   readonly place: Place | null;
   /** The event of the last line. */
   readonly last: Place | null;
@@ -842,7 +851,7 @@ export type QuotedLine = {
   readonly servers: readonly number[];
   /** Whether the lines have the log level of an error. */
   readonly is_error: boolean;
-  /** The number of such lines, of all servers. */
+  /** The number of log lines with this wording, from all servers. */
   readonly count: number;
   /** The full text of the example line. */
   readonly text: string;
@@ -851,7 +860,7 @@ export type QuotedLine = {
 // prettier-ignore
 /** A bound of a duration, with the lines that give it. */
 export type Bound = {
-  /** The time between the lines. */
+  /** The time from the log line `from` to the log line `to`. */
   readonly us: number;
   /** The earlier line. */
   readonly from: Place;
@@ -888,14 +897,17 @@ export type Group = {
 // prettier-ignore
 /** The number of reachable voters in one set of voters. */
 export type VoterCount = {
-  /** The running voters that exchange messages with the group's leader, or with its best candidate for leader. */
+  /**
+   * The running voters that exchange messages with the leader of this side of the partition, or with the server
+   * there that is best placed to become leader.
+   */
   readonly have: number;
   /** The total number of voters in the set. */
   readonly of: number;
 };
 
 // prettier-ignore
-/** The progress that a group can make if no link or server changes. */
+/** The progress that a group of connected servers can make if no link or server changes. */
 export type Outlook =
   | 'commits'
   | 'can_elect'
@@ -904,7 +916,7 @@ export type Outlook =
   | 'no_majority';
 
 // prettier-ignore
-/** The meaning of a stroke. */
+/** The partition that the user means by a stroke drawn across the cluster with the pointer. */
 export type Stroke =
   | { readonly kind: 'encloses'; readonly servers: readonly number[] }
   | { readonly kind: 'divides'; readonly servers: readonly number[]; readonly wall: readonly Pixel[] }
@@ -919,7 +931,7 @@ export type Pixel = {
 };
 
 // prettier-ignore
-/** The first goal that the servers did not achieve. */
+/** The first kind of progress, such as an election or a commit, that the servers failed to make. */
 export type Stall =
   | { readonly kind: 'no_leader' }
   | { readonly kind: 'no_commit' }
@@ -1065,24 +1077,24 @@ export type EntryRange = {
 // prettier-ignore
 /** A comparison that has to become true. */
 export type Unmet = {
-  /** The left side. */
+  /** The left side of the comparison, with its current value. */
   readonly reading: Reading;
   /** One of `=`, `!=`, `<`, `<=`, `>` and `>=`. */
   readonly relation: '=' | '!=' | '<' | '<=' | '>' | '>=';
   /** The value of the right side. */
   readonly wanted: number;
-  /** The right side, unless it is a constant. */
+  /** The right side of the comparison, unless it is a constant. */
   readonly other: Reading | null;
 };
 
 // prettier-ignore
-/** A value of the expression language in some state. */
+/** A named value that an expression reads, such as a server's term, as it is in one state of a run. */
 export type Reading = {
   /** The name, such as `leaders` or `term_at`. A server variable is `server`, and a calculation is `expression`. */
   readonly name: string;
   /** The server that the value belongs to. */
   readonly server: number | null;
-  /** The index or server in parentheses; 0 if there is none. */
+  /** The index or server that the name takes as its argument, as in `term_at(3)`; 0 if there is none. */
   readonly argument: number;
   /** The number, or 1 for true and 0 for false. */
   readonly value: number;
@@ -1113,14 +1125,14 @@ export type Undelivered = {
   /** Whether one of the messages arrives in a later step. Otherwise all are lost. */
   readonly delayed: boolean;
   /**
-   * Whether only the later messages are affected: those after the last one that arrives in the step. One of them is
-   * an append with a command that the receiver lacks at the end of the step.
+   * Whether the link delivers the step's first messages, and only later ones are lost or delayed. Those include an
+   * append with a command that the receiver lacks at the end of the step.
    */
   readonly only_later?: boolean;
 };
 
 // prettier-ignore
-/** The action that starts a step. `server` is the server at which it happens. */
+/** The action that starts a step of a story. `server` is the server at which it happens. */
 export type Opening =
   | { readonly kind: 'election'; readonly server: number; readonly term: number; readonly voters: readonly number[] }
   | { readonly kind: 'heartbeat'; readonly server: number; readonly receivers: readonly number[] }
@@ -1144,7 +1156,7 @@ export type Opening =
   | { readonly kind: 'duplicate'; readonly server: number; readonly message: LateMessage; readonly from: number; readonly term: number };
 
 // prettier-ignore
-/** A consequence of the action that starts a step. */
+/** A consequence of the action that starts a step of a story. */
 export type Consequence =
   | { readonly kind: 'wins'; readonly server: number; readonly term: number; readonly voters: readonly number[]; readonly refusers: readonly number[] }
   | { readonly kind: 'keeps_leading'; readonly server: number; readonly term: number }
@@ -1260,7 +1272,7 @@ export type RowsProblem =
   | { readonly kind: 'past_header' };
 
 // prettier-ignore
-/** An entry or a server in the rows. */
+/** A server, or an entry of its log. */
 export type RowCell = {
   readonly server: number;
   /** The index of an entry, or 0 for the server itself. */
@@ -1414,7 +1426,7 @@ export type TermStep = {
   readonly term: number;
   /** The term's leader. */
   readonly leader: number;
-  /** The other servers that vote for the leader. null if a leader from the typed rows continues its term. */
+  /** The other servers that vote for the leader. null if the input marks it as leader, and it continues its term. */
   readonly voters: readonly number[] | null;
   /** The number of entries that the leader appends. */
   readonly writes: number;
@@ -1480,7 +1492,10 @@ export type StepReply = {
 };
 
 // prettier-ignore
-/** One decision of a server. `first` and `last` are indexes, and `own` marks the server's own values. */
+/**
+ * One decision of a server. Fields named `first` and `last` are log indexes. Fields with `own` in their names hold
+ * the deciding server's values.
+ */
 export type StepReason =
   | { readonly kind: 'term_adopted'; readonly term: number; readonly own_term: number }
   | { readonly kind: 'stepped_down' }
@@ -1599,7 +1614,7 @@ export type StepsAnswer = {
   readonly rows: readonly TypedRow[];
   /** The final state of each server whose log and term are known. */
   readonly servers: readonly (StepState | null)[];
-  /** The repaired followers whose rows give no term. The answer assumes that their term is at most the leader's. */
+  /** The followers in `repairs` steps whose rows give no term. Their term is assumed to be at most the leader's. */
   readonly without_term: readonly number[];
   /** Each step with its result. */
   readonly steps: readonly PlayedStep[];
@@ -1650,7 +1665,10 @@ export type RowsAnswer = {
   readonly possible: boolean | null;
   /** The servers that can win the next election, ascending. null unless the logs are possible and all known. */
   readonly winners: readonly number[] | null;
-  /** A letter per entry of each row: `c` certain to survive, `o` open, `d` doomed. null whenever `winners` is. */
+  /**
+   * For each log, a letter per entry: `c` if it is certain to survive, `d` if it is certain to be lost, and `o` if
+   * both are possible. null unless the logs are possible and all known.
+   */
   readonly fates: readonly string[] | null;
   /** The votes that each running server would get as a candidate in the next election. */
   readonly ballots: readonly Ballot[];
@@ -1658,15 +1676,15 @@ export type RowsAnswer = {
   readonly future_leaders: readonly number[];
   /** One history that leads to the rows, if they are possible. */
   readonly history: readonly TermStep[] | null;
-  /** Whether every history has a leader after the highest term that the rows name. */
+  /** Whether the logs can only arise with a leader whose term is higher than every term in the input. */
   readonly needs_later_term: boolean;
-  /** The proof, if the rows are impossible. */
+  /** The proof that Raft cannot produce the logs, if it cannot. */
   readonly reason: Impossibility | null;
-  /** The entries and servers that the proof refers to. */
+  /** The entries and servers that `reason` refers to. */
   readonly cells: readonly RowCell[];
   /** Whether the rows would be possible with other current terms. */
   readonly due_to_terms: boolean;
-  /** Whether exactly one row of the text has `commit`. As in a figure, it is then drawn as applying to all rows. */
+  /** Whether exactly one row of the text has `commit`. That commit index is then drawn for all rows, as in a figure. */
   readonly has_single_commit: boolean;
 };
 
@@ -1676,9 +1694,9 @@ export type Ballot = {
   readonly server: number;
   /** The servers that vote for the candidate, including the candidate itself. */
   readonly granted: readonly number[];
-  /** The servers whose last entry has a higher term. */
+  /** The servers that refuse their vote, because their last entry has a higher term than the candidate's. */
   readonly later_term: readonly number[];
-  /** The servers with the same last term and a longer log. */
+  /** The servers that refuse their vote, because they have the candidate's last term and a longer log. */
   readonly longer_log: readonly number[];
 };
 
@@ -1689,7 +1707,7 @@ export type DrillGame = {
 };
 
 // prettier-ignore
-/** The situation that a round tests. */
+/** The situation that a round of the game "Be the server" tests. */
 export type DrillTopic =
   | 'old_leader'
   | 'gap'
@@ -1728,7 +1746,7 @@ export type DrillRound = {
 };
 
 // prettier-ignore
-/** The learner's answer in a round: the server's reply, and its state afterwards. */
+/** The student's answer in a round: the server's reply, and its state afterwards. */
 export type DrillResponse = {
   /** `success` or `voteGranted`. */
   readonly ok: boolean;
@@ -1839,6 +1857,7 @@ export type TextDoubt =
 export type ProseLine = {
   /** The line, from 1. */
   readonly line: number;
+  /** The text that was not understood. */
   readonly text: string;
 };
 
@@ -1859,7 +1878,7 @@ export type Outline = {
   readonly title: string;
   /** The text before the first step. */
   readonly text: string | null;
-  /** The estimated number of minutes that a learner needs. */
+  /** The estimated number of minutes that a student needs. */
   readonly minutes: number | null;
   /** The closing sentence. */
   readonly closing: string | null;
@@ -1884,17 +1903,17 @@ export type Step = {
   /** The description of the task, from `do`. */
   readonly task: string | null;
   readonly hint: string | null;
-  /** Whether the learner must find the right action, so that the page names its control only after an attempt. */
+  /** Whether the student must work out the action. The page then names the control to use only after an attempt. */
   readonly puzzle: boolean;
   /** The text to show after the step, from `then`. */
   readonly after: string | null;
   /** The view to open. */
   readonly view: 'stage' | 'logs' | 'diagram' | 'events' | 'server' | 'checks' | 'clients' | 'faults' | null;
-  /** The highlights at the start. */
+  /** The parts of the page to highlight at the start of the step. */
   readonly points: readonly Point[];
-  /** The highlights at the end. */
+  /** The parts of the page to highlight at the end of the step. */
   readonly marks: readonly Point[];
-  /** What the learner must pick, if the task is to pick servers, entries or indexes. */
+  /** What the student must pick, if the task is to pick servers, entries or indexes. */
   readonly pick: { readonly kind: 'server' | 'entry' | 'index'; readonly all: boolean } | null;
   /** The ranges of the timeout laboratory. */
   readonly laboratory: readonly TimeoutRange[];
@@ -1913,11 +1932,11 @@ export type Point =
   | { readonly kind: 'commit'; readonly server: number | null };
 
 // prettier-ignore
-/** The result of a learner's picks. */
+/** The result of a student's picks. */
 export type PickVerdict = {
   /** Whether the task is done. */
   readonly done: boolean;
-  /** The picks that do not meet the condition. */
+  /** The student's wrong picks: those that do not meet the task's condition. */
   readonly extra: readonly Point[];
   /** The number of picks that are still needed. */
   readonly missing: number;
@@ -1938,9 +1957,9 @@ export type StepPicture = {
   readonly timers: boolean;
   /** The value that each server has applied. */
   readonly values: boolean;
-  /** The commands in entries. If false, a narrow table leaves all commands out. */
+  /** The commands in log entries. If false, the table of logs omits them when it is narrow. */
   readonly commands: boolean;
-  /** The copies that a leader has counted. */
+  /** The number of copies of an entry that a leader has counted. */
   readonly counts: boolean;
   /** The entries that a leader has just replaced. */
   readonly replaced: boolean;
@@ -1963,42 +1982,45 @@ export type Clip = {
 };
 
 // prettier-ignore
-/** The runs and solutions of a step. */
+/** The result of running a lesson step: where the student starts, and the correct inputs, answer and picks. */
 export type Plan = {
-  /** The learner's activity. */
+  /** The student's activity. */
   readonly mode: 'read' | 'watch' | 'run' | 'act' | 'pick' | 'measure';
-  /** The learner's starting scenario: the scene's inputs before the step, and the automatic ones during it. */
+  /**
+   * The student's starting scenario: the author's inputs before the step, and those that the lesson applies
+   * automatically during it.
+   */
   readonly scenario: Scenario;
   /** The start of the step. */
   readonly start: Moment;
   /** The end of the previous step, unless this step changes the scene or goes back in time. */
   readonly continues: Moment | null;
-  /** The step as it runs with the scene's own inputs. */
+  /** The step as it runs with the inputs that the author recorded. */
   readonly script: Clip;
-  /** The scene's inputs that the learner must make. */
+  /** The task's solution: those of the author's inputs that the student must make. */
   readonly inputs: readonly TimedInput[];
   /** The index of the correct answer. */
   readonly answer: number | null;
   /** Whether the answer is revealed at the end of the step. */
   readonly reveal_later: boolean;
-  /** For each answer, the reason why a log in its claim is impossible. */
+  /** For each answer whose condition names an impossible log, the reason why that log is impossible. */
   readonly reasons: readonly (string | null)[];
-  /** All correct picks. */
+  /** All servers, entries or indexes that are correct for the student to pick. */
   readonly picks: readonly Point[];
   /** The parts of the page to show. */
   readonly picture: StepPicture;
 };
 
 // prettier-ignore
-/** The state of a learner's task. */
+/** The state of a student's task. */
 export type LessonVerdict = {
   /** How closely the run follows the step. */
   readonly way: 'on_way' | 'own_way' | 'left';
-  /** The learner's own inputs. */
+  /** The student's own inputs. */
   readonly inputs: readonly TimedInput[];
-  /** The first moment at which the goal holds if the learner does nothing more. */
+  /** The first moment at which the goal holds if the student does nothing more. */
   readonly goal: Moment | null;
-  /** If the goal is not reached, the moment at which the page should pause for the learner's next input. */
+  /** If the goal is not reached, the moment at which the page should pause for the student's next input. */
   readonly pause: Moment | null;
   /** Whether a violation or a limit ends the run before the goal. */
   readonly stuck: boolean;
@@ -2007,33 +2029,33 @@ export type LessonVerdict = {
 };
 
 // prettier-ignore
-/** The part of a step after its goal. */
+/** The part of a lesson step that is played after the student has reached the goal. */
 export type Ending = {
   /** The clip to play. */
   readonly clip: Clip;
-  /** The origin of the clip's run. */
+  /** Whose run `clip` shows. */
   readonly source: 'same' | 'extended' | 'script';
   /** The step's highlights (`mark`) whose targets exist at the end of the clip. */
   readonly marks: readonly Point[];
-  /** Whether the clip ends with the same roles, terms and logs as the scene's run. */
+  /** Whether `clip` ends with the same roles, terms and logs as the author's recorded run. */
   readonly like_script: boolean;
 };
 
 // prettier-ignore
-/** The state of an unfinished task at one moment. */
+/** Help with an unfinished task: what is missing, why, and what the student could do next. */
 export type Advice = {
   /** The first part of the goal that is false. */
   readonly missing: Unmet | null;
-  /** The likely reason. */
+  /** The likely reason why the goal does not hold. */
   readonly cause: AdviceCause | null;
-  /** The next action of a simulated continuation that reaches the goal. Empty if none was found. */
+  /** The student's next inputs in a simulated run that reaches the goal. Empty if no such run was found. */
   readonly next: readonly Input[];
-  /** Whether no election starts unless the learner starts it. */
+  /** Whether no election starts unless the student starts it. */
   readonly timers_held: boolean;
 };
 
 // prettier-ignore
-/** The likely reason why a goal does not hold. */
+/** The likely reason why a student's run does not reach the goal of a lesson step. */
 export type AdviceCause =
   | { readonly kind: 'violation'; readonly property: Property }
   | { readonly kind: 'other_action'; readonly input: Input; readonly instead: number | null }
@@ -2051,7 +2073,10 @@ export type TimeoutRange = {
 };
 
 // prettier-ignore
-/** Statistics of downtimes. Runs that elected no leader sort last, and a statistic that depends on one is null. */
+/**
+ * Statistics of the time to replace a crashed leader, over many runs. Runs that elected no leader sort last, and a
+ * statistic that depends on one is null.
+ */
 export type DowntimeSummary = {
   /** The number of runs. */
   readonly runs: number;

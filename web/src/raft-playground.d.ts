@@ -458,8 +458,8 @@ export interface InitialServer {
   term?: number;
   /**
    * The server's vote in its term, or 0 for none. By default, leaders and candidates have voted for themselves. A
-   * follower has voted for the candidate that lists it in `votes`, or else for the term's leader if that log was
-   * up-to-date enough. In a term without a leader, the server with most of its entries counts as its former leader.
+   * follower has voted for the candidate that lists it in `votes`, or else for the term's leader, if the leader's log
+   * was up-to-date enough. In a term without a leader, the server with most entries of that term counts as leader.
    */
   voted_for?: number;
   /** The server's log after the snapshot, if any: at most 1,000 entries. */
@@ -950,11 +950,11 @@ export interface Linearizability {
   unknown: number;
   /**
    * Number of times that the search for a linearization was too large to finish. Each time, one key's earlier
-   * operations stop constraining its later ones. With 0, either all answers so far are linearizable or
-   * the run's violation reports the one that is not.
+   * operations stop constraining its later ones. If this is 0, either all answers so far are linearizable, or
+   * the run's violation reports the first answer that is not.
    */
   undecided: number;
-  /** The time of the first such unfinished search. */
+  /** The time at which a search for a linearization was first too large to finish. */
   undecided_since_us: number | null;
 }
 
@@ -980,7 +980,7 @@ export interface Branch {
   lived: Moment;
 }
 
-/** One step of an explanation. */
+/** One event record in the chain of causes that explains an event. */
 export interface Reason {
   /** The event record, with the values that were compared. */
   record: EventRecord;

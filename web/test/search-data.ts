@@ -24,7 +24,7 @@ export type EpochView = {
   readonly strategy: string;
   readonly runs: number;
   readonly actions: number;
-  /** The number of distinct states reached. Counted only if `strategy` is the coverage-guided one. */
+  /** The number of distinct states reached. Counted only by the strategy that steers runs to new states (`Coverage`). */
   readonly states: number;
   readonly found: readonly ({ readonly run: number; readonly property: string | null; readonly steps: number })[];
 };

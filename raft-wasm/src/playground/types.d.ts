@@ -178,8 +178,8 @@ export interface InitialServer {
   term?: number;
   /**
    * The server's vote in its term, or 0 for none. By default, leaders and candidates have voted for themselves. A
-   * follower has voted for the candidate that lists it in `votes`, or else for the term's leader if that log was
-   * up-to-date enough. In a term without a leader, the server with most of its entries counts as its former leader.
+   * follower has voted for the candidate that lists it in `votes`, or else for the term's leader, if the leader's log
+   * was up-to-date enough. In a term without a leader, the server with most entries of that term counts as leader.
    */
   voted_for?: number;
   /** The server's log after the snapshot, if any: at most 1,000 entries. */
@@ -670,11 +670,11 @@ export interface Linearizability {
   unknown: number;
   /**
    * Number of times that the search for a linearization was too large to finish. Each time, one key's earlier
-   * operations stop constraining its later ones. With 0, either all answers so far are linearizable or
-   * the run's violation reports the one that is not.
+   * operations stop constraining its later ones. If this is 0, either all answers so far are linearizable, or
+   * the run's violation reports the first answer that is not.
    */
   undecided: number;
-  /** The time of the first such unfinished search. */
+  /** The time at which a search for a linearization was first too large to finish. */
   undecided_since_us: number | null;
 }
 
@@ -700,7 +700,7 @@ export interface Branch {
   lived: Moment;
 }
 
-/** One step of an explanation. */
+/** One event record in the chain of causes that explains an event. */
 export interface Reason {
   /** The event record, with the values that were compared. */
   record: EventRecord;
@@ -892,7 +892,7 @@ export type UserRequest = {
   readonly number: number;
   /** The server that sent or receives the latest message. */
   readonly server: number;
-  /** The leader that a refusal names. */
+  /** The leader that the server named when it refused the request. */
   readonly leader: number | null;
   /** The time at which the latest message was sent. */
   readonly sent_us: number;
@@ -921,7 +921,7 @@ export type Difference = {
   readonly network: boolean;
 };
 
-/** A marked event. */
+/** An event that the timeline shows, such as an election or a commit. */
 export type TimelineMark = {
   /** The kind of the event. */
   readonly kind: JumpKind;
@@ -960,13 +960,16 @@ export type Group = {
 
 /** The number of reachable voters in one set of voters. */
 export type VoterCount = {
-  /** The running voters that exchange messages with the group's leader, or with its best candidate for leader. */
+  /**
+   * The running voters that exchange messages with the leader of this side of the partition, or with the server
+   * there that is best placed to become leader.
+   */
   readonly have: number;
   /** The total number of voters in the set. */
   readonly of: number;
 };
 
-/** The progress that a group can make if no link or server changes. */
+/** The progress that a group of connected servers can make if no link or server changes. */
 export type Outlook =
   | 'commits'
   | 'can_elect'
@@ -974,14 +977,14 @@ export type Outlook =
   | 'majority'
   | 'no_majority';
 
-/** The meaning of a stroke. */
+/** The partition that the user means by a stroke drawn across the cluster with the pointer. */
 export type Stroke =
   | { readonly kind: 'encloses'; readonly servers: readonly number[] }
   | { readonly kind: 'divides'; readonly servers: readonly number[]; readonly wall: readonly ({ readonly x: number; readonly y: number })[] }
   | { readonly kind: 'cuts_link'; readonly servers: readonly number[]; readonly wall: readonly ({ readonly x: number; readonly y: number })[] }
   | { readonly kind: 'nothing' };
 
-/** One step of a receiver. */
+/** One thing that a server or client does while it handles a message. */
 export type ReceiverStep =
   | { readonly reason: { readonly kind: 'term_adopted'; readonly term: number; readonly own_term: number } | { readonly kind: 'stepped_down' } | { readonly kind: 'yielded'; readonly leader: number } | { readonly kind: 'old_request'; readonly term: number; readonly own_term: number } | { readonly kind: 'heard_leader'; readonly leader: number } | { readonly kind: 'log_too_short'; readonly index: number; readonly last: number } | { readonly kind: 'other_term'; readonly index: number; readonly term: number; readonly own_term: number } | { readonly kind: 'prev_matches'; readonly index: number; readonly term: number } | { readonly kind: 'already_stored'; readonly first: number; readonly last: number } | { readonly kind: 'removed'; readonly first: number; readonly last: number; readonly term: number; readonly own_term: number } | { readonly kind: 'appended'; readonly first: number; readonly last: number } | { readonly kind: 'surplus_kept'; readonly first: number; readonly last: number } | { readonly kind: 'follower_commits'; readonly commit: number; readonly leader_commit: number; readonly verified: number } | { readonly kind: 'commit_stays'; readonly commit: number; readonly leader_commit: number; readonly verified: number } | { readonly kind: 'log_up_to_date'; readonly index: number; readonly term: number; readonly own_index: number; readonly own_term: number } | { readonly kind: 'vote_granted'; readonly candidate: number; readonly again: boolean } | { readonly kind: 'already_voted'; readonly voted: number } | { readonly kind: 'log_newer'; readonly index: number; readonly term: number; readonly own_index: number; readonly own_term: number } | { readonly kind: 'election_started'; readonly term: number; readonly last_index: number; readonly last_term: number } | { readonly kind: 'no_timer' } | { readonly kind: 'vote_counted'; readonly have: number; readonly needed: number } | { readonly kind: 'vote_denied'; readonly from: number } | { readonly kind: 'counted_already'; readonly from: number } | { readonly kind: 'elected'; readonly term: number; readonly next_index: number } | { readonly kind: 'old_reply'; readonly term: number; readonly own_term: number } | { readonly kind: 'not_candidate' } | { readonly kind: 'not_leader' } | { readonly kind: 'matched'; readonly follower: number; readonly index: number } | { readonly kind: 'match_stays'; readonly follower: number; readonly index: number } | { readonly kind: 'retries'; readonly follower: number } | { readonly kind: 'leader_commits'; readonly commit: number; readonly copies: number } | { readonly kind: 'commit_withheld'; readonly index: number; readonly term: number; readonly own_term: number } | { readonly kind: 'no_majority'; readonly index: number; readonly copies: number; readonly needed: number } | { readonly kind: 'restarted' } | { readonly kind: 'rejected'; readonly flaw: { readonly kind: 'no_such_entry'; readonly index: number; readonly term: number } | { readonly kind: 'term_falls'; readonly index: number; readonly term: number; readonly after: number } | { readonly kind: 'entry_from_the_future'; readonly term: number; readonly sender_term: number } | { readonly kind: 'second_leader'; readonly known: number } | { readonly kind: 'would_erase_committed'; readonly index: number } | { readonly kind: 'ack_past_the_end'; readonly index: number; readonly last: number } | { readonly kind: 'other'; readonly text: string } } }
   | { readonly record: EventRecord };
@@ -997,12 +1000,12 @@ export type LogFacts = {
 /** The verdict on one property, up to the current moment. */
 export type PropertyCheck = {
   readonly property: 'election_safety' | 'leader_append_only' | 'log_matching' | 'leader_completeness' | 'state_machine_safety' | 'one_vote_per_term' | 'terms_never_fall' | 'indexes_never_fall' | 'one_author_per_term' | 'own_term_commit' | 'durable_before_sent' | 'committed_is_durable' | 'acknowledged_writes_survive' | 'membership_safety' | 'linearizable_reads' | 'linearizability';
-  /** The section of the paper or dissertation that states it. */
+  /** The section of the paper or dissertation that states the property. */
   readonly section: string;
   readonly conclusion: 'not_checked' | 'holds' | 'undecided' | 'violated';
-  /** If its check has examined nothing yet, a fact that it would examine. */
+  /** The event, such as a commit, that must occur before the property can be checked. Null once it has occurred. */
   readonly need: 'term' | 'vote' | 'message' | 'leader' | 'leader_append' | 'entry' | 'commit' | 'leader_commit' | 'later_leader' | 'acknowledged_write' | 'membership_change' | 'read' | 'answer' | null;
-  /** Whether it is not checked, because it states a rule that is disabled. */
+  /** Whether the property's check is skipped, because the property only restates a rule that is disabled. */
   readonly is_disabled: boolean;
 };
 
@@ -1018,7 +1021,7 @@ export type MessageReading = {
   readonly reception: Reception | null;
 };
 
-/** How the receiver handled a message. `before` and `after` are its states, with only a short excerpt of its log. */
+/** How the receiver handled a message. `before` and `after` are the receiver's states, with only part of its log. */
 export type Reception = {
   readonly at_us: number;
   readonly before: ServerState | null;

@@ -173,7 +173,7 @@ export type Controls = {
   readonly write: boolean;
   /** A button that destroys S1 and its disk. */
   readonly destroy: boolean;
-  /** A movable wall that partitions the servers, which are drawn in a row. */
+  /** A movable network partition, drawn as a wall in a row of servers. */
   readonly wall: boolean;
   /** Tapping a link cuts or restores it. */
   readonly cut: boolean;
@@ -200,7 +200,7 @@ export type Outline = {
   readonly without: readonly Rule[];
   /** Whether the reader can give inputs to the run, such as a crash. */
   readonly is_live: boolean;
-  /** Whether the figure plays by itself. */
+  /** Whether the figure's time advances by itself, as in an animation. */
   readonly moves: boolean;
   /** Whether the figure advances its steps or presses its buttons automatically, until the reader uses a control. */
   readonly autoplay: boolean;
@@ -216,7 +216,10 @@ export type Outline = {
   readonly steps: readonly Step[];
   /** The step that the attribute `step` names, counted from 0. */
   readonly first_step: number | null;
-  /** The steps that are drawn side by side, counted from 0. With controls, only the still picture has panels. */
+  /**
+   * The steps that are drawn side by side, counted from 0. A figure with controls uses them only when it is drawn as
+   * a static image.
+   */
   readonly panels: readonly number[];
   /** Whether some steps were left out of the default panels for lack of room. */
   readonly omits_steps: boolean;
@@ -250,7 +253,7 @@ export type Outline = {
   readonly servers: number;
   /** The log index of the first column, from the attribute `first-index`. */
   readonly first_index: number;
-  /** Whether entries with a value show it, even though entries without a value show their terms. */
+  /** Whether an entry that has a value is labelled with that value, even if other entries are labelled with terms. */
   readonly keeps_values: boolean;
   /** Whether the logs name the current term of each follower. */
   readonly shows_own_terms: boolean;
@@ -261,8 +264,9 @@ export type Outline = {
 // prettier-ignore
 /** A position of the `steps` slider. */
 export type Step = {
+  /** The step's time. */
   readonly at_us: number;
-  /** The number of events at that time that precede the step. */
+  /** The number of events at the time `at_us` that precede the step. */
   readonly events: number;
   /** The name of the bookmark or script step. Empty for a final step that was added to show a violation's harm. */
   readonly name: string;
@@ -288,7 +292,7 @@ export type Mark = {
 // prettier-ignore
 /** One message to one or more receivers, or a timeout, a crash or a restart. Server 0 is the client. */
 export type Turn = {
-  /** The author's name for the step. Set only on the step's first turn. */
+  /** The author's name for the step. Set only on the first `Turn` of the step. */
   readonly title: string;
   /** The message, or null for a timeout, a crash or a restart. */
   readonly content: Content | null;
@@ -496,7 +500,7 @@ export type Picture = {
   readonly cuts: readonly (readonly [number, number])[];
   /** The sender and the receiver of each link that is cut in only one direction. */
   readonly one_way: readonly (readonly [number, number])[];
-  /** The servers to the left and to the right of the wall. */
+  /** The servers to the left and to the right of the partition that the control `wall` draws. */
   readonly sides: readonly Side[];
   /** The messages to draw: in flight for `cluster`, held for `logs`, and all but routine heartbeats for `sequence`. */
   readonly arrows: readonly Arrow[];
@@ -594,8 +598,8 @@ export type Cell = {
   /** Whether the entry is committed in the cluster, even if no running server knows that. Drawn as a line below it. */
   readonly committed_in_cluster: boolean;
   /**
-   * Whether any server has committed the entry, or this server if it has a `commit_index`. The drawing uses `known`
-   * and `committed_in_cluster` instead.
+   * Whether the entry is committed: by this server if the figure shows a commit index per server, or else by any
+   * server. The drawing uses `known` and `committed_in_cluster` instead.
    */
   readonly committed: boolean;
   /** Whether the entry was committed, but the latest term's leader has a different entry at or before its index. */
@@ -607,7 +611,7 @@ export type Cell = {
 };
 
 // prettier-ignore
-/** The servers on one side of the wall. */
+/** The servers on one side of the network partition that the control `wall` draws. */
 export type Side = {
   /** The number of running servers. */
   readonly running: number;
@@ -622,7 +626,7 @@ export type Side = {
 export type Moment = {
   /** The simulated time. */
   readonly at_us: number;
-  /** The number of servers to the left of the wall, if there is one. */
+  /** The number of servers to the left of the partition that the control `wall` draws, if there is one. */
   readonly wall: number | null;
   /** One picture per run. A figure that switches a rule has two: with the rule, and without it. */
   readonly pictures: readonly [Picture, ...Picture[]];

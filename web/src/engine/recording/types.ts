@@ -167,7 +167,7 @@ export type RecordedServer = {
 export type RecordedViolation = {
   readonly id: Property;
   readonly event: number;
-  /** null if the event is outside the part of a long trace that is kept for playback. */
+  /** When the violation occurred. null if it is outside the part of a long trace that is kept for playback. */
   readonly moment: Moment | null;
   readonly source: Source;
   /** Set if the violation may be a false alarm, because the trace lacks some information. */
@@ -177,11 +177,11 @@ export type RecordedViolation = {
 } & (Violation);
 
 // prettier-ignore
-/** The step that probably led to a violation. */
+/** A server's action that broke a rule of Raft, and probably led to a violation. */
 export type Cause = {
   readonly server: number;
   readonly time_us: number;
-  /** A description of the step, in English. */
+  /** A description of the server's action, in English. */
   readonly text: string;
   /** `moment` and `source` are null if the event is outside the part of a long trace that is kept for playback. */
   readonly moment: Moment | null;

@@ -101,7 +101,7 @@ export interface Report {
   restore?: number | undefined;
   /** The indexes and commands that were applied. No-ops may be omitted. */
   apply?: ([number, string | null])[];
-  /** Intermediate states of the same step, where their order matters, such as a message sent before a save. */
+  /** The intermediate states of this step, for cases in which order matters, such as a message sent before a save. */
   earlier?: Report[];
   /**
    * Set if the state is unknown, such as while the server starts. Only `timer_us`, `output` and `trouble` are then
@@ -156,9 +156,9 @@ export type SearchSettings = {
   readonly checks_progress: boolean;
   /** The progress that is required. */
   readonly goal?: 'campaigns' | 'leader' | 'stable_leader' | 'logs' | 'applied' | 'snapshot' | 'applied_unread';
-  /** Whether servers are asked to take snapshots. JSON states it only if it is false. */
+  /** Whether servers are asked to take snapshots. The field is omitted from JSON if it is true. */
   readonly compacts?: boolean;
-  /** The longest time until a call to a cut-off server fails, for labs that differ from MIT's in this. */
+  /** Overrides the longest time until a call to a cut-off server fails, for Raft labs whose limit differs from MIT's. */
   readonly lost_call_us_max?: number;
   /** A factor on the duration of the faults. */
   readonly stretch: number;
@@ -209,7 +209,7 @@ export type Failure = {
   readonly symptom: Symptom;
   /** The step that probably caused the failure, unless `clue` names an earlier step. */
   readonly cause: Departure | null;
-  /** The mistake in the marked step, if `cause` and the symptom do not already state it. */
+  /** The mistake in the step that the report points to, if `cause` and `symptom` do not already state it. */
   readonly clue?: StepClue;
   /** The broken rule, and the damage that breaking it can do. */
   readonly risk?: Risk;
@@ -254,7 +254,7 @@ export type Line = {
   readonly event?: string;
   /** A line that the server has printed. */
   readonly output?: string;
-  /** The `note` of the report whose events follow. */
+  /** A report's `note`. The next lines have that report's events. */
   readonly note?: unknown;
   /** A failure other than a violation. */
   readonly symptom?: Symptom;
@@ -279,7 +279,7 @@ export type HarmSearch = {
 /** The result of one run of a search. */
 export type Outcome = {
   readonly coverage: Coverage;
-  /** The number of inputs that had an effect. */
+  /** The number of the run's scheduled actions, such as crashes, that had an effect. */
   readonly took_effect: number;
   readonly failure: Failure | null;
   /**

@@ -43,9 +43,9 @@ export type StepNote = {
   readonly ran: readonly number[];
   /** The line and the result of each condition. */
   readonly tests: readonly (readonly [number, boolean])[];
-  /** The changes of fields, and then the effects. */
+  /** The step's field changes, followed by its effects, such as messages and saves. */
   readonly did: readonly Change[];
-  /** The line, the text and the value of some expressions, if the guest reports them. */
+  /** The line, source text and value of each expression that the interpreter of the user's code reports. */
   readonly values?: readonly (readonly [number, string, string])[];
 };
 
@@ -56,7 +56,7 @@ export type Change = {
   readonly line: number;
   /** `set`, or the kind of an effect. */
   readonly what: 'set' | 'send' | 'reply' | 'timer' | 'save' | 'apply' | 'restore';
-  /** The field, the message's type, the timer, the saved fields or the index. */
+  /** Depending on `what`: the changed field, the message's type, the timer, the saved fields or the applied index. */
   readonly name: string;
   /** The receiver of a message. */
   readonly to?: number;
@@ -73,12 +73,13 @@ export type Mark = {
   readonly kind: 'cause' | 'failure';
   /** The time of the step. */
   readonly time_us: number;
+  /** The server that ran the step. */
   readonly server: number;
-  /** The line of the step that best explains the mark. It need not be the line with the bug. */
+  /** The source line that best explains the cause or the failure. It need not be the line with the bug. */
   readonly line: number | null;
-  /** The step. null for the end of a stall. */
+  /** The lines that ran in the step. null if this marks the end of a stall, which is not a step. */
   readonly step: StepNote | null;
-  /** The lines of the calls from the handler to the change or the error. `line` is one of them. */
+  /** The call chain from the handler to the marked change or error, as line numbers. `line` is one of them. */
   readonly calls: readonly number[];
   /** The mistake in this step. */
   readonly clue?: StepClue;
@@ -108,7 +109,7 @@ export type ErrorDetail =
   | { readonly kind: 'syntax' | 'exception' | 'loop' | 'recursion' | 'memory' | 'flood' | 'interface'; readonly line?: number; readonly unsupported?: Unsupported };
 
 // prettier-ignore
-/** The tests of one stage. */
+/** The tests of one stage of the exercise "Build your own Raft". */
 export type StageOutline = {
   readonly name: string;
   /** The names of its scripted tests. */

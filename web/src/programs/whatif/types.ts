@@ -56,7 +56,7 @@ export type Step = {
   readonly message?: MessageKey;
   /** The servers that get the step's requests, and whose replies return. */
   readonly reach?: readonly number[];
-  /** The servers that get the requests, and whose replies do not return in this step. */
+  /** The servers that get this step's requests, but whose replies are lost or held for a later step. */
   readonly deaf?: readonly number[];
   /** The maximum number of round trips. */
   readonly rounds?: number;
@@ -64,19 +64,19 @@ export type Step = {
 };
 
 // prettier-ignore
-/** The `nth` message of its kind that was sent in a step. Step 0 is the start of the servers. */
+/** Identifies the `nth` message of its kind that was sent in a story's step. Step 0 is the start of the servers. */
 export type MessageKey = {
   readonly step: number;
   readonly from: number;
   readonly to: number;
-  /** The type of the request, also if the message is a reply. */
+  /** The request's type, such as `AppendEntries`. A reply has the type of the request that it answers. */
   readonly type: string;
   readonly reply?: boolean;
   readonly nth?: number;
 };
 
 // prettier-ignore
-/** The wait that a quiet period times. */
+/** The wait that is measured, from the start of the fault-free period that ends a story. */
 export type Measure =
   | 'commit'
   | 'catch_up'
@@ -119,9 +119,9 @@ export type Comparison = {
 // prettier-ignore
 /** The result of running a story on one Raft. */
 export type Side = {
-  /** The schedule that reproduces the run, up to the last sentence. */
+  /** The schedule that reproduces the run, up to the end of the last item of `steps`. */
   readonly schedule: Schedule;
-  /** The sentences. Both sides have the same number. */
+  /** The run as numbered sentences. The changed and the unchanged Raft have the same number of sentences. */
   readonly steps: readonly StoryStep[];
   readonly ending: Ending;
   /** A problem that repeats in the quiet period although the cluster makes progress. */
@@ -131,10 +131,10 @@ export type Side = {
 // prettier-ignore
 /** The first call of a handler in which the changed and the unchanged Raft differ. */
 export type Difference = {
-  /** The position of the story's sentence that contains the call, from 0. */
+  /** The position, from 0, of the sentence in the narrated story that covers this handler call. */
   readonly step: number;
   readonly server: number;
-  /** The line of the changed source. null if lines were only removed, or no edited line ran. */
+  /** The edited line that ran in the changed Raft. null if the edit only removed lines, or no edited line ran. */
   readonly changed: RanLine | null;
   /** The corresponding line of the unchanged source, in the corresponding execution. */
   readonly unchanged: RanLine | null;
@@ -149,9 +149,9 @@ export type RanLine = {
   readonly line: number;
   /** The line's text, without its indentation and its trailing comment. */
   readonly text: string;
-  /** The operands of its comparisons and the arguments of its calls, each with its value. */
+  /** The operands of the line's comparisons and the arguments of its calls, each with its value. */
   readonly values: readonly (readonly [string, string])[];
-  /** The result of its condition. */
+  /** The result of the line's condition, if it has one. */
   readonly result: boolean | null;
   /** The fields that the line has changed, except the log, each as name, old value and new value. */
   readonly changes: readonly (readonly [string, string, string])[];
@@ -166,13 +166,13 @@ export type Findings = {
   readonly runs: number;
   /** Whether smaller clusters are left out, because the code is written for five servers. */
   readonly assumes_five?: boolean;
-  /** The evidence. Without harm, it may be a run that violates a property. */
+  /** The story that supports `verdict`, run on both Rafts. If no harm was found, it may only violate a property. */
   readonly comparison: Comparison | null;
   /** Whether the search has ended. */
   readonly is_final: boolean;
   /** The `kind`, `text` and `line` of a failure that ended the search, but that no replay reproduces. */
   readonly problem?: CodeProblem;
-  /** The gaps in the search, which may hide a more severe verdict. */
+  /** The reasons why the search may have missed a more severe verdict. */
   readonly doubts?: readonly Doubt[];
 };
 
