@@ -299,7 +299,7 @@ test('an ellipsis stands for the listed answers that do not fit', () => {
   const notesOf = (): string[] | undefined =>
     tableOf(run, { ...ROOMS.phone, height: 100 }).parts[0]?.notes.map(({ text }) => text);
   write(run, 1, 'x=1');
-  assert.deepEqual(notesOf(), ['client', 'x=1: OK']);
+  assert.deepEqual(rowsOf(tableOf(run, { ...ROOMS.phone, height: 100 }), 'client'), ['client: . OK']);
   write(run, 1, 'apples=100', 'pears=2000', 'plums=3000');
   assert.deepEqual(notesOf(), ['client', '…', 'pears=2000: OK', 'plums=3000: OK']);
 });

@@ -21,7 +21,7 @@ export const isHarmed = ({ tone }: ClientRow): boolean => tone === 'warning';
 function hasColumn({ logs, sizes, options, columns }: Sheet, { servers }: Part, row: ClientRow): boolean {
   const entry = row.source?.entry;
   const column = columns.find(({ index }) => index === entry?.index);
-  if (!entry || !column?.showsValues || !sizes.alignsAnswers || row.source?.reads || isHarmed(row)) return false;
+  if (!entry || !column?.showsValues || row.source?.reads || isHarmed(row)) return false;
   // Below different entries, nobody could tell which one is meant.
   const terms = new Set(servers.flatMap((server) => logs.entryAt(server, entry.index)?.state.term ?? []));
   return terms.size === 1 && terms.has(entry.term) && options.measure(row.result, font(sizes.small)) < column.width;
@@ -35,7 +35,11 @@ export function answersOf(sheet: Sheet, part: Part): Answers {
     source ? part.servers.some(({ id }) => id === source.server) : part === logs.parts[0];
   // An "OK" below a lost entry would look like a broken promise.
   const hasLost = part.servers.some((server) => columns.some(({ index }) => logs.lostAt(server, index)));
-  const aligned = hasLost ? [] : all.filter((row) => isOwn(row) && hasColumn(sheet, part, row));
+  const own = all.filter(isOwn);
+  const withColumn = hasLost ? [] : own.filter((row) => hasColumn(sheet, part, row));
+  // A small form lists a group's answers in its heading. Without a heading, it has one line for them all.
+  const takesOneLine = !part.group && withColumn.length === own.length;
+  const aligned = sheet.sizes.alignsAnswers || takesOneLine ? withColumn : [];
   const cells = columns.map((column): Cell => {
     const row = aligned.find(({ source }) => source?.entry?.index === column.index);
     if (!row) return { ...column, content: NOTHING };
@@ -44,6 +48,6 @@ export function answersOf(sheet: Sheet, part: Part): Answers {
   const isRecent = (row: ClientRow): boolean => all.indexOf(row) >= all.length - LISTED_MAX || isHarmed(row);
   return {
     lines: aligned.length > 0 ? [{ kind: 'client', servers: [], name: LOGS.client, cells }] : [],
-    listed: all.filter((row) => isOwn(row) && isRecent(row) && !aligned.includes(row)),
+    listed: own.filter((row) => isRecent(row) && !aligned.includes(row)),
   };
 }
