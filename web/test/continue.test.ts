@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { beforeEach, test } from 'node:test';
 import catalogue from '../src/catalogue/contents';
-import { allLessons, itemToContinue } from '../src/storage/progress/course';
+import { allLessons, itemToContinue, lastWorkedOn } from '../src/storage/progress/course';
 import { LessonStore } from '../src/storage/progress/lessons';
 import { Marks } from '../src/storage/progress/marks';
 import { Progress } from '../src/storage/progress/progress';
@@ -41,6 +41,13 @@ test('a lesson that was left halfway stays the place, also after a look at other
   marks.opened({ kind: 'answer', name: 'odd-number' });
   marks.answered({ kind: 'change', name: 'vote-twice' }, false);
   assert.equal(address(), '?lesson=figure-8');
+});
+
+test('a guess in Break Raft does not begin the course', () => {
+  marks.answered({ kind: 'change', name: 'vote-twice' }, false);
+  assert.equal(lastWorkedOn(catalogue, progress), undefined);
+  finishLesson('timeouts');
+  assert.equal(lastWorkedOn(catalogue, progress)?.name, 'timeouts');
 });
 
 test('finished lessons are passed, also across chapters', () => {

@@ -292,6 +292,9 @@ for (const [name, device] of Object.entries(DEVICES)) {
         await expect(playground.action('crash')).toBeVisible();
         // The table makes room for the variables in a later frame.
         await expect.poll(() => outOfSight(playground)).toEqual([]);
+        await playground.action('crash').click();
+        await expect(playground.action('restart')).toBeVisible();
+        await expect(playground.host.locator('.guide-position [data-short]')).toHaveAttribute('data-short', '8/8');
       });
 
       test('a lesson shows its task together with the stage', async ({ page }) => {

@@ -1,6 +1,6 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { join } from 'lit/directives/join.js';
-import type { Chapter, ChapterName, Item } from '../../catalogue/catalogue';
+import { type Chapter, type ChapterName, findItem, type Item, TOUR_SCENE } from '../../catalogue/catalogue';
 import { summaryHref } from '../../catalogue/line-address';
 import { offeredCatalogue, titleOf } from '../../catalogue/offered';
 import { LABORATORY_ADDRESS } from '../../controller/course';
@@ -117,7 +117,9 @@ export class LearnPage implements FullPage {
   private shortcuts(): unknown {
     const { ui, catalogue } = this;
     const summary = summaryHref();
+    const introduction = findItem(catalogue, 'scene', TOUR_SCENE);
     return line(LEARN.hurry, [
+      introduction !== undefined && this.link(introduction.address, titleOf(introduction), 'introduction'),
       summary !== undefined && html`<a href=${summary} data-part="one-page">${spokenLines().title}</a>`,
       hasCourse(ui) && this.link(TOUR_ADDRESS, titleOf(catalogue.tour), 'tour'),
     ]);

@@ -88,7 +88,9 @@ export class SceneGuide implements Narrator {
     const { ui, scene, library } = this;
     if (!scene || !ui.sceneTitle || !hasRoomForFrame(ui)) return undefined;
     const title = WORDS.scenes.title(ui.sceneTitle);
-    const { index, previous } = this;
+    const { previous } = this;
+    // An action after the last step, such as the tour's task, takes no step back.
+    const index = this.isInterrupted ? this.index : stepIndexAt(scene.steps, this.timeUs);
     const isEditable = !ui.live?.bounds.readonly;
     const again = html`<button type="button" data-part="scene-again" @click=${() => library.again()}>${WORDS.scenes.again}</button>`;
     // The tour ends with a task, and leads on to all of Learn.

@@ -56,6 +56,10 @@ export function chapterEndedBy(order: Order, name: string, store: LessonStore): 
 /** The kinds whose items build on each other. A look at an answer, a scene or a change does not move "Continue". */
 const SEQUENCES: readonly Kind[] = ['section', 'lesson', 'stage'];
 
+/** Undefined until the learner has begun the course. */
+export const lastWorkedOn = (catalogue: Catalogue, progress: Progress): Item | undefined =>
+  progress.last(catalogue.items.filter(({ kind }) => SEQUENCES.includes(kind)));
+
 /**
  * The item last worked on, or the next unfinished one of its kind, or else the first unfinished lesson.
  * A lesson that continues the half-hour tour has the tour's address.
@@ -63,7 +67,7 @@ const SEQUENCES: readonly Kind[] = ['section', 'lesson', 'stage'];
 export function itemToContinue(catalogue: Catalogue, progress: Progress, store: LessonStore): Item | undefined {
   const isUnfinished = (item: Item): boolean => progress.state(item) !== 'done';
   const firstLesson = itemsOf(catalogue, 'lesson').find(isUnfinished);
-  const last = progress.last(catalogue.items.filter(({ kind }) => SEQUENCES.includes(kind)));
+  const last = lastWorkedOn(catalogue, progress);
   if (!last || isUnfinished(last)) return last ?? firstLesson;
   if (last.kind === 'lesson' && store.get(last.name).tour) {
     const onTour = findItem(catalogue, 'lesson', firstUnfinished(catalogue.tour.lessons, store) ?? '');
