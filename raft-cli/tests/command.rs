@@ -176,7 +176,7 @@ fn rules_searches_each_disabled_rule_until_a_run_fails() {
 
 #[test]
 fn merged_shards_equal_the_whole_soak_and_a_stopped_soak_resumes() {
-    let soak = ["soak", "--seeds", "0..12", "--duration", "10s", "--faults", "swarm", "--scenario-version", "1"];
+    let soak = ["soak", "--seeds", "0..12", "--duration", "14s", "--faults", "swarm", "--scenario-version", "1"];
     let whole = raft_sim(&soak);
     let paths: Vec<PathBuf> = (0..3).map(|at| file(&format!("shard-{at}.jsonl"))).collect();
     for (at, path) in paths.iter().enumerate() {
@@ -200,7 +200,7 @@ fn merged_shards_equal_the_whole_soak_and_a_stopped_soak_resumes() {
 
     // A soak with other settings must not append to the file.
     let other = raft_sim(&["soak", "--seeds", "0..12", "--duration", "11s", "--out", names[0]]);
-    assert!(other.status.code() == Some(2) && err(&other).contains("--duration is 10s, expected 11s"));
+    assert!(other.status.code() == Some(2) && err(&other).contains("--duration is 14s, expected 11s"));
     assert_eq!(fs::read_to_string(&paths[0]).unwrap(), stopped);
 
     // Two results for the same seed with different fingerprints are an error.
