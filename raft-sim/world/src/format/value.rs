@@ -129,7 +129,7 @@ pub fn check_range(field: &str, found: u64, at_least: u64, at_most: u64) -> Resu
 /// `*_min` field, because the user may have set only that one.
 pub(crate) fn check_maximum(field: &str, found: u64, minimum: u64, at_most: u64) -> Result<(), Box<FieldError>> {
     if found < minimum {
-        let stem = field.trim_end_matches("max");
+        let stem = field.strip_suffix("max").unwrap_or(field);
         return Err(invalid_field(field, found, &format!("at least {stem}min, which is {minimum}")));
     }
     check_range(field, found, minimum, at_most)
