@@ -39,5 +39,5 @@ fn the_command_reference_is_current() {
         std::fs::write(&path, &expected).unwrap();
     }
     let is_current = std::fs::read_to_string(path).unwrap().lines().eq(expected.lines());
-    assert!(is_current, "docs/commands.md is outdated. Run `RAFT_BLESS=1 cargo test -p raft-cli reference::`.");
+    assert!(is_current, "docs/commands.md is outdated. Run `RAFT_BLESS=1 cargo test --test commands reference::`.");
 }

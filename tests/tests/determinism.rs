@@ -1,9 +1,9 @@
 //! The same scenario gives exactly the same run: natively, in a browser, and with any size of time step.
 //!
 //! `fixtures/determinism.json` holds scenarios with their final fingerprints, and `fixtures/swarm.json` the
-//! fingerprints of random runs. These tests check them natively, and raft-wasm's tests check them in Chrome. After a
-//! change that is meant to alter runs, regenerate them with `RAFT_BLESS=1 cargo test -p raft-tests --test main
-//! determinism::`.
+//! fingerprints of random runs. These tests check them natively, and raft-wasm's tests check them in Chrome. Released
+//! runs must stay as they are, so new behaviour needs a new scenario version (CONTRIBUTING.md). After adding a
+//! scenario, regenerate the files with `RAFT_BLESS=1 cargo test --test main determinism::`.
 
 use std::path::Path;
 
@@ -108,6 +108,6 @@ fn runs_with_every_fault_and_feature_end_with_the_fingerprints_of_the_fixture() 
     }
     let kept: Value = serde_json::from_str(&std::fs::read_to_string(SWARM).unwrap()).unwrap();
     for (seed, fingerprint) in fingerprints.iter().enumerate() {
-        assert_eq!(kept["fingerprints"][seed], *fingerprint, "seed {seed}");
+        assert_eq!(kept["fingerprints"][seed], *fingerprint, "the run of seed {seed} changed; see this file's head");
     }
 }
