@@ -48,6 +48,7 @@ pub use handlers::{Change, Guest, Handlers, Mark, StepNote};
 pub use harm::{HARM_RUNS, HarmSearch, HarmfulRun};
 pub use journal::ShownLine;
 pub use lapse::Lapse;
+#[cfg(feature = "cluster")]
 pub(crate) use messages::Numbers;
 pub use program::{Command, Ends, LogChange, Outgoing, Program, ProgramError, Report, Role, SavedState, Trouble};
 pub use raft_sim_world::progress::{Pattern, Stall};

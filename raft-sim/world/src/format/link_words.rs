@@ -238,7 +238,7 @@ mod tests {
             count,
             "words were added: set NOTED to ({}, {:#018x})",
             WORDS.len(),
-            fingerprint(&WORDS)
+            fingerprint(WORDS)
         );
         for (place, text) in WORDS.iter().enumerate() {
             assert_eq!(word(text), Some(place as u64), "{text} stands here twice");
