@@ -240,7 +240,8 @@ for (const [build, script] of Object.entries({ module: MODULE, 'classic script':
     };
     const unstarted = await print();
     expect(unstarted.pop()).toContain('Scroll to it');
-    for (const text of unstarted) expect(text).toMatch(/^2 pictures/);
+    // The first run is at time 0, which has no diagram.
+    expect(unstarted.map((text) => parseInt(text))).toEqual([1, 2, 2, 2, 2]);
     await page.evaluate(() =>
       Promise.allSettled(
         [...document.querySelectorAll('raft-playground')].map(

@@ -8,7 +8,8 @@ const SEQUEL = 'keep-raft-running.html';
 const WINDOWS = { laptop: { width: 1280, height: 800 }, phone: { width: 375, height: 667 } };
 
 async function startFigures(page: Page): Promise<void> {
-  await page.evaluate(() => customElements.whenDefined('raft-figure'));
+  // Waiting for `whenDefined` can fail with "Resulting promise was garbage collected".
+  await expect.poll(() => page.evaluate(() => customElements.get('raft-figure') !== undefined)).toBe(true);
   await page.locator('raft-figure').evaluateAll((all) => Promise.all(all.map((one) => Reflect.get(one, 'ready'))));
 }
 
