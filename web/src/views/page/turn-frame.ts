@@ -46,7 +46,7 @@ export function turnFrame(ui: UiController, turn: Turn, question: unknown, check
   const page = pageFrame(
     ui,
     { name: 'turn', title: turn.texts().name, action: trackView(turn) },
-    html`<div class="turn-question pins-question">${question}${reply ? lineLinks(turn.lines()) : nothing}</div>
+    html`<div class="turn-question">${question}${reply ? lineLinks(turn.lines()) : nothing}</div>
       <div class="turn-bar" data-outcome=${reply?.outcome ?? nothing}>
         ${reply ? verdict(next, turn, reply) : controls(next, check)}
       </div>`,

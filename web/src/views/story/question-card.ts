@@ -107,7 +107,7 @@ export abstract class QuestionCard extends Screen {
 
   protected body(): TemplateResult {
     const parts = this.parts();
-    return html`<div class="change-question pins-question">
+    return html`<div class="change-question">
       <div>
         ${parts.controls}
         <h3 class="question-text">${CARD.ask}</h3>
