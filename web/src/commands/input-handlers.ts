@@ -24,7 +24,8 @@ export function handleKey(ui: UiController, event: KeyboardEvent): void {
     ui.run(found);
     return;
   }
-  if (ui.sheet !== null && !ui.renderRoot.querySelector('dialog[open]')) {
+  // A dialog that has just closed is still in the page. If that is another one, the search has yet to open.
+  if (ui.sheet !== null && !ui.renderRoot.querySelector(ui.sheet === 'search' ? 'dialog.search' : 'dialog')) {
     // The sheet has not opened yet. Keys that are typed meanwhile are for it, and do nothing else.
     if (event.key === 'Escape') ui.toggle(ui.sheet);
     else if (event.key.length === 1 && ui.sheet === 'search' && !event.ctrlKey && !event.metaKey)
