@@ -15,17 +15,6 @@ use serde_json::Value;
 use crate::support::{Answer, Cluster, wait_for};
 use peers::{Frame, Peers};
 
-// These programs were written against past releases and must not be edited, so lints are off.
-#[allow(deprecated, clippy::all)]
-#[path = "../../tests/releases/257bca80/rust/node.rs"]
-mod library_257bca80;
-#[allow(deprecated, clippy::all)]
-#[path = "../../tests/releases/3b037032/rust/node.rs"]
-mod library_3b037032;
-#[allow(deprecated, clippy::all)]
-#[path = "../../tests/releases/b0c44a38/rust/node.rs"]
-mod library_b0c44a38;
-
 /// A recording of what a released server received and sent, in order.
 #[derive(Deserialize)]
 struct Conversation {

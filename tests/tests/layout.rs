@@ -205,7 +205,7 @@ fn no_crate_is_too_large() {
 #[test]
 fn playing_compiles_neither_raft_node_nor_axum() {
     assert_eq!(dependents("axum"), ["raft-cli", "raft-node"]);
-    assert_eq!(dependents("raft-node"), ["raft-cli", "raft-released-paths"]);
+    assert_eq!(dependents("raft-node"), ["raft-cli"]);
     assert_eq!(dependents("raft-cli"), [""; 0]);
 }
 

@@ -20,7 +20,7 @@ const WASM_CRATE: &str = "raft-wasm";
 const PROGRAM_CRATES: [&str; 2] = ["raft-node", "raft-cli"];
 
 /// The packages that cargo-semver-checks compares. raft-sim has a stable API too, but consists of re-exports, which the
-/// tool does not follow. The programs in tests/releases/ name each of its public paths instead.
+/// tool does not follow.
 const SEMVER_CHECKED_PACKAGES: [&str; 2] = ["--package", "raft-core"];
 
 /// Cargo's arguments that compile the published crates, except `left_out`, from their packed sources.

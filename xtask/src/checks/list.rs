@@ -123,7 +123,7 @@ const NO_STD: Check = Check {
 
 const FEATURES: Check = Check {
     name: "features",
-    about: "Each feature alone has its released paths (cargo check)",
+    about: "The libraries compile with each feature alone (cargo check)",
     subject: Subject::Project,
     needs: &[],
     prepare: nothing,

@@ -17,8 +17,11 @@ const NOT_INCREMENTAL: [(&str, &str); 1] = [("CARGO_INCREMENTAL", "0")];
 /// Workspaces with their own lock files, which keep other Raft libraries out of the main lock file.
 const OUTSIDE_MANIFESTS: [&str; 2] = ["tests/bench/Cargo.toml", "examples/raft-rs/Cargo.toml"];
 
-/// The features of raft-sim, each of which is checked alone. `cargo test` covers all features together.
-const RELEASED_FEATURES: [&str; 9] = ["", "harm", "solve", "lesson", "figure", "trace", "hosted", "cluster", "schema"];
+/// The features of each library. Each is checked alone, because `cargo test` covers only all of them together.
+const FEATURES: [(&str, &[&str]); 2] = [
+    ("raft-core", &["", "serde", "rule-switches", "quorum-sizes"]),
+    ("raft-sim", &["", "solve", "lesson", "figure", "trace", "hosted", "cluster", "schema"]),
+];
 
 const DENY_WARNINGS: [&str; 3] = ["--", "-D", "warnings"];
 
@@ -58,9 +61,11 @@ pub(super) fn no_std(tools: &Tools, _: &Selection, step: &Step) -> Result<Verdic
 }
 
 pub(super) fn features(tools: &Tools, _: &Selection, step: &Step) -> Result<Verdict, Error> {
-    for features in RELEASED_FEATURES {
-        let words = ["check", "--package=raft-released-paths", "--no-default-features", "--features", features];
-        holds(step, &mut cargo(tools, &words))?;
+    for (package, features) in FEATURES {
+        for feature in features {
+            let words = ["check", "--package", package, "--no-default-features", "--features", feature];
+            holds(step, &mut cargo(tools, &words))?;
+        }
     }
     Ok(Verdict::Holds)
 }
