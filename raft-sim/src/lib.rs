@@ -38,9 +38,6 @@
 //! ```
 #![forbid(unsafe_code)]
 
-mod deprecated;
-
-pub use deprecated::*;
 #[cfg(feature = "cluster")]
 pub use raft_sim_hosted::cluster;
 #[cfg(feature = "hosted")]

@@ -166,11 +166,6 @@ impl Recording {
         self.view().end().0 as f64
     }
 
-    /// @deprecated Use `simulated_until_us`.
-    pub fn lived_us(&self) -> f64 {
-        self.simulated_until_us()
-    }
-
     pub fn event_count(&self) -> u32 {
         self.view().event_count()
     }
@@ -193,11 +188,6 @@ impl Recording {
 
     pub fn state_without_logs(&self) -> Result<JsValue, JsValue> {
         tree_to_js(state::cluster(self.view(), self.recorder.linearizability(), false))
-    }
-
-    /// @deprecated Use `state_without_logs`.
-    pub fn standing(&self) -> Result<JsValue, JsValue> {
-        self.state_without_logs()
     }
 
     /// Like `Playground.server`, with two more fields. The bits of `unknown` mark values that the trace does not show.

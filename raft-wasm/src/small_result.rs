@@ -6,8 +6,8 @@
 //!
 //! Arguments go through `read.rs` instead, because serde-wasm-bindgen would ignore a misspelt field.
 //!
-//! The classes that run the user's own Raft code use neither converter. They return JSON strings, as in earlier
-//! releases. The user's code can put integers above 2^53 - 1 into their results, and both converters refuse those.
+//! The classes that run the user's own Raft code use neither converter. They return JSON strings, because the
+//! user's code can put integers above 2^53 - 1 into their results, and both converters refuse those.
 
 use serde::Serialize;
 use serde_wasm_bindgen::Serializer;

@@ -148,14 +148,12 @@ fn upward_imports(package: &str, layers: &[&str]) -> Vec<String> {
     for path in sources(&folder) {
         let relative = path.strip_prefix(&folder).unwrap().with_extension("");
         let module: Vec<_> = relative.iter().map(|part| part.to_str().unwrap()).filter(|part| *part != "mod").collect();
-        if matches!(module[..], ["lib" | "deprecated" | "internal"]) {
+        if matches!(module[..], ["lib" | "internal"]) {
             continue;
         }
         let own =
             layer_of(module[0]).unwrap_or_else(|| panic!("add `{}` to a layer of {package} in this test", module[0]));
-        // Ignore a module's re-export of its own deprecated names, which would count as an import from `deprecated`.
-        let source =
-            read_to_string(&path).unwrap().replace(&format!("pub use crate::deprecated::{}_names::*;", module[0]), "");
+        let source = read_to_string(&path).unwrap();
         for name in names_from_root(&source, module.len()) {
             if layer_of(name).or_else(|| layer_of_export(name)).is_none_or(|layer| layer < own) {
                 found.push(format!("{} imports `{name}`", path.display()));

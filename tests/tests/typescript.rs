@@ -157,17 +157,16 @@ const PUBLIC_FIELDS: &[(&str, &str)] = &[
     ("Scenario.options", "?Partial<WorldOptions>"),
     ("Scenario.inputs", "?"),
     ("Input.key", "?"),
-    // The TypeScript type of earlier releases accepts any string here.
+    // Plain strings, so that a list of names from a form or an address needs no cast.
     ("WorldOptions.rules_off", "readonly string[]"),
     ("ServerView.next_index", "Record<string, number> | null"),
     ("ServerView.match_index", "Record<string, number> | null"),
     ("ServerView.flow", "Record<string, 'probe' | 'replicate' | 'snapshot'> | null"),
     ("ServerView.store", "Record<string, string>"),
-    // Optional, because earlier releases lack this field. It is null in the views without logs.
-    ("MessageView.fields", "?Record<string, unknown> | null"),
+    // It is null in the views without logs.
+    ("MessageView.fields", "Record<string, unknown> | null"),
     ("CutView.by", "'hand' | 'wall'"),
-    // Optional, because earlier releases lack this field, so a `Violation` that user code builds may lack it too.
-    ("ViolationView.details", "?{ kind: string; [field: string]: string | number } | null"),
+    ("ViolationView.details", "{ kind: string; [field: string]: string | number } | null"),
 ];
 
 const SHARED_FIELDS: &[(&str, &str)] = &[

@@ -4,7 +4,6 @@
 #![forbid(unsafe_code)]
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
 
-mod deprecated;
 #[doc(hidden)]
 pub mod internal;
 pub mod recording;

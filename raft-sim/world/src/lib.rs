@@ -8,7 +8,6 @@
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
 
 mod checkers;
-mod deprecated;
 pub mod explore;
 pub mod format;
 mod history;

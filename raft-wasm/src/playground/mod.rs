@@ -1,6 +1,5 @@
 //! The class [`Playground`]. This file creates and drives a run, and the other files add methods by topic.
 
-mod deprecated;
 mod drawing;
 mod events;
 mod history;

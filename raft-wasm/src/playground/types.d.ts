@@ -624,7 +624,7 @@ export interface MessageState {
    * The message's fields, named as in the Raft paper, such as `prevLogIndex`. `entries` is a list of log entries.
    * A message from a recorded trace has only the fields that the trace contains.
    */
-  fields?: Record<string, unknown> | null;
+  fields: Record<string, unknown> | null;
 }
 
 /** A violated property (docs/checks.md) and the evidence. */
@@ -635,7 +635,7 @@ export interface Violation {
   /** A description in English. Its wording does not change between releases. */
   text: string;
   /** The violation as data, such as `{ kind: 'two_leaders', first: 1, second: 3, term: 2 }`. More kinds may be added. */
-  details?: { kind: string; [field: string]: string | number } | null;
+  details: { kind: string; [field: string]: string | number } | null;
   servers: number[];
   indexes: number[];
   terms: number[];

@@ -33,7 +33,6 @@ export declare class Playground {
   lease_until(server: number): number;
   linearizability(): data.Linearizability;
   links(): Uint32Array;
-  lived_us(): number;
   log_facts(server: number): data.LogFacts | null;
   mark(index: number): data.TimelineMark | null;
   message(by: 'message' | 'client' | 'event', number: number): data.MessageReading | null;
@@ -48,7 +47,6 @@ export declare class Playground {
   seek(time_us: number, events?: number | null): void;
   server(server: number): data.ServerState | null;
   simulated_until_us(): number;
-  standing(): data.ClusterState;
   state(): data.ClusterState;
   state_without_logs(): data.ClusterState;
   step(): number;

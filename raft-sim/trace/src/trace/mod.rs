@@ -58,7 +58,6 @@ mod unpack;
 mod verdicts;
 mod version_2;
 
-pub use crate::deprecated::trace_names::*;
 pub use clock::{Clock, ClockKind};
 pub use convert::Format;
 pub(crate) use departures::{Aside, WrongSteps};

@@ -47,7 +47,6 @@ mod state_hash;
 mod stepped_world;
 mod strategy;
 
-pub use crate::deprecated::explore_names::*;
 pub use crate::story::{Consequence, Contrast, EntryName, LateMessage, Opening, StoryStep, Undelivered, Variable};
 pub use action::{Action, Kind, MessageSignature};
 pub use config::{SearchConfig, Weights};

@@ -9,7 +9,7 @@ import { type Thorough, ExhaustiveWorker } from './exhaustive-worker';
 
 interface Glue {
   readonly Explorer: new (ask: SearchRequest) => Explorer;
-  /** The exhaustive search, by its released name in raft-wasm. */
+  /** The exhaustive search. */
   readonly Everything: new (bounds: Bounds) => Thorough;
   initSync(options: { module: WebAssembly.Module }): { readonly memory: { readonly buffer: ArrayBuffer } };
 }
