@@ -15,13 +15,13 @@ use tokio::sync::watch;
 use crate::identity::{Identity, Mismatch};
 use crate::wire::{self, Connection, Hello};
 
-/// The part of a handshake that follows the [`Hello`]. Version 0.1.0 neither sends nor reads it.
+/// The part of a handshake that follows the [`Hello`].
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(crate) struct Introduction {
     pub(crate) identity: Identity,
     members: Option<Members>,
-    /// Decides which cluster stops if a recovery has left two. Version 0.1.3 neither sends nor reads this field.
-    standing: Option<Standing>,
+    /// Decides which cluster stops if a recovery has left two.
+    pub(crate) standing: Option<Standing>,
 }
 
 /// The facts about a server that decide which cluster stops if a recovery has left two (`node/forks.rs`).
@@ -35,15 +35,13 @@ pub(crate) struct Standing {
 }
 
 impl Introduction {
-    pub(crate) fn of(identity: Identity) -> Self {
+    fn of(identity: Identity) -> Self {
         Self { identity, members: None, standing: None }
     }
 
-    /// The sender's [`Standing`]. Version 0.1.3 sends none and never stops for another cluster, so its standing is
-    /// assumed to be the strongest: `has_changes` and `has_had_leader`.
-    pub(crate) fn standing(&self) -> Option<Standing> {
-        let in_use = |members: Members| Standing { voters: members.ids, has_changes: true, has_had_leader: true };
-        self.standing.clone().or_else(|| self.members.clone().map(in_use))
+    /// The introduction of a caller that has no folder: a relay, or a search for a rival.
+    pub(crate) fn blank() -> Self {
+        Self::of(Identity::blank())
     }
 }
 
@@ -100,34 +98,32 @@ impl Handshakes {
     /// Connects to a server. Also returns the members that it announces.
     pub(crate) async fn dial(&self, to: ServerId, address: &str) -> Result<(Connection, Option<Members>), Error> {
         let (hello, own) = (Hello { to, ..self.own.clone() }, self.introduction.borrow().clone());
-        let (connection, theirs) = wire::introduce(address, &hello, Some(own)).await?;
+        let (connection, theirs) = wire::introduce(address, &hello, own).await?;
         Ok((connection, self.admit(to, theirs)?))
     }
 
     /// Answers an incoming connection.
     pub(crate) async fn accept(&self, stream: TcpStream) -> Result<(Hello, Connection, Option<Members>), Error> {
         let (hello, theirs, mut connection) = wire::read_hello(stream, &self.own.cluster, Some(self.own.from)).await?;
-        let has_identity = theirs.is_some();
         let admitted = self.admit(hello.from, theirs);
         let own = self.introduction.borrow().clone();
         match &admitted {
-            Ok(_) => connection.send_json(&has_identity.then_some(own)).await?,
+            Ok(_) => connection.send_json(&own).await?,
             // Send this server's identity, so that the peer can see whether its own folder causes the mismatch.
-            Err(error) if has_identity && error.is::<Mismatch>() => connection.send_json(&own).await?,
+            Err(error) if error.is::<Mismatch>() => connection.send_json(&own).await?,
             Err(error) => connection.send_json(&format!("{error:#}")).await?,
         }
         Ok((hello, connection, admitted?))
     }
 
-    fn admit(&self, peer: ServerId, theirs: Option<Introduction>) -> Result<Option<Members>, Error> {
+    fn admit(&self, peer: ServerId, theirs: Introduction) -> Result<Option<Members>, Error> {
         let before = self.identity();
-        let other = theirs.as_ref().map(|theirs| &theirs.identity);
-        let after = before.meet(self.own.from, peer, other).map_err(Error::msg)?;
+        let after = before.meet(self.own.from, peer, &theirs.identity).map_err(Error::msg)?;
         if after != before {
             // This blocks the thread, but only when a server is new or has moved.
             after.save(&self.dir)?;
             self.introduction.send_modify(|own| own.identity = after);
         }
-        Ok(theirs.and_then(|theirs| theirs.members))
+        Ok(theirs.members)
     }
 }

@@ -174,16 +174,9 @@ impl Identity {
         self.origin.as_ref().map(Origin::to_string)
     }
 
-    /// Compares this identity with a peer's, and returns both merged. `other` is `None` for a peer of version 0.1.0.
-    /// Both servers reach the same verdict.
-    pub(crate) fn meet(&self, own: ServerId, peer: ServerId, other: Option<&Self>) -> Result<Self, Mismatch> {
-        let origin = Some(Origin::Upgraded { founders: Vec::new(), voters: vec![own, peer] });
-        let unstated = Self::new(origin, BTreeMap::new());
-        let is_checked = other.is_some() || self.is_recovered();
-        let other = other.unwrap_or(&unstated);
-
+    /// Compares this identity with a peer's, and returns both merged. Both servers reach the same verdict.
+    pub(crate) fn meet(&self, own: ServerId, peer: ServerId, other: &Self) -> Result<Self, Mismatch> {
         if let (Some(ours), Some(theirs)) = (&self.origin, &other.origin)
-            && is_checked
             && !ours.fits(theirs)
         {
             let text = format!(

@@ -4,8 +4,7 @@
 //! second recovery. `node/forks.rs` decides which side stops.
 //!
 //! A search has two rounds of handshakes, so it delays a start by at most 10 s. It misses a cluster that is stopped or
-//! unreachable, has another `--cluster` id, or has no known id and address. A cluster of version 0.1.3 is found if a
-//! majority of its members answers, counting the learners.
+//! unreachable, has another `--cluster` id, or has no known id and address.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -100,7 +99,7 @@ impl Asker {
         if !own.is_split_by_recovery_from(&first.identity) {
             return None;
         }
-        let mut standing = first.standing()?;
+        let mut standing = first.standing?;
 
         let mut answers = JoinSet::new();
         for &voter in standing.voters.iter().filter(|&&voter| voter != peer) {
@@ -115,8 +114,8 @@ impl Asker {
         let mut silent: Vec<_> = standing.voters.iter().copied().filter(|&voter| voter != peer).collect();
         while 2 * silent.len() >= standing.voters.len() {
             if let Ok(Some((voter, answer))) = answers.join_next().await?
-                && first.identity.meet(peer, voter, Some(&answer.identity)).is_ok()
-                && let Some(theirs) = answer.standing().filter(|theirs| theirs.voters == standing.voters)
+                && first.identity.meet(peer, voter, &answer.identity).is_ok()
+                && let Some(theirs) = answer.standing.filter(|theirs| theirs.voters == standing.voters)
             {
                 silent.retain(|&id| id != voter);
                 standing.has_changes |= theirs.has_changes;
@@ -127,7 +126,7 @@ impl Asker {
         Some(Rival { peer, address, origin, is_recovered, standing })
     }
 
-    /// Gets a server's introduction by a handshake that changes nothing there. Version 0.1.3 answers it too.
+    /// Gets a server's introduction by a handshake that changes nothing there.
     async fn introduction_of(&self, to: ServerId, address: &str) -> Option<Introduction> {
         let hello = Hello {
             version: wire::VERSION,
@@ -138,7 +137,7 @@ impl Asker {
             http_address: String::new(),
         };
         let address = self.relay.as_deref().unwrap_or(address);
-        let (_, answer) = wire::introduce(address, &hello, Some(Introduction::of(Identity::blank()))).await.ok()?;
-        answer
+        let (_, answer) = wire::introduce(address, &hello, Introduction::blank()).await.ok()?;
+        Some(answer)
     }
 }

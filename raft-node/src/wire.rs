@@ -1,11 +1,9 @@
 //! The protocol between servers.
 //!
-//! A frame is a 32-bit big-endian length and that many bytes. The server that connects sends a [`Hello`], and gets
-//! `null` or the reason for a refusal. Both are JSON, so that every version can read them. Then the connection carries
-//! [`Envelope`]s one way, in postcard. Replies are messages too, and use the other server's connection.
-//!
-//! Servers after version 0.1.0 add the field `introduction` to the hello (`handshake.rs`). Such a hello is answered
-//! with the other server's introduction instead of `null`.
+//! A frame is a 32-bit big-endian length and that many bytes. The server that connects sends a [`Hello`] with its
+//! introduction (`handshake.rs`), and gets the other's introduction or the reason for a refusal. These are JSON, so that
+//! every version can read them. Then the connection carries [`Envelope`]s one way, in postcard. Replies are messages
+//! too, and use the other server's connection.
 
 use std::time::Duration;
 
@@ -28,6 +26,7 @@ pub const VERSION: u32 = 1;
 pub const FRAME_BYTES_MAX: usize = 2 << 20;
 /// The time limit for a handshake, and for a peer's machine to acknowledge data.
 const SILENCE_MAX: Duration = Duration::from_secs(5);
+const NO_IDENTITY: &str = "states no identity. Upgrade it; a relay must pass on the whole handshake";
 
 /// The first frame of a connection.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
@@ -50,8 +49,7 @@ pub struct Hello {
 struct Greeting {
     #[serde(flatten)]
     hello: Hello,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    introduction: Option<Introduction>,
+    introduction: Introduction,
 }
 
 /// A message on a connection.
@@ -77,39 +75,40 @@ impl std::fmt::Display for Refused {
 #[derive(Debug)]
 pub struct Connection(Framed<TcpStream, LengthDelimitedCodec>);
 
-/// Connects to a server and introduces this one.
+/// Connects a relay to a server. A relay has no folder, so it presents a blank identity.
 ///
 /// # Errors
 /// Fails if the server cannot be reached, or refuses the connection.
 pub async fn dial(address: &str, hello: &Hello) -> Result<Connection, Error> {
-    Ok(introduce(address, hello, None).await?.0)
+    Ok(introduce(address, hello, Introduction::blank()).await?.0)
 }
 
 /// Like [`dial`], with an exchange of introductions.
 pub(crate) async fn introduce(
     address: &str,
     hello: &Hello,
-    introduction: Option<Introduction>,
-) -> Result<(Connection, Option<Introduction>), Error> {
+    introduction: Introduction,
+) -> Result<(Connection, Introduction), Error> {
     let handshake = async {
         let mut connection = Connection::new(TcpStream::connect(address).await?)?;
         connection.send_json(&Greeting { hello: hello.clone(), introduction }).await?;
         let answer = connection.next_frame().await?.context("it closed the connection")?;
         match serde_json::from_slice(&answer).context("it is not a raft-node")? {
             Value::String(reason) => bail!(Refused(reason)),
+            Value::Null => bail!("it {NO_IDENTITY}"),
             answer => Ok((connection, serde_json::from_value(answer).context("it is not a raft-node")?)),
         }
     };
     timeout(SILENCE_MAX, handshake).await.context("it did not answer")?
 }
 
-/// Answers the handshake of an incoming connection. With `to`, the connection must be meant for that server.
+/// Answers a server's handshake at a relay. With `to`, the connection must be meant for that server.
 ///
 /// # Errors
 /// Fails if the other side is not a server of this cluster and version. That side gets the reason too.
 pub async fn accept(stream: TcpStream, cluster: &str, to: Option<ServerId>) -> Result<(Hello, Connection), Error> {
     let (hello, _, mut connection) = read_hello(stream, cluster, to).await?;
-    connection.send_json(&Value::Null).await?;
+    connection.send_json(&Introduction::blank()).await?;
     Ok((hello, connection))
 }
 
@@ -118,7 +117,7 @@ pub(crate) async fn read_hello(
     stream: TcpStream,
     cluster: &str,
     to: Option<ServerId>,
-) -> Result<(Hello, Option<Introduction>, Connection), Error> {
+) -> Result<(Hello, Introduction, Connection), Error> {
     let mut connection = Connection::new(stream)?;
     let frame = timeout(SILENCE_MAX, connection.next_frame()).await.context("it sent no handshake")??;
     match check_hello(&frame.context("it closed the connection before its handshake")?, cluster, to) {
@@ -135,13 +134,13 @@ fn check_hello(frame: &[u8], cluster: &str, to: Option<ServerId>) -> Result<Gree
     let fields: Value = serde_json::from_slice(frame).context(not_a_hello)?;
     let version = fields["version"].as_u64().context(not_a_hello)?;
     ensure!(version == u64::from(VERSION), "expected protocol version {VERSION}, found {version}");
-    let greeting: Greeting = serde_json::from_value(fields).context(not_a_hello)?;
-    let hello = &greeting.hello;
+    let hello = Hello::deserialize(&fields).context(not_a_hello)?;
     ensure!(hello.cluster == cluster, "expected the cluster id {cluster:?}, found {:?}", hello.cluster);
     if let Some(to) = to {
         ensure!(hello.to == to, "{} wants to reach {}, but this is the address of {to}", hello.from, hello.to);
     }
-    Ok(greeting)
+    ensure!(!fields["introduction"].is_null(), "{} {NO_IDENTITY}", hello.from);
+    serde_json::from_value(fields).context(not_a_hello)
 }
 
 impl Connection {

@@ -2,8 +2,9 @@
 
 use std::io::Write;
 use std::net::{TcpListener, TcpStream};
+use std::thread;
 
-use crate::support::{Cluster, assert_refuses};
+use crate::support::{Cluster, INTRODUCTION, assert_refuses, frame};
 
 #[test]
 fn invalid_flags_are_named() {
@@ -51,14 +52,12 @@ fn servers_of_different_clusters_both_report_it() {
 #[test]
 fn invalid_frames_end_only_their_connection() {
     let cluster = Cluster::started("frames", 1);
-    let frame = |text: &str| [&(text.len() as u32).to_be_bytes(), text.as_bytes()].concat();
-    let hello = |to| {
-        let fields = r#""version":1,"cluster":"default","from":2,"peer_address":"127.0.0.1:1","http_address":"""#;
-        frame(&format!(r#"{{{fields},"to":{to}}}"#))
-    };
+    let fields = r#""version":1,"cluster":"default","from":2,"peer_address":"127.0.0.1:1","http_address":"""#;
+    let hello = |to| frame(&format!(r#"{{{fields},"to":{to},"introduction":{INTRODUCTION}}}"#));
     for (bytes, error) in [
         (frame(r#"{"version":2}"#), "expected protocol version 1, found 2"),
         (hello(3), "S2 wants to reach S3, but this is the address of S1"),
+        (frame(&format!(r#"{{{fields},"to":1}}"#)), "S2 states no identity"),
         ([hello(1), frame("")].concat(), "a frame is not a Raft message"),
         ([hello(1), 3_000_000_u32.to_be_bytes().to_vec()].concat(), "a frame has 3000000 bytes; expected at most"),
         (b"GET / HTTP/1.1\r\n\r\n".to_vec(), "a frame has 1195725856 bytes"),
@@ -68,6 +67,19 @@ fn invalid_frames_end_only_their_connection() {
         cluster.wait_for_output(1, error);
     }
     cluster.put("x", "1");
+}
+
+#[test]
+fn a_peer_that_answers_without_an_identity_is_refused() {
+    let mut cluster = Cluster::prepare("no-identity", 2);
+    let peer = TcpListener::bind(cluster.peer_address(2)).unwrap();
+    thread::spawn(move || {
+        // Keep each connection open, so that only its answer can end it.
+        let answer = |mut stream: TcpStream| stream.write_all(&frame("null")).map(|()| stream);
+        peer.incoming().flatten().map(answer).collect::<Vec<_>>()
+    });
+    cluster.start(1);
+    cluster.wait_for_output(1, "it states no identity");
 }
 
 #[test]

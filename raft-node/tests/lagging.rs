@@ -7,7 +7,7 @@ use std::thread;
 
 use serde_json::Value;
 
-use crate::support::{Cluster, PATIENCE};
+use crate::support::{Cluster, INTRODUCTION, PATIENCE, frame};
 
 /// Larger than a snapshot chunk.
 const VALUE_BYTES: usize = 100 << 10;
@@ -26,8 +26,7 @@ fn silent_peer(address: &str) -> Receiver<u64> {
 }
 
 fn discard_frames(mut stream: TcpStream, lengths: &Sender<u64>) -> io::Result<()> {
-    // The answer that accepts a handshake.
-    stream.write_all(b"\0\0\0\x04null")?;
+    stream.write_all(&frame(INTRODUCTION))?;
     loop {
         let mut length = [0; 4];
         stream.read_exact(&mut length)?;

@@ -62,22 +62,6 @@ fn a_survivor_becomes_a_new_cluster_that_grows_and_refuses_its_former_peers() {
 }
 
 #[test]
-fn a_recovered_server_refuses_a_former_peer_of_version_0_1_0() {
-    let mut cluster = Cluster::started("recover-old-peer", 1);
-    cluster.put("x", "1");
-    cluster.kill(1);
-    prepare_folder(&cluster, 1, &["--recover"]);
-    cluster.start(1);
-    let hello = r#"{"version":1,"cluster":"default","from":2,"to":1,"peer_address":"127.0.0.1:1","http_address":""}"#;
-    let (mut stream, mut answer) = (TcpStream::connect(cluster.peer_address(1)).unwrap(), Vec::new());
-    stream.write_all(&[&(hello.len() as u32).to_be_bytes(), hello.as_bytes()].concat()).unwrap();
-    stream.shutdown(std::net::Shutdown::Write).unwrap();
-    stream.read_to_end(&mut answer).unwrap();
-    let reason: Option<String> = serde_json::from_slice(&answer[4..]).unwrap();
-    assert!(reason.unwrap().contains("that of S2 began under version 0.1.0"));
-}
-
-#[test]
 #[ignore = "slow"]
 fn a_followers_backup_has_every_acknowledged_write_and_the_sessions() {
     let (mut cluster, _) = settled("backup");

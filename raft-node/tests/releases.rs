@@ -1,5 +1,4 @@
-//! Checks that the logs, identities, backups, HTTP requests and peers of each release still work with this server. See
-//! tests/releases/README.md.
+//! Checks that the logs, identities and backups of each release open whole. See tests/releases/README.md.
 
 mod peers;
 
@@ -7,12 +6,11 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
-use std::thread;
 
 use serde::Deserialize;
 use serde_json::Value;
 
-use crate::support::{Answer, Cluster, wait_for};
+use crate::support::{Cluster, wait_for};
 use peers::{Frame, Peers};
 
 /// A recording of what a released server received and sent, in order.
@@ -46,13 +44,7 @@ struct Exchange {
     headers: BTreeMap<String, String>,
     #[serde(default)]
     body: String,
-    /// The number of times that the body is repeated.
-    times: Option<usize>,
-    /// The steps between the request and its answer.
-    #[serde(default)]
-    meanwhile: Vec<Step>,
     status: u16,
-    location: Option<String>,
     /// The expected body. Absent unless the status is 200, because error texts may be reworded.
     answer: Option<String>,
 }
@@ -80,23 +72,13 @@ impl Replay<'_> {
                 let status = self.cluster.status(self.server);
                 fields.as_object().unwrap().iter().all(|(name, value)| status.get(name) == Some(value)).then_some(())
             }),
-            Step::Http(exchange) => {
-                let Answer { status, location, body } = self.call(exchange);
-                assert_eq!((status, &location), (exchange.status, &exchange.location), "{}: {body}", exchange.request);
-                assert_eq!(exchange.answer.as_ref().unwrap_or(&body), &body, "{}", exchange.request);
+            Step::Http(Exchange { request, headers, body, status, answer }) => {
+                let headers: Vec<_> = headers.iter().map(|(name, value)| (name.as_str(), value.as_str())).collect();
+                let found = self.cluster.call(self.server, request, &headers, body);
+                assert_eq!(found.status, *status, "{request}: {}", found.body);
+                assert_eq!(answer.as_ref().unwrap_or(&found.body), &found.body, "{request}");
             }
         }
-    }
-
-    fn call(&mut self, exchange: &Exchange) -> Answer {
-        let (cluster, server) = (self.cluster, self.server);
-        let headers: Vec<_> = exchange.headers.iter().map(|(name, value)| (name.as_str(), value.as_str())).collect();
-        let body = exchange.body.repeat(exchange.times.unwrap_or(1));
-        thread::scope(|scope| {
-            let answer = scope.spawn(|| cluster.call(server, &exchange.request, &headers, &body));
-            exchange.meanwhile.iter().for_each(|step| self.step(step));
-            answer.join().unwrap()
-        })
     }
 }
 
@@ -129,21 +111,6 @@ fn replay(name: &str) {
 #[test]
 fn a_released_log_opens_with_its_values_sessions_and_members() {
     replay("log");
-}
-
-#[test]
-fn released_requests_get_the_same_answers() {
-    replay("http");
-}
-
-#[test]
-fn released_peers_elect_this_server() {
-    replay("election");
-}
-
-#[test]
-fn released_peers_lead_and_follow_this_server() {
-    replay("peers");
 }
 
 #[test]

@@ -24,7 +24,7 @@ fn identity(origin: Option<Origin>, folders: &[(u32, &str)]) -> Identity {
 }
 
 /// Lets S1, with identity `own`, meet S2.
-fn meet(own: &Identity, other: Option<&Identity>) -> Result<Identity, Mismatch> {
+fn meet(own: &Identity, other: &Identity) -> Result<Identity, Mismatch> {
     own.meet(ServerId(1), ServerId(2), other)
 }
 
@@ -61,7 +61,7 @@ fn origins_fit_in_both_directions_or_in_neither() {
 #[test]
 fn a_joining_server_takes_the_origin_and_the_folders_of_its_first_peer() {
     let leader = identity(Some(recovered("r")), &[(2, "b"), (3, "c")]);
-    let joined = meet(&identity(None, &[(1, "a")]), Some(&leader)).unwrap();
+    let joined = meet(&identity(None, &[(1, "a")]), &leader).unwrap();
     assert_eq!(joined, identity(Some(recovered("r")), &[(1, "a"), (2, "b"), (3, "c")]));
 }
 
@@ -74,21 +74,9 @@ fn a_disagreement_about_any_folder_is_a_mismatch() {
         ([(1, "x"), (2, "y")], "belong to different clusters", true),
         ([(2, "b"), (3, "x")], "know S3 by different folders", false),
     ] {
-        let mismatch = meet(&own, Some(&identity(None, &folders))).unwrap_err();
+        let mismatch = meet(&own, &identity(None, &folders)).unwrap_err();
         assert!(mismatch.text.contains(text) && mismatch.concerns_own_folder == concerns_own_folder, "{mismatch:?}");
     }
-}
-
-#[test]
-fn only_a_recovered_cluster_refuses_a_peer_without_an_identity() {
-    let founder = identity(Some(founded(&[1])), &[(1, "a")]);
-    assert_eq!(meet(&founder, None).unwrap(), founder);
-    let survivor = identity(Some(recovered("r")), &[(2, "a")]);
-    assert!(meet(&survivor, None).is_err());
-
-    // A server that has joined a peer without an identity has the old cluster's entries.
-    let joined = meet(&identity(None, &[(1, "a")]), None).unwrap();
-    assert!(meet(&joined, Some(&survivor)).is_err());
 }
 
 #[test]

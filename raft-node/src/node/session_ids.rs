@@ -1,8 +1,7 @@
 //! Keeps the session ids of a recovered cluster distinct from those of every other recovery of the same data.
 //!
 //! A session's id is the index of its entry, and two restores of one backup begin at the same index. So the recovered
-//! server skips a random number of indexes before its first session or new member. Until then, its indexes are the same
-//! as in version 0.1.3. The skip is an ordinary snapshot, so servers of every version can join afterwards.
+//! server skips a random number of indexes before its first session or new member. The skip is an ordinary snapshot.
 //!
 //! For two restores with a million entries each, the chance that they share any later index is 3 in 100 million.
 

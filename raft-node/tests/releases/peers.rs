@@ -19,8 +19,6 @@ pub(super) struct Frame {
     kind: String,
     /// The frame without its length, in hexadecimal.
     bytes: String,
-    /// The random suffix of `bytes`. The server chooses its own, which replaces this one in later frames.
-    random: Option<String>,
 }
 
 /// A message from the server in hexadecimal, with the handshake of its connection.
@@ -35,8 +33,6 @@ pub(super) struct Peers {
     arriving: Receiver<Heard>,
     /// The messages received from the server that no call of `expect` has matched yet.
     unclaimed: Vec<Heard>,
-    /// Pairs of a recorded random suffix and the suffix that the server chose instead.
-    replacements: Vec<(String, String)>,
 }
 
 impl Peers {
@@ -51,9 +47,9 @@ impl Peers {
                 thread::spawn(move || listen(stream, &recorded, &sender));
             }
         });
-        let (connections, unclaimed, replacements) = Default::default();
+        let (connections, unclaimed) = Default::default();
         let server_address = server_address.to_owned();
-        Self { server, server_address, relay_address, handshakes, connections, arriving, unclaimed, replacements }
+        Self { server, server_address, relay_address, handshakes, connections, arriving, unclaimed }
     }
 
     pub(super) fn relay_address(&self) -> String {
@@ -70,19 +66,15 @@ impl Peers {
             check_introduction(&answer, &introduction_in(&self.handshakes[&self.server]));
             stream
         });
-        let text = self.replacements.iter().fold(frame.bytes.clone(), |text, (old, new)| text.replace(old, new));
-        write_frame(stream, &from_hex(&text)).unwrap();
+        write_frame(stream, &from_hex(&frame.bytes)).unwrap();
     }
 
     /// Waits until the server sends this message. Other messages may arrive first.
     pub(super) fn expect(&mut self, frame: &Frame) {
         let message = message_in(&from_hex(&frame.bytes));
-        let fixed = message.strip_suffix(frame.random.as_deref().unwrap_or_default()).unwrap();
-        let matches =
-            |(_, found): &Heard| if frame.random.is_some() { found.starts_with(fixed) } else { found == fixed };
         let deadline = Instant::now() + PATIENCE;
-        let (handshake, found) = loop {
-            if let Some(position) = self.unclaimed.iter().position(matches) {
+        let (handshake, _) = loop {
+            if let Some(position) = self.unclaimed.iter().position(|(_, found)| *found == message) {
                 break self.unclaimed.remove(position);
             }
             let Ok(heard) = self.arriving.recv_timeout(deadline.saturating_duration_since(Instant::now())) else {
@@ -90,11 +82,10 @@ impl Peers {
             };
             self.unclaimed.push(heard);
         };
-        self.replacements.extend(frame.random.clone().map(|recorded| (recorded, found[fixed.len()..].to_owned())));
         self.check_handshake(&handshake, frame.peer);
     }
 
-    /// Checks that the handshake has every recorded field, because a released server requires them all.
+    /// Checks that the handshake has every recorded field.
     fn check_handshake(&self, found: &Value, peer: u32) {
         let recorded: BTreeMap<String, Value> = serde_json::from_str(&self.handshakes[&self.server]).unwrap();
         for (name, value) in recorded {
@@ -108,7 +99,7 @@ impl Peers {
     }
 }
 
-/// A server accepts a connection by answering with its own introduction. That is `null` in version 0.1.0.
+/// A server accepts a connection by answering with its own introduction.
 fn introduction_in(handshake: &str) -> Value {
     serde_json::from_str::<Value>(handshake).unwrap()["introduction"].take()
 }
@@ -116,16 +107,8 @@ fn introduction_in(handshake: &str) -> Value {
 /// Compares a handshake's introduction with the recorded one. Ignores addresses, which differ between runs, and
 /// members, which a server announces only after their commit.
 fn check_introduction(found: &Value, recorded: &Value) {
-    assert_eq!(found.is_null(), recorded.is_null(), "expected {recorded}, found {found}");
     for name in ["raft_identity", "origin", "folders", "recovery"] {
         assert_eq!(found["identity"][name], recorded["identity"][name], "{name} of {found}");
-    }
-    // Version 0.1.3 omits `standing`. Whether a server has had a leader depends on the moment of the connection.
-    if let Some(standing) = recorded.get("standing") {
-        for name in ["voters", "has_changes"] {
-            assert_eq!(found["standing"][name], standing[name], "{name} of {found}");
-        }
-        assert!(found["standing"]["has_had_leader"].is_boolean(), "has_had_leader of {found}");
     }
 }
 

@@ -13,6 +13,8 @@ use serde_json::Value;
 pub(crate) const PATIENCE: Duration = Duration::from_secs(60);
 /// The flag for a server that starts no election during a test.
 pub(crate) const NO_ELECTIONS: (&str, &str) = ("--election-timeout-ms", "600000");
+/// The introduction in a handshake of a test that plays a peer. It fits every cluster.
+pub(crate) const INTRODUCTION: &str = r#"{"identity":{"raft_identity":1,"origin":null,"folders":{}}}"#;
 
 #[derive(Debug)]
 pub(crate) struct Answer {
@@ -249,6 +251,11 @@ impl Drop for Cluster {
             let _ = child.kill().and_then(|()| child.wait());
         }
     }
+}
+
+/// A frame of the protocol between servers.
+pub(crate) fn frame(text: &str) -> Vec<u8> {
+    [&(text.len() as u32).to_be_bytes(), text.as_bytes()].concat()
 }
 
 /// A free port below the ephemeral range, so that it is still free when its server restarts.
