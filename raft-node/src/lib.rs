@@ -29,6 +29,7 @@
 //!
 //! The log uses plain files. Raft needs only an append with one sync, and an error with an offset. A database would put
 //! its own log or tree beneath Raft's log, and hide the step that a reader of this example has to see.
+#![doc(hidden)]
 #![forbid(unsafe_code)]
 
 mod backup;

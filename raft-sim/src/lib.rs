@@ -36,31 +36,71 @@
 //! assert_eq!(again.fingerprint(), world.fingerprint());
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
+//!
+//! # Stability
+//!
+//! Semantic versioning covers the items that this documentation shows. The others serve the command `raft-sim` and the
+//! page, and may change in any release.
 #![forbid(unsafe_code)]
 
+pub use raft_sim_world::{
+    Advanced, Conclusion, EventKind, History, HistoryError, Initial, Input, InputError, Moment, Node, Property, Record,
+    Scenario, ScenarioError, Store, TimedInput, Violation, ViolationKind, World, WorldOptions,
+};
+
+/// Runs with random faults, as in `raft-sim soak`.
+///
+/// A [`Plan`](soak::Plan) generates a run from a seed. After its faults, the cluster must make progress.
+pub mod soak {
+    pub use raft_sim_world::soak::profiles::{Plan, Planned, SoakResult};
+    #[doc(hidden)]
+    pub use raft_sim_world::soak::*;
+}
+
+/// Checks the traces of any Raft implementation. `docs/trace.md` in the repository specifies their format.
+///
+/// [`read`](trace::read) checks a trace with the checkers of a [`World`], and [`World::traced`] writes one.
+#[cfg(feature = "trace")]
+pub mod trace {
+    #[doc(hidden)]
+    pub use raft_sim_trace::trace::*;
+    pub use raft_sim_trace::trace::{Evidence, Limits, OnError, TraceError, TraceReport, Verdict, read};
+}
+
+// The remaining items serve the command and the page.
 #[cfg(feature = "cluster")]
+#[doc(hidden)]
 pub use raft_sim_hosted::cluster;
 #[cfg(feature = "hosted")]
+#[doc(hidden)]
 pub use raft_sim_hosted::hosted;
 #[cfg(feature = "figure")]
+#[doc(hidden)]
 pub use raft_sim_teaching::figure;
 #[cfg(feature = "lesson")]
+#[doc(hidden)]
 pub use raft_sim_teaching::lesson;
 #[cfg(feature = "solve")]
+#[doc(hidden)]
 pub use raft_sim_teaching::solve;
 #[cfg(feature = "trace")]
-pub use raft_sim_trace::{recording, trace};
+#[doc(hidden)]
+pub use raft_sim_trace::recording;
 // Listed by name, because a glob import would also export the module `internal`.
+#[doc(hidden)]
 pub use raft_sim_world::{
-    ANSWER_WITHIN_US, Advanced, Aspect, BACKLOG_MAX, Bookmark, BranchView, ClientLoop, ClientOperation, Clock,
-    Conclusion, Crossing, Difference, Disk, EventKind, Examined, ExcessTraffic, Expectation, ExpectationResult,
-    ExpectationStatus, Fate, Fingerprint, Flap, HELD_TIMER_US_MIN, Harm, HarmKind, History, HistoryError,
-    IN_FLIGHT_MAX, InFlight, Initial, InitialEntry, InitialKind, InitialMembers, InitialMessage, InitialRole,
-    InitialRun, InitialServer, InitialSnapshot, Input, InputError, InvalidInput, Linearizability, Link, Loss, Mark,
-    MessageInfo, Moment, Need, Node, Operation, OperationKind, Page, Position, Progress, Property, QuietPeriod,
-    READ_MARK, RECORDS_KEPT, ReadError, ReadsBy, Reason, Record, RefusedInput, RequestMessage, RequestStatus, Retry,
-    SEEN_AFTER_END_US, Scenario, ScenarioError, ScenarioFile, ServerDifference, Severity, SortedMap, Stage, Stall,
-    Stops, Store, Subject, TimedInput, TimelineMark, UnansweredRequests, UserRequest, VALUE_BYTES_MAX, VALUE_CHARS_MAX,
-    Violation, ViolationKind, WAITING_MAX, WHOLE_WAY, Wall, Wanted, World, WorldOptions, crossing, scenes,
+    ANSWER_WITHIN_US, Aspect, BACKLOG_MAX, Bookmark, BranchView, ClientLoop, ClientOperation, Clock, Crossing,
+    Difference, Disk, Examined, ExcessTraffic, Expectation, ExpectationResult, ExpectationStatus, Fate, Fingerprint,
+    Flap, HELD_TIMER_US_MIN, Harm, HarmKind, IN_FLIGHT_MAX, InFlight, InitialEntry, InitialKind, InitialMembers,
+    InitialMessage, InitialRole, InitialRun, InitialServer, InitialSnapshot, InvalidInput, Linearizability, Link, Loss,
+    Mark, MessageInfo, Need, Operation, OperationKind, Page, Position, Progress, QuietPeriod, READ_MARK, RECORDS_KEPT,
+    ReadError, ReadsBy, Reason, RefusedInput, RequestMessage, RequestStatus, Retry, SEEN_AFTER_END_US, ScenarioFile,
+    ServerDifference, Severity, SortedMap, Stage, Stall, Stops, Subject, TimelineMark, UnansweredRequests, UserRequest,
+    VALUE_BYTES_MAX, VALUE_CHARS_MAX, WAITING_MAX, WHOLE_WAY, Wall, Wanted, crossing, scenes,
 };
-pub use raft_sim_world::{explore, format, partition, progress, reading, soak};
+#[doc(hidden)]
+pub use raft_sim_world::{explore, format, partition, progress, reading};
+
+#[cfg(doctest)]
+#[doc = include_str!("../README.md")]
+struct Readme;
