@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { existsSync, readdirSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { posix } from 'node:path';
 import { test } from 'node:test';
 import markdownIt from 'markdown-it';
@@ -20,9 +20,6 @@ async function allPlaces(): Promise<string[]> {
   const chapters = await allChapters();
   return chapters.flatMap(({ address, sections }) => [address, ...sections.map(({ id }) => `${address}#${id}`)]);
 }
-
-const allMoves = async (): Promise<{ from: string; anchor?: string; to: string }[]> =>
-  (await import(inManual('moved'))).MOVES;
 
 test('the written words of docs/ are within their limit', () => {
   const texts = PAGES.filter((path) => path !== GENERATED_PAGE).map((path) => read(`docs/${path}`));
@@ -45,34 +42,6 @@ test('the manual lists every page of docs/', () => {
   const summary = read('docs/SUMMARY.md');
   const missing = PAGES.filter((path) => path !== 'SUMMARY.md' && !summary.includes(`(${path})`));
   assert.deepEqual(missing, [], `Add a line to docs/SUMMARY.md for: ${missing.join(', ')}`);
-});
-
-test('each released page and section exists or redirects', async () => {
-  const [places, moves] = [await allPlaces(), await allMoves()];
-  const moveOf = (page: string, anchor?: string) => moves.find((it) => it.from === page && it.anchor === anchor);
-  const lost: string[] = [];
-  const paths = readdirSync('../tests/releases').map((release) => `tests/releases/${release}/manual.txt`);
-  const lines = paths.filter((path) => existsSync(`../${path}`)).flatMap((path) => read(path).trim().split('\n'));
-  assert.notEqual(lines.length, 0, 'no release has manual.txt');
-  for (const line of lines) {
-    const [page = '', ...anchors] = line.split(' ');
-    // The redirect of a page also serves those of its sections that have none.
-    if (moveOf(page)) continue;
-    const unmoved = anchors.filter((anchor) => !moveOf(page, anchor)).map((anchor) => `${page}#${anchor}`);
-    lost.push(...[page, ...unmoved].filter((address) => !places.includes(address)));
-  }
-  assert.deepEqual(lost, [], `Add a line to web/site/manual/moved.tsv for: ${lost.join(', ')}`);
-});
-
-test('each moved address is free, and leads to a chapter or a section', async () => {
-  const [places, moves] = [await allPlaces(), await allMoves()];
-  const movedPages = moves.filter(({ anchor }) => !anchor).map(({ from }) => from);
-  const wrong = moves.filter(({ from, anchor, to }) => {
-    const isFree = !places.includes(anchor ? `${from}#${anchor}` : from);
-    const hasPage = places.includes(from) || movedPages.includes(from);
-    return !(isFree && hasPage && places.includes(to));
-  });
-  assert.deepEqual(wrong, []);
 });
 
 test('each link to a section of the manual finds it', async () => {

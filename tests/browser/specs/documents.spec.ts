@@ -121,16 +121,8 @@ test('on a phone the manual fits, lists its chapters, copies code and passes axe
   expect(await axeViolationsInBothSchemes(page)).toEqual([]);
 });
 
-test('an old address of the manual leads to its section, and a block runs below its text', FRESH, async ({ page }) => {
-  await page.goto('manual/docs/solve.html?lang=en#evidence', { waitUntil: 'commit' });
-  await expect(page).toHaveURL(/\/measurements\.html\?lang=en#the-solver$/);
-  await page.goto('manual/docs/rules-explored.html#method', { waitUntil: 'commit' });
-  await expect(page).toHaveURL(/\/measurements\.html#finding-disabled-rules$/);
-  await page.goto('manual/docs/embed/methods.html#events', { waitUntil: 'commit' });
-  await expect(page).toHaveURL(/\/element\.html#events$/);
-  await page.goto('manual/docs/figures-publishing.html#command', { waitUntil: 'commit' });
-  await expect(page).toHaveURL(/\/notes\.html#command$/);
-  await expect(page.locator('#command')).toBeVisible();
+test('a block of the manual runs below its text', FRESH, async ({ page }) => {
+  await page.goto('manual/docs/notes.html');
   const figure = page.locator('.example:has-text("caption: One write.") + raft-figure');
   await figure.scrollIntoViewIfNeeded();
   await expect(figure.getByRole('img', { name: /S1 leads/ })).toBeVisible();

@@ -36,7 +36,7 @@ const parserWithoutHtml = markdownIt();
 const { expand } = await importInNode(new URL('./generated/expand.ts', import.meta.url));
 
 /** A chapter keeps its path in the repository. @param {string} source It may have an anchor. @returns {string} */
-export const addressOf = (source) => `manual/${source.replace(/\.md(?=#|$)/, '.html')}`;
+const addressOf = (source) => `manual/${source.replace(/\.md$/, '.html')}`;
 
 /** @param {string} file @returns {string} */
 const read = (file) => readFileSync(join(repository, file), 'utf8').replaceAll('\r\n', '\n');

@@ -7,7 +7,6 @@ import { repository } from '../../bundling/settings.mjs';
 import { documentPage } from '../documents.mjs';
 import { CONTRIBUTORS_PART, manualChapters } from './chapters.mjs';
 import { CONTENTS_ADDRESS, linkBetween, rewriteLinks } from './links.mjs';
-import { MOVES } from './moved.mjs';
 import { blocksOf, chapterText, escapeHtml } from './text.mjs';
 
 /** @typedef {import('./chapters.mjs').Chapter} Chapter */
@@ -49,12 +48,6 @@ function manualPage(address, title, body) {
   });
 }
 
-/** The manual's script follows the link that has the reader's anchor. @param {string} address @returns {string} */
-function movedSections(address) {
-  const moves = MOVES.filter(({ from, anchor }) => from === address && anchor);
-  return moves.map(({ anchor, to }) => `<a hidden data-moved="#${anchor}" href="${linkBetween(address, to)}"></a>`).join('');
-}
-
 /** @param {Chapter} chapter @param {Chapter[]} chapters @param {Render} [render] @returns {string} */
 function chapterPage(chapter, chapters, render) {
   const { address, title } = chapter;
@@ -66,7 +59,7 @@ function chapterPage(chapter, chapters, render) {
   const notices = at === 0 ? `<p><a href="${linkBetween(address, NOTICES_FILE)}">Third-party notices</a></p>` : '';
   // The long list comes last, so that the keyboard reaches the text first.
   const body = `<main>
-${chapterText(chapter, render)}${notices}${movedSections(address)}
+${chapterText(chapter, render)}${notices}
 <div class="turn">${turn(chapters[at - 1], 'prev', 'Previous')}${turn(chapters[at + 1], 'next', 'Next')}</div>
 </main>
 <nav aria-label="Manual">
@@ -74,12 +67,6 @@ ${chapterText(chapter, render)}${notices}${movedSections(address)}
 <div id="chapters" popover>${chapterList(chapters, address)}</div>
 </nav>`;
   return manualPage(address, title, body);
-}
-
-/** The manual's script follows the first link that fits, so the sections come first. @param {string} from @param {string} to @returns {string} */
-function movedPage(from, to) {
-  const link = `<a data-moved href="${linkBetween(from, to)}">its new address</a>`;
-  return manualPage(from, 'Moved', `<main><h1>This page has moved</h1>${movedSections(from)}<p>Open ${link}.</p></main>`);
 }
 
 /** A folder outside a site has no figures. @param {string} site @returns {Promise<Render | undefined>} */
@@ -113,7 +100,6 @@ export async function buildManual(folder) {
   mistakes.push(...chapters.flatMap((chapter) => chapter.mistakes));
   const render = await renderOf(dirname(folder));
   if (render) mistakes.push(...chapters.flatMap((chapter) => wrongBlocks(chapter, render)));
-  for (const { from, to } of MOVES.filter(({ anchor }) => !anchor)) write(from, movedPage(from, to));
   for (const chapter of chapters) {
     const page = chapterPage(chapter, chapters, render);
     write(chapter.address, page);

@@ -50,18 +50,6 @@ function revealCurrentChapter(): void {
   });
 }
 
-/** `data-moved` is the anchor of a section that has moved, or empty if the whole page has. */
-function followMove(): void {
-  const links = [...document.querySelectorAll<HTMLAnchorElement>('a[data-moved]')];
-  const link = links.find(({ dataset }) => !dataset['moved'] || dataset['moved'] === location.hash);
-  if (!link) return;
-  link.search = location.search;
-  link.hash ||= location.hash;
-  location.replace(link.href);
-}
-
-followMove();
-
 const language = readerLanguage();
 startDocument({ language });
 followKeys(language);
