@@ -7,9 +7,6 @@ import { beforeEach, test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import { ORIGIN, Origin, type ServiceWorker } from './worker-origin';
 
-/** The workers of earlier versions name their caches with it, and delete all but two caches that have it. */
-const SHARED_PREFIX = 'raft-playground ';
-
 let origin: Origin;
 beforeEach(() => void (origin = new Origin()));
 
@@ -41,12 +38,6 @@ function readOffline(worker: ServiceWorker, name = ''): Promise<string> {
   return worker.read(name);
 }
 
-/** Adds files to the cache that an earlier version's worker has for a build. */
-function addToSharedCache(build: number, folder: string, names = files(build)): void {
-  const name = SHARED_PREFIX + build;
-  for (const file of names) origin.store(name, ORIGIN + folder + file);
-}
-
 function cachedBuilds(folder: string): number[] {
   const isCached = (url: string): boolean => [...origin.stored.values()].some((urls) => urls.has(url));
   return [1, 2, 3, 4].filter((build) => isCached(ORIGIN + folder + chunk(build)));
@@ -67,30 +58,12 @@ for (const [updated, other] of [
     assert.equal(await readOffline(otherWorker), 'build 1');
     assert.deepEqual([cachedBuilds(updated), cachedBuilds(other)], [[3, 4], [1]]);
   });
-
-  test(`updates in ${updated} remove its files from earlier versions’ caches, and keep those of ${other}`, async () => {
-    addToSharedCache(1, other);
-    addToSharedCache(1, updated);
-    addToSharedCache(2, updated);
-    await install(updated, 3);
-    assert.deepEqual([cachedBuilds(updated), cachedBuilds(other)], [[2, 3], [1]]);
-    await install(updated, 4);
-    assert.deepEqual([cachedBuilds(updated), cachedBuilds(other)], [[3, 4], [1]]);
-    assert.equal(origin.stored.has(SHARED_PREFIX + 2), false);
-  });
 }
 
-test('an earlier version’s cache is deleted with the files that it took from a folder below', async () => {
-  addToSharedCache(1, '/a/');
-  addToSharedCache(1, '/a/v1/', [chunk(1)]);
-  for (const build of [2, 3]) await install('/a/', build);
-  assert.equal(origin.stored.has(SHARED_PREFIX + 1), false);
-});
-
-test('an earlier version’s worker in another folder cannot delete the cache', async () => {
-  const worker = await install('/a/', 1);
-  for (const name of origin.stored.keys()) if (name.startsWith(SHARED_PREFIX)) origin.stored.delete(name);
-  assert.equal(await readOffline(worker), 'build 1');
+test('a cache of version 0.1.0 is deleted', async () => {
+  origin.store('raft-playground 1', `${ORIGIN}/a/index.html`);
+  await install('/a/', 2);
+  assert.equal(origin.stored.has('raft-playground 1'), false);
 });
 
 test('the caches of other programs are left alone', async () => {
@@ -195,24 +168,6 @@ test('an update that cannot be cached leaves the earlier cache whole, and none o
   assert.equal(origin.stored.size, 1);
   assert.equal(await readOffline(worker), 'build 1');
 });
-
-for (const [release, lessonOpened] of [
-  ['3b037032', 'lessons'],
-  ['70d2bd22', addresses('open-DNOHPWTG.js')],
-] as const) {
-  test(`the lessons and chapters that the worker of ${release} has cached stay offline, and its tabs go on`, async () => {
-    origin.host = `build ${release}`;
-    const script = readFileSync(`../tests/releases/${release}/service-worker.js`, 'utf8');
-    const released = await origin.install('/a/', script);
-    const messages = [lessonOpened, addresses(CHAPTER)];
-    for (const message of messages) await released.post(message);
-    const worker = await install('/a/', 1);
-    for (const name of ['', ...lessonFiles(1), CHAPTER]) assert.equal(await readOffline(worker, name), 'build 1', name);
-    for (const message of messages) await worker.post(message);
-    const [lessons = ''] = /shipped-en-\w+\.js/.exec(script) ?? [];
-    assert.deepEqual([await worker.read(lessons), await worker.read(CHAPTER)], [`build ${release}`, 'build 1']);
-  });
-}
 
 test('under Save-Data only the reported files are cached, and the ordinary worker completes their parts', async () => {
   const [opened = '', unopened = ''] = lessonFiles(1);

@@ -4,9 +4,7 @@ import { BUILD, CACHE, copyOf, GO_MANIFEST, isFixed, nameOf, PREFIX, SAVES_DATA,
 
 /** An empty entry that lists a part as used. Unlike its files, a part has the same name in the next build. */
 const markOf = (part: string): string => `${SITE}offline-part/${part}`;
-/** The caches of earlier releases have no marks, not even this one. They may have held these parts. */
 const FIRST_VISIT = 'first-visit';
-const UNMARKED_PARTS = ['lessons', 'course'];
 
 async function download(url: string, name: string): Promise<Response> {
   // The browser's HTTP cache can hold another build's file under a name without a hash.
@@ -45,11 +43,8 @@ export async function keepReported(urls: readonly string[]): Promise<void> {
 
 /** Caches this build's version of what an earlier build's cache holds. */
 async function takeOver(cache: Cache, earlier: Cache): Promise<void> {
-  const hasMarks = await earlier.match(markOf(FIRST_VISIT));
-  for (const [part, { files }] of Object.entries(BUILD.parts)) {
-    const wasUsed = hasMarks ? await earlier.match(markOf(part)) : UNMARKED_PARTS.includes(part);
-    if (wasUsed) await keepPart(cache, part, files);
-  }
+  for (const [part, { files }] of Object.entries(BUILD.parts))
+    if (await earlier.match(markOf(part))) await keepPart(cache, part, files);
   // A chapter of the manual is cached without its extension, so only its response has the whole address.
   const unhashed = (await earlier.keys()).filter(({ url }) => !isFixed(url));
   await keepReported(await Promise.all(unhashed.map(async (key) => (await earlier.match(key))?.url ?? '')));

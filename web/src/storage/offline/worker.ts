@@ -10,7 +10,6 @@ import { CACHE, isFixed, nameOf, PREFIX } from './site-files';
 
 /** Of a service worker's own scope, what is used here: the page's types know another one. */
 interface Scope {
-  readonly registration: { readonly scope: string };
   addEventListener(type: 'install' | 'activate', listener: (event: { waitUntil(done: Promise<unknown>): void }) => void): void;
   addEventListener(type: 'fetch', listener: (event: FileRequest & { respondWith(answer: Promise<Response>): void }) => void): void;
   addEventListener(type: 'message', listener: (event: { readonly data: unknown; waitUntil(done: Promise<unknown>): void }) => void): void;
@@ -19,35 +18,20 @@ interface Scope {
 }
 const scope = globalThis as unknown as Scope;
 
-/** Earlier releases use this prefix for all copies of the site on an origin, and their workers delete caches by it. */
-const SHARED_PREFIX = 'raft-playground ';
+/** The caches of version 0.1.0 have this prefix. They are only deleted. */
+const OBSOLETE_PREFIX = 'raft-playground ';
 /** A page that is open may still ask for late parts of the set before. */
 const SETS_KEPT = 2;
 /** Reports that arrive during the installation wait for it. */
 let filled = Promise.resolve();
 
-/** A file in a folder below belongs to another copy. */
-const isOwnFile = ({ url }: Request): boolean => new URL('.', url).href === scope.registration.scope;
-
-async function hasOwnFiles(name: string): Promise<boolean> {
-  if (!name.startsWith(SHARED_PREFIX)) return name.startsWith(PREFIX);
-  return (await (await caches.open(name)).keys()).some(isOwnFile);
-}
-
-/** With the shared prefix, copies of the same build have one cache. It stays while it has another copy's page. */
-async function removeOwnFiles(name: string): Promise<void> {
-  const cache = await caches.open(name);
-  const files = await cache.keys();
-  const isShared = files.some((file) => !isOwnFile(file) && file.url.endsWith('/index.html'));
-  if (isShared) await Promise.all(files.filter(isOwnFile).map((file) => cache.delete(file)));
-  else await caches.delete(name);
-}
-
 async function clear(): Promise<void> {
-  const sets: string[] = [];
-  for (const name of await caches.keys()) if (name !== CACHE && (await hasOwnFiles(name))) sets.push(name);
   // In the order in which they were made.
-  await Promise.all(sets.slice(0, sets.length - (SETS_KEPT - 1)).map(removeOwnFiles));
+  const names = await caches.keys();
+  const earlier = names.filter((name) => name.startsWith(PREFIX) && name !== CACHE);
+  const obsolete = names.filter((name) => name.startsWith(OBSOLETE_PREFIX));
+  const unused = [...obsolete, ...earlier.slice(0, earlier.length - (SETS_KEPT - 1))];
+  await Promise.all(unused.map((name) => caches.delete(name)));
 }
 
 scope.addEventListener('install', (event) => event.waitUntil((filled = fillCache()).then(() => scope.skipWaiting())));
@@ -55,7 +39,6 @@ scope.addEventListener('install', (event) => event.waitUntil((filled = fillCache
 scope.addEventListener('activate', (event) => event.waitUntil(clear().then(() => scope.clients.claim())));
 scope.addEventListener('message', (event) => {
   const { data } = event;
-  // A tab of an earlier release also posts a word.
   if (Array.isArray(data)) event.waitUntil(filled.then(() => keepReported(data)).catch(() => undefined));
 });
 scope.addEventListener('fetch', (event) => {
