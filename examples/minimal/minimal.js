@@ -15,7 +15,7 @@ const healButton = document.querySelector('#heal');
 
 // 1. Start five servers. The same seed and inputs always give the same run.
 await init();
-const cluster = new Playground({ version: 4, servers: 5, seed: 1 });
+const cluster = new Playground({ servers: 5, seed: 1 });
 const leaders = () => cluster.state_without_logs().servers.filter(({ role }) => role === 'leader');
 
 // 2. Turn the user's actions into inputs. A wall blocks all messages that would cross it.

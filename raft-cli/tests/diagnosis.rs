@@ -210,6 +210,8 @@ fn an_endless_snapshot_loop_is_reported_and_a_single_snapshot_is_not() {
     let with_chunks_of = |bytes: u32, every: u32| {
         let mut scenario: Value =
             serde_json::from_str(&scenario(3, &[(100, to("crash", 3)), (1_500, to("restart", 3))])).unwrap();
+        // The current Raft keeps the entries after a snapshot, so only stored runs have such a loop.
+        scenario["version"] = json!(1);
         scenario["options"] =
             json!({"clients": 3, "client_pause_us": 1_000, "snapshot_every": every, "snapshot_chunk_bytes": bytes});
         run(&scenario.to_string())

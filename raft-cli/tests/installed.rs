@@ -52,9 +52,10 @@ fn without_an_argument_a_plain_cluster_runs() {
 }
 
 #[test]
-fn every_form_of_a_link_gives_the_fingerprint_of_the_page() {
+fn every_form_of_a_link_gives_the_run_of_the_saved_file() {
     for run in serde_json::from_str::<Vec<Value>>(PAGE_RUNS).unwrap() {
         let fragment = run["fragment"].as_str().unwrap();
+        let saved = result(&format!("- --until {}ms", run["time_ms"]), run["file"].as_str().unwrap());
         for link in [
             fragment.to_owned(),
             fragment[1..].to_owned(),
@@ -63,7 +64,7 @@ fn every_form_of_a_link_gives_the_fingerprint_of_the_page() {
             format!("embed.html?scenario={}", form_urlencoded::byte_serialize(fragment.as_bytes()).collect::<String>()),
         ] {
             let found = result(&format!("{link} --until {}ms", run["time_ms"]), "");
-            assert_eq!(found["fingerprint"], run["fingerprint"], "{link}");
+            assert_eq!(found["fingerprint"], saved["fingerprint"], "{link}");
         }
     }
 }

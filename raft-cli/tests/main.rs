@@ -23,6 +23,7 @@ mod output;
 mod output_files;
 mod programs;
 mod reference;
+mod released_runs;
 mod releases;
 mod risk;
 mod saved_files;

@@ -121,7 +121,7 @@ fn a_skipped_output_reports_that_the_old_file_is_unchanged() {
 fn a_dash_is_the_standard_output() {
     let folder = Folder::new("dash");
     assert!(folder.run(0, &format!("{TRACE} -")).out.starts_with(TRACE_START));
-    assert_contains(&folder.run(0, &format!("{SOLVE} -")).out, "\n{\"version\":1,");
+    assert_contains(&folder.run(0, &format!("{SOLVE} -")).out, "\n{\"version\":4,");
     assert_contains(&folder.run(0, "soak --seeds 0..1 --duration 1s --out -").out, "{\"plan\":");
     assert_eq!(folder.0.read_dir().unwrap().count(), 0);
 }

@@ -62,8 +62,9 @@ fn released_scenarios_keep_their_results() {
         let results: Value = serde_json::from_slice(&fs::read(release.join("results.json")).unwrap()).unwrap();
         for file in entries(&release.join("scenarios")) {
             let expected = &results[file.file_stem().unwrap().to_str().unwrap()];
-            let found = json_output(&["run", "--until", "10s"], &file);
-            for field in ["/fingerprint", "/time_us", "/committed", "/leader", "/violation/property"] {
+            let found = raft_sim("run - --until 10s --json", &crate::released_runs::with_version(&file)).out;
+            let found: Value = serde_json::from_str(&found).unwrap();
+            for field in ["/events", "/time_us", "/committed", "/leader", "/violation/property"] {
                 assert_eq!(found.pointer(field), expected.pointer(field), "{field} of {}", file.display());
             }
         }

@@ -10,7 +10,6 @@
 use alloc::vec::Vec;
 
 use crate::replication::RoundCause;
-use crate::types::Unhashed;
 use crate::{CatchUp, CatchingUp, Configuration, Effect, Effects, Event, Round, Server, ServerId, Time};
 
 /// The leader abandons a membership change if a learner still lags after this many catch-up rounds (D§4.2.1).
@@ -40,7 +39,7 @@ impl Server {
     ) {
         let new_members: Vec<ServerId> =
             learners.iter().copied().filter(|&id| !self.configuration.is_member(id)).collect();
-        let needs_heartbeats = new_members.is_empty() && !self.limits.0.legacy;
+        let needs_heartbeats = new_members.is_empty() && !self.has_old_bugs();
         if !new_members.is_empty() {
             self.append_configuration(self.configuration.with_learners(new_members), effects);
         }
@@ -50,14 +49,14 @@ impl Server {
             to,
             stays_joint,
             learners: learners.iter().map(|&learner| CatchUp { learner, round: 1, upto, began: now }).collect(),
-            heartbeat_round: Unhashed(if needs_heartbeats { leading.round.next() } else { Round::ZERO }),
+            heartbeat_round: if needs_heartbeats { leading.round.next() } else { Round::ZERO },
         });
         if needs_heartbeats {
             self.send_heartbeats(now, RoundCause::Request, effects);
         } else {
             self.send_new_entries(effects);
         }
-        if self.limits.0.legacy {
+        if self.has_old_bugs() {
             learners.iter().for_each(|&learner| self.check_catch_up_round(now, learner, effects));
         }
     }
@@ -66,12 +65,12 @@ impl Server {
     /// acknowledgement raised the follower's matchIndex.
     pub(crate) fn continue_catch_up(&mut self, now: Time, follower: ServerId, advanced: bool, effects: &mut Effects) {
         if let Some(progress) = self.leading_mut().and_then(|leading| leading.follower_mut(follower)) {
-            progress.replied_at.0 = now;
+            progress.replied_at = now;
             if advanced {
-                progress.advanced_at.0 = now;
+                progress.advanced_at = now;
             }
         }
-        if advanced || !self.limits.0.legacy {
+        if advanced || !self.has_old_bugs() {
             self.check_catch_up_round(now, follower, effects);
         }
     }
@@ -88,7 +87,7 @@ impl Server {
         let Some(catching_up) = &mut leading.catching_up else { return };
         let Some(position) = catching_up.learners.iter().position(|it| it.learner == learner) else { return };
         let CatchUp { round, upto, began, .. } = catching_up.learners[position];
-        if match_index < upto || replied_round < catching_up.heartbeat_round.0 {
+        if match_index < upto || replied_round < catching_up.heartbeat_round {
             return;
         }
         let took_us = now.since(began);
@@ -114,10 +113,10 @@ impl Server {
         };
         let is_silent = |&learner: &ServerId| {
             let progress = self.leading().and_then(|leading| leading.follower(learner));
-            progress.is_none_or(|it| now.since(it.replied_at.0) >= self.options.election_timeout_us_min)
+            progress.is_none_or(|it| now.since(it.replied_at) >= self.options.election_timeout_us_min)
         };
         let silent: Vec<ServerId> = self.configuration.new_voters_in(&to).filter(is_silent).collect();
-        if silent.is_empty() || self.limits.0.legacy {
+        if silent.is_empty() || self.has_old_bugs() {
             self.begin_change(now, &to, stays_joint, effects);
         } else {
             self.start_catch_up(now, &silent, to, stays_joint, effects);
@@ -130,8 +129,8 @@ impl Server {
         let Some(leading) = self.leading() else { return };
         let Some(catching_up) = &leading.catching_up else { return };
         let is_stalled = |catch_up: &&CatchUp| {
-            let progress = leading.follower(catch_up.learner).filter(|_| !self.limits.0.legacy);
-            let advanced_at = progress.map_or(Time::ZERO, |it| it.advanced_at.0);
+            let progress = leading.follower(catch_up.learner).filter(|_| !self.has_old_bugs());
+            let advanced_at = progress.map_or(Time::ZERO, |it| it.advanced_at);
             now.since(catch_up.began.max(advanced_at)) >= limit_us
         };
         if let Some(&CatchUp { learner, round, .. }) = catching_up.learners.iter().find(is_stalled) {

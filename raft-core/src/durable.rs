@@ -29,35 +29,20 @@ impl fmt::Debug for Snapshot {
 
 /// A server's state on disk, which is all that survives a restart (P Fig. 2, "persistent state").
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
-#[cfg_attr(feature = "serde", derive(serde::Deserialize))]
 pub struct Durable {
     /// The latest term this server has seen.
     pub current_term: Term,
     /// The candidate that this server voted for in `current_term`, if any.
     pub voted_for: Option<ServerId>,
     /// The latest snapshot, if any. At a start, the caller must restore the state machine from it.
-    #[cfg_attr(feature = "serde", serde(default))]
     pub snapshot: Option<Snapshot>,
     /// The log after the snapshot, or from index 1 without one.
     pub log: Log,
-}
-
-/// Without a snapshot, text formats omit the field `snapshot`. Binary formats always include it, because they may
-/// identify fields by their position.
-#[cfg(feature = "serde")]
-impl serde::Serialize for Durable {
-    fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        use serde::ser::SerializeStruct;
-        let snapshot = self.snapshot.is_some() || !serializer.is_human_readable();
-        let mut fields = serializer.serialize_struct("Durable", 3 + usize::from(snapshot))?;
-        fields.serialize_field("current_term", &self.current_term)?;
-        fields.serialize_field("voted_for", &self.voted_for)?;
-        if snapshot {
-            fields.serialize_field("snapshot", &self.snapshot)?;
-        }
-        fields.serialize_field("log", &self.log)?;
-        fields.end()
-    }
+    /// The number of the last save that this state contains. A server that starts from this state continues with the
+    /// next number. Zero if there was no save yet, or if the last save had no number.
+    pub last_save: SaveNumber,
+    /// The first gap that [`write`](Self::write) has found.
+    pub gap: Option<Gap>,
 }
 
 impl Durable {
@@ -68,7 +53,7 @@ impl Durable {
     /// # Errors
     /// Returns the first inconsistency found.
     pub fn check(&self) -> Result<(), InvalidStart> {
-        if let Some(gap) = self.log.replay.gap {
+        if let Some(gap) = self.gap {
             return Err(InvalidStart::Gap(gap));
         }
         let current_term = self.current_term;
@@ -105,9 +90,6 @@ impl Durable {
     /// [`check`](Self::check), start a server or be serialized. Store each save with its number, because some gaps show
     /// only in the numbers. If your format has no numbers, use [`SaveNumber::ZERO`].
     ///
-    /// Save numbers begin at 1 after each restart, which can hide the loss of a save just before or after a restart. To
-    /// find that gap too, store saves with numbers of your own that continue across restarts.
-    ///
     /// ```
     /// use raft_core::{Durable, Entries, Entry, LogWrite, Index, Payload, Save, SaveNumber, Term};
     /// let log = [Entry::noop(Term(1)), Entry::noop(Term(1))].into_iter().collect();
@@ -122,26 +104,24 @@ impl Durable {
     /// assert!(disk.log.from(Index(1)).eq([Entry::noop(Term(1)), Entry::noop(Term(2))]));
     /// ```
     pub fn write(&mut self, save: &Save) {
-        let gap = self.log.replay.gap.or_else(|| self.gap_before(save));
-        if gap.is_none() {
+        self.gap = self.gap.or_else(|| self.gap_before(save));
+        if self.gap.is_none() {
             self.apply(save);
         }
-        self.log.replay = Replay { last_save: save.number, gap };
     }
 
-    /// Sets the number of the last save that this state contains, so that [`write`](Self::write) can detect a gap
-    /// between that save and the next.
-    ///
-    /// A serialized `Durable` does not include this number. Store the number separately, and pass it to this method
-    /// after deserializing.
-    pub fn resume_after(&mut self, last_save: SaveNumber) {
-        self.log.replay.last_save = last_save;
+    /// Sets [`last_save`](Self::last_save), for a state that was stored without that number.
+    pub const fn resume_after(&mut self, last_save: SaveNumber) {
+        self.last_save = last_save;
     }
 
     fn gap_before(&self, save: &Save) -> Option<Gap> {
-        let (after, found) = (self.log.replay.last_save, save.number);
-        // Besides the next save number, accept 1 (numbering begins again at a restart) and a repeat of the last save.
-        if after != SaveNumber::ZERO && found > SaveNumber(1) && found != after && found != after.next() {
+        let (after, found) = (self.last_save, save.number);
+        // Any number can follow a state that was stored without its own.
+        let is_after_known = after > SaveNumber::ZERO || self.current_term == Term::ZERO;
+        // A save may be written twice. In files from before version 0.2.0, the numbers begin at 1 after each restart.
+        let is_in_order = found == after.next() || found == after || found <= SaveNumber(1);
+        if is_after_known && !is_in_order {
             return Some(Gap::Saves { found, after });
         }
         let replaces_log = |last: &EntryId| last.index > self.log.base().index && !self.log.has(*last);
@@ -152,6 +132,7 @@ impl Durable {
     }
 
     fn apply(&mut self, save: &Save) {
+        self.last_save = save.number;
         self.current_term = save.current_term;
         self.voted_for = save.voted_for;
         if let Some(snapshot) = &save.snapshot {
@@ -167,21 +148,12 @@ impl Durable {
     }
 }
 
-/// The state that [`Durable::write`] keeps to detect a missing save. It is stored in the [`Log`], because a new field
-/// in [`Durable`] would break callers' struct literals.
-#[derive(Clone, Copy, Default)]
-pub(crate) struct Replay {
-    /// The number of the last save. Zero if there was no save yet, or if the last save had no number.
-    last_save: SaveNumber,
-    pub(crate) gap: Option<Gap>,
-}
-
 /// Evidence that [`Durable::write`] was not passed every save in order. The server may have acknowledged the missing
 /// data, so treat its disk as lost.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 #[non_exhaustive]
 pub enum Gap {
-    /// The save numbers skip ahead or go back, other than to 1 after a restart.
+    /// The save numbers skip ahead or go back.
     Saves {
         /// The save's number.
         found: SaveNumber,
@@ -201,9 +173,8 @@ impl fmt::Display for Gap {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("a save is missing or out of order: ")?;
         match *self {
-            Self::Saves { found, after } => {
-                write!(f, "save {found} follows save {after}; expected {}, or 1 after a restart", after.next())
-            }
+            Self::Saves { found, after: SaveNumber::ZERO } => write!(f, "the first save is {found}; expected 1"),
+            Self::Saves { found, after } => write!(f, "save {found} follows save {after}; expected {}", after.next()),
             Self::Entries { from, last_index } => {
                 write!(f, "a later save writes from index {from}; expected at most {}", last_index.next())
             }
@@ -246,8 +217,8 @@ pub enum InvalidStart {
         /// The entry after which the log begins.
         base: EntryId,
     },
-    /// The [`StartState`](crate::StartState) is invalid.
-    Standing(InvalidStartState),
+    /// The state that was passed to `Server::with_start_state` is invalid.
+    StartState(InvalidStartState),
     /// A save was skipped or replayed out of order.
     Gap(Gap),
 }
@@ -270,7 +241,7 @@ impl fmt::Display for InvalidStart {
             Self::SnapshotElsewhere { snapshot, base } => {
                 write!(f, "the log begins after entry {base}; the snapshot ends with {snapshot}")
             }
-            Self::Standing(invalid) => invalid.fmt(f),
+            Self::StartState(invalid) => invalid.fmt(f),
             Self::Gap(gap) => gap.fmt(f),
         }
     }
@@ -278,7 +249,7 @@ impl fmt::Display for InvalidStart {
 
 impl core::error::Error for InvalidStart {}
 
-/// The reason why a [`StartState`](crate::StartState) contradicts the server's disk or configuration.
+/// The reason why the state for `Server::with_start_state` contradicts the server's disk or configuration.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum InvalidStartState {
     /// The commit index is before the snapshot's last index or after the log's last index.

@@ -77,10 +77,10 @@ pub enum ReadFailure {
 }
 
 /// A write to stable storage. It must be atomic: all of it becomes durable, or none of it.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Save {
-    /// The number to report in [`Input::Saved`](crate::Input::Saved).
+    /// The number to report in [`Input::Saved`](crate::Input::Saved). Store it too, so that a missing save is noticed.
     pub number: SaveNumber,
     /// The current term.
     pub current_term: Term,

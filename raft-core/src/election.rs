@@ -8,7 +8,6 @@ use crate::progress::LeaderState;
 use crate::read_queues::Reads;
 use crate::replication::RoundCause;
 use crate::server::{Role, Votes};
-use crate::types::Unhashed;
 use crate::{Body, Effects, EntryId, Event, Payload, Rejected, Round, Rule, Server, ServerId, Term, Time};
 
 impl Server {
@@ -58,8 +57,8 @@ impl Server {
                 self.reset_timer(now, TimerReset::ElectionNotStarted, effects);
                 // After a timeout, the known leader may be gone. A voter clears `leader` by starting an election, but a
                 // learner never starts one, so clear it here.
-                if let Role::Follower { leader, .. } = &mut self.role
-                    && !self.limits.0.legacy
+                if !self.has_old_bugs()
+                    && let Role::Follower { leader, .. } = &mut self.role
                 {
                     *leader = None;
                     self.fail_unanswered_reads(effects);
@@ -300,7 +299,7 @@ impl Server {
             catching_up: None,
             round: Round::ZERO,
             reads: Reads::default(),
-            uncommitted_bytes: Unhashed(0),
+            uncommitted_bytes: 0,
         });
         // Each follower's nextIndex starts after the leader's last entry, and falls if an append is refused (P§5.3).
         self.update_followers();

@@ -19,15 +19,12 @@ impl Server {
     /// comes from the seed, so a new seed gives new ids after a restart. Subtracting the base from a reply's id gives
     /// the serial number, so no search is needed.
     fn context_of(&self, serial: u64) -> u64 {
-        let random = |word| draw(&[self.options.seed, u64::from(self.id.0), word, CONTEXT_DOMAIN]) >> 11;
-        if self.limits.0.legacy { random(serial) } else { (random(0) + serial) & CONTEXT_MASK }
+        let base = draw(&[self.seed, u64::from(self.id.0), 0, CONTEXT_DOMAIN]) >> 11;
+        (base + serial) & CONTEXT_MASK
     }
 
     /// The serial number and state of the unfinished forwarded read whose request id is `context`.
     pub(crate) fn find_forwarded_read(&self, context: u64) -> Option<(u64, &ForwardedRead)> {
-        if self.limits.0.legacy {
-            return self.forwarded.iter().find(|(_, read)| read.context == context);
-        }
         let serial = context.wrapping_sub(self.context_of(0)) & CONTEXT_MASK;
         Some((serial, self.forwarded.get(serial)?)).filter(|(_, read)| read.context == context)
     }

@@ -284,47 +284,44 @@
 //!
 //! ## What the caller must guarantee
 //!
-//! You must follow the rules for [storage](#storage) and [restarts](#restarts), and those in this list. A server cannot
-//! check them for you.
+//! A server cannot check these four things:
 //!
+//! - **An honest disk.** Report a save only after its sync, and keep it. A server notices a save that is missing
+//!   between others, but not a lost end of its file, or a lost disk.
 //! - **The same initial configuration.** Pass all of a cluster's first servers the same [`Configuration`] at every
 //!   start, even after membership changes. Servers with different initial configurations can elect two leaders.
+//! - **A new random seed at every start.** Otherwise a reply from before a restart can cause a stale read.
 //! - **Equal lease options.** With [`Options::lease_reads`], all servers need that option and the same shortest
 //!   election timeout. Otherwise a read can be stale.
-//! - **A new random seed at every start.** Otherwise a reply from before a restart can cause a stale read.
-//! - **A bounded queue of saves.** A server keeps requesting saves even if its disk falls behind. While your queue is
-//!   full, pass the server no proposals and no messages.
-//! - **Memory for the log.** The log and the latest snapshot stay in memory, so [compact](#compaction) regularly. A
-//!   server started with [`Server::start_service`] also keeps its newest compacted entries: up to 5,000 entries or 16
-//!   MiB. On a small device, lower [`Limits::tail_entries`] and [`Limits::tail_bytes_max`].
-//!
-//! Call [`Options::check_for_service`] before you start. It rejects timeouts that make a cluster unstable.
-//! [`Server::start_service`] catches only some of these.
 //!
 //! ## Storage
 //!
-//! - Write each [`Save`] atomically and in order, for example as one record with a length and a checksum. One sync can
-//!   cover many saves. After the sync, report the last of them with [`Input::Saved`], and send the messages that waited
-//!   for those saves.
-//! - A message never waits for a save that you have already reported. Save numbers begin at 1 after each start.
+//! - Write each [`Save`] atomically and in order, for example as one record with a length and a checksum. Include its
+//!   number. One sync can cover many saves. After the sync, report the last of them with [`Input::Saved`], and send the
+//!   messages that waited for those saves.
+//! - A message never waits for a save that you have already reported.
 //! - Only messages wait for saves. Execute [`Effect::Apply`] and [`Effect::Restore`] at once, and answer the clients.
 //! - **A save with a snapshot does not repeat the entries after it.** To shorten your file of saves, apply each save to
-//!   a [`Durable`] with [`Durable::write`]. Write that whole `Durable` and the last save's number to a new file. Sync
-//!   the new file, rename it over the old file and sync the directory.
+//!   a [`Durable`] with [`Durable::write`]. Write that whole `Durable` to a new file. Sync the new file, rename it over
+//!   the old file and sync the directory.
+//! - A server keeps requesting saves even if its disk falls behind. While your queue of saves is full, pass the server
+//!   no proposals and no messages.
 //! - If a write or sync fails, stop the server without reporting the save.
 //!
 //! ## Restarts
 //!
 //! - Cut off an incomplete last record, and sync the file. Then replay the saves with [`Durable::write`].
-//! - If the file begins with a serialized [`Durable`], first pass its last save's number to [`Durable::resume_after`].
-//! - Never skip a damaged record. [`Durable::write`] reports a missing save as a [`Gap`], and the server does not
-//!   start. Save numbers restart at 1, so the loss of a save just before or after a restart can go unnoticed. To detect
-//!   that too, store the saves with your own numbers, which continue across restarts.
+//! - Never skip a damaged record. Save numbers continue across restarts, so [`Durable::write`] reports a missing save
+//!   as a [`Gap`], and the server does not start.
 //! - Restore the state machine from [`Durable::snapshot`]. All later committed entries are applied again. A state
 //!   machine with its own storage saves its last applied index and skips the entries up to it.
 //! - A server that lost its disk has lost its vote too. Replace it by a server with a new id, in a membership change.
 //!
 //! ## Compaction
+//!
+//! The log and the latest snapshot stay in memory, so compact regularly. A server started with
+//! [`Server::start_service`] also keeps its newest compacted entries: up to 5,000 entries or 16 MiB. On a small device,
+//! lower [`Limits::tail_entries`] and [`Limits::tail_bytes_max`].
 //!
 //! Each server decides for itself when to compact, for example every 10,000 entries. Execute all pending effects, then
 //! pass the state and [`Server::last_applied`] in [`Input::Compact`]. A server that is joining the cluster rejects this
@@ -341,6 +338,7 @@
 //! - A message carries at most [`Options::snapshot_chunk_bytes`] of a snapshot or [`Options::bytes_per_append_max`] of
 //!   commands. A single larger command is sent whole, so limit the size of commands before you propose them.
 //! - Take the time from a monotonic clock. Choose election timeouts well above a round trip plus a sync (P§5.6).
+//!   [`Options::check_for_service`] rejects timeouts that make a cluster unstable.
 //!
 //! ## Adding and removing servers
 //!
@@ -371,9 +369,10 @@ mod server;
 mod byte_string;
 mod catch_up;
 mod configuration;
-mod deprecated;
 mod durability;
 mod durable;
+#[cfg(feature = "serde")]
+mod durable_format;
 mod effect;
 mod election;
 mod event;
@@ -386,6 +385,7 @@ mod log;
 mod membership;
 mod message;
 mod message_checks;
+mod old_runs;
 mod options;
 mod pending;
 mod progress;
@@ -396,13 +396,13 @@ mod reads;
 mod replication;
 mod rule;
 mod snapshots;
+#[cfg(feature = "rule-switches")]
 mod start_state;
 mod tail;
 mod transfer;
 mod types;
 
 pub use configuration::{Configuration, InvalidConfiguration, Majority, Members, Tally};
-pub use deprecated::*;
 pub use durable::{Durable, Gap, InvalidStart, InvalidStartState, Snapshot};
 pub use effect::{Effect, Effects, LogWrite, ReadFailure, Save};
 pub use event::{
@@ -412,11 +412,15 @@ pub use input::{Change, Input, Rejected};
 pub use limits::Limits;
 pub use log::{Command, Entries, Entry, Log, Payload};
 pub use message::{AppendOutcome, Body, Message, SnapshotOutcome, at_least_as_up_to_date};
+#[cfg(feature = "old-runs")]
+#[doc(hidden)]
+pub use old_runs::OldBehavior;
 pub use options::{InvalidOptions, Options};
 pub use progress::{CatchUp, CatchingUp, Flow, LeaderState, Progress, Transfer};
 #[cfg(feature = "rule-switches")]
 pub use rule::RuleSet;
 pub use rule::{Rule, Section};
 pub use server::{ElectionTimer, Role, Server, Votes};
+#[cfg(feature = "rule-switches")]
 pub use start_state::{StartRole, StartState};
 pub use types::{EntryId, Index, ReadId, Round, SaveNumber, ServerId, Term, Time};

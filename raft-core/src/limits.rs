@@ -1,6 +1,4 @@
 //! Limits on a server's memory and bandwidth, and switches for behaviour that the Raft paper does not describe.
-//!
-//! These values are not in `Options`, because new fields there would break callers' struct literals.
 
 /// Limits on a server's memory and bandwidth, and switches for behaviour that the Raft paper does not describe.
 ///
@@ -13,7 +11,7 @@
 /// let mut limits = raft_core::Limits::RECOMMENDED;
 /// limits.uncommitted_bytes_max = Some(1 << 20);
 /// ```
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 #[non_exhaustive]
 pub struct Limits {
     /// A leader rejects a proposal with [`TooMuchUncommitted`](crate::Rejected::TooMuchUncommitted) if the uncommitted
@@ -30,13 +28,6 @@ pub struct Limits {
     /// The number of snapshot chunks that a leader sends ahead of the first unacknowledged one. A follower buffers up
     /// to this many chunks that arrive out of order.
     pub snapshot_chunks_ahead: u8,
-    /// Whether every heartbeat resends a follower's unacknowledged snapshot chunk or [probe](crate::Flow::Probe). A
-    /// probe is an append that tests where the logs match. If `false`, heartbeats are empty. The data is then resent
-    /// only if a reply shows it missing after the heartbeat timer has fired twice.
-    ///
-    /// **Warning:** reads trigger heartbeats too, so the repeated data can saturate the link to a lagging follower.
-    /// Enable this only to replay simulator scenarios of format version 1.
-    pub heartbeats_repeat_data: bool,
     /// Whether a leader makes more use of the [tail](Self::tail_entries), the compacted entries that it keeps in
     /// memory. This avoids sending a snapshot in two cases:
     ///
@@ -52,20 +43,6 @@ pub struct Limits {
     /// timeout. It rejects proposals with [`TransferUnderWay`](crate::Rejected::TransferUnderWay) from the moment at
     /// which it appends its removal.
     pub transfer_on_removal: bool,
-    /// Whether the server keeps these bugs of earlier releases, so that recorded simulations replay unchanged:
-    ///
-    /// - A crashed learner can count as caught up.
-    /// - The promotion of a slow learner can be abandoned although the learner makes progress.
-    /// - CheckQuorum can count a new voter as silent before that voter has had time to reply.
-    /// - A leadership transfer continues until its deadline, although its target is no longer a voter.
-    /// - A learner keeps naming its last leader as the current leader, however long that leader is silent.
-    /// - A partly received, obsolete snapshot stays in memory.
-    /// - A follower scans all its pending reads for each `ReadIndex` reply.
-    /// - A follower that accepts a [probe](crate::Flow::Probe) may not learn the commit index until the next heartbeat,
-    ///   even with [`eager_commit`](crate::Options::eager_commit).
-    ///
-    /// **Warning:** enable this only to replay simulator scenarios of format versions 1 to 3.
-    pub legacy: bool,
 }
 
 impl Limits {
@@ -76,10 +53,8 @@ impl Limits {
         tail_entries: 0,
         tail_bytes_max: None,
         snapshot_chunks_ahead: 0,
-        heartbeats_repeat_data: false,
         adaptive_tail: false,
         transfer_on_removal: false,
-        legacy: false,
     };
 
     /// The limits for production use:
@@ -94,10 +69,8 @@ impl Limits {
         tail_entries: 5_000,
         tail_bytes_max: Some(16 << 20),
         snapshot_chunks_ahead: 63,
-        heartbeats_repeat_data: false,
         adaptive_tail: true,
         transfer_on_removal: true,
-        legacy: false,
     };
 
     /// The memory that a command needs besides its own bytes, on a 64-bit target. The log entry takes 24 bytes, and the

@@ -11,7 +11,6 @@ use core::fmt;
 use core::hash::{Hash, Hasher};
 use core::slice;
 
-use crate::durable::Replay;
 use crate::{Configuration, EntryId, Index, Term};
 
 /// A command for the replicated state machine. Raft does not interpret it. Cloning shares the bytes.
@@ -330,7 +329,6 @@ pub struct Log {
     runs: Vec<Run>,
     /// `runs[first_unmerged..]` are the small runs that may still be merged. They all have the log's last term.
     first_unmerged: usize,
-    pub(crate) replay: Replay,
 }
 
 /// A run (a slice of consecutive entries) with at least this many entries is never merged with another run.
@@ -712,11 +710,6 @@ mod log_serde {
 
     impl serde::Serialize for Log {
         fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-            // Refuse a log that was rebuilt with a save missing (a `Gap`). The format cannot record the gap, so the log
-            // would look valid once deserialized.
-            if let Some(gap) = self.replay.gap {
-                return Err(serde::ser::Error::custom(gap));
-            }
             Plain { base: self.base(), entries: self.from(Index::ZERO).collect() }.serialize(serializer)
         }
     }

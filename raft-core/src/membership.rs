@@ -78,7 +78,7 @@ impl Server {
     pub(crate) fn begin_change(&mut self, now: Time, to: &Configuration, stays_joint: bool, effects: &mut Effects) {
         let added = self.configuration.new_voters_in(to).count();
         let removed = to.new_voters_in(&self.configuration).count();
-        if added > 0 && !self.limits.0.legacy {
+        if added > 0 && !self.has_old_bugs() {
             // Give the new voter time to reply. Otherwise CheckQuorum could count it as silent, and make this leader
             // step down.
             self.postpone_quorum_check(now);
@@ -103,7 +103,7 @@ impl Server {
         let members = Members::from(&*self.configuration);
         effects.emit(|| Event::ConfigurationInForce { index, members, reason });
         self.update_followers();
-        if !self.limits.0.legacy {
+        if !self.has_old_bugs() {
             self.end_transfer_to_removed(effects);
         }
     }
@@ -168,7 +168,7 @@ impl Server {
             }
         } else if !self.configuration.is_voter(self.id) {
             // The leader's own removal is now committed, so it steps down (D§4.2.2).
-            if self.limits.0.transfer_on_removal {
+            if self.limits.transfer_on_removal {
                 self.transfer_to_successor(effects);
             }
             self.become_follower(now, None, StepDown::Removed { index }, effects);

@@ -5,8 +5,8 @@ use core::fmt;
 /// A server's options. All times are in microseconds.
 ///
 /// The defaults follow the paper. In production, pass the options to
-/// [`Server::start_service`](crate::Server::start_service). It overrides [`seed`](Self::seed), and enables
-/// [`pre_vote`](Self::pre_vote) and [`check_quorum`](Self::check_quorum).
+/// [`Server::start_service`](crate::Server::start_service). It enables [`pre_vote`](Self::pre_vote) and
+/// [`check_quorum`](Self::check_quorum).
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Options {
     /// The shortest election timeout. Timeouts are drawn uniformly between this and the longest (P§5.2), by default
@@ -57,13 +57,6 @@ pub struct Options {
     /// How much faster one server's clock may run than another's, in parts per million. Lease reads are safe only
     /// within this bound.
     pub clock_drift_ppm_max: u64,
-    /// The random seed for election timeouts and for the ids of reads that a follower forwards to its leader. Use a new
-    /// seed at every start: if an id repeats, a delayed reply can cause a stale read.
-    pub seed: u64,
-    /// The disabled rules. Only the deprecated feature `mutations` adds this field; prefer
-    /// `Server::with_disabled_rules`.
-    #[cfg(feature = "mutations")]
-    pub broken: crate::RuleSet,
 }
 
 impl Default for Options {
@@ -83,9 +76,6 @@ impl Default for Options {
             check_quorum: false,
             lease_reads: false,
             clock_drift_ppm_max: 100_000,
-            seed: 0,
-            #[cfg(feature = "mutations")]
-            broken: crate::RuleSet::default(),
         }
     }
 }

@@ -4,7 +4,6 @@ use alloc::boxed::Box;
 use alloc::collections::VecDeque;
 use alloc::vec::Vec;
 
-use crate::types::Unhashed;
 use crate::{EntryId, Index, LogWrite, SaveNumber, Term};
 
 /// The saves that this server has requested, and the changes that still need one.
@@ -28,8 +27,8 @@ pub(crate) struct Saves {
 
 impl Saves {
     /// The state at a start, when everything that was read from disk is durable.
-    pub(crate) fn all_done(term_saved: Term, durable_index: Index) -> Self {
-        Self { term_saved, durable_index, ..Self::default() }
+    pub(crate) fn all_done(last_save: SaveNumber, term_saved: Term, durable_index: Index) -> Self {
+        Self { issued: last_save, done: last_save, term_saved, durable_index, ..Self::default() }
     }
 
     /// Marks the term and the vote as changed, so that a save will follow.
@@ -61,11 +60,11 @@ pub(crate) struct IncomingSnapshot {
     pub(crate) last_included: EntryId,
     pub(crate) data: Vec<u8>,
     /// Chunks that arrived before their predecessors.
-    pub(crate) early: Unhashed<Vec<Chunk>>,
+    pub(crate) early: Vec<Chunk>,
 }
 
 /// A piece of a snapshot's data.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub(crate) struct Chunk {
     pub(crate) offset: u64,
     pub(crate) data: Box<[u8]>,
@@ -76,7 +75,7 @@ impl IncomingSnapshot {
     /// Appends `chunk` to `data` if it starts where `data` ends. Otherwise buffers the chunk if it starts at most
     /// `ahead` chunks after that end. Returns whether the snapshot is complete.
     pub(crate) fn add(&mut self, mut chunk: Chunk, ahead: u8, chunk_bytes: usize) -> bool {
-        let early = &mut self.early.0;
+        let early = &mut self.early;
         while chunk.offset == self.data.len() as u64 {
             self.data.extend_from_slice(&chunk.data);
             match early.iter().position(|next| next.offset == self.data.len() as u64) {

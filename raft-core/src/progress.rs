@@ -4,7 +4,6 @@ use alloc::collections::VecDeque;
 use alloc::vec::Vec;
 
 use crate::read_queues::Reads;
-use crate::types::Unhashed;
 use crate::{Configuration, Index, Options, Round, ServerId, Snapshot, Time};
 
 /// The state that only a leader has.
@@ -24,7 +23,7 @@ pub struct LeaderState {
     pub round: Round,
     pub(crate) reads: Reads,
     /// The size of this term's uncommitted commands. It stays zero unless `Limits::uncommitted_bytes_max` is set.
-    pub(crate) uncommitted_bytes: Unhashed<usize>,
+    pub(crate) uncommitted_bytes: usize,
 }
 
 impl LeaderState {
@@ -69,7 +68,7 @@ pub struct Progress {
     pub match_index: Index,
     /// The leader's heartbeat round when `match_index` last rose. An append with a later round was sent after the
     /// follower had acknowledged `match_index`.
-    match_round: Unhashed<Round>,
+    match_round: Round,
     /// The replication mode.
     pub flow: Flow,
     /// Whether the follower has replied since the leader's last quorum check (D§6.2).
@@ -86,20 +85,20 @@ pub struct Progress {
     /// The snapshot being sent to the follower. The leader finishes sending it even after taking a newer one. Otherwise
     /// frequent snapshots would restart a slow transfer forever.
     pub(crate) snapshot: Option<Snapshot>,
-    pub(crate) sent_data: Unhashed<SentData>,
+    pub(crate) sent_data: SentData,
     /// Whether the follower is still catching up from a snapshot. If so, the leader may keep the compacted entries that
     /// follow that snapshot in memory. See `tail.rs`.
-    pub(crate) extends_tail: Unhashed<bool>,
+    pub(crate) extends_tail: bool,
     /// The time of the follower's latest acknowledgement. It is updated only while learners catch up.
-    pub(crate) replied_at: Unhashed<Time>,
+    pub(crate) replied_at: Time,
     /// The time at which the follower last acknowledged new entries or snapshot bytes. It is up to date only while
     /// learners catch up for a membership change.
-    pub(crate) advanced_at: Unhashed<Time>,
+    pub(crate) advanced_at: Time,
 }
 
 /// Tracks the probing append or the snapshot chunks in flight to a follower, to detect their loss. They count as lost
 /// if a reply shows them missing after the heartbeat timer has fired twice.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub(crate) struct SentData {
     /// The last index in the probing append, or the byte offset at which the sent chunks end. Zero if nothing is
     /// tracked, for example because every heartbeat resends the data anyway.
@@ -161,8 +160,8 @@ impl Progress {
             id,
             next_index,
             match_index: Index::ZERO,
-            match_round: Unhashed(Round::ZERO),
-            sent_data: Unhashed(SentData::up_to(0)),
+            match_round: Round::ZERO,
+            sent_data: SentData::up_to(0),
             flow: Flow::Probe { asked: false },
             heard: false,
             round: Round::ZERO,
@@ -170,9 +169,9 @@ impl Progress {
             in_flight: VecDeque::new(),
             bytes_in_flight: 0,
             snapshot: None,
-            extends_tail: Unhashed(false),
-            replied_at: Unhashed(Time::ZERO),
-            advanced_at: Unhashed(Time::ZERO),
+            extends_tail: false,
+            replied_at: Time::ZERO,
+            advanced_at: Time::ZERO,
         }
     }
 
@@ -194,7 +193,7 @@ impl Progress {
     /// those entries. The result is also `false` while the follower receives a snapshot, which restores everything up
     /// to `match_index` anyway.
     pub(crate) fn needs_repair(&self, prev_log_index: Index, round: Round) -> bool {
-        prev_log_index <= self.match_index && round > self.match_round.0 && !matches!(self.flow, Flow::Snapshot { .. })
+        prev_log_index <= self.match_index && round > self.match_round && !matches!(self.flow, Flow::Snapshot { .. })
     }
 
     /// Starts searching for the last matching entry (`Flow::Probe`), after the follower refused an append.
@@ -252,7 +251,7 @@ impl Progress {
     pub(crate) fn acknowledge(&mut self, match_index: Index, current_round: Round) -> bool {
         let advanced = match_index > self.match_index;
         if advanced {
-            self.match_round.0 = current_round;
+            self.match_round = current_round;
             self.window = self.window.saturating_add(1);
         }
         self.match_index = self.match_index.max(match_index);
@@ -273,7 +272,7 @@ impl Progress {
         self.in_flight.clear();
         self.bytes_in_flight = 0;
         self.snapshot = None;
-        self.sent_data.0 = SentData::up_to(0);
+        self.sent_data = SentData::up_to(0);
     }
 }
 
@@ -287,7 +286,7 @@ pub struct CatchingUp {
     pub learners: Vec<CatchUp>,
     /// Each learner must reply to this heartbeat round or a later one, to show that it is running. Zero if the
     /// membership change appends an entry that adds learners: acknowledging that entry also shows they are running.
-    pub(crate) heartbeat_round: Unhashed<Round>,
+    pub(crate) heartbeat_round: Round,
 }
 
 /// A learner's current catch-up round. Each round replicates the entries that the leader had at the round's start.

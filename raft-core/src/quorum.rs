@@ -17,13 +17,13 @@ impl Server {
     /// It needs the feature `quorum-sizes`.
     #[must_use]
     pub const fn with_quorum_sizes(mut self, commit: core::num::NonZeroU8, election: core::num::NonZeroU8) -> Self {
-        self.quorum_sizes.0 = Some([commit, election]);
+        self.quorum_sizes = Some([commit, election]);
         self
     }
 
     /// The fixed quorum size: for commits on a leader, otherwise for elections. `None` if quorums are majorities.
     pub(crate) fn quorum_size(&self) -> Option<usize> {
-        let [commit, election] = self.quorum_sizes.0?;
+        let [commit, election] = self.quorum_sizes?;
         Some(if self.is_leader() { commit } else { election }.get().into())
     }
 }

@@ -9,9 +9,8 @@
 //! the only entry is a no-op.
 //!
 //! A probe's commands and snapshot chunks are resent only if a reply shows them missing after the heartbeat timer has
-//! fired twice. Extra heartbeats that are sent for reads therefore do not resend them. With
-//! `Limits::heartbeats_repeat_data`, however, every heartbeat resends them. In every `Flow` mode, a follower's replies
-//! count towards the quorum that confirms a read.
+//! fired twice. Extra heartbeats that are sent for reads therefore do not resend them. In every `Flow` mode, a
+//! follower's replies count towards the quorum that confirms a read.
 
 use alloc::vec::Vec;
 
@@ -79,7 +78,7 @@ impl Server {
         if let Some(transfer) = leading.transfer {
             return Err(Rejected::TransferUnderWay { to: transfer.to });
         }
-        if self.limits.0.transfer_on_removal
+        if self.limits.transfer_on_removal
             && let Some(successor) = self.successor()
         {
             return Err(Rejected::TransferUnderWay { to: successor.id });
@@ -97,15 +96,15 @@ impl Server {
     /// blocked new proposals, they might never commit.
     #[inline]
     fn reserve_uncommitted(&mut self, commands: &[Command]) -> Result<(), Rejected> {
-        let (Some(limit), Some(leading)) = (self.limits.0.uncommitted_bytes_max, self.leading_mut()) else {
+        let (Some(limit), Some(leading)) = (self.limits.uncommitted_bytes_max, self.leading_mut()) else {
             return Ok(());
         };
-        let before = leading.uncommitted_bytes.0;
+        let before = leading.uncommitted_bytes;
         let found = commands.iter().map(counted_bytes).fold(before, usize::saturating_add);
         if before > 0 && found > limit {
             return Err(Rejected::TooMuchUncommitted { found, limit });
         }
-        leading.uncommitted_bytes.0 = found;
+        leading.uncommitted_bytes = found;
         Ok(())
     }
 
@@ -113,12 +112,12 @@ impl Server {
     #[inline]
     pub(crate) fn release_uncommitted(&mut self, entries: &Entries) {
         if let Role::Leader(leading) = &mut self.role
-            && leading.uncommitted_bytes.0 > 0
+            && leading.uncommitted_bytes > 0
             && entries.term() == self.current_term
         {
             for payload in entries.payloads() {
                 if let Payload::Command(command) = payload {
-                    leading.uncommitted_bytes.0 = leading.uncommitted_bytes.0.saturating_sub(counted_bytes(command));
+                    leading.uncommitted_bytes = leading.uncommitted_bytes.saturating_sub(counted_bytes(command));
                 }
             }
         }
@@ -152,7 +151,7 @@ impl Server {
     /// Starts a round of heartbeats. They reset the followers' timers, and the replies reveal lost appends.
     pub(crate) fn send_heartbeats(&mut self, now: Time, cause: RoundCause, effects: &mut Effects) {
         let due = now.plus(self.options.heartbeat_us);
-        let (leases, repeats_data) = (self.options.lease_reads, self.limits.0.heartbeats_repeat_data);
+        let (leases, repeats_data) = (self.options.lease_reads, self.heartbeats_repeat_data());
         let Some(leading) = self.leading_mut() else { return };
         // A lost probe or snapshot chunk is resent only after the heartbeat timer has fired twice. Heartbeats for reads
         // must therefore not postpone the timer, or frequent reads would keep it from ever firing.
@@ -170,15 +169,15 @@ impl Server {
     }
 
     fn send_heartbeat(&mut self, position: usize, cause: RoundCause, effects: &mut Effects) {
-        let repeats_data = self.limits.0.heartbeats_repeat_data;
+        let repeats_data = self.heartbeats_repeat_data();
         let Some(leading) = self.leading_mut() else { return };
         let follower = &mut leading.followers[position];
         if cause == RoundCause::Timer {
-            follower.sent_data.0.count_timeout(leading.round);
+            follower.sent_data.count_timeout(leading.round);
         }
         match &mut follower.flow {
             // The probe's commands may still be in flight, so send an empty append with the same `prev_log_index`.
-            Flow::Probe { .. } if follower.sent_data.0.end > 0 => drop(self.send_append(position, (0, 0), effects)),
+            Flow::Probe { .. } if follower.sent_data.end > 0 => drop(self.send_append(position, (0, 0), effects)),
             Flow::Probe { asked } => {
                 *asked = false;
                 self.send_appends(position, effects);
@@ -212,20 +211,21 @@ impl Server {
     /// entries that are no longer in memory, it sends the snapshot instead and returns `false`.
     #[cfg_attr(not(target_family = "wasm"), inline(always))]
     fn send_append(&mut self, position: usize, (entries, bytes): (usize, usize), effects: &mut Effects) -> bool {
+        let repeats_data = self.heartbeats_repeat_data();
         let Role::Leader(leading) = &mut self.role else { return false };
         let round = leading.round;
         let follower = &mut leading.followers[position];
         let (to, next) = (follower.id, follower.next_index);
         let prev_log_index = next.previous();
-        let log = if next <= self.tail.0.last_index() { &mut self.tail.0 } else { &mut self.log };
+        let log = if next <= self.tail.last_index() { &mut self.tail } else { &mut self.log };
         // `prev_log_index` never exceeds the last index, so a missing term means that the entry is compacted.
         let Some(prev_log_term) = log.term_at(prev_log_index) else {
             self.send_snapshot(position, effects);
             return false;
         };
         let (entries, bytes) = log.batch(next, entries, bytes);
-        if matches!(follower.flow, Flow::Probe { .. }) && bytes > 0 && !self.limits.0.heartbeats_repeat_data {
-            follower.sent_data.0 = SentData::up_to(prev_log_index.plus(entries.len() as u64).0);
+        if matches!(follower.flow, Flow::Probe { .. }) && bytes > 0 && !repeats_data {
+            follower.sent_data = SentData::up_to(prev_log_index.plus(entries.len() as u64).0);
         }
         follower.record_sent(entries.len(), bytes);
         let leader_commit = self.commit_index;
@@ -292,7 +292,7 @@ impl Server {
         let follower = &mut leading.followers[position];
         let id = follower.id;
         let advanced = follower.acknowledge(match_index, leading.round);
-        let (probe, was_replicating) = (follower.sent_data.0, follower.flow == Flow::Replicate);
+        let (probe, was_replicating) = (follower.sent_data, follower.flow == Flow::Replicate);
         match follower.flow {
             // Keep sending the snapshot until the follower has everything that it covers.
             Flow::Snapshot { last_included_index, .. } if follower.match_index < last_included_index => {}
@@ -320,7 +320,7 @@ impl Server {
         // `eager_commit` sends a new commit index only to followers in `Flow::Replicate`. A follower that was in
         // another mode may have missed it.
         let missed_commit = !was_replicating && self.commit_index == commit_index_before;
-        if missed_commit && self.options.eager_commit && !self.limits.0.legacy {
+        if missed_commit && self.options.eager_commit && !self.has_old_bugs() {
             self.send_commit_index(position, effects);
         } else {
             self.send_appends(position, effects);

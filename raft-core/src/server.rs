@@ -10,7 +10,6 @@ use crate::progress::LeaderState;
 use crate::progress::Progress;
 use crate::random::{draw_on, scaled};
 use crate::read_queues::ForwardedReads;
-use crate::types::Unhashed;
 use crate::{Configuration, Index, Limits, Log, Options, Rule, SaveNumber, ServerId, Snapshot, Term, Time};
 
 /// A server's role, with the state of that role.
@@ -68,11 +67,13 @@ pub struct ElectionTimer {
 pub struct Server {
     pub(crate) id: ServerId,
     pub(crate) options: Options,
-    /// The disabled rules. With the feature `mutations`, they are the last field of `options` instead. Keep this field
-    /// directly after `options`, so that a server has the same hash with and without that feature.
-    #[cfg(all(feature = "rule-switches", not(feature = "mutations")))]
+    /// The seed of this start. It determines the election timeouts and the ids of forwarded reads.
+    pub(crate) seed: u64,
+    #[cfg(feature = "rule-switches")]
     pub(crate) disabled_rules: crate::RuleSet,
-    pub(crate) limits: Unhashed<Limits>,
+    #[cfg(feature = "old-runs")]
+    pub(crate) old_behavior: crate::OldBehavior,
+    pub(crate) limits: Limits,
 
     // The persistent state of the paper's Figure 2.
     pub(crate) current_term: Term,
@@ -81,7 +82,7 @@ pub struct Server {
     /// The latest snapshot. It covers all entries before the first entry in `log` (P§7).
     pub(crate) snapshot: Option<Snapshot>,
     /// The newest compacted entries ([`Limits::tail_entries`]), which end where `log` begins. Empty if none are kept.
-    pub(crate) tail: Unhashed<Log>,
+    pub(crate) tail: Log,
 
     // The volatile state of the paper's Figure 2.
     pub(crate) commit_index: Index,
@@ -111,7 +112,7 @@ pub struct Server {
     pub(crate) stale_progress: Vec<Progress>,
     /// Fixed quorum sizes, `[commit, election]`, which replace majorities if set.
     #[cfg(feature = "quorum-sizes")]
-    pub(crate) quorum_sizes: Unhashed<Option<[core::num::NonZeroU8; 2]>>,
+    pub(crate) quorum_sizes: Option<[core::num::NonZeroU8; 2]>,
 }
 
 impl Server {
@@ -231,9 +232,6 @@ impl Server {
     #[cfg(feature = "rule-switches")]
     #[must_use]
     pub const fn disabled_rules(&self) -> crate::RuleSet {
-        #[cfg(feature = "mutations")]
-        return self.options.broken;
-        #[cfg(not(feature = "mutations"))]
         self.disabled_rules
     }
 

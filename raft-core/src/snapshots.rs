@@ -11,7 +11,6 @@ use alloc::vec::Vec;
 use crate::event::{AppendRefusal, Ignored, NewConfiguration};
 use crate::pending::{Chunk, IncomingSnapshot};
 use crate::progress::{Flow, SentData};
-use crate::types::Unhashed;
 use crate::{
     AppendOutcome, Body, Configuration, Effect, Effects, EntryId, Event, Index, Rejected, Role, Round, Rule, Server,
     ServerId, Snapshot, SnapshotOutcome, Term, Time,
@@ -64,14 +63,14 @@ impl Server {
         let last_included_index = snapshot.last_included.index;
         follower.switch_to(Flow::Snapshot { last_included_index, offset }, last_included_index.next());
         follower.snapshot = Some(snapshot);
-        follower.extends_tail.0 = true;
+        follower.extends_tail = true;
         self.send_chunk(position, offset, self.options.snapshot_chunk_bytes, effects);
     }
 
     /// Sends `followers[position]` the chunks from byte `offset` on that were not sent yet. At most
     /// `snapshot_chunks_ahead` + 1 chunks are unacknowledged at a time.
     fn send_next_chunks(&mut self, position: usize, offset: u64, effects: &mut Effects) {
-        let (chunk, ahead) = (self.options.snapshot_chunk_bytes, u64::from(self.limits.0.snapshot_chunks_ahead));
+        let (chunk, ahead) = (self.options.snapshot_chunk_bytes, u64::from(self.limits.snapshot_chunks_ahead));
         // The first chunk is sent alone, because the follower may be down or may not need the snapshot any more.
         if offset == 0 || ahead == 0 {
             return self.send_snapshot(position, effects);
@@ -79,10 +78,10 @@ impl Server {
         let Some(leading) = self.leading_mut() else { return };
         let follower = &mut leading.followers[position];
         let Some(snapshot) = &follower.snapshot else { return };
-        let mut next = follower.sent_data.0.end.max(offset);
+        let mut next = follower.sent_data.end.max(offset);
         let end = offset.saturating_add((ahead + 1) * chunk as u64).min(snapshot.data.len() as u64);
         if next < end {
-            follower.sent_data.0 = SentData::up_to(end);
+            follower.sent_data = SentData::up_to(end);
         }
         while next < end {
             self.send_chunk(position, next, chunk, effects);
@@ -149,23 +148,23 @@ impl Server {
     /// Records the `offset` that `followers[position]` requests in a snapshot reply. `round` is the heartbeat round in
     /// that reply. Returns `true` if chunks should be sent now, because the offset has advanced or chunks were lost.
     fn record_offset(&mut self, now: Time, position: usize, snapshot_index: Index, offset: u64, round: Round) -> bool {
-        let repeats_data = self.limits.0.heartbeats_repeat_data;
+        let repeats_data = self.heartbeats_repeat_data();
         let Some(leading) = self.leading_mut() else { return false };
         let follower = &mut leading.followers[position];
         let Flow::Snapshot { last_included_index, offset: acknowledged } = &mut follower.flow else { return false };
         // With `heartbeats_repeat_data`, heartbeats resend chunks that the network lost. The only loss to detect is
         // then a restart of the follower, which discards its received chunks and asks for offset zero again.
         let is_lost =
-            if repeats_data { offset == 0 && *acknowledged > 0 } else { follower.sent_data.0.is_overdue(round) };
+            if repeats_data { offset == 0 && *acknowledged > 0 } else { follower.sent_data.is_overdue(round) };
         if *last_included_index != snapshot_index || (offset <= *acknowledged && !is_lost) {
             return false;
         }
         if offset > *acknowledged {
-            follower.advanced_at.0 = now;
+            follower.advanced_at = now;
         }
         *acknowledged = offset;
         if is_lost {
-            follower.sent_data.0 = SentData::up_to(offset);
+            follower.sent_data = SentData::up_to(offset);
         }
         if offset == 0 && !repeats_data {
             // The follower has nothing of this snapshot, so `send_snapshot` may switch to the latest one.
@@ -221,11 +220,11 @@ impl Server {
         }
         if !self.incoming_snapshot.as_ref().is_some_and(same) {
             self.incoming_snapshot =
-                Some(IncomingSnapshot { term, last_included, data: Vec::new(), early: Unhashed::default() });
+                Some(IncomingSnapshot { term, last_included, data: Vec::new(), early: Vec::new() });
         }
         let Some(incoming) = &mut self.incoming_snapshot else { return SnapshotOutcome::Wants { offset: 0 } };
         let was_next = offset == incoming.data.len() as u64;
-        let (ahead, chunk_bytes) = (self.limits.0.snapshot_chunks_ahead, self.options.snapshot_chunk_bytes);
+        let (ahead, chunk_bytes) = (self.limits.snapshot_chunks_ahead, self.options.snapshot_chunk_bytes);
         let is_complete = incoming.add(Chunk { offset, data, done }, ahead, chunk_bytes);
         let upto = incoming.data.len() as u64;
         effects.emit(|| Event::SnapshotPartTaken { leader, last_included, upto, was_next });
@@ -258,7 +257,7 @@ impl Server {
             self.log = crate::Log::after(EntryId::START);
         }
         self.snapshot_changed(last_included, effects);
-        self.tail = Unhashed::default();
+        self.tail = crate::Log::default();
         let kept = self.log.len();
         effects.emit(|| Event::SnapshotInstalled { leader, last_included, kept });
         self.commit_index = last_included.index;

@@ -3,11 +3,10 @@
 use alloc::vec::Vec;
 
 use crate::server::{Role, Votes};
-use crate::{
-    Configuration, Durable, Index, InvalidStart, InvalidStartState, Options, SaveNumber, Server, ServerId, Term, Time,
-};
+use crate::{Index, InvalidStart, InvalidStartState, SaveNumber, Server, ServerId, Term, Time};
 
-/// The volatile state for [`Server::start_as`]. The default is a follower without a leader, at commit index zero.
+/// The volatile state for [`Server::with_start_state`]. The default is a follower without a leader, at commit index
+/// zero.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct StartState {
     /// The highest index known to be committed: at least the snapshot's last index, at most the log's last index.
@@ -17,7 +16,7 @@ pub struct StartState {
     pub role: StartRole,
 }
 
-/// The role in which [`Server::start_as`] starts a server.
+/// The role in which [`Server::with_start_state`] starts a server.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum StartRole {
     /// A follower. If it has a leader, the start counts as contact with that leader.
@@ -43,8 +42,9 @@ impl Default for StartRole {
 }
 
 impl Server {
-    /// Starts a server like [`Server::start`], then sets its role and commit index. All other state is as after a
-    /// normal start: the timer starts at `now`, and no save or read is pending.
+    /// Sets the role and commit index of a server that has just been started, for teaching and tests. It needs the
+    /// feature `rule-switches`. Call [`with_disabled_rules`](Self::with_disabled_rules) before this method, because
+    /// disabled rules change which states are valid.
     ///
     /// Only this server's state is validated. The caller must check that the states of all servers are consistent.
     ///
@@ -55,35 +55,16 @@ impl Server {
     /// let disk = Durable { current_term: Term(2), voted_for: Some(ids[0]), log, ..Durable::default() };
     /// let state = StartState { commit_index: Index(1), role: StartRole::Leader };
     /// let members = Configuration::of_voters(ids)?;
-    /// let leader = Server::start_as(ids[0], members, Options::default(), disk, state, Time(0))?;
+    /// let follower = Server::start(ids[0], members, Options::default(), disk, Time(0), 7)?;
+    /// let leader = follower.with_start_state(state, Time(0))?;
     /// assert!(leader.is_leader() && leader.commit_index() == Index(1) && leader.log().last_index() == Index(2));
     /// # Ok::<(), Box<dyn std::error::Error>>(())
     /// ```
     ///
     /// # Errors
-    /// When [`Server::start`] fails, or the state contradicts the server's disk or configuration.
-    pub fn start_as(
-        id: ServerId,
-        configuration: Configuration,
-        options: Options,
-        durable: Durable,
-        state: StartState,
-        now: Time,
-    ) -> Result<Self, InvalidStart> {
-        let mut server = Self::start(id, configuration, options, durable, now)?;
-        server.apply_start_state(state, now).map_err(InvalidStart::Standing)?;
-        Ok(server)
-    }
-
-    /// Sets the role and commit index as [`start_as`](Self::start_as) does, on a server that has just been started. To
-    /// disable rules, call [`with_disabled_rules`](Self::with_disabled_rules) before this method, because disabled
-    /// rules change which states are valid.
-    ///
-    /// # Errors
     /// When the state contradicts the server's disk or configuration.
-    #[cfg(feature = "rule-switches")]
     pub fn with_start_state(mut self, state: StartState, now: Time) -> Result<Self, InvalidStart> {
-        self.apply_start_state(state, now).map_err(InvalidStart::Standing)?;
+        self.apply_start_state(state, now).map_err(InvalidStart::StartState)?;
         Ok(self)
     }
 

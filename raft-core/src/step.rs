@@ -3,7 +3,6 @@
 use alloc::sync::Arc;
 
 use crate::configuration::Configurations;
-use crate::durable::Replay;
 use crate::event::{CommitReason, NewConfiguration, RoleName, StepDown, TimerReset};
 use crate::pending::Saves;
 use crate::random::draw;
@@ -11,20 +10,16 @@ use crate::read_queues::ForwardedReads;
 use crate::replication::{Append, RoundCause};
 use crate::server::{Role, Server, Votes};
 use crate::snapshots::SnapshotRequest;
-use crate::types::Unhashed;
 use crate::{
-    Body, Configuration, Durable, Effect, Effects, EntryId, Event, Index, Input, InvalidStart, Limits, Message,
+    Body, Configuration, Durable, Effect, Effects, EntryId, Event, Index, Input, InvalidStart, Limits, Log, Message,
     Options, Payload, Rejected, Rule, ServerId, Term, Time,
 };
 
 impl Server {
-    /// Starts a server for production use: with Pre-Vote, CheckQuorum, [`Limits::RECOMMENDED`] and the given `seed`.
+    /// Starts a server for production use: with Pre-Vote, CheckQuorum and [`Limits::RECOMMENDED`].
     ///
-    /// **`seed` must be new at every start**, so take it from a source of random numbers. It determines the ids of
-    /// `ReadIndex` requests. If an id repeats, a reply from before a restart can cause a stale read.
-    ///
-    /// The fields `seed`, `pre_vote` and `check_quorum` of `options` are replaced. The other arguments are those of
-    /// [`start`](Self::start).
+    /// The fields `pre_vote` and `check_quorum` of `options` are replaced. The arguments are those of
+    /// [`start`](Self::start). **`seed` must be new at every start**, so take it from a source of random numbers.
     ///
     /// # Errors
     /// When an option is out of range, or `durable` fails [`Durable::check`]. Unless the cluster has a single voter,
@@ -37,8 +32,8 @@ impl Server {
         now: Time,
         seed: u64,
     ) -> Result<Self, InvalidStart> {
-        let options = Options { seed, pre_vote: true, check_quorum: true, ..options };
-        let server = Self::start(id, configuration, options, durable, now)?;
+        let options = Options { pre_vote: true, check_quorum: true, ..options };
+        let server = Self::start(id, configuration, options, durable, now, seed)?;
         if server.configuration.voters().len() != 1 {
             server.options.check_keeps_leader().map_err(InvalidStart::Options)?;
         }
@@ -54,6 +49,9 @@ impl Server {
     /// server that joins an existing cluster, it is [`Configuration::unknown`]. Pass the same value at every restart; a
     /// configuration in `durable` overrides it.
     ///
+    /// `seed` determines the election timeouts and the ids of `ReadIndex` requests. It must be new at every start: if
+    /// an id repeats, a reply from before a restart can cause a stale read.
+    ///
     /// # Errors
     /// When an option is out of range, or `durable` fails [`Durable::check`].
     pub fn start(
@@ -62,13 +60,11 @@ impl Server {
         options: Options,
         durable: Durable,
         now: Time,
+        seed: u64,
     ) -> Result<Self, InvalidStart> {
         options.check().map_err(InvalidStart::Options)?;
         durable.check()?;
-        let Durable { current_term, voted_for, snapshot, mut log } = durable;
-        // The log stores the number of its last save, to detect a missing save (a `Gap`). Save numbers restart now,
-        // so clear that number. Otherwise a `Durable` built from a copy of this log could report a false `Gap`.
-        log.replay = Replay::default();
+        let Durable { current_term, voted_for, snapshot, log, last_save, gap: _ } = durable;
         let base = snapshot.as_ref().map_or_else(|| Arc::new(configuration), |snapshot| snapshot.configuration.clone());
         let mut configurations = Configurations::starting_with(base);
         for (index, _, payload) in log.iter_from(Index::ZERO) {
@@ -76,14 +72,17 @@ impl Server {
                 configurations.push(index, configuration.clone());
             }
         }
-        let timeout_seed = draw(&[options.seed, u64::from(id.0)]);
+        let timeout_seed = draw(&[seed, u64::from(id.0)]);
         let mut server = Self {
             id,
             options,
-            #[cfg(all(feature = "rule-switches", not(feature = "mutations")))]
+            seed,
+            #[cfg(feature = "rule-switches")]
             disabled_rules: crate::RuleSet::default(),
-            limits: Unhashed(Limits::PAPER),
-            tail: Unhashed::default(),
+            #[cfg(feature = "old-runs")]
+            old_behavior: crate::OldBehavior::default(),
+            limits: Limits::PAPER,
+            tail: Log::default(),
             current_term,
             voted_for,
             commit_index: log.base().index,
@@ -96,7 +95,7 @@ impl Server {
             timeout_seed,
             timer_resets: 0,
             last_contact: now,
-            saves: Saves::all_done(current_term, log.last_index()),
+            saves: Saves::all_done(last_save, current_term, log.last_index()),
             log,
             snapshot,
             incoming_snapshot: None,
@@ -104,7 +103,7 @@ impl Server {
             #[cfg(feature = "rule-switches")]
             stale_progress: alloc::vec::Vec::new(),
             #[cfg(feature = "quorum-sizes")]
-            quorum_sizes: Unhashed(None),
+            quorum_sizes: None,
         };
         server.select_configuration();
         Ok(server)
@@ -114,7 +113,7 @@ impl Server {
     /// [`Limits::uncommitted_bytes_max`].
     #[must_use]
     pub fn with_limits(mut self, limits: Limits) -> Self {
-        self.limits.0 = limits;
+        self.limits = limits;
         self
     }
 
@@ -123,11 +122,7 @@ impl Server {
     #[cfg(feature = "rule-switches")]
     #[must_use]
     pub fn with_disabled_rules(mut self, rules: crate::RuleSet) -> Self {
-        #[cfg(feature = "mutations")]
-        let disabled = &mut self.options.broken;
-        #[cfg(not(feature = "mutations"))]
-        let disabled = &mut self.disabled_rules;
-        *disabled = rules;
+        self.disabled_rules = rules;
         self.select_configuration();
         self
     }
@@ -316,10 +311,8 @@ impl Server {
     pub(crate) fn set_term(&mut self, term: Term, voted_for: Option<ServerId>) {
         self.current_term = term;
         self.set_vote(voted_for);
-        if !self.limits.0.legacy {
-            // Discard a partly received snapshot: the next leader would send its own from the first byte.
-            self.incoming_snapshot = None;
-        }
+        // Discard a partly received snapshot: the next leader would send its own from the first byte.
+        self.incoming_snapshot = None;
     }
 
     pub(crate) fn set_vote(&mut self, voted_for: Option<ServerId>) {
@@ -390,7 +383,7 @@ impl Server {
             self.configuration_changed(NewConfiguration::Committed, effects);
         }
         if self.incoming_snapshot.as_ref().is_some_and(|incoming| incoming.last_included.index <= to)
-            && !self.limits.0.legacy
+            && !self.has_old_bugs()
         {
             // Appends have delivered everything that the partly received snapshot covers, so discard it.
             self.incoming_snapshot = None;

@@ -12,7 +12,7 @@ impl Server {
     /// Before the log is compacted up to `upto`, copies those entries to `tail`, the compacted entries kept in memory.
     /// Then trims `tail` to its limits.
     pub(crate) fn keep_tail(&mut self, upto: Index) {
-        let (limits, tail) = (&self.limits.0, &mut self.tail.0);
+        let (limits, tail) = (&self.limits, &mut self.tail);
         if limits.tail_entries == 0 && !limits.adaptive_tail {
             return;
         }
@@ -31,8 +31,8 @@ impl Server {
             (usual_base, room) = (usual_base.previous(), left);
         }
         let index = self.extend_tail(usual_base);
-        if let Some(term) = self.tail.0.term_at(index) {
-            self.tail.0.compact(EntryId { index, term });
+        if let Some(term) = self.tail.term_at(index) {
+            self.tail.compact(EntryId { index, term });
         }
     }
 
@@ -43,7 +43,7 @@ impl Server {
     /// follower would then need one snapshot after another.
     fn extend_tail(&mut self, usual_base: Index) -> Index {
         let (Role::Leader(leading), Limits { adaptive_tail: true, tail_bytes_max: Some(bytes_max), .. }) =
-            (&mut self.role, self.limits.0)
+            (&mut self.role, self.limits)
         else {
             return usual_base;
         };
@@ -52,7 +52,7 @@ impl Server {
             // After installing the snapshot, the follower still needs the entries up to `usual_base`. Keep them until
             // it has acknowledged them.
             if follower.match_index >= usual_base {
-                follower.extends_tail.0 = false;
+                follower.extends_tail = false;
             }
             let resumes_after = match follower.flow {
                 Flow::Snapshot { last_included_index, .. } => last_included_index,
@@ -60,7 +60,7 @@ impl Server {
             };
             // The follower needs every entry after `resumes_after`. Keeping only some is useless: it would need a
             // snapshot anyway.
-            if follower.extends_tail.0 && can_keep_all_after(&self.tail.0, resumes_after, bytes_max) {
+            if follower.extends_tail && can_keep_all_after(&self.tail, resumes_after, bytes_max) {
                 base = base.min(resumes_after);
             }
         }
@@ -71,7 +71,7 @@ impl Server {
     /// searched too.
     pub(crate) fn last_index_of_term(&self, term: Term) -> Option<Index> {
         let is_compacted = term < self.log.base().term;
-        let log = if is_compacted && self.limits.0.adaptive_tail { &self.tail.0 } else { &self.log };
+        let log = if is_compacted && self.limits.adaptive_tail { &self.tail } else { &self.log };
         let last = log.last_index_of_term_up_to(term);
         (log.term_at(last) == Some(term)).then_some(last)
     }

@@ -73,8 +73,8 @@ number! {
 }
 
 number! {
-    /// The number of a [`Save`](crate::Save), counted from 1 after each start. [`Input::Saved`](crate::Input::Saved)
-    /// reports it.
+    /// The number of a [`Save`](crate::Save), counted from 1 and across restarts.
+    /// [`Input::Saved`](crate::Input::Saved) reports it.
     SaveNumber
 }
 
@@ -133,13 +133,4 @@ impl fmt::Display for EntryId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}.{}", self.index, self.term)
     }
-}
-
-/// Wraps a field so that a derived `Hash` skips it. Recorded simulations contain hashes of servers, and a replay must
-/// reproduce them. Fields added after the first release therefore use this wrapper.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub(crate) struct Unhashed<T>(pub(crate) T);
-
-impl<T> core::hash::Hash for Unhashed<T> {
-    fn hash<H: core::hash::Hasher>(&self, _: &mut H) {}
 }

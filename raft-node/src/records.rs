@@ -18,7 +18,8 @@ use raft_core::{Configuration, Durable, Save, ServerId};
 use serde::{Deserialize, Serialize};
 
 const MAGIC: &[u8; 8] = b"raftnode";
-const VERSION: u32 = 1;
+/// In version 1, the base record lacks the number of its last save. raft-core reads both forms.
+const VERSION: u32 = 2;
 const FILE_HEADER_BYTES: usize = 16;
 const RECORD_HEADER_BYTES: usize = 12;
 /// A disk writes each sector of this size, or of a multiple of it, completely or not at all.
@@ -71,7 +72,8 @@ pub(crate) fn decode_file(file: &[u8]) -> Result<(Content, Option<Range<usize>>)
     ensure!(file.starts_with(MAGIC), "expected `raftnode` at offset 0; this is not a log of raft-node");
     let (version, salt) =
         number_at(file, 8).zip(number_at(file, 12)).context("the header at offset 8 is incomplete")?;
-    ensure!(version == VERSION, "the log has format version {version}; this program reads version {VERSION}");
+    let is_known = (1..=VERSION).contains(&version);
+    ensure!(is_known, "the log has format version {version}; this program reads versions 1 to {VERSION}");
     let salt = Salt(salt);
 
     // The base record was synced before the file got its name, so it cannot be torn.

@@ -204,7 +204,7 @@ fn found_cluster(settings: &Settings, dir: &LockedDir, mut store: Store, source:
     store.clear_addresses();
     let snapshot = Snapshot { last_included, configuration: Arc::new(members.clone()), data: store.snapshot()?.into() };
     let (snapshot, log) = (Some(snapshot), Log::after(last_included));
-    let durable = Durable { current_term: source.term, voted_for: None, snapshot, log };
+    let durable = Durable { current_term: source.term, snapshot, log, ..Durable::default() };
     let mut content = Content { owner: settings.owner()?, durable };
     content.owner.first_configuration = members;
     // Write the identity before the log, so that a crash cannot leave a sole leader that its former peers accept.

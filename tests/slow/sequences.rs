@@ -8,8 +8,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use proptest::prelude::*;
 use proptest::test_runner::{Config, FileFailurePersistence, RngSeed};
-use raft_core::{Body, Change, Configuration, Durable, Entry, EntryId, Index, Input, Message, Options, ServerId, Term};
-use raft_tests_core::Cluster;
+use raft_core::{Body, Change, Configuration, Durable, Entry, EntryId, Index, Input, Message, ServerId, Term};
+use raft_tests_core::{Cluster, Setup};
 
 /// One action. Its numbers select among the existing servers or messages, so every sequence is valid.
 #[derive(Clone, Copy, Debug)]
@@ -61,14 +61,14 @@ fn action() -> impl Strategy<Value = Action> {
     ]
 }
 
-fn options() -> impl Strategy<Value = Options> {
+fn options() -> impl Strategy<Value = Setup> {
     let flags = (any::<bool>(), any::<bool>(), any::<bool>(), any::<bool>());
     let window = (prop_oneof![Just(1), Just(2), Just(64)], prop_oneof![Just(1), Just(3), Just(256)]);
     (flags, window, any::<bool>(), 1..40_usize, any::<u64>()).prop_map(|(flags, window, few_bytes, chunk, seed)| {
         let (pre_vote, check_quorum, noop_on_election, eager_commit) = flags;
         let (entries_per_append_max, entries_in_flight_max) = window;
         let bytes_in_flight_max = if few_bytes { 8 } else { 4 << 20 };
-        Options {
+        Setup {
             pre_vote,
             check_quorum,
             noop_on_election,
@@ -78,7 +78,7 @@ fn options() -> impl Strategy<Value = Options> {
             bytes_in_flight_max,
             snapshot_chunk_bytes: chunk,
             seed,
-            ..Options::default()
+            ..Setup::default()
         }
     })
 }
@@ -106,7 +106,7 @@ struct World {
 }
 
 impl World {
-    fn new(count: u32, members_change: bool, options: &Options) -> Self {
+    fn new(count: u32, members_change: bool, options: &Setup) -> Self {
         let first = if members_change { count.div_ceil(2) } else { count };
         let beginning = Configuration::of_voters((1..=first).map(ServerId)).unwrap();
         let of = |id| if id <= first { beginning.clone() } else { Configuration::unknown() };
@@ -395,7 +395,7 @@ impl World {
     }
 }
 
-fn play(count: u32, members_change: bool, options: &Options, actions: &[Action]) {
+fn play(count: u32, members_change: bool, options: &Setup, actions: &[Action]) {
     let mut world = World::new(count, members_change, options);
     for &action in actions {
         world.act(action);

@@ -3,9 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Debug;
 
-use raft_core::{Body, Command, Configuration, Durable, Effect, EntryId, Index, Options, Round, Snapshot, Term};
+use raft_core::{Body, Command, Configuration, Durable, Effect, EntryId, Index, Round, Snapshot, Term};
 use raft_tests_core::journey::Journey;
-use raft_tests_core::{ids, to, worlds};
+use raft_tests_core::{Setup, ids, to, worlds};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
@@ -42,7 +42,7 @@ fn every_message_save_and_disk_of_1000_random_runs_round_trips() {
     let (mut kinds, mut snapshots) = (BTreeSet::new(), 0);
     for seed in 0..worlds(1_000) {
         println!("seed {seed}");
-        let options = Options { pre_vote: seed % 2 == 0, snapshot_chunk_bytes: 8, ..Options::default() };
+        let options = Setup { pre_vote: seed % 2 == 0, snapshot_chunk_bytes: 8, ..Setup::default() };
         let journey = Journey { voters: 3, newcomers: 2, steps: 150, timed: false, options };
         let cluster = journey.run_prepared(seed, |cluster| cluster.effects = Some(Vec::new())).unwrap();
         let mut disks = BTreeMap::<u32, Durable>::new();
@@ -64,6 +64,34 @@ fn every_message_save_and_disk_of_1000_random_runs_round_trips() {
         }
     }
     assert!(cfg!(miri) || kinds.len() == 11 && snapshots > 100, "{kinds:?}, {snapshots} snapshots");
+}
+
+#[test]
+fn a_durable_state_of_an_earlier_release_reads_in_every_format() {
+    /// The serialized form up to version 0.1.6.
+    #[derive(Serialize)]
+    struct Earlier {
+        current_term: Term,
+        voted_for: Option<raft_core::ServerId>,
+        snapshot: Option<Snapshot>,
+        log: raft_core::Log,
+    }
+    let log: raft_core::Log = raft_tests_core::entries(&[1, 2]).into_iter().collect();
+    let voted_for = Some(raft_core::ServerId(2));
+    // Programs stored the number of the last save beside it.
+    let stored = (Earlier { current_term: Term(3), voted_for, snapshot: None, log: log.clone() }, 7_u64);
+    let expected = (Durable { current_term: Term(3), voted_for, log, ..Durable::default() }, 7_u64);
+    let standard = bincode::config::standard();
+    let decoded: [(Durable, u64); 5] = [
+        postcard::from_bytes(&postcard::to_vec(&stored).unwrap()).unwrap(),
+        bincode::serde::decode_from_slice(&bincode::serde::encode_to_vec(&stored, standard).unwrap(), standard)
+            .unwrap()
+            .0,
+        ciborium::from_reader(&cbor(&stored)[..]).unwrap(),
+        rmp_serde::from_slice(&rmp_serde::to_vec(&stored).unwrap()).unwrap(),
+        serde_json::from_str(&serde_json::to_string(&stored).unwrap()).unwrap(),
+    ];
+    assert!(decoded.iter().all(|found| *found == expected), "{decoded:?}");
 }
 
 #[test]

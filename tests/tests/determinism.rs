@@ -1,9 +1,9 @@
 //! The same scenario gives exactly the same run: natively, in a browser, and with any size of time step.
 //!
 //! `fixtures/determinism.json` holds scenarios with their final fingerprints, and `fixtures/swarm.json` the
-//! fingerprints of random runs. These tests check them natively, and raft-wasm's tests check them in Chrome. Released
-//! runs must stay as they are, so new behaviour needs a new scenario version (CONTRIBUTING.md). After adding a
-//! scenario, regenerate the files with `RAFT_BLESS=1 cargo test --test main determinism::`.
+//! fingerprints of random runs. These tests check them natively, and raft-wasm's tests check them in Chrome. A
+//! change to a hashed field changes them. Then regenerate the files with
+//! `RAFT_BLESS=1 cargo test --test main determinism::`.
 
 use std::path::Path;
 

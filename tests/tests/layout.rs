@@ -34,9 +34,10 @@ const CORE_LAYERS: &[&str] = &[
     "step election replication durability membership catch_up snapshots tail reads forwarded_reads transfer \
      leader_contact message_checks start_state",
     // State.
-    "server quorum progress pending read_queues",
+    "server old_runs quorum progress pending read_queues",
     // API: the values that callers pass and receive.
-    "input effect event event_text message byte_string options limits rule types log configuration durable random",
+    "input effect event event_text message byte_string options limits rule types log configuration durable \
+     durable_format random",
 ];
 
 const LINES_MAX: usize = 600;

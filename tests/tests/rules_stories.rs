@@ -31,7 +31,6 @@ enum Script {
         spares: Option<u32>,
         noop_on_election: Option<bool>,
         entries_per_append_max: Option<u32>,
-        version: Option<u32>,
     },
     /// A scenario in which the last write is delayed or stalls, and the time at which each step of its story ends.
     Progress { scenario: Value, steps_ms: Vec<u64> },
@@ -55,7 +54,7 @@ fn scripts() -> Vec<(Rule, Script)> {
 impl Script {
     fn run(&self, rule: Rule, rules_off: &[Rule]) -> NarratedRun {
         match self {
-            Self::Harm { steps, servers, spares, noop_on_election, entries_per_append_max, version } => {
+            Self::Harm { steps, servers, spares, noop_on_election, entries_per_append_max } => {
                 let mut config = SearchConfig::for_rule(rule).remove(0);
                 (config.servers, config.spares) = (servers.unwrap_or(3), spares.unwrap_or(0));
                 config.options.noop_on_election = noop_on_election.unwrap_or(true);
@@ -64,7 +63,7 @@ impl Script {
                 }
                 config.options.rules_off = rules_off.to_vec();
                 let steps: Vec<&str> = steps.iter().map(String::as_str).collect();
-                let run = NarratedRun::of_script_in_version(config, version.unwrap_or(1), &steps);
+                let run = NarratedRun::of_script(config, &steps);
                 with_short_timers(run.unwrap_or_else(|error| panic!("{rule}: {error}")))
             }
             Self::Progress { scenario, steps_ms } => {

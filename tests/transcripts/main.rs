@@ -6,13 +6,13 @@ mod output;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::Path;
 
-use raft_core::{Input, Options, Rule};
-use raft_tests_core::{Cluster, as_in_the_figures, without};
+use raft_core::{Input, Rule};
+use raft_tests_core::{Cluster, Setup, as_in_the_figures, without};
 
 const INDENT: &str = "    ";
 
 struct Runner {
-    options: Options,
+    options: Setup,
     cluster: Cluster,
     /// The groups of the partition; empty when all servers are connected.
     groups: Vec<Vec<u32>>,
@@ -25,7 +25,7 @@ fn numbers<T: std::str::FromStr>(text: &str) -> Vec<T> {
 }
 
 impl Runner {
-    fn new(logs: &[Vec<u64>], options: Options) -> Self {
+    fn new(logs: &[Vec<u64>], options: Setup) -> Self {
         let term = logs.iter().flatten().copied().max().unwrap_or(0);
         let logs: Vec<&[u64]> = logs.iter().map(Vec::as_slice).collect();
         Self { cluster: Cluster::with_logs(term, &logs, &options).unwrap(), options, groups: Vec::new() }

@@ -57,12 +57,11 @@ impl Node for Core {
             heartbeat_us: usual.heartbeat_us * times,
             pre_vote,
             check_quorum: pre_vote,
-            seed,
             ..usual
         };
         let voters = Configuration::of_voters((1..=servers as u32).map(ServerId)).unwrap();
         let disk = crashed.map(|crashed| crashed.disk).unwrap_or_default();
-        let server = Server::start(ServerId(id as u32), voters, options, disk.clone(), Time(now_us)).unwrap();
+        let server = Server::start(ServerId(id as u32), voters, options, disk.clone(), Time(now_us), seed).unwrap();
         let disabled = Rule::ALL.iter().copied().filter(|rule| has_argument(rule.name())).collect();
         Self { server: server.with_disabled_rules(disabled), disk, effects: Vec::new() }
     }

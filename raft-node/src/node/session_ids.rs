@@ -45,7 +45,8 @@ impl<O: Observer> Node<O> {
         self.disk.write(vec![save]);
         self.disk.synced().await?;
 
-        let durable = Durable { current_term, voted_for, snapshot, log: Log::after(last_included) };
+        let durable =
+            Durable { current_term, voted_for, snapshot, log: Log::after(last_included), ..Durable::default() };
         self.server = self.settings.start_server(configuration, durable, self.clock.now())?;
         self.bytes_since_snapshot = 0;
         self.observer.restored(last_included);

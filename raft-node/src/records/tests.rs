@@ -123,6 +123,6 @@ fn other_files_and_versions_are_refused() {
     assert!(error(b"").contains("not a log of raft-node"));
     assert!(error(&bytes[..10]).contains("incomplete"));
     assert!(error(&bytes[..syncs[0].0 - 1]).contains("offset 16 is damaged"));
-    bytes[8] = 2;
-    assert_eq!(error(&bytes), "the log has format version 2; this program reads version 1");
+    bytes[8] = 3;
+    assert_eq!(error(&bytes), "the log has format version 3; this program reads versions 1 to 2");
 }

@@ -70,8 +70,8 @@ fn the_version_is_part_of_the_link_and_of_the_fingerprint() {
 
 #[test]
 fn random_runs_of_version_1_fail_the_check() {
-    let fails =
-        |&seed: &u64| checked(Plan::Swarm.run(seed, DURATION_US, &[]).scenario, DURATION_US).excess_traffic().is_some();
+    let run = |seed| Scenario { version: 1, ..Plan::Swarm.run(seed, DURATION_US, &[]).scenario };
+    let fails = |&seed: &u64| checked(run(seed), DURATION_US).excess_traffic().is_some();
     assert!((0..40).any(|seed| fails(&seed)));
 }
 

@@ -42,9 +42,8 @@ fn the_same_scenario_has_the_same_fingerprint_and_another_seed_another() {
 
 #[test]
 fn a_fingerprint_noted_once_holds_on_every_platform() {
-    // The WebAssembly engine is tested against the same number. It changes whenever the run changes, for example if
-    // Raft or the network acts in another order. In that case, update the number.
-    assert_eq!(format!("{:016x}", run_to_end(eventful(1)).fingerprint()), "9239764e63bf0711");
+    // The number changes with the run, and with the hashed fields. In that case, update it.
+    assert_eq!(format!("{:016x}", run_to_end(eventful(1)).fingerprint()), "aab4219e6b5b2b24");
 }
 
 #[test]

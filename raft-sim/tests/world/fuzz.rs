@@ -66,7 +66,7 @@ fn bytes_are_read_or_refused(count: u64) -> u64 {
     for number in 0..count {
         bytes.clear();
         if number % 4 == 0 {
-            bytes.extend((number % 1_000 != 0).then_some(Scenario::VERSION as u8));
+            bytes.extend((number % 1_000 != 0).then_some(1));
             bytes.extend(arbitrary(number));
         } else {
             bytes.extend(&seeds[(number / 4) as usize % seeds.len()]);

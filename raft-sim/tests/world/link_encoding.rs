@@ -145,8 +145,9 @@ fn an_initial_state_comes_back_as_it_was() {
 }
 
 #[test]
-fn the_default_scenario_takes_three_bytes() {
-    assert_eq!(comes_back(&Scenario::default()), [1, 5, 0]);
+fn the_default_scenario_takes_five_bytes_and_a_link_without_a_version_has_the_first() {
+    assert_eq!(comes_back(&Scenario::default()), [1, 5, 1, 2, 32]);
+    assert_eq!(comes_back(&Scenario { version: 1, ..Scenario::default() }), [1, 5, 0]);
 }
 
 const DEFAULTS: &str = r#"
@@ -171,7 +172,7 @@ fn the_encoding_and_its_defaults_are_stable() {
         "010504080a0e10d002180d02384680f1040c8b06141502121680a4e8031d0219236c08250312141601102d02192b705a66c3a47262653d626c6175"
     );
     // New options may be added, if their defaults keep the old behaviour.
-    let defaults = serde_json::to_string(&Scenario::default()).unwrap();
+    let defaults = serde_json::to_string(&Scenario::from_bytes(&[1, 5, 0]).unwrap()).unwrap();
     for default in DEFAULTS.split_whitespace() {
         assert!(defaults.contains(default), "{default} is no default any more");
     }

@@ -78,9 +78,7 @@ fn all_members_can_be_replaced_by_others_and_those_who_left_run_on() {
     let lost =
         world.events_since(0).any(|record| matches!(record.happening, EventKind::LeadershipLost { server: S1, .. }));
     assert!(lost);
-    assert_eq!(world.apply(set_voters(&[4, 5])), Err(InputError::NobodyLeads));
-    world.apply(Input::TimeOut { server: ServerId(5) }).unwrap();
-    world.advance(300_000, u64::MAX);
+    assert!(world.leader().is_some_and(|leader| leader.id() >= S4), "it has transferred its leadership");
     // The user's client finds the new leader by trying each server in turn.
     world.apply(Input::Propose { value: "b=2".into(), server: None }).unwrap();
     world.advance(5_000_000, u64::MAX);

@@ -90,10 +90,3 @@ fn lost_messages_start_no_series_of_snapshots() {
         assert!(snapshots <= 3, "seed {seed}: {snapshots} snapshots");
     }
 }
-
-/// The fingerprints are those of release 0.1.3.
-#[test]
-fn version_2_keeps_its_runs() {
-    assert_eq!(run(conflict_inside_tail(2), 30_000_000).fingerprint(), 0x6249_d378_e3db_3ca9);
-    assert_eq!(run(distant_follower(2, 20, 0, 0), 30_000_000).fingerprint(), 0x4b43_4814_a0fd_5087);
-}

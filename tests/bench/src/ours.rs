@@ -31,7 +31,7 @@ impl Ours {
         let options = Options { eager_commit, ..Options::default() };
         let ids = (1..).take(servers).map(ServerId);
         let configuration = Configuration::of_voters(ids.clone()).expect("each id stands once");
-        let start = |id| Server::start(id, configuration.clone(), options.clone(), Durable::default(), Time::ZERO);
+        let start = |id| Server::start(id, configuration.clone(), options.clone(), Durable::default(), Time::ZERO, 0);
         let mut cluster = Self {
             servers: ids.map(|id| start(id).expect("the defaults are valid")).collect(),
             effects: if reports_saves { Effects::new() } else { Effects::new().saved_at_once() },

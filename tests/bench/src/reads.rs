@@ -67,7 +67,7 @@ impl Cluster {
     fn elected() -> Self {
         let ids = [1, 2, 3].map(ServerId);
         let members = Configuration::of_voters(ids).expect("the ids differ");
-        let start = |id| Server::start(id, members.clone(), Options::default(), Durable::default(), Time::ZERO);
+        let start = |id| Server::start(id, members.clone(), Options::default(), Durable::default(), Time::ZERO, 0);
         let servers = ids.map(|id| start(id).expect("the defaults are valid")).into();
         let mut cluster =
             Self { servers, effects: Effects::new().saved_at_once(), network: VecDeque::new(), answered: 0 };

@@ -1,6 +1,7 @@
 //! Shorthands for entries, members and options in tests.
 
-use raft_core::{Change, Command, Entries, Entry, Options, Payload, Rule, RuleSet, ServerId, Term};
+use crate::Setup;
+use raft_core::{Change, Command, Entries, Entry, Payload, Rule, RuleSet, ServerId, Term};
 
 /// Entries with the given terms, as the paper draws a log. Each entry's command is the text `index.term`.
 #[must_use]
@@ -42,12 +43,12 @@ pub fn staying_joint(voters: &[u32]) -> Change {
 
 /// Options that reproduce the paper's figures: no no-op entries, one entry per append, and one entry in flight.
 #[must_use]
-pub fn as_in_the_figures() -> Options {
-    Options { noop_on_election: false, entries_per_append_max: 1, entries_in_flight_max: 1, ..Options::default() }
+pub fn as_in_the_figures() -> Setup {
+    Setup { noop_on_election: false, entries_per_append_max: 1, entries_in_flight_max: 1, ..Setup::default() }
 }
 
 /// Returns `options` with `rule` disabled.
 #[must_use]
-pub fn without(rule: Rule, options: Options) -> Options {
-    Options { broken: RuleSet::from_iter([rule]), ..options }
+pub fn without(rule: Rule, options: Setup) -> Setup {
+    Setup { disabled: RuleSet::from_iter([rule]), ..options }
 }

@@ -2,11 +2,10 @@
 //! step of a server that has all rules enabled.
 
 use raft_core::{
-    AppendOutcome, Body, Durable, EntryId, Index, Message, Options, Role, Rule, Save, SaveNumber, Server,
-    SnapshotOutcome, Term,
+    AppendOutcome, Body, Durable, EntryId, Index, Message, Role, Rule, Save, SaveNumber, Server, SnapshotOutcome, Term,
 };
 
-use crate::without;
+use crate::{Setup, without};
 
 /// The last committed entry. By Log Matching (P§5.3) it identifies all entries before it.
 pub(crate) fn last_committed(server: &Server) -> EntryId {
@@ -68,7 +67,7 @@ pub fn assert_sound(server: &Server) {
 
 /// Asserts that the test steps in `story` violate nothing with `rule` enabled, and violate `property` with it disabled.
 #[track_caller]
-pub fn assert_guards(property: &str, rule: Rule, options: &Options, story: impl Fn(&Options) -> Vec<String>) {
+pub fn assert_guards(property: &str, rule: Rule, options: &Setup, story: impl Fn(&Setup) -> Vec<String>) {
     assert_eq!(story(options), Vec::<String>::new(), "violations with the rule enabled");
     let violations = story(&without(rule, options.clone()));
     assert!(violations.first().is_some_and(|first| first.starts_with(property)), "without the rule: {violations:?}");

@@ -5,11 +5,9 @@ use std::cmp::Ordering;
 use std::ops::Range;
 
 use raft_core::random::draw_between;
-use raft_core::{
-    Body, Change, Configuration, Durable, Event, Input, InvalidStart, Options, Rejected, Rule, ServerId, Time,
-};
+use raft_core::{Body, Change, Configuration, Durable, Event, Input, InvalidStart, Rejected, Rule, ServerId, Time};
 
-use crate::{Cluster, without};
+use crate::{Cluster, Setup, without};
 
 /// The settings of a random run.
 #[derive(Clone, Debug)]
@@ -24,7 +22,7 @@ pub struct Journey {
     /// Otherwise any server may time out at any step.
     pub timed: bool,
     /// The servers' options.
-    pub options: Options,
+    pub options: Setup,
 }
 
 /// The actions and their base weights. Each seed scales the weights differently, so that runs differ in character.
@@ -98,7 +96,7 @@ impl Draws {
 
 impl Journey {
     fn world(&self, seed: u64) -> Result<Cluster, InvalidStart> {
-        let options = Options { seed, ..self.options.clone() };
+        let options = Setup { seed, ..self.options.clone() };
         // This cannot fail, because there is at least one voter and the ids are distinct.
         let all = Configuration::of_voters((1..=self.voters).map(ServerId)).unwrap_or_default();
         let beginning = |id| if id <= self.voters { all.clone() } else { Configuration::unknown() };

@@ -6,23 +6,26 @@
 mod builders;
 mod invariants;
 pub mod journey;
+mod setup;
 
 pub use builders::{as_in_the_figures, entries, entries_of, ids, staying_joint, to, without, worlds};
 pub use invariants::{assert_guards, assert_sound};
+pub use setup::Setup;
 
 use std::collections::BTreeMap;
 
 use raft_core::{
     Body, Change, Command, Configuration, Durable, Effect, Effects, Entry, EntryId, Event, Index, Input, InvalidStart,
-    Limits, Message, Options, Payload, ReadId, Rejected, Role, RuleSet, SaveNumber, Server, ServerId, StepDown, Term,
-    Time,
+    Limits, Message, OldBehavior, Payload, ReadId, Rejected, Role, RuleSet, SaveNumber, Server, ServerId, StepDown,
+    Term, Time,
 };
 
 /// Servers with their disks and a network, which a test drives step by step.
 #[derive(Clone, Debug)]
 pub struct Cluster {
-    options: Options,
+    options: Setup,
     limits: Limits,
+    old_behavior: OldBehavior,
     /// If a test sets this to `Some`, it collects every effect of every server.
     pub effects: Option<Vec<(u32, Effect)>>,
     nodes: BTreeMap<u32, Node>,
@@ -68,7 +71,7 @@ impl Cluster {
     ///
     /// # Errors
     /// If a log is invalid.
-    pub fn with_logs(term: u64, logs: &[&[u64]], options: &Options) -> Result<Self, InvalidStart> {
+    pub fn with_logs(term: u64, logs: &[&[u64]], options: &Setup) -> Result<Self, InvalidStart> {
         let ids: Vec<ServerId> = (1..).zip(logs).map(|(id, _)| ServerId(id)).collect();
         let log = |terms: &[u64]| entries(terms).into_iter().collect();
         let disk = |terms: &[u64]| Durable { current_term: Term(term), log: log(terms), ..Durable::default() };
@@ -79,7 +82,7 @@ impl Cluster {
     ///
     /// # Errors
     /// If a disk's content is invalid.
-    pub fn with_disks(disks: Vec<(ServerId, Durable)>, options: &Options) -> Result<Self, InvalidStart> {
+    pub fn with_disks(disks: Vec<(ServerId, Durable)>, options: &Setup) -> Result<Self, InvalidStart> {
         // The ids are empty or duplicated, which only a mistake in a test can cause. So any error will do.
         let Ok(configuration) = Configuration::of_voters(disks.iter().map(|(id, _)| *id)) else {
             return Err(InvalidStart::TermOutOfRange(Term::LIMIT));
@@ -93,11 +96,12 @@ impl Cluster {
     /// If a disk's content is invalid.
     pub fn with_members(
         servers: Vec<(ServerId, Configuration, Durable)>,
-        options: &Options,
+        options: &Setup,
     ) -> Result<Self, InvalidStart> {
         let mut cluster = Self {
             options: options.clone(),
             limits: Limits::PAPER,
+            old_behavior: OldBehavior::default(),
             effects: None,
             nodes: BTreeMap::new(),
             network: Vec::new(),
@@ -123,9 +127,11 @@ impl Cluster {
     /// If the disk's content is invalid.
     pub fn start(&mut self, id: u32, beginning: Configuration, disk: Durable) -> Result<(), InvalidStart> {
         let (now, restarts) = self.nodes.get(&id).map_or((Time::ZERO, 0), |node| (node.now, node.restarts + 1));
-        let options = Options { seed: self.options.seed.wrapping_add(restarts), ..self.options.clone() };
-        let server =
-            Server::start(ServerId(id), beginning.clone(), options, disk.clone(), now)?.with_limits(self.limits);
+        let seed = self.options.seed.wrapping_add(restarts);
+        let server = Server::start(ServerId(id), beginning.clone(), self.options.options(), disk.clone(), now, seed)?
+            .with_limits(self.limits)
+            .with_old_behavior(self.old_behavior)
+            .with_disabled_rules(self.options.disabled);
         let machine = disk.snapshot.as_ref().map_or_else(Vec::new, |snapshot| lines(&snapshot.data));
         let (saves, waiting) = (Vec::new(), Vec::new());
         self.nodes.insert(id, Node { beginning, disk, server: Some(server), now, restarts, machine, saves, waiting });
@@ -136,7 +142,7 @@ impl Cluster {
     ///
     /// # Errors
     /// If the options are out of range.
-    pub fn led(voters: u32, joining: u32, options: &Options) -> Result<Self, InvalidStart> {
+    pub fn led(voters: u32, joining: u32, options: &Setup) -> Result<Self, InvalidStart> {
         let logs: Vec<&[u64]> = (0..voters).map(|_| &[] as &[u64]).collect();
         let mut cluster = Self::with_logs(0, &logs, options)?;
         for id in voters + 1..=voters + joining {
@@ -151,14 +157,6 @@ impl Cluster {
         cluster.deliver(|_| true);
         cluster.beat(1);
         Ok(cluster)
-    }
-
-    /// Sets the limits of all servers, also for later restarts.
-    pub fn set_limits(&mut self, limits: Limits) {
-        self.limits = limits;
-        for node in self.nodes.values_mut() {
-            node.server = node.server.take().map(|server| server.with_limits(limits));
-        }
     }
 
     /// Returns a running server.
@@ -279,7 +277,7 @@ impl Cluster {
                 Effect::Event(event) => self.events.push((id, event)),
             }
         }
-        if server.options().broken == RuleSet::default() {
+        if server.disabled_rules() == RuleSet::default() {
             assert_sound(server);
             invariants::assert_still_committed(server, committed);
             for message in &self.network[sent..] {
@@ -576,7 +574,7 @@ fn lines(data: &[u8]) -> Vec<String> {
 /// If the options are out of range, or the assertion fails.
 #[must_use]
 #[allow(clippy::unwrap_used)]
-pub fn led(voters: u32, joining: u32, options: &Options) -> Cluster {
+pub fn led(voters: u32, joining: u32, options: &Setup) -> Cluster {
     let cluster = Cluster::led(voters, joining, options).unwrap();
     assert_eq!((cluster.server(1).is_leader(), cluster.server(1).commit_index()), (true, Index(1)));
     cluster

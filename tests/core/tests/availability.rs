@@ -1,25 +1,22 @@
-//! Membership changes keep the cluster available. Where `Limits::legacy` preserves an old bug, the test shows that too.
+//! Membership changes keep the cluster available. Where stored runs need an old bug, the test shows that too.
 
-use raft_core::{Body, Change, Effect, Input, Limits, Message, Options, Rejected, ServerId, Term, Time};
-use raft_tests_core::{Cluster, ids, led, to};
+use raft_core::{Body, Change, Effect, Input, Limits, Message, OldBehavior, Rejected, ServerId, Term, Time};
+use raft_tests_core::{Cluster, Setup, ids, led, to};
 
 /// The leader's clock after `led` returns.
 const START: Time = Time(75_000);
 
-pub(crate) fn legacy() -> Limits {
-    let mut limits = Limits::PAPER;
-    limits.legacy = true;
-    limits
-}
+const CURRENT: OldBehavior = OldBehavior { heartbeats_repeat_data: false, has_old_bugs: false };
+pub(crate) const OLD_BUGS: OldBehavior = OldBehavior { has_old_bugs: true, ..CURRENT };
 
 fn promoting(voters: &[u32]) -> Change {
     Change::to_voters(ids(voters))
 }
 
 /// Three voters, and learners that have the whole log.
-fn with_learners(learners: &[u32], limits: Limits) -> Cluster {
-    let mut cluster = led(3, learners.len() as u32, &Options::default());
-    cluster.set_limits(limits);
+fn with_learners(learners: &[u32], behavior: OldBehavior) -> Cluster {
+    let mut cluster = led(3, learners.len() as u32, &Setup::default());
+    cluster.set_old_behavior(behavior);
     cluster.change(1, to(&[1, 2, 3], learners)).unwrap();
     cluster.deliver(|_| true);
     cluster
@@ -37,21 +34,21 @@ fn is_abandoned(cluster: &Cluster) -> bool {
 
 #[test]
 fn a_crashed_learner_with_the_whole_log_is_not_promoted() {
-    let outcome = |limits| {
-        let mut cluster = with_learners(&[4], limits);
+    let outcome = |behavior| {
+        let mut cluster = with_learners(&[4], behavior);
         [3, 4].into_iter().for_each(|id| cluster.crash(id));
         cluster.change(1, promoting(&[1, 2, 3, 4])).unwrap();
         (0..50).for_each(|_| cluster.beat(1));
         (cluster.configuration(1), is_abandoned(&cluster), can_commit(&mut cluster, 1))
     };
-    assert_eq!(outcome(Limits::PAPER), ("1 2 3 + 4".to_owned(), true, true));
-    assert_eq!(outcome(legacy()), ("1 2 3 4".to_owned(), false, false));
+    assert_eq!(outcome(CURRENT), ("1 2 3 + 4".to_owned(), true, true));
+    assert_eq!(outcome(OLD_BUGS), ("1 2 3 4".to_owned(), false, false));
 }
 
 #[test]
 fn a_delayed_reply_from_before_the_request_promotes_no_learner() {
-    let outcome = |limits| {
-        let mut cluster = with_learners(&[4], limits);
+    let outcome = |behavior| {
+        let mut cluster = with_learners(&[4], behavior);
         cluster.propose(1, "x").unwrap();
         cluster.deliver(|message| message.from.0 != 4);
         cluster.crash(4);
@@ -59,12 +56,12 @@ fn a_delayed_reply_from_before_the_request_promotes_no_learner() {
         cluster.deliver(|_| true);
         cluster.configuration(1)
     };
-    assert_eq!([Limits::PAPER, legacy()].map(outcome), ["1 2 3 + 4", "1 2 3 4"]);
+    assert_eq!([CURRENT, OLD_BUGS].map(outcome), ["1 2 3 + 4", "1 2 3 4"]);
 }
 
 #[test]
 fn a_learner_that_crashes_while_another_catches_up_is_promoted_only_after_its_restart() {
-    let mut cluster = with_learners(&[4, 5], Limits::PAPER);
+    let mut cluster = with_learners(&[4, 5], CURRENT);
     cluster.change(1, promoting(&[1, 2, 3, 4, 5])).unwrap();
     cluster.deliver_among(&[1, 2, 3, 4]);
     cluster.crash(4);
@@ -78,22 +75,18 @@ fn a_learner_that_crashes_while_another_catches_up_is_promoted_only_after_its_re
 
 #[test]
 fn a_learner_is_not_abandoned_while_its_snapshot_or_log_advances() {
-    let outcome = |limits, needs_snapshot| {
-        let options = Options {
-            snapshot_chunk_bytes: 2,
-            entries_per_append_max: 1,
-            entries_in_flight_max: 1,
-            ..Options::default()
-        };
+    let outcome = |behavior, needs_snapshot| {
+        let options =
+            Setup { snapshot_chunk_bytes: 2, entries_per_append_max: 1, entries_in_flight_max: 1, ..Setup::default() };
         let mut cluster = led(3, 1, &options);
-        cluster.set_limits(limits);
+        cluster.set_old_behavior(behavior);
         cluster.propose_all(1, &["x"; 60]).unwrap();
         cluster.deliver(|_| true);
         if needs_snapshot {
             cluster.compact(1, 61).unwrap();
         }
         cluster.change(1, promoting(&[1, 2, 3, 4])).unwrap();
-        // At one round trip per heartbeat, S4 catches up in 4.5 s. With `Limits::legacy`, the leader gives up at 3 s.
+        // At one round trip per heartbeat, S4 catches up in 4.5 s. With the old bugs, the leader gives up at 3 s.
         for _ in 0..80 {
             cluster.wake(1);
             cluster.deliver(|message| message.from.0 != 4);
@@ -104,14 +97,14 @@ fn a_learner_is_not_abandoned_while_its_snapshot_or_log_advances() {
         (is_abandoned(&cluster), cluster.server(1).configuration().is_voter(ServerId(4)))
     };
     for needs_snapshot in [false, true] {
-        assert_eq!(outcome(Limits::PAPER, needs_snapshot), (false, true));
-        assert_eq!(outcome(legacy(), needs_snapshot), (true, false));
+        assert_eq!(outcome(CURRENT, needs_snapshot), (false, true));
+        assert_eq!(outcome(OLD_BUGS, needs_snapshot), (true, false));
     }
 }
 
 #[test]
 fn the_caller_can_abandon_a_catch_up_and_start_another_change() {
-    let mut cluster = with_learners(&[4], Limits::PAPER);
+    let mut cluster = with_learners(&[4], CURRENT);
     cluster.crash(4);
     cluster.change(1, promoting(&[1, 2, 3, 4])).unwrap();
     let mut leader = cluster.server(1).clone();
@@ -126,9 +119,9 @@ fn the_caller_can_abandon_a_catch_up_and_start_another_change() {
 /// etcd had this bug: etcd-io/etcd#11326.
 #[test]
 fn a_leader_accepts_proposals_again_once_the_target_of_its_transfer_is_removed() {
-    let rejection = |limits| {
-        let mut cluster = led(3, 1, &Options::default());
-        cluster.set_limits(limits);
+    let rejection = |behavior| {
+        let mut cluster = led(3, 1, &Setup::default());
+        cluster.set_old_behavior(behavior);
         cluster.crash(3);
         // The change waits for S4, so S3 is still a voter when the transfer starts.
         cluster.change(1, promoting(&[1, 2, 4])).unwrap();
@@ -138,27 +131,27 @@ fn a_leader_accepts_proposals_again_once_the_target_of_its_transfer_is_removed()
         cluster.propose(1, "y").err()
     };
     let blocked = Rejected::TransferUnderWay { to: ServerId(3) };
-    assert_eq!([Limits::PAPER, legacy()].map(rejection), [None, Some(blocked)]);
+    assert_eq!([CURRENT, OLD_BUGS].map(rejection), [None, Some(blocked)]);
 }
 
 #[test]
 fn a_new_voter_has_time_to_reply_before_check_quorum_counts_it() {
-    let still_leads = |limits| {
-        let mut cluster = led(1, 1, &Options { check_quorum: true, ..Options::default() });
-        cluster.set_limits(limits);
+    let still_leads = |behavior| {
+        let mut cluster = led(1, 1, &Setup { check_quorum: true, ..Setup::default() });
+        cluster.set_old_behavior(behavior);
         cluster.pass(1, Time(299_000));
         cluster.change(1, to(&[1, 2], &[])).unwrap();
         cluster.pass(1, Time(300_000));
         cluster.beat(1);
         cluster.server(1).is_leader()
     };
-    assert_eq!([Limits::PAPER, legacy()].map(still_leads), [true, false]);
+    assert_eq!([CURRENT, OLD_BUGS].map(still_leads), [true, false]);
 }
 
 #[test]
 fn a_learner_stops_naming_a_silent_leader_and_fails_its_reads() {
-    let outcome = |limits| {
-        let mut cluster = with_learners(&[4], limits);
+    let outcome = |behavior| {
+        let mut cluster = with_learners(&[4], behavior);
         cluster.crash(1);
         cluster.pass(4, Time(100_000));
         cluster.read(4, 1).unwrap();
@@ -166,24 +159,24 @@ fn a_learner_stops_naming_a_silent_leader_and_fails_its_reads() {
         let has_failed = cluster.told.iter().any(|(_, effect)| matches!(effect, Effect::ReadFailed { .. }));
         (cluster.server(4).leader(), has_failed)
     };
-    assert_eq!([Limits::PAPER, legacy()].map(outcome), [(None, true), (Some(ServerId(1)), false)]);
+    assert_eq!([CURRENT, OLD_BUGS].map(outcome), [(None, true), (Some(ServerId(1)), false)]);
 }
 
 #[test]
 fn an_eager_commit_reaches_a_follower_that_answers_its_probe_late() {
-    let commit_indexes = |limits| {
-        let options = Options { eager_commit: true, ..Options::default() };
+    let commit_indexes = |behavior| {
+        let options = Setup { eager_commit: true, ..Setup::default() };
         let mut cluster = Cluster::with_logs(0, &[&[], &[], &[]], &options).unwrap();
-        cluster.set_limits(limits);
+        cluster.set_old_behavior(behavior);
         cluster.elect(1, &[1, 2, 3]);
         [1, 2, 3].map(|id| cluster.server(id).commit_index().0)
     };
-    assert_eq!([Limits::PAPER, legacy()].map(commit_indexes), [[1, 1, 1], [1, 1, 0]]);
+    assert_eq!([CURRENT, OLD_BUGS].map(commit_indexes), [[1, 1, 1], [1, 1, 0]]);
 }
 
 /// A cluster with the options of a service (Pre-Vote and CheckQuorum), led by S1.
-fn service(voters: u32, options: Options) -> Cluster {
-    let options = Options { pre_vote: true, check_quorum: true, ..options };
+fn service(voters: u32, options: Setup) -> Cluster {
+    let options = Setup { pre_vote: true, check_quorum: true, ..options };
     let mut cluster = Cluster::with_logs(0, &vec![&[][..]; voters as usize], &options).unwrap();
     cluster.set_limits(Limits::RECOMMENDED);
     // With leases, a server that has just started grants no vote.
@@ -202,7 +195,7 @@ fn leaders(cluster: &Cluster) -> Vec<u32> {
 fn a_removed_leader_of_a_service_is_replaced_before_any_timer_fires() {
     // A removal, a demotion to learner, and a removal through joint consensus.
     for change in [to(&[2, 3, 4], &[]), to(&[2, 3, 4], &[1]), to(&[2, 3], &[])] {
-        let mut cluster = service(4, Options { lease_reads: true, ..Options::default() });
+        let mut cluster = service(4, Setup { lease_reads: true, ..Setup::default() });
         cluster.change(1, change).unwrap();
         cluster.deliver(|_| true);
         let [leader] = leaders(&cluster)[..] else { panic!("the leaders are {:?}", leaders(&cluster)) };
@@ -214,7 +207,7 @@ fn a_removed_leader_of_a_service_is_replaced_before_any_timer_fires() {
 #[test]
 fn the_successor_is_a_running_voter_with_the_whole_log() {
     for (crashed, successors) in [(2, [3, 4]), (3, [2, 4]), (4, [2, 3])] {
-        let mut cluster = service(4, Options::default());
+        let mut cluster = service(4, Setup::default());
         cluster.crash(crashed);
         cluster.change(1, to(&[2, 3, 4], &[])).unwrap();
         cluster.deliver(|_| true);
@@ -224,7 +217,7 @@ fn the_successor_is_a_running_voter_with_the_whole_log() {
 
 #[test]
 fn a_requested_transfer_and_a_removal_choose_the_same_successor() {
-    let mut cluster = service(3, Options::default());
+    let mut cluster = service(3, Setup::default());
     cluster.change(1, to(&[2, 3], &[])).unwrap();
     cluster.step(1, Input::Transfer(ServerId(2))).unwrap();
     let is_timeout_now = |message: &Message| message.body == Body::TimeoutNow;
@@ -234,14 +227,14 @@ fn a_requested_transfer_and_a_removal_choose_the_same_successor() {
 
 #[test]
 fn a_leader_that_has_appended_its_removal_rejects_proposals() {
-    let mut cluster = service(3, Options::default());
+    let mut cluster = service(3, Setup::default());
     cluster.change(1, to(&[2, 3], &[])).unwrap();
     assert!(matches!(cluster.propose(1, "x"), Err(Rejected::TransferUnderWay { .. })));
 }
 
 #[test]
 fn a_removed_server_that_is_elected_accepts_the_proposal_that_commits_its_removal() {
-    let mut cluster = service(2, Options { noop_on_election: false, ..Options::default() });
+    let mut cluster = service(2, Setup { noop_on_election: false, ..Setup::default() });
     cluster.change(1, to(&[2], &[])).unwrap();
     cluster.lose_all();
     cluster.restart(1).unwrap();

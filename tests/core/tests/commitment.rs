@@ -1,10 +1,10 @@
 //! Committing entries from previous terms (P§5.4.2), tested on the exact states of Figure 8.
 
-use raft_core::{Event, Index, Options, Rule, Term};
-use raft_tests_core::{Cluster, as_in_the_figures, without};
+use raft_core::{Event, Index, Rule, Term};
+use raft_tests_core::{Cluster, Setup, as_in_the_figures, without};
 
 /// Figure 8 up to (c): entry 2 of term 2 is on S1, S2 and S3, and S1 leads term 4.
-fn up_to_c(options: &Options) -> Cluster {
+fn up_to_c(options: &Setup) -> Cluster {
     let mut cluster = Cluster::with_logs(1, &[&[1], &[1], &[1], &[1], &[1]], options).unwrap();
     // (a) S1 leads term 2 and replicates entry 2 to S2 alone.
     assert!(cluster.elect(1, &[1, 2, 3, 4, 5]));

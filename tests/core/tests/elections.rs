@@ -1,10 +1,10 @@
 //! Terms, elections and the election restriction (P§5.1, P§5.2 and P§5.4.1).
 
 use raft_core::{
-    Body, Durable, Entry, Event, Input, Message, Options, Rejected, Role, Rule, SaveNumber, ServerId, StepDown, Term,
+    Body, Durable, Entry, Event, Input, Message, Rejected, Role, Rule, SaveNumber, ServerId, StepDown, Term,
     VoteRefusal,
 };
-use raft_tests_core::{Cluster, as_in_the_figures, entries, is_vote, without};
+use raft_tests_core::{Cluster, Setup, as_in_the_figures, entries, is_vote, without};
 
 fn five(term: u64) -> Cluster {
     Cluster::with_logs(term, &[&[], &[], &[], &[], &[]], &as_in_the_figures()).unwrap()
@@ -87,7 +87,7 @@ fn two_servers_of_five_elect_nobody_however_often_they_try() {
 
 #[test]
 fn one_server_alone_is_its_own_majority_once_its_vote_is_durable() {
-    let mut cluster = Cluster::with_logs(0, &[&[]], &Options::default()).unwrap();
+    let mut cluster = Cluster::with_logs(0, &[&[]], &Setup::default()).unwrap();
     cluster.disks_are_instant = false;
     cluster.time_out(1);
     assert!(!cluster.server(1).is_leader());
@@ -237,7 +237,7 @@ fn a_candidate_records_each_refusal_once() {
 #[test]
 fn figure_9_a_log_that_lacks_committed_entries_cannot_win() {
     // S1 has the longest log; entry 2 of term 8 is on S2 and S3, a majority, and may be committed.
-    let start = |options: &Options| {
+    let start = |options: &Setup| {
         let log = |terms: &[u64]| entries(terms).into_iter().collect();
         let disk = |term, terms: &[u64]| Durable { current_term: Term(term), log: log(terms), ..Durable::default() };
         let disks =
@@ -272,7 +272,7 @@ fn figure_9_a_log_that_lacks_committed_entries_cannot_win() {
 
 #[test]
 fn without_one_vote_per_term_two_leaders_share_a_term() {
-    let run = |options: &Options| {
+    let run = |options: &Setup| {
         let mut cluster = Cluster::with_logs(0, &[&[], &[], &[]], options).unwrap();
         cluster.time_out(1);
         cluster.time_out(2);
@@ -285,7 +285,7 @@ fn without_one_vote_per_term_two_leaders_share_a_term() {
 
 #[test]
 fn with_half_as_a_quorum_two_leaders_share_a_term() {
-    let run = |options: &Options| {
+    let run = |options: &Setup| {
         let mut cluster = Cluster::with_logs(0, &[&[], &[], &[], &[]], options).unwrap();
         cluster.elect(1, &[1, 2]);
         cluster.elect(3, &[3, 4]);
@@ -297,7 +297,7 @@ fn with_half_as_a_quorum_two_leaders_share_a_term() {
 
 #[test]
 fn a_duplicated_vote_counts_once() {
-    let run = |options: &Options| {
+    let run = |options: &Setup| {
         let mut cluster = Cluster::with_logs(0, &[&[], &[], &[], &[], &[]], options).unwrap();
         for (candidate, voter) in [(1, 3), (2, 4)] {
             cluster.time_out(candidate);
@@ -343,7 +343,8 @@ fn neither_a_leader_nor_a_non_member_starts_an_election() {
     let configuration = raft_core::Configuration::of_voters([ServerId(1), ServerId(2)]).unwrap();
     let now = raft_core::Time::ZERO;
     let mut stranger =
-        raft_core::Server::start(ServerId(9), configuration, Options::default(), Durable::default(), now).unwrap();
+        raft_core::Server::start(ServerId(9), configuration, Setup::default().options(), Durable::default(), now, 0)
+            .unwrap();
     let mut effects = raft_core::Effects::observed();
     assert_eq!(stranger.step(now, Input::TimeOut, &mut effects), Err(Rejected::NotAVoter));
     assert!(effects.as_slice().is_empty());
@@ -357,7 +358,7 @@ fn neither_a_leader_nor_a_non_member_starts_an_election() {
 fn the_last_term_starts_no_election_instead_of_overflowing() {
     let log = [Entry::noop(Term(1))].into_iter().collect();
     let disk = Durable { current_term: Term::LIMIT, log, ..Durable::default() };
-    let mut cluster = Cluster::with_disks(vec![(ServerId(1), disk)], &Options::default()).unwrap();
+    let mut cluster = Cluster::with_disks(vec![(ServerId(1), disk)], &Setup::default()).unwrap();
     assert_eq!(cluster.step(1, Input::TimeOut), Err(Rejected::TermsUsedUp));
     cluster.wake(1);
     assert_eq!(cluster.server(1).current_term(), Term::LIMIT);

@@ -1,10 +1,8 @@
 //! A follower's queue of pending reads behaves like a plain list, whatever the order of the replies.
 
 use raft_core::random::draw_between;
-use raft_core::{
-    Body, Effect, Index, Input, Limits, Message, Options, ReadFailure, ReadId, Round, ServerId, Term, Time,
-};
-use raft_tests_core::{Cluster, entries_of, worlds};
+use raft_core::{Body, Effect, Index, Input, Message, ReadFailure, ReadId, Round, ServerId, Term, Time};
+use raft_tests_core::{Cluster, Setup, entries_of, worlds};
 
 const STEPS: u64 = 300;
 const STEP_US: u64 = 5_000;
@@ -28,10 +26,9 @@ fn commit_after(cluster: &mut Cluster, last: u64) {
     receive(cluster, Body::AppendEntries { prev_log_index, prev_log_term, entries, leader_commit, round: Round(1) });
 }
 
-fn assert_matches_list(seed: u64, limits: Limits) {
-    let timeouts = Options { election_timeout_us_min: TIMEOUT_US, ..Options::default() };
+fn assert_matches_list(seed: u64) {
+    let timeouts = Setup { election_timeout_us_min: TIMEOUT_US, ..Setup::default() };
     let mut cluster = Cluster::with_logs(1, &[&[], &[]], &timeouts).unwrap();
-    cluster.set_limits(limits);
     commit_after(&mut cluster, 0);
     let (mut open, mut contexts, mut expected, mut applied) = (Vec::<OpenRead>::new(), Vec::new(), Vec::new(), 1);
     for step in 0..STEPS {
@@ -71,7 +68,6 @@ fn assert_matches_list(seed: u64, limits: Limits) {
 #[test]
 fn replies_commits_and_timeouts_end_the_right_reads_in_order() {
     for seed in 0..worlds(20) {
-        assert_matches_list(seed, Limits::PAPER);
-        assert_matches_list(seed, crate::availability::legacy());
+        assert_matches_list(seed);
     }
 }

@@ -1,13 +1,13 @@
 //! The dissertation's additions to elections: Pre-Vote (D§9.6), CheckQuorum (D§6.2), ignoring candidates while the
 //! leader is alive (D§4.2.3), and leadership transfer (D§3.10).
 
-use raft_core::{Body, Event, Index, Input, Options, Rejected, Role, ServerId, StepDown, Term, VoteRefusal};
-use raft_tests_core::{Cluster, as_in_the_figures};
+use raft_core::{Body, Event, Index, Input, Rejected, Role, ServerId, StepDown, Term, VoteRefusal};
+use raft_tests_core::{Cluster, Setup, as_in_the_figures};
 
 const ALL: [u32; 5] = [1, 2, 3, 4, 5];
 
 fn five(pre_vote: bool, check_quorum: bool) -> Cluster {
-    let options = Options { pre_vote, check_quorum, ..as_in_the_figures() };
+    let options = Setup { pre_vote, check_quorum, ..as_in_the_figures() };
     Cluster::with_logs(0, &[&[], &[], &[], &[], &[]], &options).unwrap()
 }
 
@@ -76,7 +76,7 @@ fn a_pre_vote_is_refused_while_a_leader_is_heard_from_and_granting_one_changes_n
 
 #[test]
 fn a_pre_vote_is_refused_to_an_older_log_and_to_an_older_term() {
-    let options = Options { pre_vote: true, ..as_in_the_figures() };
+    let options = Setup { pre_vote: true, ..as_in_the_figures() };
     let mut cluster = Cluster::with_logs(1, &[&[], &[1], &[1]], &options).unwrap();
     cluster.time_out(1);
     cluster.deliver(|_| true);
@@ -113,7 +113,7 @@ fn a_pre_vote_for_an_earlier_term_does_not_count() {
 
 #[test]
 fn a_single_server_needs_nobodys_pre_vote() {
-    let options = Options { pre_vote: true, ..Options::default() };
+    let options = Setup { pre_vote: true, ..Setup::default() };
     let mut cluster = Cluster::with_logs(0, &[&[]], &options).unwrap();
     cluster.time_out(1);
     assert!(cluster.server(1).is_leader());

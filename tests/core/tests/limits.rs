@@ -1,11 +1,11 @@
 //! `Limits`: the bound on uncommitted commands, the log tail that a compaction keeps, and snapshot chunks in flight.
 
 use raft_core::random::draw_between;
-use raft_core::{Body, Event, Input, Limits, Message, Options, Rejected};
+use raft_core::{Body, Event, Input, Limits, Message, OldBehavior, Rejected};
 use raft_tests_core::journey::{Happened, Journey, refused_messages};
-use raft_tests_core::{Cluster, as_in_the_figures, led, worlds};
+use raft_tests_core::{Cluster, Setup, as_in_the_figures, led, worlds};
 
-fn limited(options: &Options, change: impl FnOnce(&mut Limits)) -> Cluster {
+fn limited(options: &Setup, change: impl FnOnce(&mut Limits)) -> Cluster {
     let (mut cluster, mut limits) = (led(3, 0, options), Limits::PAPER);
     change(&mut limits);
     cluster.set_limits(limits);
@@ -14,7 +14,7 @@ fn limited(options: &Options, change: impl FnOnce(&mut Limits)) -> Cluster {
 
 #[test]
 fn a_leader_without_a_quorum_refuses_proposals_until_it_commits_again() {
-    let mut cluster = limited(&Options::default(), |limits| limits.uncommitted_bytes_max = Some(123));
+    let mut cluster = limited(&Setup::default(), |limits| limits.uncommitted_bytes_max = Some(123));
     for _ in 0..2 {
         cluster.propose_all(1, &["a", "b"]).unwrap();
         cluster.propose(1, "c").unwrap();
@@ -58,7 +58,7 @@ fn installed(cluster: &Cluster) -> usize {
 #[test]
 fn a_follower_gets_a_snapshot_only_if_it_lacks_more_than_the_tail() {
     for (tail, missed, snapshots) in [(0, 1, 1), (5, 1, 0), (5, 5, 0), (5, 6, 1)] {
-        let mut cluster = limited(&Options::default(), |limits| limits.tail_entries = tail);
+        let mut cluster = limited(&Setup::default(), |limits| limits.tail_entries = tail);
         for number in 0..missed {
             compact_without_s3(&mut cluster, &format!("x={number}"));
         }
@@ -72,7 +72,7 @@ fn a_follower_gets_a_snapshot_only_if_it_lacks_more_than_the_tail() {
 fn the_tail_keeps_only_the_entries_that_fit_its_bytes() {
     let quarter = "x".repeat(Limits::RECOMMENDED.tail_bytes_max.unwrap() / 4);
     for (last, needs_snapshot) in [("", false), ("1", true)] {
-        let mut cluster = limited(&Options::default(), |limits| *limits = Limits::RECOMMENDED);
+        let mut cluster = limited(&Setup::default(), |limits| *limits = Limits::RECOMMENDED);
         for command in [&quarter, &quarter, &quarter, &quarter, last] {
             let entry = cluster.propose(1, command).unwrap().unwrap();
             cluster.deliver_among(&[1, 2]);
@@ -86,7 +86,7 @@ fn the_tail_keeps_only_the_entries_that_fit_its_bytes() {
 
 /// S3 installs a snapshot that was in flight while S1 compacted five commands of one byte. The later appends are lost.
 fn after_slow_snapshot(adaptive_tail: bool, tail_bytes_max: Option<usize>) -> Cluster {
-    let mut cluster = limited(&Options::default(), |limits| {
+    let mut cluster = limited(&Setup::default(), |limits| {
         (limits.tail_entries, limits.adaptive_tail, limits.tail_bytes_max) = (1, adaptive_tail, tail_bytes_max);
     });
     for command in ["a", "b"] {
@@ -136,7 +136,7 @@ const CHUNKS: usize = 1_024;
 
 /// Sends a snapshot over a 50 ms round trip, and calls `disturb` every 25 ms. Returns (duration in ms, chunks sent).
 fn transfer(ahead: u8, mut disturb: impl FnMut(&mut Cluster, u64)) -> (u64, usize) {
-    let options = Options { snapshot_chunk_bytes: 4, ..Options::default() };
+    let options = Setup { snapshot_chunk_bytes: 4, ..Setup::default() };
     let mut cluster = limited(&options, |limits| limits.snapshot_chunks_ahead = ahead);
     compact_without_s3(&mut cluster, &(1..CHUNKS).map(|number| format!("{number:04}")).collect::<String>());
     let (mut ms, mut chunks) = (0, 0);
@@ -192,18 +192,21 @@ fn a_transfer_recovers_from_an_outage_a_restart_and_random_loss() {
 #[test]
 #[ignore = "slow"]
 fn random_runs_with_small_limits_violate_no_property() {
-    let options = Options { snapshot_chunk_bytes: 3, ..Options::default() };
+    let options = Setup { snapshot_chunk_bytes: 3, ..Setup::default() };
     let journey = Journey { voters: 3, newcomers: 2, steps: 500, timed: false, options };
     let mut happened = Happened::default();
     for seed in 0..worlds(1_000) {
         let mut limits = Limits::PAPER;
         (limits.uncommitted_bytes_max, limits.tail_entries, limits.snapshot_chunks_ahead) = (Some(200), seed % 4, 3);
         limits.tail_bytes_max = Some(seed as usize % 20);
-        limits.heartbeats_repeat_data = seed % 3 == 0;
         if seed % 7 < 3 {
             (limits.adaptive_tail, limits.tail_bytes_max) = (true, Some(seed as usize % 500));
         }
-        let cluster = journey.run_prepared(seed, |cluster| cluster.set_limits(limits)).unwrap();
+        let prepare = |cluster: &mut Cluster| {
+            cluster.set_limits(limits);
+            cluster.set_old_behavior(OldBehavior { heartbeats_repeat_data: seed % 3 == 0, has_old_bugs: false });
+        };
+        let cluster = journey.run_prepared(seed, prepare).unwrap();
         assert!(cluster.violations.is_empty(), "seed {seed}: {:?}", cluster.violations);
         assert_eq!(refused_messages(&cluster), [], "seed {seed}");
         happened.count(&cluster);

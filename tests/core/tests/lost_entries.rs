@@ -1,7 +1,7 @@
 //! A leader repairs a follower whose disk lost acknowledged entries.
 
-use raft_core::{AppendOutcome, Body, Configuration, Durable, Event, Index, Message, Options, ServerId};
-use raft_tests_core::{Cluster, assert_sound, entries, ids, led};
+use raft_core::{AppendOutcome, Body, Configuration, Durable, Event, Index, Message, ServerId};
+use raft_tests_core::{Cluster, Setup, assert_sound, entries, ids, led};
 
 /// For a `FollowerLostEntries` event, the follower and its former matchIndex.
 const fn loss(event: &Event) -> Option<(u32, u64)> {
@@ -21,7 +21,7 @@ const fn is_refusal(message: &Message) -> bool {
 
 /// Three servers that have committed entries with the terms 1, 1, 3, 3. S1 is the leader.
 fn four_committed() -> Cluster {
-    let options = Options { snapshot_chunk_bytes: 4, ..Options::default() };
+    let options = Setup { snapshot_chunk_bytes: 4, ..Setup::default() };
     let mut cluster = Cluster::with_logs(2, &[&[1, 1], &[1, 1], &[1, 1]], &options).unwrap();
     assert!(cluster.elect(1, &[1, 2, 3]));
     cluster.propose(1, "a").unwrap();
@@ -122,7 +122,7 @@ fn an_acknowledgement_from_before_the_loss_only_delays_the_repair() {
 
 #[test]
 fn an_entry_known_to_be_lost_does_not_count_towards_a_commit() {
-    let mut cluster = led(5, 0, &Options::default());
+    let mut cluster = led(5, 0, &Setup::default());
     cluster.propose(1, "a").unwrap();
     cluster.deliver_among(&[1, 2]);
     restart_s2_with_log(&mut cluster, &[]);

@@ -2,9 +2,9 @@
 
 use raft_core::{
     Body, Change, CommitReason, Configuration, Durable, Entries, EntryId, Event, Index, Input, InvalidConfiguration,
-    Members, Message, NewConfiguration, Options, Payload, Rejected, Round, Rule, ServerId, Tally, Term,
+    Members, Message, NewConfiguration, Payload, Rejected, Round, Rule, ServerId, Tally, Term,
 };
-use raft_tests_core::{Cluster, as_in_the_figures, ids, led, staying_joint, to, without};
+use raft_tests_core::{Cluster, Setup, as_in_the_figures, ids, led, staying_joint, to, without};
 
 /// A leader's commits, each as the new commit index and the tally of servers that stored the entry.
 fn counted(cluster: &Cluster, leader: u32) -> Vec<(u64, Tally)> {
@@ -21,7 +21,7 @@ fn counted(cluster: &Cluster, leader: u32) -> Vec<(u64, Tally)> {
 
 #[test]
 fn a_configuration_takes_effect_when_it_is_appended() {
-    let mut cluster = led(3, 1, &Options::default());
+    let mut cluster = led(3, 1, &Setup::default());
     assert_eq!(cluster.change_voters(1, &[1, 2, 3, 4]), Ok(Some(EntryId::new(2, 1))));
     assert_eq!((cluster.configuration(1).as_str(), cluster.followers(1)), ("1 2 3 4", vec![2, 3, 4]));
     cluster.deliver(|message| message.to.0 == 2 || message.from.0 == 2);
@@ -39,7 +39,7 @@ fn a_configuration_takes_effect_when_it_is_appended() {
 
 #[test]
 fn a_truncated_configuration_is_undone_on_leader_and_follower_and_after_a_restart() {
-    let mut cluster = led(5, 0, &Options::default());
+    let mut cluster = led(5, 0, &Setup::default());
     cluster.change_voters(1, &[1, 2, 3, 4]).unwrap();
     cluster.deliver_among(&[1, 2]);
     assert_eq!([1, 2].map(|id| cluster.configuration(id)), ["1 2 3 4"; 2]);
@@ -68,7 +68,7 @@ fn a_truncated_configuration_is_undone_on_leader_and_follower_and_after_a_restar
 
 #[test]
 fn a_leader_keeps_progress_of_members_and_of_nobody_else() {
-    let mut cluster = led(3, 2, &Options::default());
+    let mut cluster = led(3, 2, &Setup::default());
     let known = cluster.progress(1, 2);
     cluster.change(1, to(&[1, 2, 3], &[5])).unwrap();
     cluster.deliver(|_| true);
@@ -87,7 +87,7 @@ fn a_leader_keeps_progress_of_members_and_of_nobody_else() {
 
 #[test]
 fn members_change_only_once_the_change_before_is_committed() {
-    let mut cluster = led(3, 2, &Options::default());
+    let mut cluster = led(3, 2, &Setup::default());
     cluster.change_voters(1, &[1, 2, 3, 4]).unwrap();
     let before = cluster.server(1).clone();
     let refused = Err(Rejected::ChangeUnderWay { index: Index(2) });
@@ -100,13 +100,13 @@ fn members_change_only_once_the_change_before_is_committed() {
 
 #[test]
 fn a_joint_configuration_and_learners_catching_up_are_changes_under_way() {
-    let mut cluster = led(3, 2, &Options::default());
+    let mut cluster = led(3, 2, &Setup::default());
     cluster.change(1, staying_joint(&[1, 4, 5])).unwrap();
     cluster.deliver(|_| true);
     assert_eq!(cluster.server(1).commit_index(), Index(2));
     assert_eq!(cluster.change_voters(1, &[1, 2, 3]), Err(Rejected::ChangeUnderWay { index: Index(2) }));
 
-    let mut cluster = led(3, 2, &Options::default());
+    let mut cluster = led(3, 2, &Setup::default());
     cluster.crash(4);
     cluster.change(1, Change::to_voters(ids(&[1, 2, 3, 4]))).unwrap();
     cluster.deliver(|_| true);
@@ -116,7 +116,7 @@ fn a_joint_configuration_and_learners_catching_up_are_changes_under_way() {
 
 #[test]
 fn members_change_only_after_an_entry_of_the_leaders_own_term_is_committed() {
-    let mut cluster = led(3, 1, &Options::default());
+    let mut cluster = led(3, 1, &Setup::default());
     cluster.time_out(2);
     cluster.deliver(raft_tests_core::is_vote);
     assert!(cluster.server(2).is_leader());
@@ -128,7 +128,7 @@ fn members_change_only_after_an_entry_of_the_leaders_own_term_is_committed() {
 
 /// The bug in single-server changes that was found in 2015 (D§4.1). S1 adds S5 in term 1, S2 removes S4 in term 2, and
 /// S1 returns in term 3. A majority of S1's configuration need not overlap a majority of S2's.
-fn the_bug_of_2015(options: &Options) -> (Vec<Rejected>, Vec<String>) {
+fn the_bug_of_2015(options: &Setup) -> (Vec<Rejected>, Vec<String>) {
     let mut cluster = Cluster::with_logs(0, &[&[], &[], &[], &[]], options).unwrap();
     cluster.join(5).unwrap();
     assert!(cluster.elect(1, &[1, 2, 3, 4]));
@@ -161,7 +161,7 @@ fn the_own_term_commit_rule_prevents_the_membership_bug_of_2015() {
 
 #[test]
 fn an_invalid_request_is_refused_with_the_reason_and_changes_nothing() {
-    let mut cluster = led(3, 0, &Options::default());
+    let mut cluster = led(3, 0, &Setup::default());
     let invalid = |reason| Rejected::InvalidMembers(reason);
     let cases = [
         (1, to(&[], &[4]), invalid(InvalidConfiguration::Empty)),
@@ -189,7 +189,7 @@ fn an_invalid_request_is_refused_with_the_reason_and_changes_nothing() {
 
 #[test]
 fn a_cluster_of_one_grows_to_three_and_shrinks_back_to_one() {
-    let mut cluster = led(1, 2, &Options::default());
+    let mut cluster = led(1, 2, &Setup::default());
     let mut needed = Vec::new();
     let steps: [&[u32]; 4] = [&[1, 2], &[1, 2, 3], &[1, 2], &[1]];
     for voters in steps {
@@ -217,7 +217,7 @@ fn a_cluster_of_one_grows_to_three_and_shrinks_back_to_one() {
 #[test]
 fn an_even_number_of_voters_needs_more_than_half() {
     for (voters, alive, decides) in [(2, 1, false), (4, 2, false), (4, 3, true), (6, 3, false), (6, 4, true)] {
-        let mut cluster = led(voters, 0, &Options::default());
+        let mut cluster = led(voters, 0, &Setup::default());
         let group: Vec<u32> = (1..=alive).collect();
         cluster.propose(1, "y").unwrap();
         cluster.deliver_among(&group);
@@ -232,7 +232,7 @@ fn an_even_number_of_voters_needs_more_than_half() {
 
 #[test]
 fn a_candidate_that_is_not_in_the_voters_configuration_gets_its_vote() {
-    let mut cluster = led(3, 1, &Options::default());
+    let mut cluster = led(3, 1, &Setup::default());
     cluster.change_voters(1, &[1, 2, 3, 4]).unwrap();
     cluster.deliver_among(&[1, 2, 4]);
     cluster.crash(1);
@@ -253,7 +253,7 @@ fn a_candidate_that_is_not_in_the_voters_configuration_gets_its_vote() {
 #[test]
 fn a_server_without_a_configuration_starts_no_election() {
     for pre_vote in [false, true] {
-        let mut cluster = led(3, 1, &Options { pre_vote, ..Options::default() });
+        let mut cluster = led(3, 1, &Setup { pre_vote, ..Setup::default() });
         assert_eq!(cluster.step(4, Input::TimeOut), Err(Rejected::NotAVoter));
         for _ in 0..10 {
             cluster.wake(4);
@@ -277,7 +277,7 @@ fn a_server_without_a_configuration_starts_no_election() {
 #[test]
 fn a_snapshot_without_a_configuration_is_not_taken() {
     // S4 receives and applies only the entry before the one that adds it, and is then asked for a snapshot.
-    let options = Options { entries_per_append_max: 1, entries_in_flight_max: 1, ..Options::default() };
+    let options = Setup { entries_per_append_max: 1, entries_in_flight_max: 1, ..Setup::default() };
     let mut cluster = led(3, 1, &options);
     cluster.change_voters(1, &[1, 2, 3, 4]).unwrap();
     cluster.deliver_among(&[1, 2, 3]);
@@ -297,7 +297,7 @@ fn a_snapshot_without_a_configuration_is_not_taken() {
 
 #[test]
 fn leadership_is_transferred_only_to_a_voter() {
-    let mut cluster = led(3, 2, &Options::default());
+    let mut cluster = led(3, 2, &Setup::default());
     cluster.change(1, to(&[1, 2, 3], &[4])).unwrap();
     cluster.deliver(|_| true);
     for id in [1, 4, 5] {
@@ -322,7 +322,7 @@ fn a_server_starts_with_the_latest_configuration_of_its_disk() {
         raft_core::Entry::configuration(Term(1), of(&[1, 2, 3])),
     ];
     let disk = Durable { current_term: Term(1), log: log.into_iter().collect(), ..Durable::default() };
-    let cluster = Cluster::with_members(vec![(ServerId(1), of(&[1]), disk)], &Options::default()).unwrap();
+    let cluster = Cluster::with_members(vec![(ServerId(1), of(&[1]), disk)], &Setup::default()).unwrap();
     assert_eq!((cluster.configuration(1).as_str(), cluster.server(1).configuration_index()), ("1 2 3", Index(2)));
 }
 
@@ -344,7 +344,7 @@ fn a_configuration_entry_without_voters_is_refused() {
 
 #[test]
 fn a_leader_refuses_membership_changes_during_a_transfer() {
-    let mut cluster = Cluster::with_logs(0, &[&[], &[], &[], &[]], &Options::default()).unwrap();
+    let mut cluster = Cluster::with_logs(0, &[&[], &[], &[], &[]], &Setup::default()).unwrap();
     assert!(cluster.elect(1, &[1, 2, 3, 4]));
     let away = Change { catch_up: false, stays_joint: true, ..Change::to_voters([1, 2].map(ServerId)) };
     cluster.step(1, Input::Reconfigure(away)).unwrap();

@@ -1,14 +1,12 @@
 //! Joint consensus (P§6 and D§4.3).
 
 use raft_core::random::draw_between;
-use raft_core::{
-    Change, CommitReason, EntryId, Event, Index, Input, Options, Rejected, Role, Rule, ServerId, StepDown, Term,
-};
-use raft_tests_core::{Cluster, ids, led, staying_joint, to, without, worlds};
+use raft_core::{Change, CommitReason, EntryId, Event, Index, Input, Rejected, Role, Rule, ServerId, StepDown, Term};
+use raft_tests_core::{Cluster, Setup, ids, led, staying_joint, to, without, worlds};
 
 #[test]
 fn growing_from_three_to_five_needs_both_majorities_and_leaves_joint_consensus_automatically() {
-    let mut cluster = led(3, 2, &Options::default());
+    let mut cluster = led(3, 2, &Setup::default());
     assert_eq!(cluster.change_voters(1, &[1, 2, 3, 4, 5]), Ok(Some(EntryId::new(2, 1))));
     assert_eq!(cluster.configuration(1), "1 2 3 > 1 2 3 4 5");
     // S4 and S5 complete a majority of the five new voters, but the commit also needs S2 for the three old voters.
@@ -23,7 +21,7 @@ fn growing_from_three_to_five_needs_both_majorities_and_leaves_joint_consensus_a
 
 #[test]
 fn voters_change_to_three_others() {
-    let mut cluster = led(3, 3, &Options::default());
+    let mut cluster = led(3, 3, &Setup::default());
     cluster.change(1, Change::to_voters(ids(&[4, 5, 6]))).unwrap();
     assert_eq!(cluster.configuration(1), "1 2 3 + 4 5 6");
     cluster.deliver(|_| true);
@@ -45,7 +43,7 @@ fn voters_change_to_three_others() {
 
 #[test]
 fn voters_become_learners_and_learners_voters_in_one_change() {
-    let mut cluster = led(5, 2, &Options::default());
+    let mut cluster = led(5, 2, &Setup::default());
     cluster.change(1, to(&[1, 2, 3, 4, 5], &[6])).unwrap();
     cluster.deliver(|_| true);
     cluster.change(1, Change { stays_joint: true, ..to(&[1, 2, 6], &[4, 5, 7]) }).unwrap();
@@ -69,14 +67,14 @@ fn voters_become_learners_and_learners_voters_in_one_change() {
 
 #[test]
 fn replacing_one_voter_uses_joint_consensus() {
-    let mut cluster = led(3, 1, &Options::default());
+    let mut cluster = led(3, 1, &Setup::default());
     cluster.change_voters(1, &[1, 2, 4]).unwrap();
     assert_eq!(cluster.configuration(1), "1 2 3 > 1 2 4");
 }
 
 #[test]
 fn with_stays_joint_the_joint_configuration_is_left_only_on_request() {
-    let mut cluster = led(3, 2, &Options::default());
+    let mut cluster = led(3, 2, &Setup::default());
     assert_eq!(cluster.step(1, Input::LeaveJoint), Err(Rejected::NotJoint));
     cluster.change(1, staying_joint(&[1, 4, 5])).unwrap();
     assert_eq!(cluster.step(1, Input::LeaveJoint), Err(Rejected::ChangeUnderWay { index: Index(2) }));
@@ -100,7 +98,7 @@ fn with_stays_joint_the_joint_configuration_is_left_only_on_request() {
 
 #[test]
 fn the_next_leader_leaves_a_joint_configuration_that_it_holds() {
-    let mut cluster = led(3, 2, &Options::default());
+    let mut cluster = led(3, 2, &Setup::default());
     cluster.change_voters(1, &[1, 2, 3, 4, 5]).unwrap();
     cluster.deliver(|message| [2, 4].contains(&message.to.0) || message.from.0 == 4);
     cluster.crash(1);
@@ -117,7 +115,7 @@ fn the_next_leader_leaves_a_joint_configuration_that_it_holds() {
 
 #[test]
 fn a_next_leader_that_does_not_hold_the_joint_configuration_undoes_it() {
-    let mut cluster = led(3, 2, &Options::default());
+    let mut cluster = led(3, 2, &Setup::default());
     cluster.change_voters(1, &[1, 2, 3, 4, 5]).unwrap();
     cluster.deliver(|message| message.to.0 >= 4);
     cluster.crash(1);
@@ -143,24 +141,24 @@ fn two_majorities_in_one_term(mut cluster: Cluster) -> Vec<String> {
 #[test]
 fn figure_10_two_disjoint_majorities_elect_two_leaders_of_one_term() {
     // Add two voters in one change. With `JointNeedsBothMajorities` disabled, a majority of the new voters suffices.
-    let at_once = |options: &Options| {
+    let at_once = |options: &Setup| {
         let mut cluster = led(3, 2, options);
         cluster.change_voters(1, &[1, 2, 3, 4, 5]).unwrap();
         two_majorities_in_one_term(cluster)
     };
-    assert_eq!(at_once(&Options::default()), Vec::<String>::new());
-    let violations = at_once(&without(Rule::JointNeedsBothMajorities, Options::default()));
+    assert_eq!(at_once(&Setup::default()), Vec::<String>::new());
+    let violations = at_once(&without(Rule::JointNeedsBothMajorities, Setup::default()));
     assert_eq!(violations[0], "Election Safety: S1 and S3 lead term 2");
     // Add the voters in two changes, and request the second before the first is committed.
-    let in_two_steps = |options: &Options| {
+    let in_two_steps = |options: &Setup| {
         let mut cluster = led(3, 2, options);
         cluster.change_voters(1, &[1, 2, 3, 4]).unwrap();
         let second = cluster.change_voters(1, &[1, 2, 3, 4, 5]);
         (second, two_majorities_in_one_term(cluster))
     };
     let refused = Err(Rejected::ChangeUnderWay { index: Index(2) });
-    assert_eq!(in_two_steps(&Options::default()), (refused, Vec::new()));
-    let (second, violations) = in_two_steps(&without(Rule::OneChangeAtATime, Options::default()));
+    assert_eq!(in_two_steps(&Setup::default()), (refused, Vec::new()));
+    let (second, violations) = in_two_steps(&without(Rule::OneChangeAtATime, Setup::default()));
     assert_eq!(second, Ok(Some(EntryId::new(3, 1))));
     assert_eq!(violations[0], "Election Safety: S1 and S3 lead term 2");
 }
@@ -181,7 +179,7 @@ fn can_elect(cluster: &Cluster, group: &[u32]) -> bool {
 
 /// Changes the voters from S1-S3 to S4-S6, with a random delivery order. Returns the successive values of (the old
 /// voters alone can elect a leader, the new voters alone can).
-fn who_decides_alone(options: &Options, seed: u64) -> Vec<(bool, bool)> {
+fn who_decides_alone(options: &Setup, seed: u64) -> Vec<(bool, bool)> {
     let mut cluster = led(3, 3, options);
     let mut seen = Vec::new();
     cluster.change_voters(1, &[4, 5, 6]).unwrap();
@@ -207,15 +205,15 @@ fn figure_11_at_no_instant_can_old_and_new_voters_both_decide_alone() {
     // until the new voters have C_new.
     let (old, neither, new, both) = ((true, false), (false, false), (false, true), (true, true));
     for seed in 0..worlds(40) {
-        assert_eq!(who_decides_alone(&Options::default(), seed), [old, neither, new], "seed {seed}");
+        assert_eq!(who_decides_alone(&Setup::default(), seed), [old, neither, new], "seed {seed}");
     }
-    let broken = without(Rule::JointNeedsBothMajorities, Options::default());
+    let broken = without(Rule::JointNeedsBothMajorities, Setup::default());
     assert!((0..40).any(|seed| who_decides_alone(&broken, seed).contains(&both)));
 }
 
 #[test]
 fn figure_11_the_old_majority_counts_then_both_then_the_new_one() {
-    let mut cluster = led(3, 3, &Options::default());
+    let mut cluster = led(3, 3, &Setup::default());
     // For each commit, record the phase, the indexes, and the required numbers of voters and of old voters.
     cluster.change_voters(1, &[3, 4, 5, 6]).unwrap();
     cluster.propose(1, "y").unwrap();
@@ -250,7 +248,7 @@ fn is_in_force(event: &Event, at: u64) -> bool {
 }
 
 /// S1 leads the joint configuration `1 2 3 > 1 4 5`, which stays until `LeaveJoint`.
-fn joint_that_stays(options: Options) -> Cluster {
+fn joint_that_stays(options: Setup) -> Cluster {
     let mut cluster = led(3, 2, &options);
     cluster.change(1, staying_joint(&[1, 4, 5])).unwrap();
     cluster.deliver(|_| true);
@@ -263,7 +261,7 @@ fn joint_that_stays(options: Options) -> Cluster {
 fn check_quorum_needs_both_majorities() {
     let cases: [(&[u32], bool); 4] = [(&[1, 2], false), (&[1, 4], false), (&[1, 3, 2], false), (&[1, 2, 4], true)];
     for (group, stays) in cases {
-        let mut cluster = joint_that_stays(Options { check_quorum: true, ..Options::default() });
+        let mut cluster = joint_that_stays(Setup { check_quorum: true, ..Setup::default() });
         for _ in 0..12 {
             if cluster.server(1).is_leader() {
                 cluster.wake(1);
@@ -285,7 +283,7 @@ fn a_pre_vote_and_a_vote_need_both_majorities() {
     let cases: [(&[u32], bool); 3] = [(&[1, 2, 3], false), (&[1, 4, 5], false), (&[1, 3, 5], true)];
     for pre_vote in [true, false] {
         for (group, wins) in cases {
-            let mut cluster = joint_that_stays(Options { pre_vote, ..Options::default() });
+            let mut cluster = joint_that_stays(Setup { pre_vote, ..Setup::default() });
             cluster.crash(1);
             cluster.restart(1).unwrap();
             // Let time pass, so that no server refuses a vote because it heard from the leader recently.

@@ -1,10 +1,10 @@
 //! Learners, and the removal of servers (D§4.2).
 
 use raft_core::{
-    Body, Change, CommitReason, Effect, EntryId, Event, Index, Input, Options, Rejected, Role, Rule, ServerId,
-    StepDown, Term, Time, VoteRefusal,
+    Body, Change, CommitReason, Effect, EntryId, Event, Index, Input, Rejected, Role, Rule, ServerId, StepDown, Term,
+    Time, VoteRefusal,
 };
-use raft_tests_core::{Cluster, as_in_the_figures, ids, led, to, without};
+use raft_tests_core::{Cluster, Setup, as_in_the_figures, ids, led, to, without};
 
 /// A change to these voters in which new voters first catch up as learners.
 fn promoting(voters: &[u32]) -> Change {
@@ -42,7 +42,7 @@ fn abandoned(cluster: &Cluster) -> Vec<u32> {
 
 #[test]
 fn a_learner_is_sent_the_log_and_counts_neither_for_commits_nor_for_elections() {
-    let mut cluster = led(3, 1, &Options::default());
+    let mut cluster = led(3, 1, &Setup::default());
     cluster.change(1, to(&[1, 2, 3], &[4])).unwrap();
     cluster.deliver(|_| true);
     cluster.propose(1, "y").unwrap();
@@ -72,7 +72,7 @@ fn a_learner_is_sent_the_log_and_counts_neither_for_commits_nor_for_elections() 
 
 #[test]
 fn a_learner_never_starts_an_election() {
-    let mut cluster = led(3, 1, &Options::default());
+    let mut cluster = led(3, 1, &Setup::default());
     cluster.change(1, to(&[1, 2, 3], &[4])).unwrap();
     cluster.deliver(|_| true);
     assert_eq!(cluster.step(4, Input::TimeOut), Err(Rejected::NotAVoter));
@@ -86,7 +86,7 @@ fn a_learner_never_starts_an_election() {
 #[test]
 fn figure_4_4_an_empty_voter_can_leave_a_cluster_stuck_and_a_learner_cannot() {
     let with_s4 = |change: Change| {
-        let mut cluster = led(3, 1, &Options::default());
+        let mut cluster = led(3, 1, &Setup::default());
         cluster.change(1, change).unwrap();
         // S4 is slow to get the log, and S3 fails.
         cluster.deliver_among(&[1, 2, 3]);
@@ -103,7 +103,7 @@ fn figure_4_4_an_empty_voter_can_leave_a_cluster_stuck_and_a_learner_cannot() {
 
 #[test]
 fn a_new_voter_learns_first_and_is_promoted_when_it_has_caught_up() {
-    let mut cluster = led(3, 1, &Options::default());
+    let mut cluster = led(3, 1, &Setup::default());
     assert_eq!(cluster.change(1, promoting(&[1, 2, 3, 4])), Ok(Some(EntryId::new(2, 1))));
     assert_eq!(cluster.configuration(1), "1 2 3 + 4");
     assert!(cluster.events.contains(&(1, Event::CatchUpStarted { learners: 1 })));
@@ -116,7 +116,7 @@ fn a_new_voter_learns_first_and_is_promoted_when_it_has_caught_up() {
 
 #[test]
 fn a_learner_that_is_up_to_date_is_promoted_after_one_reply() {
-    let mut cluster = led(3, 1, &Options::default());
+    let mut cluster = led(3, 1, &Setup::default());
     cluster.change(1, to(&[1, 2, 3], &[4])).unwrap();
     cluster.deliver(|_| true);
     assert_eq!(cluster.change(1, promoting(&[1, 2, 3, 4])), Ok(None));
@@ -128,7 +128,7 @@ fn a_learner_that_is_up_to_date_is_promoted_after_one_reply() {
 
 /// S4 is a learner whose promotion has been requested. One entry is in flight to it.
 fn promoting_a_busy_learner() -> Cluster {
-    let mut cluster = led(3, 1, &Options::default());
+    let mut cluster = led(3, 1, &Setup::default());
     cluster.change(1, to(&[1, 2, 3], &[4])).unwrap();
     cluster.deliver(|_| true);
     cluster.propose(1, "y").unwrap();
@@ -179,7 +179,7 @@ fn a_promotion_is_abandoned_after_ten_slow_rounds() {
 
 #[test]
 fn a_learner_that_was_slow_and_then_has_everything_is_promoted_though_nobody_writes() {
-    let mut cluster = led(3, 1, &Options::default());
+    let mut cluster = led(3, 1, &Setup::default());
     cluster.change(1, promoting(&[1, 2, 3, 4])).unwrap();
     let later = now(&cluster, 1).plus(200_000);
     cluster.pass(1, later);
@@ -194,7 +194,7 @@ fn a_learner_that_was_slow_and_then_has_everything_is_promoted_though_nobody_wri
 
 #[test]
 fn a_promotion_is_abandoned_if_the_learner_never_answers() {
-    let mut cluster = led(3, 1, &Options::default());
+    let mut cluster = led(3, 1, &Setup::default());
     cluster.crash(4);
     let began = now(&cluster, 1);
     cluster.change(1, promoting(&[1, 2, 3, 4])).unwrap();
@@ -212,7 +212,7 @@ fn a_promotion_is_abandoned_if_the_learner_never_answers() {
 
 #[test]
 fn a_learner_catches_up_by_a_snapshot() {
-    let mut cluster = led(3, 1, &Options::default());
+    let mut cluster = led(3, 1, &Setup::default());
     cluster.propose_all(1, &["x", "y"]).unwrap();
     cluster.deliver(|_| true);
     cluster.compact(1, 3).unwrap();
@@ -231,7 +231,7 @@ fn a_learner_catches_up_by_a_snapshot() {
 
 #[test]
 fn a_change_waits_until_all_its_new_voters_have_caught_up() {
-    let mut cluster = led(3, 2, &Options::default());
+    let mut cluster = led(3, 2, &Setup::default());
     cluster.change(1, promoting(&[1, 4, 5])).unwrap();
     assert_eq!(cluster.configuration(1), "1 2 3 + 4 5");
     cluster.deliver(|message| message.to.0 != 5 && message.from.0 != 5);
@@ -244,7 +244,7 @@ fn a_change_waits_until_all_its_new_voters_have_caught_up() {
 
 #[test]
 fn a_learner_stays_a_learner_while_another_catches_up() {
-    let mut cluster = led(3, 2, &Options::default());
+    let mut cluster = led(3, 2, &Setup::default());
     cluster.change(1, to(&[1, 2, 3], &[4])).unwrap();
     cluster.deliver(|_| true);
     cluster.change(1, Change { learners: ids(&[4]), ..promoting(&[1, 2, 3, 5]) }).unwrap();
@@ -256,7 +256,7 @@ fn a_learner_stays_a_learner_while_another_catches_up() {
 
 #[test]
 fn a_new_leader_does_not_continue_a_pending_promotion() {
-    let mut cluster = led(3, 1, &Options::default());
+    let mut cluster = led(3, 1, &Setup::default());
     cluster.change(1, promoting(&[1, 2, 3, 4])).unwrap();
     cluster.deliver_among(&[1, 2, 3]);
     assert!(cluster.elect(2, &[1, 2, 3]));
@@ -270,7 +270,7 @@ fn a_new_leader_does_not_continue_a_pending_promotion() {
 }
 
 /// S3 is promoted without learning of it, and S1 crashes (etcd issue 10998). Returns whether S2 can be elected.
-fn promoted_unknowingly(options: &Options) -> bool {
+fn promoted_unknowingly(options: &Setup) -> bool {
     let mut cluster = led(2, 1, options);
     cluster.change(1, to(&[1, 2], &[3])).unwrap();
     cluster.deliver(|_| true);
@@ -285,15 +285,15 @@ fn promoted_unknowingly(options: &Options) -> bool {
 
 #[test]
 fn a_learner_that_was_promoted_and_does_not_know_it_votes() {
-    assert!(promoted_unknowingly(&Options::default()));
-    assert!(!promoted_unknowingly(&without(Rule::PromotedLearnerVotes, Options::default())), "two of three are alive");
+    assert!(promoted_unknowingly(&Setup::default()));
+    assert!(!promoted_unknowingly(&without(Rule::PromotedLearnerVotes, Setup::default())), "two of three are alive");
 }
 
 // Tests of removing servers.
 
 #[test]
 fn a_removed_leader_does_not_count_itself_and_leads_until_it_is_committed() {
-    let mut cluster = led(3, 0, &Options::default());
+    let mut cluster = led(3, 0, &Setup::default());
     cluster.propose(1, "x").unwrap();
     cluster.change(1, to(&[2, 3], &[])).unwrap();
     cluster.propose(1, "y").unwrap();
@@ -326,7 +326,7 @@ fn a_removed_leader_does_not_count_itself_and_leads_until_it_is_committed() {
 #[test]
 fn a_removed_leader_does_not_count_itself_for_check_quorum() {
     let stays = |change: bool| {
-        let mut cluster = led(3, 0, &Options { check_quorum: true, ..Options::default() });
+        let mut cluster = led(3, 0, &Setup { check_quorum: true, ..Setup::default() });
         if change {
             cluster.change(1, to(&[2, 3], &[])).unwrap();
         }
@@ -393,7 +393,7 @@ fn figure_4_6_a_removed_leader_that_restarts_can_lead_again_until_its_removal_is
 
 #[test]
 fn a_voter_that_becomes_a_learner_and_alone_holds_the_newest_log_can_lead() {
-    let mut cluster = led(4, 0, &Options::default());
+    let mut cluster = led(4, 0, &Setup::default());
     cluster.change(1, to(&[1, 2, 3], &[4])).unwrap();
     cluster.deliver_among(&[1, 4]);
     cluster.crash(1);
@@ -419,7 +419,7 @@ fn a_voter_that_becomes_a_learner_and_alone_holds_the_newest_log_can_lead() {
 /// Figure 4.7: the leader S4 has appended an entry and the removal of S1, and has replicated neither. S1's log is
 /// therefore as up to date as the logs of S2 and S3.
 fn figure_4_7(pre_vote: bool, check_quorum: bool) -> Cluster {
-    let options = Options { pre_vote, check_quorum, ..as_in_the_figures() };
+    let options = Setup { pre_vote, check_quorum, ..as_in_the_figures() };
     let mut cluster = Cluster::with_logs(0, &[&[], &[], &[], &[]], &options).unwrap();
     assert!(cluster.elect(4, &[1, 2, 3, 4]));
     cluster.propose(4, "x").unwrap();
@@ -485,7 +485,7 @@ fn figure_4_7_with_pre_vote_alone_a_removed_server_disrupts_and_with_check_quoru
 #[test]
 fn a_server_that_is_removed_and_added_again_starts_with_fresh_progress() {
     // S3 is removed, its disk is wiped, and it is added again.
-    let come_back = |options: &Options| {
+    let come_back = |options: &Setup| {
         let mut cluster = led(3, 0, options);
         cluster.propose(1, "y").unwrap();
         cluster.deliver(|_| true);
@@ -502,7 +502,7 @@ fn a_server_that_is_removed_and_added_again_starts_with_fresh_progress() {
         cluster.deliver(|_| true);
         (known, cluster.log(3).len())
     };
-    assert_eq!(come_back(&Options::default()), (0, 4));
-    let broken = come_back(&without(Rule::ProgressFreshOnReAdding, Options::default()));
+    assert_eq!(come_back(&Setup::default()), (0, 4));
+    let broken = come_back(&without(Rule::ProgressFreshOnReAdding, Setup::default()));
     assert_eq!(broken, (2, 0), "two entries count that it does not hold, and it is never sent them");
 }

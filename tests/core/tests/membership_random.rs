@@ -4,8 +4,8 @@
 //! The seed determines every random draw, so a failed run can be repeated.
 
 use raft_core::random::{draw, draw_between};
-use raft_core::{Change, Event, Input, Message, Options, Rejected, Role, Rule, ServerId, Time};
-use raft_tests_core::{Cluster, without, worlds};
+use raft_core::{Change, Event, Input, Message, Rejected, Role, Rule, ServerId, Time};
+use raft_tests_core::{Cluster, Setup, without, worlds};
 
 /// One random run: its cluster and its source of random numbers.
 struct World {
@@ -17,13 +17,13 @@ struct World {
 }
 
 impl World {
-    fn new(seed: u64, options: &Options) -> Self {
+    fn new(seed: u64, options: &Setup) -> Self {
         let servers = 4 + u32::try_from(draw_between(0, 1, &[seed, 0])).unwrap();
         let voters = u32::try_from(draw_between(1, 4, &[seed, 1])).unwrap();
         let logs = vec![&[] as &[u64]; voters as usize];
         // Each option is chosen by its own random draw.
         let one_in = |count: u64, what: u64| draw(&[seed, what]).is_multiple_of(count);
-        let options = Options {
+        let options = Setup {
             noop_on_election: !one_in(4, 2),
             entries_per_append_max: if one_in(2, 3) { 1 } else { 64 },
             pre_vote: one_in(4, 4),
@@ -243,7 +243,7 @@ impl World {
 const ACTIONS: u64 = 150;
 
 /// Runs one seed, and returns its first violation with the number of actions up to it.
-fn run(seed: u64, options: &Options) -> Option<(u64, String)> {
+fn run(seed: u64, options: &Setup) -> Option<(u64, String)> {
     let mut world = World::new(seed, options);
     (1..=ACTIONS).find_map(|action| {
         world.act();
@@ -257,7 +257,7 @@ fn every_random_run_keeps_the_properties_and_converges() {
     let mut done = [0_usize; 4];
     let mut longest = 0;
     for seed in 0..WORLDS {
-        let mut world = World::new(seed, &Options::default());
+        let mut world = World::new(seed, &Setup::default());
         for action in 1..=ACTIONS {
             world.act();
             assert_eq!(world.cluster.violations, Vec::<String>::new(), "seed {seed}, action {action}");
@@ -303,11 +303,11 @@ const FAILING_SEEDS: [(Rule, u64); 6] = [
 #[cfg_attr(miri, ignore = "it searches through thousands of worlds")]
 fn with_a_rule_disabled_some_random_run_violates_a_property() {
     for (rule, first) in FAILING_SEEDS {
-        let options = without(rule, Options::default());
+        let options = without(rule, Setup::default());
         let broke = (first..first + 400_000).find_map(|seed| Some((seed, run(seed, &options)?)));
         let (seed, (action, what)) = broke.unwrap_or_else(|| panic!("no world breaks without {rule}"));
         println!("{rule}: seed {seed}, action {action}: {what}");
         assert!(["Election Safety", "State Machine Safety"].iter().any(|property| what.starts_with(property)));
-        assert_eq!(run(seed, &Options::default()), None, "{rule} has nothing to do with it");
+        assert_eq!(run(seed, &Setup::default()), None, "{rule} has nothing to do with it");
     }
 }

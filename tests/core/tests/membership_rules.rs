@@ -2,8 +2,8 @@
 //!
 //! Figures 10 and 11 are in `membership_joint.rs`, and the bug of 2015 is in `membership.rs`.
 
-use raft_core::{CommitReason, EntryId, Event, Index, Options, Rule};
-use raft_tests_core::{Cluster, as_in_the_figures, assert_guards, led, without};
+use raft_core::{CommitReason, EntryId, Event, Index, Rule};
+use raft_tests_core::{Cluster, Setup, as_in_the_figures, assert_guards, led, without};
 
 fn restart(cluster: &mut Cluster, id: u32) {
     cluster.crash(id);
@@ -13,7 +13,7 @@ fn restart(cluster: &mut Cluster, id: u32) {
 
 #[test]
 fn without_the_old_majority_the_new_one_commits_what_the_old_one_replaces() {
-    let story = |options: &Options| {
+    let story = |options: &Setup| {
         let mut cluster = led(3, 2, options);
         cluster.change_voters(1, &[1, 2, 3, 4, 5]).unwrap();
         cluster.deliver_among(&[1, 4, 5]);
@@ -23,13 +23,13 @@ fn without_the_old_majority_the_new_one_commits_what_the_old_one_replaces() {
         cluster.deliver_among(&[2, 3]);
         cluster.violations
     };
-    assert_guards("State Machine Safety", Rule::JointNeedsBothMajorities, &Options::default(), story);
+    assert_guards("State Machine Safety", Rule::JointNeedsBothMajorities, &Setup::default(), story);
 }
 
 #[test]
 fn a_configuration_that_waits_for_its_commit_is_forgotten_in_a_restart() {
     // S1 grows from a single voter to one of three, and restarts. A restart keeps its log, but not its commit index.
-    let story = |options: &Options| {
+    let story = |options: &Setup| {
         let mut cluster = led(1, 2, options);
         cluster.change_voters(1, &[1, 2]).unwrap();
         cluster.deliver(|_| true);
@@ -43,12 +43,12 @@ fn a_configuration_that_waits_for_its_commit_is_forgotten_in_a_restart() {
         assert!(cluster.elect(2, &[2, 3]));
         cluster.violations
     };
-    assert_guards("Election Safety", Rule::ConfigurationInForceWhenAppended, &Options::default(), story);
+    assert_guards("Election Safety", Rule::ConfigurationInForceWhenAppended, &Setup::default(), story);
 }
 
 #[test]
 fn a_truncated_configuration_that_counts_elects_a_second_leader() {
-    let story = |options: &Options| {
+    let story = |options: &Setup| {
         let mut cluster = led(4, 1, options);
         // Only S1 has the entry that removes S4, and S2's no-op overwrites it.
         cluster.change_voters(1, &[1, 2, 3]).unwrap();
@@ -65,12 +65,12 @@ fn a_truncated_configuration_that_counts_elects_a_second_leader() {
         cluster.elect(1, &[1, 3]);
         cluster.violations
     };
-    assert_guards("Election Safety", Rule::ConfigurationUndoneWhenTruncated, &Options::default(), story);
+    assert_guards("Election Safety", Rule::ConfigurationUndoneWhenTruncated, &Setup::default(), story);
 }
 
 #[test]
 fn two_changes_at_once_let_the_old_majority_overwrite_a_commit() {
-    let story = |options: &Options| {
+    let story = |options: &Setup| {
         let mut cluster = led(3, 2, options);
         let _ = cluster.change_voters(1, &[1, 2, 3, 4]);
         let _ = cluster.change_voters(1, &[1, 2, 3, 4, 5]);
@@ -80,13 +80,13 @@ fn two_changes_at_once_let_the_old_majority_overwrite_a_commit() {
         cluster.deliver_among(&[2, 3]);
         cluster.violations
     };
-    assert_guards("State Machine Safety", Rule::OneChangeAtATime, &Options::default(), story);
+    assert_guards("State Machine Safety", Rule::OneChangeAtATime, &Setup::default(), story);
 }
 
 #[test]
 fn a_change_before_an_own_term_commit_allows_disjoint_majorities() {
     // Like `the_bug_of_2015` in membership.rs, but S2 removes S1 instead of S4.
-    let story = |options: &Options| {
+    let story = |options: &Setup| {
         let mut cluster = Cluster::with_logs(0, &[&[], &[], &[], &[]], options).unwrap();
         cluster.join(5).unwrap();
         assert!(cluster.elect(1, &[1, 2, 3, 4]));
@@ -109,7 +109,7 @@ fn a_change_before_an_own_term_commit_allows_disjoint_majorities() {
 
 #[test]
 fn a_removed_leader_that_counts_itself_commits_what_a_minority_holds() {
-    let story = |options: &Options| {
+    let story = |options: &Setup| {
         let mut cluster = led(4, 0, options);
         // S3 and S4 get S1's removal. S2 also gets the next entry, which commits only if S1 wrongly counts itself.
         cluster.change_voters(1, &[2, 3, 4]).unwrap();
@@ -121,12 +121,12 @@ fn a_removed_leader_that_counts_itself_commits_what_a_minority_holds() {
         assert!((0..3).any(|_| cluster.elect(3, &[3, 4])));
         cluster.violations
     };
-    assert_guards("State Machine Safety", Rule::RemovedLeaderCountsNot, &Options::default(), story);
+    assert_guards("State Machine Safety", Rule::RemovedLeaderCountsNot, &Setup::default(), story);
 }
 
 /// S5 acknowledges five entries that are later overwritten. It is then removed, wiped and added again. When the entry
 /// that adds it commits, returns the copies of that entry that the leader counted, and the copies really on disk.
-fn holders_of_a_re_adding(options: &Options) -> (usize, usize) {
+fn holders_of_a_re_adding(options: &Setup) -> (usize, usize) {
     let mut cluster = led(5, 0, options);
     cluster.propose_all(1, &["a", "b", "c", "d", "e"]).unwrap();
     cluster.deliver_among(&[1, 5]);
@@ -155,15 +155,15 @@ fn holders_of_a_re_adding(options: &Options) -> (usize, usize) {
 
 #[test]
 fn stale_progress_of_a_removed_server_counts_as_a_copy() {
-    assert_eq!(holders_of_a_re_adding(&Options::default()), (3, 3));
-    let broken = holders_of_a_re_adding(&without(Rule::ProgressFreshOnReAdding, Options::default()));
+    assert_eq!(holders_of_a_re_adding(&Setup::default()), (3, 3));
+    let broken = holders_of_a_re_adding(&without(Rule::ProgressFreshOnReAdding, Setup::default()));
     assert_eq!(broken, (3, 2), "committed on two of five");
 }
 
 #[test]
 fn a_new_voter_that_refuses_to_vote_leaves_the_cluster_without_a_leader() {
     // S4 has just become the fourth voter, but its log is empty. With S3 down, an election needs S4's vote.
-    let elected = |options: &Options| {
+    let elected = |options: &Setup| {
         let mut cluster = led(3, 1, options);
         cluster.change_voters(1, &[1, 2, 3, 4]).unwrap();
         cluster.deliver_among(&[1, 2, 3]);
@@ -172,6 +172,6 @@ fn a_new_voter_that_refuses_to_vote_leaves_the_cluster_without_a_leader() {
         cluster.crash(3);
         (0..10).any(|_| cluster.elect(1, &[1, 2, 4]))
     };
-    assert!(elected(&Options::default()));
-    assert!(!elected(&without(Rule::PromotedLearnerVotes, Options::default())));
+    assert!(elected(&Setup::default()));
+    assert!(!elected(&without(Rule::PromotedLearnerVotes, Setup::default())));
 }

@@ -23,10 +23,10 @@ use std::fmt::Write as _;
 use std::sync::Arc;
 
 use raft_core::{
-    AppendOutcome, Body, Configuration, Durable, EntryId, Event, Index, Input, Message, Options, Role, Round, Server,
-    ServerId, SnapshotOutcome, Term,
+    AppendOutcome, Body, Configuration, Durable, EntryId, Event, Index, Input, Message, Role, Round, Server, ServerId,
+    SnapshotOutcome, Term,
 };
-use raft_tests_core::{Cluster, as_in_the_figures, entries, entries_of};
+use raft_tests_core::{Cluster, Setup, as_in_the_figures, entries, entries_of};
 
 const S1: ServerId = ServerId(1);
 const S2: ServerId = ServerId(2);
@@ -209,8 +209,8 @@ fn start(text: &str) -> Cluster {
     let on_disk: Vec<u64> = on_disk.collect();
     let stands = leads || role == "candidate";
     let (current_term, voted_for) = if stands { (Term(term - 1), None) } else { (Term(term), vote) };
-    let disk = Durable { current_term, voted_for, log: entries(&on_disk).into_iter().collect(), snapshot: None };
-    let options = Options { pre_vote: role == "pre-candidate", entries_in_flight_max: 4, ..as_in_the_figures() };
+    let disk = Durable { current_term, voted_for, log: entries(&on_disk).into_iter().collect(), ..Durable::default() };
+    let options = Setup { pre_vote: role == "pre-candidate", entries_in_flight_max: 4, ..as_in_the_figures() };
     let disks = vec![(S1, disk), (S2, Durable::default()), (ServerId(3), Durable::default())];
     let mut cluster = Cluster::with_disks(disks, &options).unwrap();
     match role {

@@ -6,10 +6,11 @@ use std::sync::Arc;
 
 use raft_core::{
     AppendOutcome, AppendRefusal, Body, Command, CommitReason, Configuration, Durable, Entries, Entry, EntryId, Event,
-    Ignored, Index, InvalidConfiguration, InvalidStart, Log, Majority, Members, Message, NewConfiguration, Options,
-    Payload, ReadFailure, ReadId, Rejected, RoleName, Round, Rule, SaveNumber, Section, Server, ServerId, Snapshot,
+    Ignored, Index, InvalidConfiguration, InvalidStart, Log, Majority, Members, Message, NewConfiguration, Payload,
+    ReadFailure, ReadId, Rejected, RoleName, Round, Rule, SaveNumber, Section, Server, ServerId, Snapshot,
     SnapshotOutcome, StepDown, Tally, Term, Time, TimerReset, VoteRefusal,
 };
+use raft_tests_core::Setup;
 
 const S1: ServerId = ServerId(1);
 const T: Term = Term(1);
@@ -202,14 +203,15 @@ fn a_disk_round_trips_through_json() {
     let snapshot = Snapshot { last_included, configuration: Arc::new(joint()), data: Arc::from(*b"state") };
     let mut log = Log::after(last_included);
     log.extend([Entry::command(Term(2), "a"), Entry::noop(Term(3)), Entry::configuration(Term(3), joint())]);
-    let disk = Durable { current_term: Term(3), voted_for: Some(S1), snapshot: Some(snapshot), log };
+    let disk =
+        Durable { current_term: Term(3), voted_for: Some(S1), snapshot: Some(snapshot), log, ..Durable::default() };
     let written = serde_json::to_string(&disk).unwrap();
     let read: Durable = serde_json::from_str(&written).unwrap();
     assert_eq!(read, disk);
     assert_eq!(format!("{read:?}"), format!("{disk:?}"));
-    let started = Server::start(S1, Configuration::unknown(), Options::default(), read, Time(0)).unwrap();
+    let started = Server::start(S1, Configuration::unknown(), Setup::default().options(), read, Time(0), 0).unwrap();
     assert_eq!((started.id(), started.configuration()), (S1, &joint()));
-    assert_eq!(started.options(), &Options::default());
+    assert_eq!(started.options(), &Setup::default().options());
     let empty: Durable =
         serde_json::from_str(r#"{"current_term":0,"voted_for":null,"log":{"base":{"index":0,"term":0},"entries":[]}}"#)
             .unwrap();
@@ -285,13 +287,15 @@ fn a_refusal_says_what_was_wrong_what_was_found_and_what_was_expected() {
 
 #[test]
 fn an_inconsistent_disk_is_refused_with_the_reason() {
-    let start = |disk| Server::start(S1, Configuration::unknown(), Options::default(), disk, Time(0)).map(drop);
+    let start =
+        |disk| Server::start(S1, Configuration::unknown(), Setup::default().options(), disk, Time(0), 0).map(drop);
     let of = |last_included| Snapshot { last_included, configuration: Arc::new(joint()), data: Arc::from(*b"") };
     let disk = |snapshot: Option<EntryId>, base| Durable {
         current_term: Term(3),
         voted_for: None,
         snapshot: snapshot.map(of),
         log: Log::after(base),
+        ..Durable::default()
     };
     assert_eq!(start(disk(Some(E), E)), Ok(()));
     for (snapshot, base) in [(None, E), (Some(E), EntryId::START), (Some(E), EntryId::new(2, 1))] {

@@ -17,10 +17,9 @@
 //! `rules.rs` shows what happens without each rule. `leadership.rs` tests the dissertation's additions to elections.
 
 use raft_core::{
-    AppendOutcome, Body, Durable, Event, Index, Input, Message, Options, Rejected, Role, RoleName, Round, ServerId,
-    Term,
+    AppendOutcome, Body, Durable, Event, Index, Input, Message, Rejected, Role, RoleName, Round, ServerId, Term,
 };
-use raft_tests_core::{Cluster, as_in_the_figures, entries, is_vote};
+use raft_tests_core::{Cluster, Setup, as_in_the_figures, entries, is_vote};
 
 const ALL: [u32; 5] = [1, 2, 3, 4, 5];
 
@@ -143,7 +142,7 @@ fn section_5_3_only_some_logs_can_coexist_with_the_leaders_log() {
         (&[1, 1, 1, 1, 1, 1], true, true),
     ];
     for (log, starts, matches) in table {
-        let started = Cluster::with_disks(vec![(ServerId(1), disk(7, log))], &Options::default());
+        let started = Cluster::with_disks(vec![(ServerId(1), disk(7, log))], &Setup::default());
         assert_eq!((started.is_ok(), match_each_other(&leader, log)), (starts, matches), "{log:?}");
         if starts && matches {
             // The leader overwrites every entry that differs from its own log.
@@ -187,7 +186,7 @@ fn section_5_3_a_heartbeat_is_checked_like_any_append() {
 
 #[test]
 fn section_5_3_an_acknowledgement_counts_for_what_was_sent_and_not_for_what_came_after() {
-    let options = Options { entries_in_flight_max: 2, ..as_in_the_figures() };
+    let options = Setup { entries_in_flight_max: 2, ..as_in_the_figures() };
     let mut cluster = Cluster::with_logs(0, &[&[], &[], &[]], &options).unwrap();
     assert!(cluster.elect(1, &[1, 2, 3]));
     cluster.propose(1, "one").unwrap();
@@ -385,7 +384,7 @@ fn section_5_6_timeouts_that_are_too_short_cost_progress_and_nothing_else() {
 #[test]
 fn section_8_a_new_leader_does_not_know_what_is_committed_until_an_entry_of_its_own_term_is() {
     let run = |noop_on_election| {
-        let options = Options { noop_on_election, ..as_in_the_figures() };
+        let options = Setup { noop_on_election, ..as_in_the_figures() };
         let mut cluster = Cluster::with_logs(1, &[&[1], &[1], &[1], &[1], &[1]], &options).unwrap();
         // As in Figure 8, S1 leads term 2 and replicates its entry to S2. Here S3 gets it too, so it is committed.
         assert!(cluster.elect(1, &ALL));

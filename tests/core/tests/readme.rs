@@ -1,7 +1,7 @@
 //! The README's example. `raft-wasm/src/tests_readme.rs` and `tests/browser/specs/readme.spec.ts` run it too.
 
-use raft_core::{Index, Options};
-use raft_tests_core::{Cluster, led};
+use raft_core::Index;
+use raft_tests_core::{Cluster, Setup, led};
 
 const MINORITY: [u32; 2] = [1, 2];
 const MAJORITY: [u32; 3] = [3, 4, 5];
@@ -16,7 +16,7 @@ fn write(cluster: &mut Cluster, leader: u32, group: &[u32], value: &str) {
 #[test]
 fn only_the_majority_commits_and_a_heal_makes_the_logs_equal() {
     // S1 is elected, and cut off with S2. Each leader starts its term with a no-op, which is shown as "-".
-    let mut cluster = led(5, 0, &Options::default());
+    let mut cluster = led(5, 0, &Setup::default());
     assert!(cluster.elect(3, &MAJORITY));
     assert!(cluster.server(1).is_leader(), "S1 has not heard of term 2");
 

@@ -3,20 +3,20 @@
 mod read_index;
 
 use raft_core::{
-    AppendOutcome, Body, Change, Configuration, Durable, Effect, Event, Index, Input, InvalidStart, Message, Options,
+    AppendOutcome, Body, Change, Configuration, Durable, Effect, Event, Index, Input, InvalidStart, Message,
     ReadFailure, ReadId, Rejected, Role, Round, Rule, Server, ServerId, Term, Time, VoteRefusal,
 };
 use raft_tests_core::journey::{Happened, Journey, refused_messages};
-use raft_tests_core::{Cluster, as_in_the_figures, without, worlds};
+use raft_tests_core::{Cluster, Setup, as_in_the_figures, without, worlds};
 
 const ALL: [u32; 3] = [1, 2, 3];
 
 /// Three servers that have applied "a". S1 leads term 1, and no message is in flight.
-fn led_by_s1(options: &Options) -> Cluster {
+fn led_by_s1(options: &Setup) -> Cluster {
     led(3, options)
 }
 
-fn led(servers: usize, options: &Options) -> Cluster {
+fn led(servers: usize, options: &Setup) -> Cluster {
     let mut cluster = Cluster::with_logs(0, &vec![&[][..]; servers], options).unwrap();
     let all: Vec<u32> = (1..).take(servers).collect();
     if options.lease_reads {
@@ -51,9 +51,9 @@ fn round(cluster: &Cluster, leader: u32) -> Round {
     }
 }
 
-/// Options for lease reads, with an election timeout of exactly 150 ms.
-fn leases() -> Options {
-    Options {
+/// Setup for lease reads, with an election timeout of exactly 150 ms.
+fn leases() -> Setup {
+    Setup {
         check_quorum: true,
         lease_reads: true,
         election_timeout_us_max: 150_000,
@@ -69,19 +69,19 @@ fn set_all_clocks(cluster: &mut Cluster, now: u64) {
 #[test]
 fn leases_require_check_quorum() {
     let start = |check_quorum| {
-        let options = Options { lease_reads: true, check_quorum, ..Options::default() };
+        let options = Setup { lease_reads: true, check_quorum, ..Setup::default() };
         let configuration = Configuration::of_voters([ServerId(1)]).unwrap();
-        Server::start(ServerId(1), configuration, options, Durable::default(), Time::ZERO).map(drop)
+        Server::start(ServerId(1), configuration, options.options(), Durable::default(), Time::ZERO, 0).map(drop)
     };
     assert_eq!(start(true), Ok(()));
     let Err(InvalidStart::Options(invalid)) = start(false) else { panic!("a lease without CheckQuorum") };
     assert_eq!((invalid.option, invalid.found, invalid.at_most), ("lease_reads", 1, 0));
-    let too_far = Options { clock_drift_ppm_max: 1_000_001, ..Options::default() };
-    assert_eq!(too_far.check().unwrap_err().option, "clock_drift_ppm_max");
+    let too_far = Setup { clock_drift_ppm_max: 1_000_001, ..Setup::default() };
+    assert_eq!(too_far.options().check().unwrap_err().option, "clock_drift_ppm_max");
 }
 
 /// A cluster in which S1 holds a lease, and the time on all clocks at which that lease began.
-fn with_lease(options: &Options) -> (Cluster, u64) {
+fn with_lease(options: &Setup) -> (Cluster, u64) {
     let mut cluster = led_by_s1(options);
     let now = cluster.server(1).next_wake_up().0;
     set_all_clocks(&mut cluster, now);
@@ -169,7 +169,7 @@ fn a_minority_renews_no_lease() {
 }
 
 /// S1 transfers leadership to S2, which wins with S3's vote and writes. S1 hears nothing of that, and gets a read.
-fn read_after_transfer(options: &Options) -> Cluster {
+fn read_after_transfer(options: &Setup) -> Cluster {
     let (mut cluster, _) = with_lease(options);
     cluster.step(1, Input::Transfer(ServerId(2))).unwrap();
     cluster.deliver_one(|message| message.body == Body::TimeoutNow).unwrap();
@@ -221,7 +221,7 @@ fn a_lease_does_not_return_after_an_aborted_transfer() {
 
 /// Simulates a slow clock on the leader S1. After its last heartbeats, the other clocks advance by an election timeout,
 /// but S1's by only `on_s1` microseconds. The others elect S3 and write, and then S1 gets a read.
-fn on_a_slow_clock(options: &Options, on_s1: u64) -> Cluster {
+fn on_a_slow_clock(options: &Setup, on_s1: u64) -> Cluster {
     let (mut cluster, began) = with_lease(options);
     for id in [2, 3] {
         cluster.pass(id, Time(began + 150_000));
@@ -254,10 +254,10 @@ fn a_leaders_clock_that_runs_slow_by_the_bound_reads_nothing_stale() {
     assert_eq!(broken.reads_ready(), [(1, 1, 1)]);
     assert_stale(&broken);
     // The tolerated drift follows `clock_drift_ppm_max`.
-    let none = Options { clock_drift_ppm_max: 0, ..leases() };
+    let none = Setup { clock_drift_ppm_max: 0, ..leases() };
     assert_stale(&on_a_slow_clock(&none, 149_999));
     assert_eq!(on_a_slow_clock(&none, 150_000).violations, Vec::<String>::new());
-    let half = Options { clock_drift_ppm_max: 1_000_000, ..leases() };
+    let half = Setup { clock_drift_ppm_max: 1_000_000, ..leases() };
     assert_eq!(on_a_slow_clock(&half, 75_000).violations, Vec::<String>::new());
     assert_stale(&on_a_slow_clock(&half, 74_999));
 }
@@ -316,7 +316,7 @@ fn a_server_that_restarts_or_hears_of_a_newer_term_respects_the_lease_that_it_ma
     let may_run = |us_ago| VoteRefusal::LeaseMayRun { us_ago };
     for lease_reads in [true, false] {
         // S2 restarts, so it no longer knows when it last heard from the leader.
-        let (mut cluster, now) = with_lease(&Options { lease_reads, ..leases() });
+        let (mut cluster, now) = with_lease(&Setup { lease_reads, ..leases() });
         cluster.crash(2);
         cluster.restart(2).unwrap();
         cluster.pass(2, Time(now + 149_999));
@@ -328,7 +328,7 @@ fn a_server_that_restarts_or_hears_of_a_newer_term_respects_the_lease_that_it_ma
             assert!(ask(&mut cluster, 2));
         }
         // S2 learns of a newer term that has no leader yet.
-        let (mut cluster, now) = with_lease(&Options { lease_reads, ..leases() });
+        let (mut cluster, now) = with_lease(&Setup { lease_reads, ..leases() });
         let newer = Body::RequestVoteReply { vote_granted: false };
         cluster.step(2, Input::Receive(message(3, 2, 2, newer))).unwrap();
         assert_eq!(cluster.server(2).leader(), None);
@@ -347,7 +347,7 @@ fn a_server_that_restarts_or_hears_of_a_newer_term_respects_the_lease_that_it_ma
 #[test]
 fn a_leader_in_a_minority_answers_no_read_and_without_confirmation_a_stale_one() {
     // S1 and S2 are cut off from S3, S4 and S5, which elect S3. Both leaders get a write.
-    let read_at_s1 = |options: &Options| {
+    let read_at_s1 = |options: &Setup| {
         let mut cluster = led(5, options);
         cluster.propose(1, "minority").unwrap();
         cluster.deliver_among(&[1, 2]);
@@ -381,7 +381,7 @@ fn a_leader_in_a_minority_answers_no_read_and_without_confirmation_a_stale_one()
 
 #[test]
 fn a_fresh_leader_that_does_not_wait_for_its_own_term_reads_stale() {
-    let story = |options: &Options| {
+    let story = |options: &Setup| {
         let mut cluster = led_by_s1(options);
         // S1 commits "b" with S2, and crashes before S2 learns of the commit.
         cluster.propose(1, "b").unwrap();
@@ -402,7 +402,7 @@ fn a_fresh_leader_that_does_not_wait_for_its_own_term_reads_stale() {
 
 #[test]
 fn counting_a_reply_to_an_older_round_causes_a_stale_read() {
-    let story = |options: &Options| {
+    let story = |options: &Setup| {
         let mut cluster = led_by_s1(options);
         // S2 replies to a heartbeat, and the reply is delayed.
         cluster.wake(1);
@@ -427,7 +427,7 @@ fn counting_a_reply_to_an_older_round_causes_a_stale_read() {
 
 #[test]
 fn accepting_the_reply_to_another_follower_read_causes_a_stale_read() {
-    let story = |options: &Options| {
+    let story = |options: &Setup| {
         let mut cluster = led_by_s1(options);
         let answers = |message: &Message| matches!(message.body, Body::ReadIndexReply { .. });
         cluster.read(2, 1).unwrap();
@@ -449,9 +449,9 @@ fn accepting_the_reply_to_another_follower_read_causes_a_stale_read() {
 /// Settings for random runs with reads. The last two use leases, with clocks that may differ in speed by a factor of
 /// two.
 fn journeys() -> [Journey; 4] {
-    let options = Options { snapshot_chunk_bytes: 5, noop_on_election: false, ..Options::default() };
+    let options = Setup { snapshot_chunk_bytes: 5, noop_on_election: false, ..Setup::default() };
     let three = Journey { voters: 3, newcomers: 0, steps: 400, timed: false, options };
-    let leases = Options {
+    let leases = Setup {
         check_quorum: true,
         lease_reads: true,
         clock_drift_ppm_max: 1_000_000,

@@ -1,11 +1,11 @@
 //! Follower reads while the leader is being removed: it leads until the change is committed (D§4.2.2).
 
-use raft_core::{Body, Effect, Input, Message, Options, ReadFailure, ReadId, Rejected, ServerId, Time};
-use raft_tests_core::Cluster;
+use raft_core::{Body, Effect, Input, Message, ReadFailure, ReadId, Rejected, ServerId, Time};
+use raft_tests_core::{Cluster, Setup};
 
 /// S2 and S3 have appended the removal of the leader S1, and S2 forwards a read. The acknowledgements are in flight.
 fn read_during_removal(lease_reads: bool) -> Cluster {
-    let options = Options { check_quorum: true, lease_reads, ..Options::default() };
+    let options = Setup { check_quorum: true, lease_reads, ..Setup::default() };
     let mut cluster = Cluster::with_logs(0, &[&[], &[], &[]], &options).unwrap();
     // With leases, a server refuses votes for one election timeout after it starts.
     for id in 1..=3 {

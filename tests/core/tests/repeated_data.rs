@@ -1,7 +1,7 @@
 //! A leader resends data only if it is missing. Reads cause no resending, and lagging followers can confirm them.
 
-use raft_core::{Body, Flow, Input, Limits, Message, Options, Role, Time};
-use raft_tests_core::{Cluster, led};
+use raft_core::{Body, Flow, Input, Limits, Message, OldBehavior, Role, Time};
+use raft_tests_core::{Cluster, Setup, led};
 
 const COMMAND: &str = "a command of thirty-two bytes...";
 
@@ -27,10 +27,15 @@ fn commit_without_s3(cluster: &mut Cluster) -> u64 {
 }
 
 /// S3 has missed a command. Only S1's first message with the missing data is in flight: an append or a snapshot chunk.
-fn lagging(needs_snapshot: bool, mut limits: Limits) -> Cluster {
-    let mut cluster = led(3, 0, &Options { snapshot_chunk_bytes: 8, ..Options::default() });
+fn lagging(needs_snapshot: bool, limits: Limits) -> Cluster {
+    lagging_with(needs_snapshot, limits, OldBehavior::default())
+}
+
+fn lagging_with(needs_snapshot: bool, mut limits: Limits, behavior: OldBehavior) -> Cluster {
+    let mut cluster = led(3, 0, &Setup { snapshot_chunk_bytes: 8, ..Setup::default() });
     limits.tail_entries = 0;
     cluster.set_limits(limits);
+    cluster.set_old_behavior(behavior);
     let index = commit_without_s3(&mut cluster);
     if needs_snapshot {
         cluster.compact(1, index).unwrap();
@@ -85,9 +90,8 @@ fn a_follower_on_a_slow_link_gets_each_byte_once_however_many_rounds_start() {
 
 #[test]
 fn heartbeats_that_repeat_data_send_it_again_for_each_read() {
-    let mut limits = Limits::PAPER;
-    limits.heartbeats_repeat_data = true;
-    for mut cluster in [lagging(false, limits), lagging(true, limits)] {
+    let old = OldBehavior { heartbeats_repeat_data: true, has_old_bugs: false };
+    for mut cluster in [false, true].map(|needs_snapshot| lagging_with(needs_snapshot, Limits::PAPER, old)) {
         let once = bytes_to_s3(&cluster);
         (0..20).for_each(|read| read_without_s3(&mut cluster, read));
         assert_eq!(bytes_to_s3(&cluster), 21 * once);
@@ -109,7 +113,7 @@ fn a_follower_that_lags_confirms_a_read_in_one_round_trip() {
 
 #[test]
 fn the_reply_to_an_earlier_probe_does_not_repeat_the_one_in_flight() {
-    let mut cluster = led(3, 0, &Options::default());
+    let mut cluster = led(3, 0, &Setup::default());
     cluster.restart(1).unwrap();
     cluster.time_out(1);
     // S1's first append to S3 has only the no-op. The heartbeat round for the read sends a second, with the command.
@@ -125,7 +129,7 @@ fn the_reply_to_an_earlier_probe_does_not_repeat_the_one_in_flight() {
 fn lost_data_is_sent_again_after_two_heartbeat_intervals_while_clients_read() {
     for mut cluster in lagging_clusters() {
         cluster.lose_all();
-        let interval_us = Options::default().heartbeat_us;
+        let interval_us = Setup::default().heartbeat_us;
         let began_us = cluster.server(1).next_wake_up().0 - interval_us;
         let reads = (1..100).find(|&read| {
             cluster.pass(1, Time(began_us + read * interval_us / 10));

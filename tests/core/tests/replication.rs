@@ -1,10 +1,10 @@
 //! Log replication, the consistency check, and the repair of follower logs (P§5.3).
 
 use raft_core::{
-    AppendOutcome, Body, Durable, Entries, Event, Index, Input, Majority, Message, Options, Rejected, Round, Rule,
-    ServerId, Tally, Term,
+    AppendOutcome, Body, Durable, Entries, Event, Index, Input, Majority, Message, Rejected, Round, Rule, ServerId,
+    Tally, Term,
 };
-use raft_tests_core::{Cluster, as_in_the_figures, entries, entries_of, is_vote, without};
+use raft_tests_core::{Cluster, Setup, as_in_the_figures, entries, entries_of, is_vote, without};
 
 /// An append from S1 to S2, with entries of one term.
 fn append(term: u64, prev: (u64, u64), new: &[u64], leader_commit: u64) -> Message {
@@ -41,7 +41,7 @@ fn a_command_is_committed_on_the_leader_first_and_followers_learn_it_with_the_ne
 
 #[test]
 fn a_new_leader_appends_a_no_op_by_default() {
-    let mut cluster = Cluster::with_logs(0, &[&[], &[], &[]], &Options::default()).unwrap();
+    let mut cluster = Cluster::with_logs(0, &[&[], &[], &[]], &Setup::default()).unwrap();
     assert!(cluster.elect(1, &[1, 2, 3]));
     assert_eq!(cluster.applied(1), ["-"]);
 }
@@ -65,7 +65,7 @@ fn carried(cluster: &Cluster) -> Vec<usize> {
 
 #[test]
 fn appends_are_pipelined_up_to_the_window_and_later_entries_are_batched() {
-    let options = Options { noop_on_election: false, entries_in_flight_max: 4, ..Options::default() };
+    let options = Setup { noop_on_election: false, entries_in_flight_max: 4, ..Setup::default() };
     let mut cluster = Cluster::with_logs(0, &[&[], &[]], &options).unwrap();
     assert!(cluster.elect(1, &[1, 2]));
     for at in 0..10 {
@@ -84,7 +84,7 @@ fn appends_are_pipelined_up_to_the_window_and_later_entries_are_batched() {
 #[test]
 fn the_window_counts_bytes_too_and_lets_one_entry_pass_however_large_it_is() {
     let options =
-        Options { noop_on_election: false, bytes_per_append_max: 10, bytes_in_flight_max: 15, ..Options::default() };
+        Setup { noop_on_election: false, bytes_per_append_max: 10, bytes_in_flight_max: 15, ..Setup::default() };
     let mut cluster = Cluster::with_logs(0, &[&[], &[]], &options).unwrap();
     assert!(cluster.elect(1, &[1, 2]));
     cluster.propose(1, "a command of thirty bytes, all.").unwrap();
@@ -100,7 +100,7 @@ fn the_window_counts_bytes_too_and_lets_one_entry_pass_however_large_it_is() {
 
 #[test]
 fn commands_of_a_batch_are_sent_and_applied_together() {
-    let mut cluster = Cluster::with_logs(0, &[&[], &[], &[]], &Options::default()).unwrap();
+    let mut cluster = Cluster::with_logs(0, &[&[], &[], &[]], &Setup::default()).unwrap();
     assert!(cluster.elect(1, &[1, 2, 3]));
     let first = cluster.propose_all(1, &["a", "b", "c"]).unwrap().unwrap();
     assert_eq!((first.index, first.term), (Index(2), Term(1)));
@@ -112,7 +112,7 @@ fn commands_of_a_batch_are_sent_and_applied_together() {
 
 #[test]
 fn an_append_lost_in_the_middle_is_found_missing_by_the_next_and_sent_again() {
-    let options = Options { noop_on_election: false, ..Options::default() };
+    let options = Setup { noop_on_election: false, ..Setup::default() };
     let mut cluster = Cluster::with_logs(0, &[&[], &[]], &options).unwrap();
     assert!(cluster.elect(1, &[1, 2]));
     for command in ["a", "b", "c"] {
@@ -133,7 +133,7 @@ fn an_append_lost_in_the_middle_is_found_missing_by_the_next_and_sent_again() {
 #[test]
 fn reordered_appends_cause_no_flood_of_messages() {
     let commands = 60;
-    let options = Options { noop_on_election: false, entries_per_append_max: 1, ..Options::default() };
+    let options = Setup { noop_on_election: false, entries_per_append_max: 1, ..Setup::default() };
     let mut cluster = Cluster::with_logs(0, &[&[], &[]], &options).unwrap();
     assert!(cluster.elect(1, &[1, 2]));
     for at in 0..commands {
@@ -158,7 +158,7 @@ fn reordered_appends_cause_no_flood_of_messages() {
 /// The number of round trips needed to replicate `commands` entries, one per append, if every `overtaken_every`-th
 /// message overtakes its predecessor.
 fn round_trips(commands: u64, overtaken_every: usize) -> u64 {
-    let options = Options { noop_on_election: false, entries_per_append_max: 1, ..Options::default() };
+    let options = Setup { noop_on_election: false, entries_per_append_max: 1, ..Setup::default() };
     let mut cluster = Cluster::with_logs(0, &[&[], &[]], &options).unwrap();
     assert!(cluster.elect(1, &[1, 2]));
     for at in 0..commands {
@@ -196,7 +196,7 @@ fn a_follower_far_behind_is_not_sent_one_append_a_round_trip_after_a_conflict() 
 #[test]
 fn followers_learn_of_a_commit_at_once_only_with_eager_commit() {
     let messages = |eager_commit| {
-        let options = Options { noop_on_election: false, eager_commit, ..Options::default() };
+        let options = Setup { noop_on_election: false, eager_commit, ..Setup::default() };
         let mut cluster = Cluster::with_logs(0, &[&[], &[], &[]], &options).unwrap();
         assert!(cluster.elect(1, &[1, 2, 3]));
         cluster.propose(1, "x").unwrap();
@@ -329,7 +329,7 @@ fn the_consistency_check_decides_the_reply_to_an_append() {
 
 #[test]
 fn a_delayed_append_does_not_cut_off_what_came_after_it() {
-    let run = |options: &Options| {
+    let run = |options: &Setup| {
         let mut cluster = Cluster::with_logs(1, &[&[1], &[1], &[1]], options).unwrap();
         assert!(cluster.elect(1, &[1, 2, 3]));
         cluster.propose(1, "a").unwrap();
@@ -357,7 +357,7 @@ fn a_delayed_append_does_not_cut_off_what_came_after_it() {
 #[test]
 fn a_follower_commits_only_what_the_append_verified() {
     // S2's third entry is from a deposed leader. The empty append verifies two entries, but has a commit index of 3.
-    let run = |options: &Options| {
+    let run = |options: &Setup| {
         let mut cluster = Cluster::with_logs(3, &[&[1, 1, 3], &[1, 1, 2]], options).unwrap();
         cluster.step(2, Input::Receive(append(3, (2, 1), &[], 3))).unwrap();
         cluster.applied(2)
@@ -369,7 +369,7 @@ fn a_follower_commits_only_what_the_append_verified() {
 
 #[test]
 fn without_the_consistency_check_logs_differ_before_a_shared_entry() {
-    let run = |options: &Options| {
+    let run = |options: &Setup| {
         let mut cluster = Cluster::with_logs(2, &[&[1, 2], &[1, 1, 1]], options).unwrap();
         cluster.step(2, Input::Receive(append(3, (2, 2), &[3], 0))).unwrap();
         cluster.log(2)
@@ -429,14 +429,14 @@ fn a_server_does_not_start_from_a_log_that_raft_cannot_have_written() {
     let start = |current_term, log: &[u64]| {
         let disk =
             Durable { current_term: Term(current_term), log: entries(log).into_iter().collect(), ..Durable::default() };
-        Cluster::with_disks(vec![(ServerId(1), disk)], &Options::default()).map(|_| ()).map_err(|why| why.to_string())
+        Cluster::with_disks(vec![(ServerId(1), disk)], &Setup::default()).map(|_| ()).map_err(|why| why.to_string())
     };
     assert_eq!(start(2, &[1, 2]), Ok(()));
     let falls = "entry 3 has term 1 after term 2; expected at least 1, and terms never fall";
     assert_eq!(start(2, &[1, 2, 1]), Err(falls.to_owned()));
     assert_eq!(start(2, &[1, 3]), Err("entry 2 has term 3; the server's own term is 2".to_owned()));
     assert!(start(1 << 53, &[]).unwrap_err().contains("expected at most 9007199254740991"));
-    let slow = Options { election_timeout_us_max: 1, ..Options::default() };
+    let slow = Setup { election_timeout_us_max: 1, ..Setup::default() };
     let refused = Cluster::with_logs(0, &[&[]], &slow).map(|_| ()).unwrap_err().to_string();
     assert_eq!(refused, "election_timeout_us_max is 1; expected 150000 to 3600000000");
 }

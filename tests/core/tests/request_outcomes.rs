@@ -1,11 +1,11 @@
 //! Checks that the requests to an isolated leader end when raft-core's documentation says they do.
 
-use raft_core::{Effect, Options};
-use raft_tests_core::{Cluster, led};
+use raft_core::Effect;
+use raft_tests_core::{Cluster, Setup, led};
 
 /// A leader gets a proposal and a read, and then receives nothing for `timeouts` maximum election timeouts.
 fn cut_off(check_quorum: bool, timeouts: u64) -> Cluster {
-    let options = Options { check_quorum, ..Options::default() };
+    let options = Setup { check_quorum, ..Setup::default() };
     let mut cluster = led(3, 0, &options);
     let start = cluster.server(1).next_wake_up().0 - options.heartbeat_us;
     cluster.propose(1, "x=1").unwrap();

@@ -4,15 +4,15 @@
 //! rules of membership, snapshots and reads have their own files. tests/tests/rules_table.rs checks that every rule has
 //! a test.
 
-use raft_core::{AppendOutcome, Body, Index, Input, Message, Options, Role, Round, Rule, SaveNumber, ServerId, Term};
-use raft_tests_core::{Cluster, as_in_the_figures, assert_guards, entries_of, is_vote, without};
+use raft_core::{AppendOutcome, Body, Index, Input, Message, Role, Round, Rule, SaveNumber, ServerId, Term};
+use raft_tests_core::{Cluster, Setup, as_in_the_figures, assert_guards, entries_of, is_vote, without};
 
-fn three(term: u64, logs: [&[u64]; 3], options: &Options) -> Cluster {
+fn three(term: u64, logs: [&[u64]; 3], options: &Setup) -> Cluster {
     Cluster::with_logs(term, &logs, options).unwrap()
 }
 
 /// S3 votes for S1, restarts, and gets S2's vote request for the same term. Returns the violations.
-fn votes_twice_over_a_restart(options: &Options) -> Vec<String> {
+fn votes_twice_over_a_restart(options: &Setup) -> Vec<String> {
     let mut cluster = three(0, [&[], &[], &[]], options);
     cluster.time_out(1);
     cluster.time_out(2);
@@ -36,7 +36,7 @@ fn a_term_that_is_not_persisted_is_used_twice() {
 
 #[test]
 fn counting_a_refused_vote_elects_two_leaders() {
-    let story = |options: &Options| {
+    let story = |options: &Setup| {
         let mut cluster = three(0, [&[], &[], &[]], options);
         cluster.time_out(1);
         cluster.time_out(2);
@@ -48,7 +48,7 @@ fn counting_a_refused_vote_elects_two_leaders() {
 
 #[test]
 fn counting_a_vote_of_an_older_term_elects_two_leaders() {
-    let story = |options: &Options| {
+    let story = |options: &Setup| {
         let mut cluster = three(0, [&[], &[], &[]], options);
         cluster.time_out(1);
         cluster.deliver_one(|message| message.to.0 == 3);
@@ -68,7 +68,7 @@ fn counting_a_vote_of_an_older_term_elects_two_leaders() {
 
 #[test]
 fn not_stepping_down_for_a_higher_term_gives_two_leaders() {
-    let story = |options: &Options| {
+    let story = |options: &Setup| {
         let mut cluster = three(0, [&[], &[], &[]], options);
         assert!(cluster.elect(1, &[1, 2, 3]));
         cluster.elect(2, &[1, 2, 3]);
@@ -79,7 +79,7 @@ fn not_stepping_down_for_a_higher_term_gives_two_leaders() {
 
 #[test]
 fn acknowledging_before_the_save_loses_a_committed_entry() {
-    let story = |options: &Options| {
+    let story = |options: &Setup| {
         let mut cluster = three(0, [&[], &[], &[]], options);
         assert!(cluster.elect(1, &[1, 2, 3]));
         cluster.disks_are_instant = false;
@@ -101,7 +101,7 @@ fn acknowledging_before_the_save_loses_a_committed_entry() {
 
 #[test]
 fn acknowledging_the_whole_log_length_counts_another_leaders_entries() {
-    let story = |options: &Options| {
+    let story = |options: &Setup| {
         // S2's second entry is from a deposed leader. S1 wins term 3.
         let mut cluster = three(2, [&[1], &[1, 2], &[1]], options);
         cluster.time_out(1);
@@ -125,7 +125,7 @@ fn acknowledging_the_whole_log_length_counts_another_leaders_entries() {
 #[test]
 fn treating_a_conflict_hint_as_a_match_overstates_match_index() {
     // S1 wins term 4 with the log [1 3 3]. S2's entry 2 has term 2, so it conflicts with S1's.
-    let matched = |options: &Options| {
+    let matched = |options: &Setup| {
         let mut cluster = three(3, [&[1, 3, 3], &[1, 2], &[1]], options);
         cluster.time_out(1);
         cluster.deliver(|message| is_vote(message) && (message.to.0 == 3 || message.from.0 == 3));
@@ -141,7 +141,7 @@ fn treating_a_conflict_hint_as_a_match_overstates_match_index() {
 #[test]
 fn an_acknowledgement_from_an_older_leadership_counts_entries_that_are_gone() {
     // Returns the matchIndex of S2 after S1, the leader of term 2, gets an acknowledgement from term 1.
-    let matched = |options: &Options| {
+    let matched = |options: &Setup| {
         let mut cluster = three(1, [&[1, 1], &[1], &[1]], options);
         assert!(cluster.elect(1, &[1, 3]));
         let late = Message {
@@ -162,7 +162,7 @@ fn an_acknowledgement_from_an_older_leadership_counts_entries_that_are_gone() {
 
 #[test]
 fn a_deposed_leader_whose_appends_are_accepted_replaces_committed_entries() {
-    let story = |options: &Options| {
+    let story = |options: &Setup| {
         let mut cluster = three(0, [&[], &[], &[]], options);
         assert!(cluster.elect(1, &[1, 2, 3]));
         cluster.propose(1, "old").unwrap();
@@ -189,7 +189,7 @@ fn a_deposed_leader_whose_appends_are_accepted_replaces_committed_entries() {
 
 #[test]
 fn counting_an_overwritten_save_marks_unsaved_entries_as_durable() {
-    let durable = |options: &Options| {
+    let durable = |options: &Setup| {
         let mut cluster = three(1, [&[], &[], &[]], options);
         cluster.disks_are_instant = false;
         let append = |term, prev: (u64, u64), new| Message {
@@ -216,7 +216,7 @@ fn counting_an_overwritten_save_marks_unsaved_entries_as_durable() {
 
 #[test]
 fn resetting_the_timer_on_every_request_blocks_the_only_electable_server() {
-    let stood = |options: &Options| {
+    let stood = |options: &Setup| {
         // S2's log is older, so S1 refuses its vote request. That request must not postpone S1's own timeout.
         let mut cluster = three(1, [&[1, 1], &[1], &[1]], options);
         let due = cluster.server(1).election_timer().unwrap().deadline;
@@ -232,8 +232,8 @@ fn resetting_the_timer_on_every_request_blocks_the_only_electable_server() {
 
 #[test]
 fn a_pre_vote_that_counts_as_contact_keeps_a_dead_leader_alive() {
-    let granted = |options: Options| {
-        let options = Options { pre_vote: true, ..options };
+    let granted = |options: Setup| {
+        let options = Setup { pre_vote: true, ..options };
         let mut cluster = three(0, [&[], &[], &[]], &options);
         assert!(cluster.elect(1, &[1, 2, 3]));
         cluster.crash(1);
@@ -254,7 +254,7 @@ fn a_pre_vote_that_counts_as_contact_keeps_a_dead_leader_alive() {
 }
 
 /// S2 wins and commits an entry with S3, then crashes. S1, whose log is older, tries to win. Returns the violations.
-fn older_log_campaigns(logs: [&[u64]; 3], options: &Options) -> Vec<String> {
+fn older_log_campaigns(logs: [&[u64]; 3], options: &Setup) -> Vec<String> {
     let mut cluster = three(8, logs, options);
     assert!(cluster.elect(2, &[2, 3]));
     cluster.propose(2, "new").unwrap();
@@ -270,13 +270,13 @@ fn older_log_campaigns(logs: [&[u64]; 3], options: &Options) -> Vec<String> {
 
 #[test]
 fn a_longer_log_of_older_terms_that_wins_erases_committed_entries() {
-    let story = |options: &Options| older_log_campaigns([&[5, 6, 7, 7], &[5, 8], &[5, 8]], options);
+    let story = |options: &Setup| older_log_campaigns([&[5, 6, 7, 7], &[5, 8], &[5, 8]], options);
     assert_guards("State Machine Safety", Rule::LastTermComparedFirst, &as_in_the_figures(), story);
 }
 
 #[test]
 fn a_shorter_log_of_the_same_term_that_wins_erases_committed_entries() {
-    let story = |options: &Options| {
+    let story = |options: &Setup| {
         // S2 leads term 1. All servers have its first entry, and only S2 and S3 have the committed second entry.
         let mut cluster = three(0, [&[], &[], &[]], options);
         assert!(cluster.elect(2, &[1, 2, 3]));
@@ -297,7 +297,7 @@ fn a_shorter_log_of_the_same_term_that_wins_erases_committed_entries() {
 
 #[test]
 fn clearing_the_vote_on_a_heartbeat_allows_a_second_vote() {
-    let story = |options: &Options| {
+    let story = |options: &Setup| {
         let mut cluster = three(0, [&[], &[], &[]], options);
         cluster.time_out(1);
         cluster.time_out(2);
@@ -315,7 +315,7 @@ fn clearing_the_vote_on_a_heartbeat_allows_a_second_vote() {
 /// Without the rule, S3 votes twice in term 1. That elects no second leader here only because S2 has moved to term 2.
 #[test]
 fn a_crash_between_saving_the_vote_and_the_term_allows_a_second_vote() {
-    let votes_of_term_1 = |options: &Options| {
+    let votes_of_term_1 = |options: &Setup| {
         let mut cluster = three(0, [&[], &[], &[]], options);
         let mut given = Vec::new();
         cluster.time_out(1);
@@ -351,7 +351,7 @@ fn a_crash_between_saving_the_vote_and_the_term_allows_a_second_vote() {
 
 #[test]
 fn a_candidate_that_does_not_yield_deposes_the_leader_of_its_term() {
-    let term_and_leader = |options: &Options| {
+    let term_and_leader = |options: &Setup| {
         let mut cluster = three(0, [&[], &[], &[]], options);
         cluster.time_out(1);
         cluster.time_out(2);
@@ -372,7 +372,7 @@ fn a_candidate_that_does_not_yield_deposes_the_leader_of_its_term() {
 
 #[test]
 fn an_acknowledgement_in_advance_counts_for_what_is_appended_later() {
-    let story = |options: &Options| {
+    let story = |options: &Setup| {
         let mut cluster = three(0, [&[], &[], &[]], options);
         assert!(cluster.elect(1, &[1, 2, 3]));
         let body =
@@ -394,7 +394,7 @@ fn an_acknowledgement_in_advance_counts_for_what_is_appended_later() {
 
 #[test]
 fn a_match_index_of_an_earlier_leadership_commits_an_entry_that_the_follower_lacks() {
-    let story = |options: &Options| {
+    let story = |options: &Setup| {
         let mut cluster = Cluster::with_logs(0, &[&[], &[], &[], &[], &[]], options).unwrap();
         // S1 leads term 1; S2 alone acknowledges two entries.
         assert!(cluster.elect(1, &[1, 2, 3, 4, 5]));

@@ -1,11 +1,12 @@
 //! Replaying saves with a gap or out of order gives an error, and never a log that no leader had.
 
-use raft_core::{Configuration, Durable, Effect, Options, Save, SaveNumber, Server, ServerId, Time};
-use raft_tests_core::{Cluster, ids};
+use raft_core::{Configuration, Durable, Effect, Save, SaveNumber, Server, ServerId, Time};
+use raft_tests_core::{Cluster, Setup, ids};
 
-/// The saves of S3 while it votes, appends, replaces an entry, compacts and installs a snapshot. Also returns its disk.
+/// The saves of S3 while it votes, appends, restarts, replaces an entry, compacts and installs a snapshot. Also returns
+/// its disk.
 fn recorded_saves() -> (Vec<Save>, Durable) {
-    let mut cluster = Cluster::with_logs(0, &[&[][..]; 5], &Options::default()).unwrap();
+    let mut cluster = Cluster::with_logs(0, &[&[][..]; 5], &Setup::default()).unwrap();
     cluster.effects = Some(Vec::new());
     let write = |cluster: &mut Cluster, leader, group: &[u32]| {
         cluster.propose(leader, "x").unwrap();
@@ -14,6 +15,8 @@ fn recorded_saves() -> (Vec<Save>, Durable) {
     cluster.elect(1, &[1, 2, 3, 4, 5]);
     write(&mut cluster, 1, &[1, 2, 3, 4, 5]);
     write(&mut cluster, 1, &[1, 3]);
+    cluster.crash(3);
+    cluster.restart(3).unwrap();
     assert!(cluster.elect(2, &[2, 3, 4, 5]));
     write(&mut cluster, 2, &[2, 3, 4]);
     cluster.compact(3, 2).unwrap();
@@ -36,7 +39,8 @@ fn replay<'a>(saves: impl IntoIterator<Item = &'a Save>) -> Durable {
 
 fn start(disk: Durable) -> Result<Server, String> {
     let members = Configuration::of_voters(ids(&[1, 2, 3, 4, 5])).unwrap();
-    Server::start(ServerId(3), members, Options::default(), disk, Time::ZERO).map_err(|invalid| invalid.to_string())
+    Server::start(ServerId(3), members, Setup::default().options(), disk, Time::ZERO, 0)
+        .map_err(|invalid| invalid.to_string())
 }
 
 fn without_numbers(saves: &[Save]) -> Vec<Save> {
@@ -54,12 +58,11 @@ fn every_skipped_or_swapped_save_stops_the_start_and_the_serialization() {
         let gap = format!("save {} follows save {position}; expected {}", position + 2, position + 1);
         for disk in [replay(&skipped), replay(&swapped)] {
             assert!(serde_json::to_string(&disk).unwrap_err().to_string().contains(&gap));
-            assert_eq!(
-                start(disk).unwrap_err(),
-                format!("a save is missing or out of order: {gap}, or 1 after a restart")
-            );
+            assert_eq!(start(disk).unwrap_err(), format!("a save is missing or out of order: {gap}"));
         }
     }
+    let error = "a save is missing or out of order: the first save is 2; expected 1";
+    assert_eq!(start(replay(&saves[1..])).unwrap_err(), error);
 }
 
 #[test]
@@ -74,13 +77,14 @@ fn without_numbers_a_gap_in_the_entries_is_found_and_nothing_is_appended_after_i
 }
 
 #[test]
-fn restarts_repeated_saves_and_saves_without_numbers_are_no_gap() {
+fn restarted_numbers_of_earlier_releases_repeated_saves_and_saves_without_numbers_are_no_gap() {
     let (saves, disk) = recorded_saves();
     let restarted = saves.iter().zip([1, 2, 3].into_iter().cycle());
     let restarted: Vec<Save> = restarted.map(|(save, n)| Save { number: SaveNumber(n), ..save.clone() }).collect();
     for replayed in [replay(&restarted), replay(saves.iter().flat_map(|it| [it, it])), replay(&without_numbers(&saves))]
     {
-        assert_eq!((replayed.check(), &replayed), (Ok(()), &disk));
+        assert_eq!(replayed.check(), Ok(()));
+        assert_eq!(Durable { last_save: disk.last_save, ..replayed }, disk);
     }
 }
 
@@ -96,11 +100,15 @@ fn old_saves_over_a_later_snapshot_put_no_entry_at_a_wrong_index() {
 }
 
 #[test]
-fn a_copy_of_a_running_servers_log_accepts_any_next_save() {
+fn a_state_that_was_stored_without_its_number_accepts_any_next_save_unless_it_is_given_that_number() {
     let (saves, disk) = recorded_saves();
-    let mut copy = Durable { log: start(disk.clone()).unwrap().log().clone(), ..disk };
-    copy.write(&Save { number: SaveNumber(100), ..saves.last().unwrap().clone() });
-    assert_eq!(copy.check(), Ok(()));
+    let later = Save { number: SaveNumber(100), ..saves.last().unwrap().clone() };
+    for (last_save, is_valid) in [(SaveNumber::ZERO, true), (SaveNumber(99), true), (SaveNumber(98), false)] {
+        let mut copy = disk.clone();
+        copy.resume_after(last_save);
+        copy.write(&later);
+        assert_eq!(copy.check().is_ok(), is_valid, "after {last_save}");
+    }
 }
 
 #[test]
@@ -110,7 +118,6 @@ fn a_skipped_save_directly_after_a_serialized_state_is_found_by_its_number() {
         let stored = serde_json::to_string(&replay(&saves[..position])).unwrap();
         let resumed_with = |next: &Save| {
             let mut disk: Durable = serde_json::from_str(&stored).unwrap();
-            disk.resume_after(saves[position - 1].number);
             disk.write(next);
             disk.check().is_ok()
         };

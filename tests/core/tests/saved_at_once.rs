@@ -1,17 +1,15 @@
 //! If saves complete before anything else happens, a caller need not report them ([`Effects::saved_at_once`]). The
 //! server then behaves exactly as if each save were reported immediately.
 
-use raft_core::{
-    Body, Configuration, Durable, Effect, Effects, Index, Input, Message, Options, Server, ServerId, Term, Time,
-};
+use raft_core::{Body, Configuration, Durable, Effect, Effects, Index, Input, Message, Server, ServerId, Term, Time};
 use raft_tests_core::journey::Journey;
-use raft_tests_core::{Cluster, worlds};
+use raft_tests_core::{Cluster, Setup, worlds};
 
 /// Settings for random runs of one to five servers, with membership changes, snapshots and reads.
 fn journeys() -> Vec<Journey> {
-    let plain = Options { snapshot_chunk_bytes: 5, ..Options::default() };
-    let careful = Options { pre_vote: true, check_quorum: true, eager_commit: true, ..plain.clone() };
-    let journey = |voters, newcomers, options: &Options| Journey {
+    let plain = Setup { snapshot_chunk_bytes: 5, ..Setup::default() };
+    let careful = Setup { pre_vote: true, check_quorum: true, eager_commit: true, ..plain.clone() };
+    let journey = |voters, newcomers, options: &Setup| Journey {
         voters,
         newcomers,
         steps: 300,
@@ -55,7 +53,7 @@ fn saved_at_once_behaves_like_reporting_each_save_immediately() {
 /// A single server wins in the step in which it votes for itself, and commits in the step in which it appends.
 #[test]
 fn one_server_leads_and_commits_within_a_step() {
-    let mut alone = Cluster::with_logs(0, &[&[]], &Options::default()).unwrap();
+    let mut alone = Cluster::with_logs(0, &[&[]], &Setup::default()).unwrap();
     (alone.disks_are_instant, alone.saved_at_once) = (false, true);
     alone.time_out(1);
     assert!(alone.server(1).is_leader());
@@ -68,7 +66,8 @@ fn one_server_leads_and_commits_within_a_step() {
 fn a_save_precedes_the_message_that_needs_it_and_nothing_waits() {
     let mut effects = Effects::new().saved_at_once();
     let voters = Configuration::of_voters([1, 2, 3].map(ServerId)).unwrap();
-    let mut server = Server::start(ServerId(1), voters, Options::default(), Durable::default(), Time::ZERO).unwrap();
+    let mut server =
+        Server::start(ServerId(1), voters, Setup::default().options(), Durable::default(), Time::ZERO, 0).unwrap();
     let body = Body::RequestVote { leadership_transfer: false, last_log_index: Index::ZERO, last_log_term: Term::ZERO };
     let asks = Message { from: ServerId(2), to: ServerId(1), term: Term(1), body };
     server.step(Time::ZERO, Input::Receive(asks), &mut effects).unwrap();

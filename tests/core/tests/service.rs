@@ -15,7 +15,7 @@ fn a_service_has_pre_vote_and_check_quorum_and_keeps_its_other_options() {
     // A lease is valid only with CheckQuorum.
     let given = Options { heartbeat_us: 1_234, lease_reads: true, ..Options::default() };
     let server = start(3, given.clone(), 7);
-    assert_eq!(server.options(), &Options { seed: 7, pre_vote: true, check_quorum: true, ..given });
+    assert_eq!(server.options(), &Options { pre_vote: true, check_quorum: true, ..given });
 }
 
 #[test]

@@ -7,15 +7,15 @@ use std::sync::Arc;
 
 use raft_core::{
     AppendOutcome, Body, Change, Configuration, Durable, Effect, Effects, Entries, Entry, EntryId, Event, Flow, Index,
-    Input, InvalidStart, Log, Message, Options, Rejected, Role, Round, Rule, Server, ServerId, Snapshot,
-    SnapshotOutcome, Term, Time,
+    Input, InvalidStart, Log, Message, Rejected, Role, Round, Rule, Server, ServerId, Snapshot, SnapshotOutcome, Term,
+    Time,
 };
 use raft_tests_core::journey::{Happened, Journey, refused_messages};
-use raft_tests_core::{Cluster, as_in_the_figures, assert_guards, entries, entries_of, without, worlds};
+use raft_tests_core::{Cluster, Setup, as_in_the_figures, assert_guards, entries, entries_of, without, worlds};
 
-/// Options with which a snapshot is sent in chunks of ten bytes, and a new leader appends no no-op.
-fn in_chunks() -> Options {
-    Options { noop_on_election: false, snapshot_chunk_bytes: 10, ..Options::default() }
+/// Setup with which a snapshot is sent in chunks of ten bytes, and a new leader appends no no-op.
+fn in_chunks() -> Setup {
+    Setup { noop_on_election: false, snapshot_chunk_bytes: 10, ..Setup::default() }
 }
 
 fn voters(ids: &[u32]) -> Arc<Configuration> {
@@ -106,7 +106,7 @@ fn write_without_s3(cluster: &mut Cluster, commands: &[&str]) {
 const COMMANDS: [&str; 5] = ["alpha", "beta", "gamma", "delta", "epsilon"];
 
 /// S1 leads term 1, and has compacted five entries that S3 lacks. The snapshot has 30 bytes, which is three chunks.
-fn behind(options: &Options) -> Cluster {
+fn behind(options: &Setup) -> Cluster {
     let mut cluster = Cluster::with_logs(0, &[&[], &[], &[]], options).unwrap();
     assert!(cluster.elect(1, &[1, 2, 3]));
     write_without_s3(&mut cluster, &COMMANDS);
@@ -237,7 +237,7 @@ fn a_disk_whose_log_does_not_begin_at_the_end_of_its_snapshot_is_refused() {
     };
     let start = |snapshot: Option<Snapshot>, log: Log| {
         let disk = Durable { current_term: Term(3), snapshot, log, ..Durable::default() };
-        Server::start(ServerId(1), (*voters(&[1])).clone(), Options::default(), disk, Time::ZERO).map(drop)
+        Server::start(ServerId(1), (*voters(&[1])).clone(), Setup::default().options(), disk, Time::ZERO, 0).map(drop)
     };
     let elsewhere = |snapshot: (u64, u64), base: (u64, u64)| {
         let (snapshot, base) = (EntryId::new(snapshot.0, snapshot.1), EntryId::new(base.0, base.1));
@@ -322,7 +322,7 @@ fn write_then_compact(cluster: &mut Cluster) {
 
 #[test]
 fn a_snapshot_without_the_configuration_elects_two_leaders() {
-    let story = |options: &Options| {
+    let story = |options: &Setup| {
         let servers = (1..=3).map(|id| (ServerId(id), (*voters(&[1, 2, 3])).clone(), Durable::default()));
         let newcomers = (4..=5).map(|id| (ServerId(id), Configuration::unknown(), Durable::default()));
         let mut cluster = Cluster::with_members(servers.chain(newcomers).collect(), options).unwrap();
@@ -354,8 +354,8 @@ fn a_snapshot_without_the_configuration_elects_two_leaders() {
 
 #[test]
 fn a_late_snapshot_that_is_installed_takes_the_state_machine_back() {
-    let story = |options: &Options| {
-        let mut cluster = behind(&Options { snapshot_chunk_bytes: 100, ..options.clone() });
+    let story = |options: &Setup| {
+        let mut cluster = behind(&Setup { snapshot_chunk_bytes: 100, ..options.clone() });
         // The snapshot of five entries is delayed, so the snapshot of seven entries arrives first.
         let late = cluster.network.iter().find(|message| is_chunk(message)).unwrap().clone();
         cluster.lose_all();
@@ -372,7 +372,7 @@ fn a_late_snapshot_that_is_installed_takes_the_state_machine_back() {
 
 /// S3 led term 1, and replicated its last two entries only to S4. The second of them removes S3 from the cluster.
 /// S1 leads term 2, and sends S3 a snapshot whose last entry conflicts with S3's entry 2.
-fn after_conflicting_snapshot(options: &Options) -> Cluster {
+fn after_conflicting_snapshot(options: &Setup) -> Cluster {
     let mut cluster = Cluster::with_logs(0, &[&[], &[], &[], &[], &[]], options).unwrap();
     assert!(cluster.elect(3, &[1, 2, 3, 4, 5]));
     cluster.propose(3, "a").unwrap();
@@ -393,7 +393,7 @@ fn after_conflicting_snapshot(options: &Options) -> Cluster {
 
 #[test]
 fn keeping_entries_after_a_conflicting_snapshot_breaks_log_matching_and_the_membership() {
-    let story = |options: &Options| {
+    let story = |options: &Setup| {
         let mut cluster = after_conflicting_snapshot(options);
         cluster.check_log_matching();
         cluster.violations
@@ -416,9 +416,9 @@ fn keeping_entries_after_a_conflicting_snapshot_breaks_log_matching_and_the_memb
 
 /// Settings for random runs with lagging servers and membership changes. Snapshot chunks have five bytes.
 fn journeys() -> [Journey; 3] {
-    let options = Options { snapshot_chunk_bytes: 5, noop_on_election: false, ..Options::default() };
+    let options = Setup { snapshot_chunk_bytes: 5, noop_on_election: false, ..Setup::default() };
     let three = Journey { voters: 3, newcomers: 0, steps: 400, timed: false, options };
-    let careful = Options {
+    let careful = Setup {
         pre_vote: true,
         check_quorum: true,
         noop_on_election: true,

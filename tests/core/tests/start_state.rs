@@ -1,10 +1,10 @@
 //! `Server::start_as`: servers that start with a given role and commit index.
 
 use raft_core::{
-    Body, Configuration, Durable, Effect, Effects, Entry, EntryId, Index, Input, Message, Options, Server, ServerId,
-    Snapshot, StartRole, StartState, Term, Time,
+    Body, Configuration, Durable, Effect, Effects, Entry, EntryId, Index, Input, Message, Server, ServerId, Snapshot,
+    StartRole, StartState, Term, Time,
 };
-use raft_tests_core::{as_in_the_figures, entries, ids};
+use raft_tests_core::{Setup, as_in_the_figures, entries, ids};
 
 const NOW: Time = Time(7_000);
 
@@ -16,7 +16,8 @@ fn disk(term: u64, voted_for: Option<u32>, log: &[u64]) -> Durable {
 fn start_as(durable: Durable, commit_index: u64, role: StartRole) -> Result<Server, String> {
     let five = Configuration::of_voters(ids(&[1, 2, 3, 4, 5])).unwrap();
     let state = StartState { commit_index: Index(commit_index), role };
-    Server::start_as(ServerId(1), five, as_in_the_figures(), durable, state, NOW).map_err(|invalid| invalid.to_string())
+    let server = Server::start(ServerId(1), five, as_in_the_figures().options(), durable, NOW, 0);
+    server.and_then(|server| server.with_start_state(state, NOW)).map_err(|invalid| invalid.to_string())
 }
 
 fn follower(leader: Option<u32>) -> StartRole {
@@ -40,11 +41,12 @@ fn vote(from: u32) -> Input {
 
 #[test]
 fn a_server_that_starts_as_leader_sends_heartbeats_and_appends_nothing() {
-    let options = Options { noop_on_election: true, ..Options::default() };
+    let options = Setup { noop_on_election: true, ..Setup::default() };
     let three = Configuration::of_voters(ids(&[1, 2, 3])).unwrap();
     let state = StartState { commit_index: Index(2), role: StartRole::Leader };
     let disk = disk(3, Some(1), &[1, 2, 2]);
-    let mut leader = Server::start_as(ServerId(1), three, options, disk, state, NOW).unwrap();
+    let follower = Server::start(ServerId(1), three, options.options(), disk, NOW, 0).unwrap();
+    let mut leader = follower.with_start_state(state, NOW).unwrap();
     assert_eq!((leader.commit_index(), leader.last_applied(), leader.next_wake_up()), (Index(2), Index(2), NOW));
     let sent = step(&mut leader, Input::WakeUp);
     assert_eq!(sent.len(), 2, "{sent:?}");

@@ -6,10 +6,10 @@ use std::sync::Arc;
 
 use raft_core::{
     AppendOutcome, Body, Change, Configuration, Durable, Effect, Effects, Entries, Entry, EntryId, Index, Input,
-    InvalidConfiguration, Message, Options, Payload, ReadId, Rejected, Role, Round, SaveNumber, Server, ServerId,
-    Snapshot, SnapshotOutcome, Term, Time,
+    InvalidConfiguration, Message, Payload, ReadId, Rejected, Role, Round, SaveNumber, Server, ServerId, Snapshot,
+    SnapshotOutcome, Term, Time,
 };
-use raft_tests_core::{Cluster, as_in_the_figures, assert_sound, entries};
+use raft_tests_core::{Cluster, Setup, as_in_the_figures, assert_sound, entries};
 
 const fn message(from: u32, to: u32, term: u64, body: Body) -> Message {
     Message { from: ServerId(from), to: ServerId(to), term: Term(term), body }
@@ -344,9 +344,9 @@ fn a_log_that_is_full_takes_nothing_more_and_its_server_may_still_lead() {
     let last_included = EntryId { index: Index::LIMIT, term: Term(1) };
     let snapshot = Snapshot { last_included, configuration: of_three(), data: Arc::from(*b"state") };
     let log = raft_core::Log::after(last_included);
-    let disk = Durable { current_term: Term(1), voted_for: None, snapshot: Some(snapshot), log };
+    let disk = Durable { current_term: Term(1), snapshot: Some(snapshot), log, ..Durable::default() };
     let disks = [1, 2, 3].map(|id| (ServerId(id), disk.clone())).to_vec();
-    let mut cluster = Cluster::with_disks(disks, &Options::default()).unwrap();
+    let mut cluster = Cluster::with_disks(disks, &Setup::default()).unwrap();
     assert!(cluster.elect(1, &[1, 2]));
     assert_eq!(cluster.server(1).log().last_index(), Index::LIMIT);
     let full = |found| Rejected::OutOfRange { field: "last_log_index", found, limit: Index::LIMIT.0 };
@@ -361,9 +361,8 @@ fn joint_consensus_is_not_left_if_the_log_is_full() {
     let last_included = EntryId { index: Index::LIMIT.previous(), term: Term(1) };
     let snapshot = Snapshot { last_included, configuration: Arc::new(joint), data: Arc::from(*b"state") };
     let log = raft_core::Log::after(last_included);
-    let disk = Durable { current_term: Term(1), voted_for: None, snapshot: Some(snapshot), log };
-    let mut cluster =
-        Cluster::with_disks([1, 2, 3].map(|id| (ServerId(id), disk.clone())).to_vec(), &Options::default());
+    let disk = Durable { current_term: Term(1), snapshot: Some(snapshot), log, ..Durable::default() };
+    let mut cluster = Cluster::with_disks([1, 2, 3].map(|id| (ServerId(id), disk.clone())).to_vec(), &Setup::default());
     let cluster = cluster.as_mut().unwrap();
     assert!(cluster.elect(1, &[1, 2, 3]));
     assert_eq!(cluster.server(1).commit_index(), Index::LIMIT);

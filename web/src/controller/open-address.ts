@@ -28,7 +28,7 @@ export function closePlace(ui: UiController): void {
     ui.emit('runReplaced');
     session.arrive();
   } else if (hadOwnRun) {
-    ui.open({ version: 1, ...ui.beforeScene });
+    ui.open(ui.beforeScene);
     ui.activity.leave('narrator', narrator);
   }
 }

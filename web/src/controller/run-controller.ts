@@ -336,7 +336,7 @@ export abstract class RunController {
     // In another run, what its moments were called may not be so.
     const again = Object.keys(scenario).length === 0;
     const same = kept === started && page && again;
-    const next: Scenario = { version: 1, ...kept, ...(same ? { page } : {}), ...scenario };
+    const next: Scenario = { ...kept, ...(same ? { page } : {}), ...scenario };
     // A run that is only to be looked at may be looked at again.
     this.open(next, again || byAuthor);
   }

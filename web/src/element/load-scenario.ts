@@ -55,5 +55,5 @@ export function sceneOf(scenes: Readonly<Record<string, Scenario>>, name: string
   const found = Object.hasOwn(scenes, name) ? scenes[name] : undefined;
   if (!found) throw refuse(RangeError, EMBED.noScene(JSON.stringify(name.slice(0, 64)), Object.keys(scenes).join(', ')));
   // As from the list of scenes: what a scene does not say is as it is for all of them.
-  return { version: 1, seed: 0, ...found };
+  return { seed: 0, ...found };
 }

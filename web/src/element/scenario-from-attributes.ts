@@ -22,7 +22,7 @@ export function scenarioFromAttributes(element: HTMLElement): Scenario {
     lease_reads: isOn(element, 'lease-reads'),
     snapshot_every: attribute('snapshot-every', 0, SNAPSHOT_EVERY_MAX, 0),
   };
-  return { version: 1, servers: attribute('servers', 1, LIMITS.servers, 5), seed: attribute('seed', 0, LIMITS.seed, 1), options };
+  return { servers: attribute('servers', 1, LIMITS.servers, 5), seed: attribute('seed', 0, LIMITS.seed, 1), options };
 }
 
 /** What the attributes say of the rules follows the run. */

@@ -103,7 +103,13 @@ impl Reporter {
         let mut log = Log::after(server.log().base());
         log.extend(server.log().from(Index(1)).map(|entry| self.described_entry(&entry)));
         let snapshot = server.snapshot().map(without_data);
-        let disk = Durable { current_term: server.current_term(), voted_for: server.voted_for(), snapshot, log };
+        let disk = Durable {
+            current_term: server.current_term(),
+            voted_for: server.voted_for(),
+            snapshot,
+            log,
+            ..Durable::default()
+        };
         // Pass the log's end to the tracer, but discard its events: the relay writes the `restart` line itself.
         self.tracer.started(Time::ZERO, self.id, &disk);
         self.tracer.take_events();

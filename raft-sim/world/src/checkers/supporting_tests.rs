@@ -11,7 +11,7 @@ fn message(from: ServerId, to: ServerId, term: u64, body: Body) -> Message {
 
 fn disk(term: u64, voted_for: Option<ServerId>, log: &[u64]) -> Durable {
     let log = log.iter().map(|&term| raft_core::Entry::noop(Term(term))).collect();
-    Durable { current_term: Term(term), voted_for, log, snapshot: None }
+    Durable { current_term: Term(term), voted_for, log, ..Durable::default() }
 }
 
 fn grants(to: ServerId, term: u64) -> Message {

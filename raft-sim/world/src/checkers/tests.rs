@@ -218,7 +218,7 @@ fn server_with_configurations(counts: &[u32]) -> Server {
     let configurations = counts.iter().map(|&count| Entry::configuration(Term(1), members(count)));
     let log = [Entry::noop(Term(1))].into_iter().chain(configurations).collect();
     let disk = Durable { current_term: Term(1), log, ..Durable::default() };
-    Server::start(S1, members(3), Options::default(), disk, NOW).unwrap()
+    Server::start(S1, members(3), Options::default(), disk, NOW, 0).unwrap()
 }
 
 #[test]

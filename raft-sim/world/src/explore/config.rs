@@ -114,6 +114,8 @@ pub struct SearchConfig {
     pub weights: Weights,
     /// The maximum number of steps in a run, 1 to 500.
     pub actions_max: u32,
+    /// The [version](Scenario::version) of Raft. An earlier one repeats a search of an earlier release.
+    pub version: u32,
     /// A bug injected into the servers.
     #[cfg(test)]
     pub(crate) breach: Option<crate::world::injected_bugs::InjectedBug>,
@@ -147,6 +149,7 @@ impl SearchConfig {
             slow_disks: 0,
             weights: Weights::PLAIN,
             actions_max: 200,
+            version: Scenario::VERSION,
             #[cfg(test)]
             breach: None,
         }
@@ -309,6 +312,7 @@ impl SearchConfig {
         let slow = |server| Input::SetDisk { server: ServerId(server), us_min: us, us_max: us, lies: false };
         let slow = (1..=if us > 0 { self.slow_disks } else { 0 }).map(slow);
         let scenario = Scenario {
+            version: self.version,
             servers: self.servers,
             options: self.timed(if shown { self.step_us() } else { MINUTE_US }),
             inputs: appear.chain(slow).map(at_first).collect(),

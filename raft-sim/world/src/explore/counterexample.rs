@@ -132,8 +132,7 @@ pub(super) struct TimedRun {
 impl TimedRun {
     /// Prepares the timed run of `actions`. The stepped world must be in its initial state.
     pub(super) fn new(sim: SteppedWorld, actions: &[Action]) -> Result<Self, ScenarioError> {
-        let version = sim.world().scenario().version;
-        let world = World::new(Scenario { version, ..sim.config().scenario(true)? })?;
+        let world = World::new(sim.config().scenario(true)?)?;
         let step_us = sim.config().step_us();
         let mut run = Self { world, table: Timetable::of(sim, actions), step_us, seen: 0, lost: Vec::new() };
         run.run_until(Time::ZERO);

@@ -7,7 +7,7 @@ use super::goal::{Expression, Goal};
 use super::search::{Search, Shares};
 use super::stepped_world::SteppedWorld;
 use crate::format::value::{FieldError, Object, Read, ValueTree, invalid_field, one_named, read};
-use crate::scenario::ScenarioError;
+use crate::scenario::{Scenario, ScenarioError};
 
 /// The features that the runs of a search use.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -49,6 +49,8 @@ pub struct SearchRequest {
     pub shares: Shares,
     /// The relative frequency of each kind of action.
     pub weights: Option<Weights>,
+    /// The [version](Scenario::version) of Raft. An earlier one repeats a search of an earlier release.
+    pub version: u32,
 }
 
 impl Default for SearchRequest {
@@ -63,6 +65,7 @@ impl Default for SearchRequest {
             actions_max: None,
             shares: Shares::default(),
             weights: None,
+            version: Scenario::VERSION,
         }
     }
 }
@@ -94,16 +97,13 @@ impl SearchRequest {
             config.slow_disks = config.slow_disks.min(config.servers);
             config.actions_max = self.actions_max.unwrap_or(config.actions_max);
             config.weights = self.weights.unwrap_or(config.weights);
+            config.version = self.version;
         }
         if let Goal::Reach(expression) = &self.goal {
             keep_large_enough(expression, &mut configs)?;
         }
         let mut search = Search::new(self.seed, configs)?;
         (search.shares, search.goal) = (self.shares, self.goal.clone());
-        // In scenario version 1, heartbeats replace a follower's stale entry, so disabling this rule does no harm.
-        if self.rules_off.contains(&Rule::CommitOnlyWhatWasVerified) {
-            search.harm_version = 2;
-        }
         for config in search.configs() {
             if search.goal.watch().reached(SteppedWorld::new(config.clone())?.world()) {
                 return Err(invalid_field("goal", "already true at the start", "an initially false goal"));

@@ -44,8 +44,6 @@ pub struct Search {
     pub shares: Shares,
     /// The goal.
     pub goal: Goal,
-    /// The [version](crate::Scenario::version) of the scenarios in a search for harm.
-    pub harm_version: u32,
     grounds: Vec<Arc<SearchConfig>>,
 }
 
@@ -101,13 +99,7 @@ impl Search {
             ground.scenario(false)?;
         }
         let grounds = grounds.into_iter().map(Arc::new).collect();
-        Ok(Self {
-            seed,
-            shares: Shares::default(),
-            goal: Goal::Violation,
-            harm_version: crate::Scenario::VERSION,
-            grounds,
-        })
+        Ok(Self { seed, shares: Shares::default(), goal: Goal::Violation, grounds })
     }
 
     /// The configurations.

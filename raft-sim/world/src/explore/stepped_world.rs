@@ -48,12 +48,7 @@ impl SteppedWorld {
     /// # Errors
     /// Names the first field of the configuration that is out of its range.
     pub(crate) fn new(config: Arc<SearchConfig>) -> Result<Self, ScenarioError> {
-        Self::in_version(config, Scenario::VERSION)
-    }
-
-    /// Like [`new`](Self::new), with servers that replicate as in this [version](Scenario::version).
-    pub(crate) fn in_version(config: Arc<SearchConfig>, version: u32) -> Result<Self, ScenarioError> {
-        let mut start = World::new(Scenario { version, ..config.scenario(false)? })?;
+        let mut start = World::new(config.scenario(false)?)?;
         start.observe(false);
         #[cfg(test)]
         {

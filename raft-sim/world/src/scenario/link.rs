@@ -4,14 +4,26 @@ use crate::format::link::{decode, encode};
 use crate::format::value::{FieldError, Unwritable, ValueTree};
 use crate::scenario::Scenario;
 
+/// The version of the encoding, which is a link's first byte.
+const LINK_VERSION: u32 = 1;
+
 impl Scenario {
     /// Encodes the scenario compactly. [`from_bytes`](Self::from_bytes) decodes it.
     ///
     /// # Errors
     /// Never fails for a valid scenario.
     pub fn to_bytes(&self) -> Result<Vec<u8>, Unwritable> {
-        let tree = changed(ValueTree::of(self)?, &ValueTree::of(&Self::default())?);
-        encode(Self::VERSION, &tree)
+        encode(LINK_VERSION, &self.link_fields()?)
+    }
+
+    /// The fields that a link holds: those that differ from their defaults. A link omits the first version.
+    ///
+    /// # Errors
+    /// Never fails for a valid scenario.
+    #[doc(hidden)]
+    pub fn link_fields(&self) -> Result<ValueTree, Unwritable> {
+        let omitted = Self { version: Self::FIRST_VERSION, ..Self::default() };
+        Ok(changed(ValueTree::of(self)?, &ValueTree::of(&omitted)?))
     }
 
     /// Decodes a scenario from the output of [`to_bytes`](Self::to_bytes). Validate the result with
@@ -20,7 +32,7 @@ impl Scenario {
     /// # Errors
     /// Returns an error for the first invalid byte or field.
     pub fn from_bytes(bytes: &[u8]) -> Result<Self, Box<FieldError>> {
-        decode(Self::VERSION, bytes).and_then(Self::read_from)
+        Self::read_in_version(decode(LINK_VERSION, bytes)?, Self::FIRST_VERSION)
     }
 }
 

@@ -16,7 +16,7 @@ pub mod scenes;
 #[cfg(feature = "schema")]
 pub(crate) mod schema;
 
-use raft_core::{Limits, Options, Rule, RuleSet};
+use raft_core::{Limits, OldBehavior, Options, Rule, RuleSet};
 use serde::{Deserialize, Serialize};
 
 use crate::format::value::{
@@ -44,9 +44,8 @@ use crate::util::limits;
 #[serde(try_from = "ValueTree")]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(!try_from, default, deny_unknown_fields))]
 pub struct Scenario {
-    /// The version, 1 (the default) to 4. In version 1, heartbeats repeat unacknowledged probes and snapshot chunks.
-    /// From version 2, heartbeats are empty. From version 3, a leader avoids needless snapshots. In version 4,
-    /// membership changes keep the cluster available, as in raft-node.
+    /// The version of Raft that the run was saved with, 1 to 4. Omit it in a new scenario, which then runs on the
+    /// current Raft.
     pub version: u32,
     /// The name, 1 to 64 characters.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -303,10 +302,11 @@ pub const TEXT_CHARS_MAX: usize = 1_000;
 pub const MILLION: u32 = 1_000_000;
 
 impl Scenario {
-    /// The default version of a scenario, and the version of the link encoding.
-    pub const VERSION: u32 = 1;
-    /// The latest version of a scenario.
-    pub const VERSION_MAX: u32 = 4;
+    /// The [version](Self::version) of the current Raft, which is the default.
+    pub const VERSION: u32 = 4;
+    /// The version of the links, lessons and search results that releases before 0.2.0 wrote without stating one.
+    #[doc(hidden)]
+    pub const FIRST_VERSION: u32 = 1;
     /// Maximum number of servers.
     pub const SERVERS_MAX: u32 = limits::SERVERS_MAX;
     /// Maximum number of inputs.
@@ -321,9 +321,23 @@ impl Scenario {
         ScenarioFile::try_from(value).map(|file| file.scenario)
     }
 
+    /// Like [`read_from`](Self::read_from), but a scenario that states no version gets `version`.
+    ///
+    /// # Errors
+    /// As for [`read_from`](Self::read_from).
+    #[doc(hidden)]
+    pub fn read_in_version(mut value: ValueTree, version: u32) -> Result<Self, Box<FieldError>> {
+        if let ValueTree::Fields(fields) = &mut value
+            && fields.iter().all(|(name, _)| name != "version")
+        {
+            fields.push(("version".into(), ValueTree::Whole(version.into())));
+        }
+        Self::read_from(value)
+    }
+
     /// Validates everything except the initial state. [`check`](Self::check) in `world/start.rs` validates that too.
     pub(crate) fn check_fields(&self) -> Result<(), ScenarioError> {
-        check_range("version", self.version.into(), Self::VERSION.into(), Self::VERSION_MAX.into())?;
+        check_range("version", self.version.into(), Self::FIRST_VERSION.into(), Self::VERSION.into())?;
         for (field, text, chars_max) in [("title", &self.title, TITLE_CHARS_MAX), ("text", &self.text, TEXT_CHARS_MAX)]
         {
             text.as_ref().map_or(Ok(()), |text| check_text_of(field, text, chars_max))?;
@@ -348,9 +362,7 @@ impl Scenario {
     /// The limits for this scenario's version. Stored runs depend on them, so they ignore [`Limits::RECOMMENDED`].
     pub(crate) const fn limits(&self) -> Limits {
         let mut limits = Limits::PAPER;
-        if self.version == Self::VERSION {
-            limits.heartbeats_repeat_data = true;
-        } else {
+        if self.version >= 2 {
             limits.tail_entries = self.options.snapshot_every / 2;
             limits.snapshot_chunks_ahead = 63;
         }
@@ -359,8 +371,12 @@ impl Scenario {
             limits.tail_bytes_max = Some(16 << 20);
         }
         limits.transfer_on_removal = self.version >= 4;
-        limits.legacy = self.version < 4;
         limits
+    }
+
+    /// The behaviour that this scenario's version has, and the current Raft lacks.
+    pub(crate) const fn old_behavior(&self) -> OldBehavior {
+        OldBehavior { heartbeats_repeat_data: self.version < 2, has_old_bugs: self.version < 4 }
     }
 
     /// The number of servers, including those that inputs add.
@@ -425,8 +441,8 @@ impl WorldOptions {
         Ok(())
     }
 
-    /// The raft-core options for a server with this seed.
-    pub(crate) fn for_server(&self, seed: u64) -> Options {
+    /// The raft-core options of each server.
+    pub(crate) fn for_server(&self) -> Options {
         Options {
             election_timeout_us_min: self.election_timeout_us_min,
             election_timeout_us_max: self.election_timeout_us_max,
@@ -440,7 +456,6 @@ impl WorldOptions {
             check_quorum: self.check_quorum,
             lease_reads: self.lease_reads,
             clock_drift_ppm_max: self.clock_drift_ppm_max.into(),
-            seed,
             ..Options::default()
         }
     }

@@ -152,7 +152,7 @@ const INITIAL_INDEX_MAX: u64 = SNAPSHOT_MAX + LOG_MAX;
 fn field_limit(type_name: &str, field: &str) -> Option<Limit> {
     use Limit::{List, Number, Set, Text};
     Some(match (type_name, field) {
-        ("Scenario", "version") => Number(Scenario::VERSION.into()..=Scenario::VERSION_MAX.into()),
+        ("Scenario", "version") => Number(Scenario::FIRST_VERSION.into()..=Scenario::VERSION.into()),
         ("Scenario", "title") | ("Bookmark", "name") => Limit::text(TITLE_CHARS_MAX),
         ("Scenario", "text") => Limit::text(TEXT_CHARS_MAX),
         ("Scenario", "seed") => Number(0..=EXACT),

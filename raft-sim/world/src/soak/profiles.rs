@@ -61,7 +61,7 @@ impl Planned {
         let mut world = World::new(self.scenario.clone())?;
         world.observe(false);
         // Skip the check for excess traffic in scenarios of version 1, whose servers are known to fail it.
-        if self.scenario.version > Scenario::VERSION {
+        if self.scenario.version > Scenario::FIRST_VERSION {
             world.check_traffic();
         }
         let mut progress = Vec::new();

@@ -122,7 +122,7 @@ mod tests {
 
     #[test]
     fn the_fingerprint_of_a_fixed_value_is_stable() {
-        // Do not update this constant: a different hash invalidates every stored fingerprint.
+        // Do not update this constant: completion codes and the ids of lessons hold such hashes.
         assert_eq!(of(&(1_u8, 2_u32, 3_u64, "Raft", [4_u8, 5], None::<u64>)), 0xe42b_aa95_0c5c_4fdb);
     }
 

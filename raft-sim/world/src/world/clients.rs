@@ -2,7 +2,6 @@
 //! a timeout (P§8, D§6.2).
 
 use std::collections::VecDeque;
-use std::hash::{Hash, Hasher};
 
 use raft_core::{Index, ServerId, Term, Time};
 
@@ -25,17 +24,10 @@ pub const DIRECT: u32 = 0;
 pub const PERSON: u32 = 1;
 
 /// A client's request. `text` has the format of `Operation::text`.
-#[derive(Clone, Debug)]
+#[derive(Clone, Hash, Debug)]
 pub(crate) struct QueuedRequest {
     pub(crate) text: String,
     made_at: Time,
-}
-
-impl Hash for QueuedRequest {
-    /// Omits the time, which is only reported and does not affect the run.
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        self.text.hash(state);
-    }
 }
 
 impl QueuedRequest {

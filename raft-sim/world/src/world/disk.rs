@@ -1,7 +1,6 @@
 //! A server's simulated disk: its contents and its pending saves.
 
 use std::collections::VecDeque;
-use std::hash::{Hash, Hasher};
 
 use raft_core::random::draw_between;
 use raft_core::{Durable, LogWrite, Save, SaveNumber, Time};
@@ -9,7 +8,7 @@ use raft_core::{Durable, LogWrite, Save, SaveNumber, Time};
 use crate::util::draw_domains;
 
 /// A server's simulated disk. It performs saves one at a time, in order.
-#[derive(Clone, Debug)]
+#[derive(Clone, Hash, Debug)]
 pub struct Disk {
     /// The minimum and maximum duration of a save, in microseconds.
     us: (u64, u64),
@@ -88,6 +87,8 @@ impl Disk {
     /// Writes a save. With a snapshot rule disabled, its entries may not fit the log on disk. They are then written at
     /// the nearest valid index, so that the run shows the damage instead of refusing the restart.
     fn write(&mut self, mut save: Save) {
+        // This disk loses no save between others, so it stores no numbers. They begin at 1 after each restart.
+        save.number = SaveNumber::ZERO;
         let write = save.log.take();
         self.durable.write(&save);
         if let Some(LogWrite { from, entries }) = write {
@@ -135,16 +136,4 @@ fn first_pieces(mut save: Save, count: u32) -> Save {
         .filter(|_| entries > 0)
         .map(|LogWrite { from, entries: all }| LogWrite { from, entries: all.take(entries as usize) });
     save
-}
-
-impl Hash for Disk {
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        (self.us, &self.durable, &self.survives_crash).hash(state);
-        self.under_way.len().hash(state);
-        for Save { number, current_term, voted_for, snapshot, log } in &self.under_way {
-            (number, current_term, voted_for, snapshot).hash(state);
-            log.as_ref().map(|LogWrite { from, entries }| (from, entries)).hash(state);
-        }
-        (self.free_at, self.begun).hash(state);
-    }
 }

@@ -17,8 +17,9 @@ impl World {
     ) -> Result<Server, InvalidStart> {
         let unknown = Configuration::unknown();
         let first = if self.configuration.is_member(id) { &self.configuration } else { &unknown };
-        let options = self.options.for_server(incarnation_seed(self.seed, id, incarnation));
-        let server = Server::start(id, first.clone(), options, durable, now)?;
+        let seed = incarnation_seed(self.seed, id, incarnation);
+        let server = Server::start(id, first.clone(), self.options.for_server(), durable, now, seed)?
+            .with_old_behavior(self.first.old_behavior());
         let server = match self.quorum_sizes {
             Some([commit, election]) => server.with_quorum_sizes(commit, election),
             None => server,

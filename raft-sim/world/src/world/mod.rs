@@ -252,6 +252,8 @@ impl World {
 
     /// A 64-bit hash of the whole state. Two worlds with the same fingerprint at the same moment continue identically.
     /// Event records and the scenario's inputs not yet reached are excluded.
+    ///
+    /// Fingerprints are equal on all machines, but only within one release.
     #[must_use]
     pub fn fingerprint(&self) -> u64 {
         let mut hasher = Fingerprint::new();
@@ -260,9 +262,7 @@ impl World {
         (&self.reads, self.reads_asked, self.answered, self.history.counts()).hash(&mut hasher);
         let violation = self.violation.as_ref().map(|first| self.history.for_fingerprint(first));
         (violation, self.leader_changes, self.commits, self.checkers.committed()).hash(&mut hasher);
-        if self.first.version != Scenario::VERSION {
-            self.first.version.hash(&mut hasher);
-        }
+        self.first.version.hash(&mut hasher);
         hasher.finish()
     }
 }

@@ -76,8 +76,9 @@ impl Started {
 
 fn node(scenario: &Scenario, beginning: &Beginning) -> Result<Node, InvalidStart> {
     let Beginning { id, first, durable, standing, .. } = beginning;
-    let options = scenario.options.for_server(incarnation_seed(scenario.seed, *id, 1));
-    let server = Server::start(*id, first.clone(), options, durable.clone(), Time::ZERO)?
+    let seed = incarnation_seed(scenario.seed, *id, 1);
+    let server = Server::start(*id, first.clone(), scenario.options.for_server(), durable.clone(), Time::ZERO, seed)?
+        .with_old_behavior(scenario.old_behavior())
         .with_limits(scenario.limits())
         .with_disabled_rules(scenario.options.disabled_rules())
         .with_start_state(standing.clone(), Time::ZERO)?;

@@ -95,7 +95,7 @@ fn reads_go_on_when_a_round_is_lost() {
 
 /// S1 leads term 2 and does not know yet that the entry of term 1 is committed.
 fn fresh_leader(noop_on_election: bool) -> Cluster {
-    let options = Options { noop_on_election, ..as_in_the_figures() };
+    let options = Setup { noop_on_election, ..as_in_the_figures() };
     let mut cluster = Cluster::with_logs(1, &[&[1], &[1], &[1]], &options).unwrap();
     cluster.time_out(1);
     cluster.deliver(raft_tests_core::is_vote);
@@ -207,7 +207,7 @@ fn a_deposed_leaders_reads_fail_with_the_reason() {
 #[test]
 fn an_isolated_leaders_reads_time_out_after_an_election_timeout() {
     // With this interval, no heartbeat coincides with the read's deadline.
-    let mut cluster = led_by_s1(&Options { heartbeat_us: 70_000, ..as_in_the_figures() });
+    let mut cluster = led_by_s1(&Setup { heartbeat_us: 70_000, ..as_in_the_figures() });
     let asked = Time(cluster.server(1).next_wake_up().0 - 10_000);
     cluster.pass(1, asked);
     cluster.read(1, 1).unwrap();
@@ -227,7 +227,7 @@ fn an_isolated_leaders_reads_time_out_after_an_election_timeout() {
 
 #[test]
 fn with_check_quorum_an_isolated_leaders_reads_end_with_its_leadership() {
-    let mut cluster = led_by_s1(&Options { check_quorum: true, ..as_in_the_figures() });
+    let mut cluster = led_by_s1(&Setup { check_quorum: true, ..as_in_the_figures() });
     while cluster.server(1).is_leader() {
         cluster.read(1, cluster.server(1).next_wake_up().0).unwrap();
         cluster.wake(1);
@@ -242,7 +242,7 @@ fn with_check_quorum_an_isolated_leaders_reads_end_with_its_leadership() {
 #[test]
 fn a_single_server_answers_at_once() {
     for lease_reads in [false, true] {
-        let options = Options { lease_reads, check_quorum: lease_reads, ..Options::default() };
+        let options = Setup { lease_reads, check_quorum: lease_reads, ..Setup::default() };
         let mut cluster = Cluster::with_logs(0, &[&[]], &options).unwrap();
         cluster.wake(1);
         cluster.read(1, 1).unwrap();
@@ -273,7 +273,7 @@ fn without_a_leader_a_read_is_refused() {
     assert_eq!(cluster.read(1, 1), no_leader);
     cluster.time_out(1);
     assert_eq!(cluster.read(1, 2), no_leader, "a candidate neither knows one");
-    let pre_vote = Options { pre_vote: true, ..as_in_the_figures() };
+    let pre_vote = Setup { pre_vote: true, ..as_in_the_figures() };
     let mut cluster = Cluster::with_logs(0, &[&[], &[], &[]], &pre_vote).unwrap();
     cluster.time_out(1);
     assert_eq!(cluster.read(1, 3), no_leader);

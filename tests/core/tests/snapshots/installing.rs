@@ -65,7 +65,7 @@ fn an_older_snapshot_is_ignored_and_acknowledged() {
 fn restore_and_apply_effects_are_in_log_order() {
     let mut server = {
         let disk = Durable { current_term: Term(3), ..Durable::default() };
-        Server::start(ServerId(2), (*voters(&[1, 2, 3])).clone(), in_chunks(), disk, Time::ZERO).unwrap()
+        Server::start(ServerId(2), (*voters(&[1, 2, 3])).clone(), in_chunks().options(), disk, Time::ZERO, 0).unwrap()
     };
     let mut effects = Effects::new();
     let receive = |body| Input::Receive(message(1, 2, 3, body));
@@ -192,7 +192,7 @@ fn new_servers_and_learners_are_brought_up_to_date_by_the_snapshot() {
 
 #[test]
 fn nothing_is_acknowledged_before_the_snapshot_is_on_disk() {
-    let mut cluster = behind(&Options { snapshot_chunk_bytes: 100, ..in_chunks() });
+    let mut cluster = behind(&Setup { snapshot_chunk_bytes: 100, ..in_chunks() });
     cluster.disks_are_instant = false;
     cluster.deliver_one(is_chunk);
     assert_eq!(cluster.applied(3), COMMANDS, "it is applied");
@@ -360,19 +360,19 @@ fn an_abandoned_snapshot_is_freed() {
     let holds_chunk = |cluster: &Cluster| format!("{:?}", cluster.server(2)).len() > CHUNK_BYTES;
     let next_leader = message(3, 2, 4, append((1, 1), Entries::NONE, 1));
     let delayed_append = message(1, 2, 3, append((1, 1), entries_of(2, 2..=3), 3));
-    for (limits, is_freed) in [(raft_core::Limits::PAPER, true), (crate::availability::legacy(), false)] {
-        for ending in [&next_leader, &delayed_append] {
-            let mut cluster = follower(&[1], 1);
-            cluster.set_limits(limits);
-            let mut chunk = install((3, 2), &[]);
-            if let Body::InstallSnapshot { data, done, .. } = &mut chunk {
-                (*data, *done) = (vec![0; CHUNK_BYTES].into(), false);
-            }
-            cluster.step(2, Input::Receive(message(1, 2, 3, chunk))).unwrap();
-            cluster.step(2, Input::Receive(message(1, 2, 3, append((1, 1), entries_of(2, 2..=2), 2)))).unwrap();
-            assert!(holds_chunk(&cluster), "the snapshot is still needed");
-            cluster.step(2, Input::Receive(ending.clone())).unwrap();
-            assert_eq!(!holds_chunk(&cluster), is_freed, "{ending:?}");
+    let (current, old) = (raft_core::OldBehavior::default(), crate::availability::OLD_BUGS);
+    let cases = [(current, &next_leader, true), (current, &delayed_append, true), (old, &delayed_append, false)];
+    for (behavior, ending, is_freed) in cases {
+        let mut cluster = follower(&[1], 1);
+        cluster.set_old_behavior(behavior);
+        let mut chunk = install((3, 2), &[]);
+        if let Body::InstallSnapshot { data, done, .. } = &mut chunk {
+            (*data, *done) = (vec![0; CHUNK_BYTES].into(), false);
         }
+        cluster.step(2, Input::Receive(message(1, 2, 3, chunk))).unwrap();
+        cluster.step(2, Input::Receive(message(1, 2, 3, append((1, 1), entries_of(2, 2..=2), 2)))).unwrap();
+        assert!(holds_chunk(&cluster), "the snapshot is still needed");
+        cluster.step(2, Input::Receive(ending.clone())).unwrap();
+        assert_eq!(!holds_chunk(&cluster), is_freed, "{ending:?}");
     }
 }

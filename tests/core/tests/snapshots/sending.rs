@@ -5,9 +5,8 @@ use super::*;
 /// Like [`behind`], but each heartbeat resends unacknowledged data, as in version 1 scenarios. `repeated_data.rs` tests
 /// heartbeats without data.
 fn behind_with_repeating_heartbeats() -> Cluster {
-    let (mut cluster, mut limits) = (behind(&in_chunks()), raft_core::Limits::PAPER);
-    limits.heartbeats_repeat_data = true;
-    cluster.set_limits(limits);
+    let mut cluster = behind(&in_chunks());
+    cluster.set_old_behavior(raft_core::OldBehavior { heartbeats_repeat_data: true, has_old_bugs: false });
     cluster
 }
 
@@ -206,7 +205,7 @@ fn a_leader_that_compacts_during_a_transfer_finishes_it_before_sending_the_newer
 
 #[test]
 fn an_older_snapshot_in_flight_is_followed_by_the_newer_one() {
-    let mut cluster = behind(&Options { snapshot_chunk_bytes: 100, ..in_chunks() });
+    let mut cluster = behind(&Setup { snapshot_chunk_bytes: 100, ..in_chunks() });
     write_then_compact(&mut cluster);
     // The whole older snapshot was already in flight. The entries after it are compacted, so a second snapshot follows.
     cluster.deliver(|_| true);

@@ -151,11 +151,11 @@ impl Numbers {
         }
     }
 
-    fn options(&mut self) -> Options {
+    fn options(&mut self) -> Setup {
         let mut flag = || self.below(2) == 0;
         let (pre_vote, check_quorum, lease_reads, eager_commit) = (flag(), flag(), flag(), flag());
         let narrow = flag();
-        Options {
+        Setup {
             pre_vote,
             check_quorum,
             lease_reads: lease_reads && check_quorum,
@@ -163,7 +163,7 @@ impl Numbers {
             entries_in_flight_max: if narrow { 1 } else { 256 },
             snapshot_chunk_bytes: if narrow { 1 } else { 64 },
             seed: self.seed,
-            ..Options::default()
+            ..Setup::default()
         }
     }
 
@@ -181,7 +181,7 @@ impl Numbers {
                 let snapshot = Snapshot { last_included, configuration: voters, data: Arc::from(*b"state") };
                 let mut log = raft_core::Log::after(last_included);
                 log.extend([Entry::command(Term(2), "a"), Entry::noop(Term(2))]);
-                Durable { current_term: Term(2), voted_for: None, snapshot: Some(snapshot), log }
+                Durable { current_term: Term(2), snapshot: Some(snapshot), log, ..Durable::default() }
             }
         }
     }
@@ -205,8 +205,9 @@ fn no_stream_of_messages_makes_a_server_panic_or_lose_its_invariants() {
         let mut numbers = Numbers { seed, drawn: 0 };
         let (options, mut disk) = (numbers.options(), numbers.disk());
         let configuration = Configuration::of_voters([1, 2, 3].map(ServerId)).unwrap();
-        let start =
-            |disk: &Durable| Server::start(ServerId(1), configuration.clone(), options.clone(), disk.clone(), Time(0));
+        let start = |disk: &Durable| {
+            Server::start(ServerId(1), configuration.clone(), options.options(), disk.clone(), Time(0), 0)
+        };
         let mut server = start(&disk).unwrap();
         let mut effects = Effects::observed();
         let mut committed: Vec<Entry> = Vec::new();

@@ -19,5 +19,5 @@ export const FILES = spoken('files', {
   noJson: (why: string) => `it is not JSON: ${why}`,
   encoding: 'its encoding is neither UTF-8 nor UTF-16; save it as UTF-8',
   compressed: 'it is compressed; unpack it first',
-  noObject: 'it is not an object; expected a scenario, { "version": 1, … }',
+  noObject: 'it is not an object; expected a scenario, { "servers": 5, … }',
 });

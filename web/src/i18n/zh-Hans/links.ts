@@ -18,5 +18,5 @@ export const files: Catalogue['files'] = {
   noJson: (why) => `它不是 JSON：${why}`,
   encoding: '它的编码既不是 UTF-8 也不是 UTF-16；请另存为 UTF-8',
   compressed: '它是压缩文件；请先解压',
-  noObject: '它不是对象；应为一个场景，{ "version": 1, … }',
+  noObject: '它不是对象；应为一个场景，{ "servers": 5, … }',
 };

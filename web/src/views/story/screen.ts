@@ -24,7 +24,7 @@ function showSimulation(ui: UiController): void {
     replaceRun(ui, ui.running().ownSimulation);
   } else if (ui.lesson?.ownsRun) {
     ui.lesson.close();
-    ui.open({ version: 1, ...ui.beforeScene });
+    ui.open(ui.beforeScene);
   }
   ui.lesson?.close();
 }

@@ -34,12 +34,12 @@ impl Process {
         let first = if id.0 <= founders { voters } else { Configuration::unknown() };
         // Some seeds disable Pre-Vote or CheckQuorum, so that leaders of old terms last longer.
         let (pre_vote, check_quorum) = (seed & 1 == 0, seed & 2 == 0);
-        let options = Options { seed, pre_vote, check_quorum, entries_per_append_max: 8, ..Options::default() };
+        let options = Options { pre_vote, check_quorum, entries_per_append_max: 8, ..Options::default() };
         let mut limits = Limits::RECOMMENDED;
         limits.tail_entries = SNAPSHOT_ENTRIES / 2;
         // As in a raft-node with `--log-entries-max`.
         limits.adaptive_tail = false;
-        let server = Server::start(id, first, options, disk.clone(), now).unwrap().with_limits(limits);
+        let server = Server::start(id, first, options, disk.clone(), now, seed).unwrap().with_limits(limits);
         let mut reporter = Reporter::new(id, describe);
         reporter.started(&server, "", "");
         let started = serde_json::from_slice(&reporter.take_lines()).unwrap();

@@ -30,7 +30,7 @@ pub(crate) struct Machine {
 
 fn boot(id: ServerId, members: Configuration, disk: &Durable, setup: Setup) -> Result<Server, InvalidStart> {
     let options = Options { noop_on_election: setup.has_no_op, ..Options::default() };
-    Ok(Server::start(id, members, options, disk.clone(), NOW)?.with_disabled_rules(setup.disabled))
+    Ok(Server::start(id, members, options, disk.clone(), NOW, 0)?.with_disabled_rules(setup.disabled))
 }
 
 /// Builds entries with these terms and payloads. Entries without a payload are no-ops.
@@ -44,7 +44,7 @@ fn start_error(id: ServerId, invalid: InvalidStart) -> StepsError {
         InvalidStart::TermFalls { index, .. } | InvalidStart::EntryFromTheFuture { index, .. } => {
             StepsProblem::LogTerms { index: index.0 as u32 }
         }
-        InvalidStart::Standing(InvalidStartState::CommitIndex { at_most, .. }) => {
+        InvalidStart::StartState(InvalidStartState::CommitIndex { at_most, .. }) => {
             StepsProblem::CommitPastLog { last: at_most.0 as u32 }
         }
         _ => StepsProblem::Role,
@@ -82,6 +82,7 @@ impl Machine {
             voted_for: state.voted.map(ServerId).or(own_vote),
             snapshot: None,
             log: entries_of(&state.log, payloads).into_iter().collect(),
+            ..Durable::default()
         };
         let start = StartState { commit_index: Index(state.commit.into()), role };
         let server = boot(id, members, &disk, setup).and_then(|server| server.with_start_state(start, NOW));

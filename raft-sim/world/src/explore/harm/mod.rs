@@ -5,11 +5,9 @@
 //!
 //! # Hidden harm
 //!
-//! For six rules, raft-core, the simulator or the search's settings hide the harm of disabling them. Each has a test
-//! that shows the fault, and the first three have a stored story.
+//! For five rules, raft-core, the simulator or the search's settings hide the harm of disabling them. Each has a test
+//! that shows the fault, and the first two have a stored story.
 //!
-//! - `commit_only_what_was_verified`: in scenario version 1, a heartbeat repeats the entry that removes a follower's
-//!   conflict. Only after an empty heartbeat does the follower commit its stale entry, so this search uses version 2.
 //! - `overwritten_write_marks_nothing`: the server wrongly marks an index beyond its log as saved. As a leader, it then
 //!   counts an unsaved entry, and loses it in a crash. The search for this rule has no crashes.
 //! - `progress_fresh_on_re_adding`: a leader's entry that removes a server is overwritten. That leader wins again, and
@@ -88,16 +86,15 @@ pub struct HarmfulRun {
     /// The harm.
     pub harm: Harm,
     config: Arc<SearchConfig>,
-    version: u32,
     moves: Vec<Move>,
 }
 
 impl Search {
-    /// Runs an epoch that searches for harm. It uses the seed, the configurations and `harm_version`, but not the goal
-    /// or the shares. The result depends only on these and `number`.
+    /// Runs an epoch that searches for harm. It uses the seed and the configurations, but not the goal or the shares.
+    /// The result depends only on these and `number`.
     ///
     /// # Errors
-    /// If `harm_version` is out of range.
+    /// If a configuration is invalid.
     pub fn harm_epoch(&self, number: u64) -> Result<HarmEpoch, ScenarioError> {
         Ok(self.harm_epoch_with_undecided(number)?.0)
     }
@@ -122,7 +119,7 @@ impl Search {
     /// the number of runs whose linearizability check was undecided.
     fn attempt(&self, config: &Arc<SearchConfig>, epoch: &mut HarmEpoch) -> Result<u64, ScenarioError> {
         let mut undecided = 0;
-        let mut run = Run::new(config, self.harm_version)?;
+        let mut run = Run::new(config)?;
         let (mut frontier, mut late) = (Frontier::default(), LateCounts::default());
         let end = epoch.runs + RUNS;
         while epoch.runs < end && !epoch.has_enough() {
@@ -146,7 +143,7 @@ impl Search {
                 }
                 frontier.visit(&run);
             }
-            epoch.keep(&run, config, self.harm_version);
+            epoch.keep(&run, config);
             undecided += u64::from(run.world().harm().is_none() && run.world().linearizability().undecided > 0);
         }
         Ok(undecided)
@@ -162,16 +159,11 @@ impl HarmEpoch {
         self.found.len() == FOUND_MAX && self.severity() == Some(Severity::Client)
     }
 
-    fn keep(&mut self, run: &Run, config: &Arc<SearchConfig>, version: u32) {
+    fn keep(&mut self, run: &Run, config: &Arc<SearchConfig>) {
         let Some(harm) = run.world().harm().filter(|harm| Some(harm.severity()) >= self.severity()) else { return };
         self.found.retain(|found| found.harm.severity() == harm.severity());
         if self.found.len() < FOUND_MAX {
-            self.found.push(HarmfulRun {
-                harm: harm.clone(),
-                config: config.clone(),
-                version,
-                moves: run.moves.clone(),
-            });
+            self.found.push(HarmfulRun { harm: harm.clone(), config: config.clone(), moves: run.moves.clone() });
         }
     }
 }

@@ -126,8 +126,8 @@ pub(super) struct Run {
 }
 
 impl Run {
-    pub(super) fn new(config: &Arc<SearchConfig>, version: u32) -> Result<Self, ScenarioError> {
-        let sim = SteppedWorld::in_version(config.clone(), version)?.judging_harm();
+    pub(super) fn new(config: &Arc<SearchConfig>) -> Result<Self, ScenarioError> {
+        let sim = SteppedWorld::new(config.clone())?.judging_harm();
         Ok(Self { sim, moves: Vec::new(), first_messages: Vec::new(), steps: None })
     }
 

@@ -55,16 +55,8 @@ impl NarratedRun {
     /// # Errors
     /// Names the first step or field of the configuration that is invalid.
     pub fn of_script(config: SearchConfig, script: &[&str]) -> Result<Self, ScenarioError> {
-        Self::of_script_in_version(config, Scenario::VERSION, script)
-    }
-
-    /// Like [`of_script`](Self::of_script), with servers that replicate as in this [version](Scenario::version).
-    ///
-    /// # Errors
-    /// As for [`of_script`](Self::of_script), or if the version is out of range.
-    pub fn of_script_in_version(config: SearchConfig, version: u32, script: &[&str]) -> Result<Self, ScenarioError> {
         let config = Arc::new(config);
-        let start = Run::new(&config, version)?;
+        let start = Run::new(&config)?;
         let cues = (1..).zip(script).map(|(number, line)| parse_cue(&config, number, line));
         let run = Self::of_cues(&start, &cues.collect::<Result<Vec<_>, _>>()?)?;
         run.ok_or_else(|| FieldError::new("script", "a run with a refused input", "valid writes"))

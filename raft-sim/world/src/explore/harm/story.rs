@@ -33,7 +33,7 @@ struct Draft {
 impl Draft {
     /// Shrinks and narrates a run. Returns `None` if its harm is less severe once it is replayed with real timing.
     fn of(found: &HarmfulRun) -> Result<Option<Self>, ScenarioError> {
-        let start = Run::new(&found.config, found.version)?;
+        let start = Run::new(&found.config)?;
         let moves = shrink(start.clone(), &found.moves, found.harm.severity());
         let cues: Vec<Cue> = moves.iter().map(|&next| Cue::Named(next, None)).collect();
         let keeps_harm = |told: &NarratedRun| told.harm.as_ref().map(Harm::severity) >= Some(found.harm.severity());
