@@ -2,6 +2,7 @@
 //! `cargo run -p raft-core --example three_threads -- DIRECTORY x=1 y=2` elects a leader, sends it the commands and
 //! ends when all three servers have applied them. Kill it at any moment and run it again with the same directory: every
 //! committed command is still there.
+use raft_core::random::draw;
 use raft_core::{
     Command, Configuration, Durable, Effect, Effects, Entries, Index, Input, LogWrite, Message, Options, Payload, Save,
     SaveNumber, Server, ServerId, Term, Time,
@@ -18,34 +19,52 @@ const IDS: [ServerId; 3] = [ServerId(1), ServerId(2), ServerId(3)];
 /// could fill the memory or delay a sync forever.
 const DISK_JOBS_MAX: usize = 1_000;
 
-/// Replays a server's file, which has one line per save. A line's fields are the term, the vote, the first changed
-/// index, the term of the new entries, and their commands. A vote of zero means no vote, and an index of zero means
-/// that the log is unchanged. An empty command is a no-op. A real format also needs checksums, save numbers and
+/// Locks and replays a server's file, which has one line per save. A line's fields are a checksum, the save's number,
+/// the term, the vote, the first changed index, the term of the new entries, and their commands. A vote of zero means
+/// no vote, and an index of zero means that the log is unchanged. An empty command is a no-op. A real format also needs
 /// snapshots: see "Building a service" in `lib.rs`.
 fn open(path: &str) -> Result<(File, Durable), Failure> {
     let mut file = OpenOptions::new().read(true).append(true).create(true).open(path)?;
+    // Two processes on one file would be one server that votes twice. The lock ends with this process.
+    file.try_lock().map_err(|why| format!("cannot lock {path}; is another process using it? ({why})"))?;
     let (mut bytes, mut durable) = (Vec::new(), Durable::default());
     file.read_to_end(&mut bytes)?;
-    // An incomplete last line was never reported as saved, so it can be discarded.
-    bytes.truncate(bytes.iter().rposition(|&byte| byte == b'\n').map_or(0, |at| at + 1));
-    file.set_len(bytes.len() as u64)?;
-    for line in std::str::from_utf8(&bytes)?.lines() {
-        durable.write(&parsed(line).ok_or_else(|| format!("{path}: `{line}` is no save"))?);
+    let mut length = 0;
+    for (number, line) in (1..).zip(bytes.split_inclusive(|&byte| byte == b'\n')) {
+        match line.split_last().map(|(end, record)| (parsed(record), end)) {
+            Some((Some(save), b'\n')) => durable.write(&save),
+            // An incomplete last line was never reported as saved, so it can be discarded.
+            Some((None, &end)) if end != b'\n' => break,
+            _ => return Err(format!("{path}: line {number} is damaged").into()),
+        }
+        length += line.len() as u64;
     }
+    durable.check().map_err(|why| format!("{path}: {why}"))?;
+    file.set_len(length)?;
     // The previous process may have died between a write and its sync. Sync now, because a server assumes that the
     // state it starts from is durable.
     file.sync_all()?;
     Ok((file, durable))
 }
 
-fn parsed(line: &str) -> Option<Save> {
-    let mut fields = line.split('\t');
-    let mut number = || fields.next()?.parse::<u64>().ok();
-    let (current_term, vote, from, term) = (Term(number()?), number()? as u32, Index(number()?), Term(number()?));
+/// raft-core has no dependencies, so this borrows its hash function. A service would use a CRC.
+fn checksum(bytes: &[u8]) -> u64 {
+    bytes.iter().fold(0, |sum, &byte| draw(&[sum, byte.into()]))
+}
+
+fn parsed(line: &[u8]) -> Option<Save> {
+    let (sum, record) = str::from_utf8(line).ok()?.split_once('\t')?;
+    if sum != checksum(record.as_bytes()).to_string() {
+        return None;
+    }
+    let mut fields = record.split('\t');
+    let mut next = || fields.next()?.parse::<u64>().ok();
+    let (number, current_term, vote) = (SaveNumber(next()?), Term(next()?), next()? as u32);
+    let (from, term) = (Index(next()?), Term(next()?));
     let payload = |text: &str| if text.is_empty() { Payload::Noop } else { Payload::Command(Command::from(text)) };
     let log = (from > Index::ZERO).then(|| LogWrite { from, entries: Entries::new(term, fields.map(payload)) });
     let voted_for = (vote > 0).then_some(ServerId(vote));
-    Some(Save { number: SaveNumber::ZERO, current_term, voted_for, snapshot: None, log })
+    Some(Save { number, current_term, voted_for, snapshot: None, log })
 }
 
 fn write(mut disk: &File, save: &Save) -> std::io::Result<()> {
@@ -53,17 +72,16 @@ fn write(mut disk: &File, save: &Save) -> std::io::Result<()> {
     assert!(save.snapshot.is_none(), "this file format has no snapshots");
     let (from, entries) = save.log.as_ref().map_or((Index::ZERO, &Entries::NONE), |log| (log.from, &log.entries));
     let vote = save.voted_for.map_or(0, |id| id.0);
-    let mut line = format!("{}\t{vote}\t{from}\t{}", save.current_term, entries.term()).into_bytes();
+    let mut record = format!("{}\t{}\t{vote}\t{from}\t{}", save.number, save.current_term, entries.term()).into_bytes();
     for payload in entries.payloads() {
-        line.push(b'\t');
+        record.push(b'\t');
         match payload {
-            Payload::Command(command) => line.extend(command.bytes()),
+            Payload::Command(command) => record.extend(command.bytes()),
             Payload::Noop => {}
             Payload::Configuration(_) => unreachable!("this file format has no membership changes"),
         }
     }
-    line.push(b'\n');
-    disk.write_all(&line)
+    disk.write_all(&[format!("{}\t", checksum(&record)).as_bytes(), &record, b"\n"].concat())
 }
 
 /// Work for a disk thread. A message that must wait for a save is queued behind that save.

@@ -87,33 +87,64 @@ fn what_was_committed_before_it_was_killed_is_there_afterwards() {
     assert!(all.last().unwrap().ends_with(" end=1"), "{all:?}");
 }
 
+/// Runs the example, asserts that it fails, and returns its message.
+fn error(directory: &Path) -> String {
+    let output = example().arg(directory).output().unwrap();
+    assert!(!output.status.success(), "{}", String::from_utf8_lossy(&output.stdout));
+    String::from_utf8(output.stderr).unwrap()
+}
+
 #[test]
-fn a_save_that_was_torn_goes_as_a_whole_and_one_that_cannot_be_read_is_named() {
+fn a_torn_last_save_is_discarded() {
     let directory = directory("three-threads-torn");
     lines(&directory, &["x=1"]);
     let disk = directory.join("S2.disk");
     let whole = fs::read_to_string(&disk).unwrap();
-    fs::write(&disk, format!("{whole}9\t2\t1\t9\t\t1 x=t")).unwrap();
+    fs::write(&disk, format!("{whole}77\t9\t9\t2\t1\t9\t\t1 x=t")).unwrap();
     let again = lines(&directory, &["y=2"]);
     // The first election may have taken more than one term.
-    let (term, _) = whole.lines().last().unwrap().split_once('\t').unwrap();
+    let term = whole.lines().last().unwrap().split('\t').nth(2).unwrap();
     assert!(again.iter().any(|line| line.starts_with(&format!("S2 starts in term {term} with "))), "{again:?}");
     assert_eq!(again.last().unwrap(), "all three have applied: 1 x=1, 2 y=2");
+}
 
-    fs::write(&disk, format!("{whole}nine\t2\t1\n")).unwrap();
-    let output = example().arg(&directory).output().unwrap();
-    assert!(!output.status.success());
-    let error = String::from_utf8(output.stderr).unwrap();
-    assert!(error.contains("S2.disk: `nine"), "{error}");
-    assert!(error.contains("is no save"), "{error}");
+#[test]
+fn any_changed_byte_or_missing_save_stops_the_start_and_keeps_the_file() {
+    let directory = directory("three-threads-damaged");
+    lines(&directory, &["x=1"]);
+    let disk = directory.join("S1.disk");
+    let before_restart = fs::read_to_string(&disk).unwrap();
+    lines(&directory, &["y=2"]);
+    let whole = fs::read_to_string(&disk).unwrap();
+    for at in 0..whole.len() {
+        let mut changed = whole.clone().into_bytes();
+        changed[at] ^= 1;
+        fs::write(&disk, &changed).unwrap();
+        assert!(error(&directory).contains("is damaged"), "byte {at}");
+        assert_eq!(fs::read(&disk).unwrap(), changed);
+    }
+    let last_before_restart = format!("{}\n", before_restart.lines().last().unwrap());
+    fs::write(&disk, whole.replace(&last_before_restart, "")).unwrap();
+    assert!(error(&directory).contains("S1.disk: a save is missing"));
+}
+
+#[test]
+fn a_directory_that_another_process_uses_is_refused() {
+    let directory = directory("three-threads-locked");
+    lines(&directory, &["x=1"]);
+    let other = fs::File::open(directory.join("S1.disk")).unwrap();
+    other.lock().unwrap();
+    assert!(error(&directory).contains("is another process using it?"));
 }
 
 #[test]
 fn a_command_that_stands_in_the_log_twice_is_applied_once() {
     let directory = directory("three-threads-twice");
     fs::create_dir_all(&directory).unwrap();
+    let record = "1\t1\t1\t1\t1\t\t1 x=1\t1 x=1\t2 y=2";
+    let checksum = record.bytes().fold(0, |sum, byte| raft_core::random::draw(&[sum, byte.into()]));
     for id in 1..=3 {
-        fs::write(directory.join(format!("S{id}.disk")), "1\t1\t1\t1\t\t1 x=1\t1 x=1\t2 y=2\n").unwrap();
+        fs::write(directory.join(format!("S{id}.disk")), format!("{checksum}\t{record}\n")).unwrap();
     }
     let lines = lines(&directory, &["z=3"]);
     assert_eq!(lines.last().unwrap(), "all three have applied: 1 x=1, 2 y=2, 3 z=3");
