@@ -82,6 +82,9 @@ fn the_indexes_list_each_folder_once_and_all_references_exist() {
 fn every_shipped_lesson_is_graded_without_its_files() {
     let mut copy = "Generated from lessons/; see shipped.rs.\n".to_owned();
     copy.extend(shipped().iter().map(|name| format!("\n# {name}\n{}", definition(&file(name, "")).skeleton())));
+    // The shipped scenes state no version, but a skeleton does.
+    let version = format!(r#""version":{}"#, raft_sim::Scenario::VERSION);
+    let copy = copy.replace(&format!("{version},"), "").replace(&version, "");
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/teach/lesson/shipped.txt");
     if std::env::var_os("RAFT_BLESS").is_some() {
         return fs::write(path, copy).unwrap();
@@ -99,6 +102,40 @@ fn every_shipped_lesson_is_graded_without_its_files() {
             [&row["name"], &row["tasks"], &row["questions"]]
         );
     }
+}
+
+/// The page keeps a learner's work from an earlier release, and writes it into a code for the current lesson.
+#[test]
+#[ignore = "slow"]
+fn work_from_before_an_upgrade_counts_in_a_code_for_the_current_lesson() {
+    let codes = root().join("../tests/releases/150debfa/codes/shipped.txt");
+    let (codes, grades) = (fs::read_to_string(&codes).unwrap(), codes.with_extension("grades.jsonl"));
+    let mut renewed = String::new();
+    for (line, grade) in codes.lines().zip(fs::read_to_string(grades).unwrap().lines()) {
+        let grade: Value = serde_json::from_str(grade).unwrap();
+        let name = grade["lesson"].as_str().unwrap();
+        let old = raft_sim::lesson::Code::parse(line.split_whitespace().last().unwrap()).unwrap();
+        let lesson = Lesson::new(definition(&file(name, ""))).unwrap();
+        assert_ne!(lesson.definition().id(), old.lesson, "{name} runs on the current Raft");
+        renewed += &format!("{name} {}\n", lesson.code(&old.work).unwrap());
+    }
+    let graded = raft_sim("lesson grade -", &renewed);
+    assert_eq!(graded.code, Some(0), "{}", graded.out);
+}
+
+/// The released lesson `snapshot` relies on heartbeats that repeat a snapshot.
+#[test]
+fn a_typed_lesson_that_fits_only_an_earlier_raft_says_so_and_its_codes_still_grade() {
+    let released = fs::read_to_string(root().join("../raft-cli/src/teach/lesson/released.txt")).unwrap();
+    let text = released.split("\n# ").find_map(|text| text.strip_prefix("snapshot\nversion: 1\n")).unwrap();
+    let folder = crate::support::folder::Folder::new("earlier-raft");
+    folder.write("old.lesson.md", format!("# Mine\nversion: 1\n{text}"));
+    folder.write("typed.lesson.md", format!("# Mine\n{text}"));
+    folder.write("codes.txt", format!("Ada {}", code(&folder.0.join("old.lesson.md"), |_| {})));
+    folder.run(0, "lesson check old.lesson.md");
+    let report = folder.run(1, "lesson check typed.lesson.md").out;
+    assert!(report.contains("`version: 1` below the title"), "{report}");
+    folder.run(0, "lesson grade codes.txt --lesson typed.lesson.md");
 }
 
 /// Tasks name no buttons, keys or gestures: the page adds those for the user's device, and a worksheet has none. "Let"

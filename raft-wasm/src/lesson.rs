@@ -39,7 +39,19 @@ impl Lesson {
             let at = names.iter().position(|known| known == name);
             at.and_then(|at| scenes.get(at as u32).as_string()).ok_or_else(|| "it could not be loaded".to_owned())
         };
-        Definition::parse(text, &mut read).and_then(lesson::Lesson::new).map(Self).map_err(refuse)
+        Definition::parse(text, &mut read).and_then(|parsed| lesson::Lesson::open(&parsed)).map(Self).map_err(refuse)
+    }
+
+    /// The same lesson as releases before 0.2.0 ran it, if that differs.
+    #[must_use]
+    pub fn former(&self) -> Option<Self> {
+        lesson::Lesson::new(self.0.definition().former()?).ok().map(Self)
+    }
+
+    /// The `id` that releases before 0.2.0 gave this lesson, if that differs.
+    #[must_use]
+    pub fn former_id(&self) -> Option<String> {
+        self.0.definition().former().as_ref().map(id_of)
     }
 
     /// The lesson's steps and their texts. If `translation` is the content of a translation file, its texts are used.
@@ -57,7 +69,7 @@ impl Lesson {
     /// A hash of everything that affects grading, as eight hexadecimal digits.
     #[must_use]
     pub fn id(&self) -> String {
-        format!("{:08x}", self.0.definition().id())
+        id_of(self.0.definition())
     }
 
     /// What the page needs to present a step. This includes the scenario that the student starts from, the run that
@@ -131,6 +143,10 @@ fn read_inputs(inputs: &JsValue) -> Result<Vec<TimedInput>, JsValue> {
 
 fn read_range(min_ms: f64, max_ms: f64) -> Result<TimeoutRange, JsValue> {
     TimeoutRange::new(small_number(min_ms, "min_ms")?, small_number(max_ms, "max_ms")?).map_err(range_error)
+}
+
+fn id_of(definition: &Definition) -> String {
+    format!("{:08x}", definition.id())
 }
 
 fn refuse(error: LessonError) -> JsValue {

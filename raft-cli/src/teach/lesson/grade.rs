@@ -109,14 +109,19 @@ fn accepted(paths: &[PathBuf], steps: &str) -> Result<Vec<Accepted>, Error> {
                 Error::unreadable(path, format!("no such file; expected a lesson file or one of {}", names.join(", ")))
             })?
         });
-        accepted.lesson().and_then(|lesson| lesson.select(steps)).map_err(invalid)?;
+        // A lesson that no longer fits the current Raft can still have codes from an earlier release.
+        let select_in_former = || Lesson::new(accepted.definition.former()?).ok()?.select(steps).ok();
+        let selected = accepted.lesson().and_then(|lesson| lesson.select(steps));
+        selected.or_else(|error| select_in_former().ok_or(error)).map_err(invalid)?;
         Ok(accepted)
     };
     paths.iter().map(load).collect()
 }
 
-/// Adds the earlier releases of each shipped lesson in `lessons`, so that their completion codes are accepted too.
+/// Adds the earlier versions of each lesson in `lessons`, so that their completion codes are accepted too.
 fn with_earlier_versions(mut lessons: Vec<Accepted>) -> Vec<Accepted> {
+    let former = |lesson: &Accepted| Some(Accepted::new((lesson.name.clone(), lesson.definition.former()?)));
+    lessons.extend(lessons.iter().filter_map(former).collect::<Vec<_>>());
     for (name, earlier) in shipped::earlier() {
         let current = shipped::all().find(|(other, _)| *other == name).map(|(_, definition)| definition.id());
         if let Some(accepted) = lessons.iter().find(|lesson| Some(lesson.id) == current) {
@@ -130,7 +135,9 @@ fn with_earlier_versions(mut lessons: Vec<Accepted>) -> Vec<Accepted> {
 fn replay(row: &mut Row, code: &str, lessons: &[Accepted], steps: &str) -> Result<String, LessonError> {
     let code = row.code.insert(Code::parse(code)?);
     let Some(accepted) = lessons.iter().find(|lesson| lesson.id == code.lesson) else {
-        return Ok(match shipped::all().find(|(_, definition)| definition.id() == code.lesson) {
+        let has_id = |definition: &Definition| definition.id() == code.lesson;
+        let is_meant = |definition: &Definition| has_id(definition) || definition.former().as_ref().is_some_and(has_id);
+        return Ok(match shipped::all().chain(shipped::earlier()).find(|(_, definition)| is_meant(definition)) {
             Some((name, _)) => format!("for another lesson, {name}"),
             None => "for another lesson or another version of it; name its file with --lesson".into(),
         });
@@ -138,6 +145,13 @@ fn replay(row: &mut Row, code: &str, lessons: &[Accepted], steps: &str) -> Resul
     row.lesson = Some(accepted.name.clone());
     let lesson = accepted.lesson()?;
     let grade = row.grade.insert(lesson.grade(code, &lesson.select(steps)?)?);
+    for other in lessons.iter().filter(|other| other.name == accepted.name && other.id != accepted.id) {
+        if !grade.failed.is_empty()
+            && let Ok(other) = other.lesson()
+        {
+            other.regrade(code, grade);
+        }
+    }
     let list = |steps: &[usize]| steps.iter().map(usize::to_string).collect::<Vec<_>>().join(", ");
     row.complete = grade.failed.is_empty() && grade.missing.is_empty();
     Ok(if row.complete {

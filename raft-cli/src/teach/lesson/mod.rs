@@ -57,7 +57,7 @@ fn check(args: &Check, out: &mut impl Write) -> Result<Verdict, Error> {
             Ok(lesson) if original.is_some() => {
                 (path, lesson.translated(&load::text(path)?).map(|_| "complete translation".into()))
             }
-            Ok(lesson) => (path, check_lesson(lesson, args.steps).map_err(|error| vec![error])),
+            Ok(lesson) => (path, check_lesson(&lesson, args.steps).map_err(|error| vec![error])),
         };
         progress.advance(1);
         let name = escape(path.display());
@@ -72,9 +72,9 @@ fn check(args: &Check, out: &mut impl Write) -> Result<Verdict, Error> {
     Ok(verdict)
 }
 
-fn check_lesson(definition: Definition, with_steps: bool) -> Result<String, LessonError> {
+fn check_lesson(definition: &Definition, with_steps: bool) -> Result<String, LessonError> {
     let (steps, seeds) = (definition.outline().steps, definition.seeds() as usize);
-    let lesson = Lesson::new(definition)?;
+    let lesson = Lesson::open(definition)?;
     lesson.check_seeds()?;
     let questions = steps.iter().filter(|step| step.question.is_some()).count();
     let counts = [(steps.len(), "step"), (questions, "question"), (seeds, "seed")];

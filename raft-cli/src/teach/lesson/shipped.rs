@@ -6,7 +6,7 @@ use raft_sim::lesson::Definition;
 /// run `RAFT_BLESS=1 cargo test --test commands lessons:: -- --ignored`.
 const SHIPPED: &str = include_str!("shipped.txt");
 /// Earlier releases of lessons, kept so that their completion codes stay valid. When a lesson's scenes, times or goals
-/// change, copy its old section of `shipped.txt` into this file.
+/// change, copy its old section of `shipped.txt` into this file, and state the version of Raft that it ran on.
 const RELEASED: &str = include_str!("released.txt");
 
 /// The shipped lessons and questions with their names. A question's name starts with `questions/`.

@@ -22,7 +22,7 @@ const VIEWS: &[&str] = &["stage", "logs", "diagram", "events", "server", "checks
 /// A parsed lesson file with its scenes.
 #[derive(Clone, Debug)]
 pub struct Definition {
-    pub(super) head: Section,
+    pub(super) document: Document,
     pub(super) steps: Vec<Step>,
     pub(super) scenes: Vec<Scene>,
     pub(super) minutes: Option<u32>,
@@ -64,7 +64,10 @@ impl Definition {
     /// # Errors
     /// Names the first invalid line.
     pub fn parse(text: &str, read: &mut ReadFile<'_>) -> Result<Self> {
-        let document = Document::parse(text)?;
+        Self::of(Document::parse(text)?, read)
+    }
+
+    fn of(document: Document, read: &mut ReadFile<'_>) -> Result<Self> {
         let head = &document.head;
         let (minutes, seeds) = (number(head, "minutes", MINUTES_MAX)?, number(head, "seeds", SEEDS_MAX)?);
         if let Some(next) = head.get("next")
@@ -86,7 +89,7 @@ impl Definition {
         check_range_count(&steps)?;
         let skeleton = skeleton(&steps, &scenes)?;
         let challenge = challenge::parse(head, steps.last().map(|step| &scenes[step.scene].scenario))?;
-        Ok(Self { head: document.head, steps, scenes, minutes, challenge, seeds: seeds.unwrap_or(SEEDS_MAX), skeleton })
+        Ok(Self { document, steps, scenes, minutes, challenge, seeds: seeds.unwrap_or(SEEDS_MAX), skeleton })
     }
 
     /// The number of seeds under which the lesson is checked.
@@ -95,7 +98,19 @@ impl Definition {
         self.seeds
     }
 
-    /// The lesson's text reduced to what grading needs. With a title added, it parses to the same [`id`](Self::id).
+    /// The lesson as releases before 0.2.0 read it: scenes without a version ran on the first one. Its completion codes
+    /// have another id. `None` if it does not differ.
+    #[must_use]
+    pub fn former(&self) -> Option<Self> {
+        let mut document = self.document.clone();
+        document.head.fields.push(("version", document.head.heading.with("1")));
+        let json_of = |name: &str| self.scenes.iter().find(|scene| scene.name == name).map(|scene| scene.json.clone());
+        let former = Self::of(document, &mut |name| json_of(name).ok_or_else(String::new)).ok()?;
+        (former.skeleton != self.skeleton).then_some(former)
+    }
+
+    /// The lesson's text reduced to what grading needs. Below a title and `version: 1`, it parses to the same
+    /// [`id`](Self::id).
     #[must_use]
     pub fn skeleton(&self) -> &str {
         &self.skeleton

@@ -28,6 +28,8 @@ pub fn draft(scenario: &Scenario, end_us: u64) -> Result<String> {
     let mut done = count_before(&scene.inputs, moment_of(&steps[0].1));
     run::advance(0, &mut run, &scene.inputs[..done], moment_of(&steps[0].1))?;
     let (block, mut body) = (block("", &scene, 2)?, String::new());
+    // A block omits the first version, as a link does, so the lesson must state it.
+    let version = if scene.version == Scenario::FIRST_VERSION { "version: 1\n" } else { "" };
     for (number, (heading, bookmark)) in steps.iter().enumerate() {
         // End at the next whole millisecond, so that inputs at the very end are included.
         let last = Moment { time_us: (end_us.max(bookmark.at_us) / 1_000 + 1).saturating_mul(1_000), events: 0 };
@@ -44,13 +46,13 @@ pub fn draft(scenario: &Scenario, end_us: u64) -> Result<String> {
         );
         step.extend(question(&before, run.world()));
         let task = task(&before, run.world());
-        step.extend(task.filter(|task| load(&format!("# Draft\n{step}{task}{block}")).is_ok()));
+        step.extend(task.filter(|task| load(&format!("# Draft\n{version}{step}{task}{block}")).is_ok()));
         body += &format!("{step}then: [Explain what happened.]\n\n");
     }
     let title = escape(title.as_deref().unwrap_or("[Title]"));
     let text = |seeds: &str| {
         format!(
-            "# {title}\nversion: 1\nminutes: {}\n{seeds}\n<!-- Replace the texts in [brackets]. Check the file with: \
+            "# {title}\n{version}minutes: {}\n{seeds}\n<!-- Replace the texts in [brackets]. Check the file with: \
              raft-sim lesson check FILE -->\n\n{body}closing: [Sum up the lesson in one sentence.]\n\n{block}",
             steps.len()
         )

@@ -66,6 +66,18 @@ impl Lesson {
         Ok(grade)
     }
 
+    /// Replays the failed steps of `grade` on this lesson, which is an earlier version of the graded one. A student may
+    /// have done those steps before an upgrade.
+    pub fn regrade(&self, code: &Code, grade: &mut Grade) {
+        for work in &code.work {
+            let number = work.step as usize + 1;
+            if grade.failed.contains(&number) && self.reaches_goal(work) == Ok(true) {
+                grade.failed.retain(|&failed| failed != number);
+                grade.own += 1;
+            }
+        }
+    }
+
     fn reaches_goal(&self, work: &Work) -> Result<bool> {
         let number = work.step as usize;
         let (step, script) = self.step(number)?;

@@ -103,6 +103,19 @@ impl Lesson {
         Ok(Self { scripts: check::checked_scripts(&definition, 0, &[])?, definition })
     }
 
+    /// Like [`new`](Self::new). If the lesson fits only the Raft of an earlier release, the error also says so.
+    ///
+    /// # Errors
+    /// As for [`new`](Self::new).
+    pub fn open(definition: &Definition) -> Result<Self> {
+        Self::new(definition.clone()).map_err(|mut error| {
+            if definition.former().is_some_and(|former| Self::new(former).is_ok()) {
+                error.expected += ", or `version: 1` below the title if the lesson was written before version 0.2.0";
+            }
+            error
+        })
+    }
+
     /// The parsed file.
     #[must_use]
     pub const fn definition(&self) -> &Definition {

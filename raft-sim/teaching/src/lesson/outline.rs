@@ -80,7 +80,7 @@ impl Definition {
     /// The lesson in its original language.
     #[must_use]
     pub fn outline(&self) -> Outline {
-        self.outline_from(&self.head, &mut self.steps.iter().map(|step| &step.section))
+        self.outline_from(&self.document.head, &mut self.steps.iter().map(|step| &step.section))
     }
 
     /// The lesson with the sentences of a translation.
@@ -90,7 +90,7 @@ impl Definition {
     pub fn translated(&self, translation: &str) -> Result<Outline, Vec<LessonError>> {
         let document = Document::parse(translation).map_err(|wrong| vec![wrong])?;
         let mut errors = Vec::new();
-        compare(&self.head, &document.head, &mut errors);
+        compare(&self.document.head, &document.head, &mut errors);
         for (step, section) in self.steps.iter().zip(&document.steps) {
             compare(&step.section, section, &mut errors);
             for ((claim, _), answer) in step.claims.iter().zip(&section.answers) {
@@ -116,7 +116,7 @@ impl Definition {
             closing: value(head.get("closing")),
             challenge: value(head.get("challenge")),
             challenge_parts: self.challenge.len(),
-            next: value(self.head.get("next")),
+            next: value(self.document.head.get("next")),
             steps: self.steps.iter().zip(sections).map(|(step, section)| step_text(step, section)).collect(),
         }
     }

@@ -1,7 +1,7 @@
 //! Finds, reads and writes the scenes of a lesson, and resolves their moments.
 
 use raft_sim_world::format::value::{FieldError, ValueTree};
-use raft_sim_world::internal::{in_order, link, quoted};
+use raft_sim_world::internal::{in_order, quoted};
 use raft_sim_world::scenes;
 use raft_sim_world::{Moment, Scenario};
 
@@ -20,6 +20,8 @@ pub(super) struct Scene {
     pub(super) name: String,
     /// The scenario, with its inputs sorted by time.
     pub(super) scenario: Scenario,
+    /// The text that the scene was read from.
+    pub(super) json: String,
 }
 
 /// The files that a lesson needs from its own folder. No returned name can point outside that folder.
@@ -64,7 +66,8 @@ fn locate<'a>(document: &'a Document, name: &Field) -> Result<Location<'a>> {
 
 impl Scene {
     pub(super) fn load(document: &Document, name: &Field, read: &mut ReadFile<'_>) -> Result<Self> {
-        let (json, block_line) = match locate(document, name)? {
+        let location = locate(document, name)?;
+        let (json, block_line) = match location {
             Location::Block(block) => (block.value.clone(), Some(block.line)),
             Location::BuiltIn(json) => (json.into(), None),
             Location::File => {
@@ -82,10 +85,17 @@ impl Scene {
         let invalid = |wrong: Box<FieldError>| {
             error(line, &format!("a scene in which {} is {}", wrong.field, wrong.found), &wrong.expected)
         };
-        let scenario = Scenario::read_from(tree).map_err(invalid)?;
+        // Releases before 0.2.0 wrote `version: 1` into a lesson, and no version into its scenes.
+        let is_old_lesson = document.head.get("version").is_some();
+        let version = if is_old_lesson { Scenario::FIRST_VERSION } else { Scenario::VERSION };
+        let mut scenario = Scenario::read_in_version(tree, version).map_err(invalid)?;
+        if is_old_lesson && matches!(location, Location::BuiltIn(_)) {
+            restore_former_bookmark(&name.value, &mut scenario);
+        }
         check_size(line, &scenario)?;
         scenario.check().map_err(invalid)?;
-        Ok(Self { name: name.value.clone(), scenario: Scenario { inputs: in_order(&scenario.inputs), ..scenario } })
+        let scenario = Scenario { inputs: in_order(&scenario.inputs), ..scenario };
+        Ok(Self { name: name.value.clone(), scenario, json })
     }
 
     /// Resolves a bookmark's name, or a time with its unit, to a moment.
@@ -106,6 +116,16 @@ impl Scene {
             return Err(field.unexpected("a moment in the first 10 minutes"));
         }
         Ok(moment)
+    }
+}
+
+/// Moves the bookmark of a built-in scene back to its time in the releases before 0.2.0. A lesson's id depends on it.
+fn restore_former_bookmark(name: &str, scenario: &mut Scenario) {
+    let (scene, former_name, at_us) = ("cut-off-leader", "f", 451_314);
+    for bookmark in scenario.page.iter_mut().flat_map(|page| &mut page.bookmarks) {
+        if name == scene && bookmark.name == former_name {
+            bookmark.at_us = at_us;
+        }
     }
 }
 
@@ -131,9 +151,10 @@ pub(super) fn time_text(time_us: u64) -> String {
     format!("{} ms", number.trim_end_matches('0').trim_end_matches('.'))
 }
 
-/// Formats a scene as a fenced JSON block, without default values. The outer `levels` levels get one line per item.
+/// Formats a scene as a fenced JSON block, with the fields that a link holds. The outer `levels` levels get one line
+/// per item.
 pub(super) fn block(name: &str, scenario: &Scenario, levels: usize) -> Result<String> {
-    let tree = scenario.to_bytes().ok().and_then(|bytes| link::decode(Scenario::VERSION, &bytes).ok());
+    let tree = scenario.link_fields().ok().filter(|_| scenario.to_bytes().is_ok());
     let tree = tree.ok_or_else(|| error(0, "a scene that is too large", "at most 256 kB of data"))?;
     Ok(format!("{}\n{}\n```\n", format!("```json {name}").trim_end(), json(&tree, 0, levels)))
 }

@@ -111,10 +111,12 @@ fn a_code_survives_rewording_and_rejects_damage_or_forgery() {
     let lesson = load(&example()).unwrap();
     let code = |list| lesson.code(&work(list)).unwrap();
     let grade = |text: &str, code: &str| load(text)?.grade(&Code::parse(code)?, &[0, 1]);
-    let honest =
-        code(json!([{"step": 0, "shown": true}, {"step": 1, "answer": 1, "inputs": [on(1_500, "time_out", 3)]}]));
+    let list = json!([{"step": 0, "shown": true}, {"step": 1, "answer": 1, "inputs": [on(1_500, "time_out", 3)]}]);
+    let honest = code(list.clone());
     // Students already have completion codes like this, so neither the encoding nor the lesson's id may change.
-    assert_eq!(honest, "raft1-l5HjVAEckOrt5m8cAAYWJAgIBgwFAhIWgLbcBQ0CGSVsGA");
+    let former = raft_sim::lesson::Lesson::new(lesson.definition().former().unwrap()).unwrap();
+    assert_eq!(former.code(&work(list)).unwrap(), "raft1-l5HjVAEckOrt5m8cAAYWJAgIBgwFAhIWgLbcBQ0CGSVsGA");
+    assert_eq!(honest, "raft1-1kdiTAEcgJW67QkcAAYWJAgIBgwFAhIWgLbcBQ0CGSVsGA");
     let result = grade(&example().replace("Crash S1.", "Stop it."), &honest).unwrap();
     assert_eq!((result.tasks, result.own, result.shown, result.true_answers), (2, 1, 1, 1));
     assert!(grade(&example().replace("not S1.up", "crashed = 1"), &honest).is_err());

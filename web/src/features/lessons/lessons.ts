@@ -347,7 +347,7 @@ export class Lessons implements Guide {
     // Lessons are timed for the usual speed.
     if (ui.ownsPage && ui.isFree && ui.speed === SPEED.live) ui.speed = SPEED.opening;
     // A read-only element refuses this, before anything has changed. It also stores the user's run among the recent ones.
-    this.clips.load({ version: 1 }, { time_us: 0, events: 0 });
+    this.clips.load({}, { time_us: 0, events: 0 });
     this.items = items;
     this.answered.clear();
     this.browsing = browsing;

@@ -9,6 +9,21 @@ import { markLessonAnswer } from '../../storage/progress/lines';
 import { marks } from '../../storage/progress/marks';
 import type { LessonSource } from './storage/library';
 
+function progressKey(source: LessonSource, selection: string, engine: Lesson, id: string): string {
+  const steps = Array.from(engine.select(selection));
+  const isSelection = steps.length < engine.select('').length;
+  return [source.name, ...(source.kind === 'file' ? [id] : []), ...(isSelection ? steps : [])].join('.');
+}
+
+/** A teacher's file that the learner began in an earlier release stays on the Raft of that release, with its progress. */
+function asBegun(source: LessonSource, selection: string, engine: Lesson): Lesson {
+  const id = source.kind === 'file' ? engine.former_id() : undefined;
+  const wasBegun = id !== undefined && lessonStore.get(progressKey(source, selection, engine, id)).work.length > 0;
+  const former = wasBegun ? engine.former() : undefined;
+  if (former) engine.free();
+  return former ?? engine;
+}
+
 /** A checked lesson, with its sentences in the page's language and the learner's progress in it. */
 export class OpenLesson {
   /** The selected steps, from 0. */
@@ -26,7 +41,8 @@ export class OpenLesson {
       source.translation(spokenLanguage().tag),
     ]);
     const scenes = glue.Lesson.scene_files(source.text).map((name) => source.scenes[name] ?? null);
-    return new OpenLesson(source, selection, new glue.Lesson(source.text, scenes), translation);
+    const engine = asBegun(source, selection, new glue.Lesson(source.text, scenes));
+    return new OpenLesson(source, selection, engine, translation);
   }
 
   private constructor(
@@ -38,11 +54,7 @@ export class OpenLesson {
     const id = engine.id();
     this.outline = engine.outline(translation);
     this.steps = Array.from(engine.select(selection));
-    this.key = [
-      source.name,
-      ...(source.kind === 'file' ? [id] : []),
-      ...(this.steps.length < this.outline.steps.length ? this.steps : []),
-    ].join('.');
+    this.key = progressKey(source, selection, engine, id);
     if (isFormerId(this.progress.id, id)) lessonStore.update(this.key, { id });
     if (!this.fitsProgress(id)) lessonStore.update(this.key, { ...NO_PROGRESS, id });
     this.isRepeated = this.progress.done;

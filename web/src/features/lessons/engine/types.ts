@@ -34,6 +34,9 @@ export interface Lesson {
   select(steps: string): ArrayLike<number>;
   /** A hash of everything but the sentences. */
   id(): string;
+  /** The same lesson on the Raft of releases before 0.2.0, and its id, if those differ. */
+  former(): Lesson | undefined;
+  former_id(): string | undefined;
   plan(step: number): Plan;
   judge(step: number, scenario: Scenario, refused: readonly TimedInput[], nowUs: number): Verdict;
   advise(step: number, inputs: readonly TimedInput[], nowUs: number, events: number): Advice;

@@ -49,7 +49,7 @@ export function worksheet(
     plan: engine.plan(index),
   }));
   const sheet = Object.assign(document.createElement('div'), { className: 'worksheet' });
-  const run = Simulation.start(open, { version: 1 });
+  const run = Simulation.start(open, {});
   render(
     html`<div class="worksheet-head"><h1>${outline.title}</h1><p>${TEACHING.sheet.name}</p></div>
       ${paragraph(outline.text)}
