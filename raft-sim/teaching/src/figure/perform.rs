@@ -1,7 +1,7 @@
 //! Runs a script, and records it as ordinary scenarios with timed inputs and bookmarks.
 
-use raft_core::{Index, Rejected, Server, ServerId};
-use raft_sim_world::internal::{index_of, invalid_field};
+use raft_core::{Flow, Index, Progress, Rejected, Role, Server, ServerId};
+use raft_sim_world::internal::{index_of, invalid_field, reaches};
 use raft_sim_world::{Bookmark, HELD_TIMER_US_MIN, InFlight, Input, InputError, Page, Scenario, World};
 
 use super::client::is_refusal;
@@ -44,6 +44,9 @@ pub(super) fn perform(script: &[ScriptStep], mut worlds: Vec<World>) -> Result<V
             }
         }
         worlds.iter_mut().for_each(become_quiet);
+        if repairs_followers(step) {
+            worlds.iter_mut().for_each(resend_lost_data);
+        }
         // One microsecond later, so that the bookmark comes after every event of the step.
         let end = worlds.iter().map(World::now).max().unwrap_or_default().next();
         for world in &mut worlds {
@@ -228,6 +231,29 @@ fn send_heartbeats(world: &mut World) {
     for server in (1..=world.servers().len() as u32).map(ServerId) {
         // A server that is not a leader rejects this input, which is fine.
         let _ = world.apply(Input::Heartbeat { server });
+    }
+}
+
+/// Whether the step sends heartbeats, and holds no message back.
+fn repairs_followers(step: &ScriptStep) -> bool {
+    let commands = || step.commands.iter().map(|(_, command)| command);
+    commands().any(|it| matches!(it, Command::Heartbeat | Command::Heal | Command::Uncut(..) | Command::Restart(_)))
+        && !commands().any(|it| matches!(it, Command::Hold(..)))
+}
+
+/// A leader resends a lost probe or snapshot only after two heartbeats. Sends the second one if a follower needs it.
+fn resend_lost_data(world: &mut World) {
+    let Some(leader) = world.leader() else { return };
+    let Role::Leader(leading) = leader.role() else { return };
+    let server = leader.id();
+    let can_reply = |id| {
+        world.servers().iter().any(|node| node.id() == id && node.is_up())
+            && reaches(world, server, id)
+            && reaches(world, id, server)
+    };
+    let is_waiting = |follower: &Progress| follower.flow != Flow::Replicate && can_reply(follower.id);
+    if leading.followers.iter().any(is_waiting) && world.apply(Input::Heartbeat { server }).is_ok() {
+        become_quiet(world);
     }
 }
 
