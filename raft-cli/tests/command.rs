@@ -122,7 +122,7 @@ fn results_of_two_scenario_versions_are_kept_apart() {
         raft_sim(&["soak", "--seeds", "0..2", "--duration", "2s", "--scenario-version", version, "--out", path])
     };
     assert_eq!([soak("1", first), soak("2", second)].map(|output| output.status.code()), [Some(0); 2]);
-    assert!(!fs::read_to_string(first).unwrap().contains("scenario_version"));
+    assert!(fs::read_to_string(first).unwrap().contains(r#""scenario_version":1"#));
     assert!(fs::read_to_string(second).unwrap().contains(r#""scenario_version":2"#));
     assert!(out(&raft_sim(&["merge", first, second])).starts_with("4 runs"));
     assert!(err(&soak("2", first)).contains("--scenario-version is 1, expected 2"));
@@ -130,12 +130,14 @@ fn results_of_two_scenario_versions_are_kept_apart() {
 }
 
 #[test]
-fn a_soak_without_a_version_keeps_its_runs_and_names_the_version_of_raft_node() {
-    let soak = |flags: &[&str]| raft_sim(&[&["soak", "--seeds", "0..1", "--duration", "2s"], flags].concat());
-    let (plain, first) = (soak(&[]), soak(&["--scenario-version", "1"]));
-    assert_eq!(out(&plain), out(&first));
-    assert!(err(&plain).contains("raft-node uses, add --scenario-version 4"), "{}", err(&plain));
-    assert!(!err(&first).contains("raft-node"));
+fn a_soak_runs_on_the_current_raft_unless_it_continues_an_earlier_file() {
+    let path = file("continued.jsonl");
+    let soak = |flags: &[&str]| raft_sim(&[&["soak", "--duration", "2s", "--jobs", "1"], flags].concat());
+    assert!(out(&soak(&["--seeds", "0..1"])).contains(r#""scenario_version":4"#));
+    soak(&["--seeds", "0..1", "--scenario-version", "1", "--out", path.to_str().unwrap()]);
+    let continued = soak(&["--seeds", "0..2", "--out", path.to_str().unwrap()]);
+    assert!(err(&continued).contains("has runs of an earlier Raft (scenario version 1)"), "{}", err(&continued));
+    assert_eq!(fs::read_to_string(path).unwrap().matches(r#""scenario_version":1"#).count(), 2);
 }
 
 #[test]
@@ -176,7 +178,7 @@ fn rules_searches_each_disabled_rule_until_a_run_fails() {
 
 #[test]
 fn merged_shards_equal_the_whole_soak_and_a_stopped_soak_resumes() {
-    let soak = ["soak", "--seeds", "0..12", "--duration", "14s", "--faults", "swarm", "--scenario-version", "1"];
+    let soak = ["soak", "--seeds", "0..12", "--duration", "14s", "--faults", "swarm"];
     let whole = raft_sim(&soak);
     let paths: Vec<PathBuf> = (0..3).map(|at| file(&format!("shard-{at}.jsonl"))).collect();
     for (at, path) in paths.iter().enumerate() {

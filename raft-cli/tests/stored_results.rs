@@ -88,7 +88,8 @@ fn a_missing_shard_fails_a_merge_even_without_a_range() {
             let missing = if count == 1 { format!("{} is", unit.trim_end_matches('s')) } else { format!("{unit} are") };
             assert_contains(&(finished.out + &finished.err), &format!("{count} {missing} missing, the first is 1\n"));
         }
-        folder.run(0, &format!("{merge} even odd old"));
+        // An old line of `explore` has no field for its scenario version, so it is of version 1.
+        folder.run(if command == SOAK { 0 } else { 2 }, &format!("{merge} even odd old"));
         assert_contains(&folder.run(2, &format!("{command} --{unit} 0..4 --shard 5/6")).err, "not checked");
     }
 }
@@ -108,8 +109,8 @@ fn each_setting_of_a_merge_must_cover_the_seeds() {
     folder.run(0, &format!("{SOAK} --faults hunt --seeds 0..2 --out a"));
     folder.run(0, &format!("{SOAK} --faults calm --seeds 2..4 --out b"));
     let merged = folder.run(1, "merge --seeds 0..4 a b").out;
-    assert_contains(&merged, "--faults hunt --scenario-version 1: 2 seeds are missing, the first is 2\n");
-    assert_contains(&merged, "--faults calm --scenario-version 1: 2 seeds are missing, the first is 0\n");
+    assert_contains(&merged, "--faults hunt --scenario-version 4: 2 seeds are missing, the first is 2\n");
+    assert_contains(&merged, "--faults calm --scenario-version 4: 2 seeds are missing, the first is 0\n");
 }
 
 #[test]

@@ -36,9 +36,6 @@ pub(crate) struct ExploreRules {
     /// Search for harm instead of a violation.
     #[arg(long, conflicts_with = "shares")]
     harm: bool,
-    /// With --harm, search scenarios of version 2, whose heartbeats are empty.
-    #[arg(long, requires = "harm")]
-    empty_heartbeats: bool,
     /// Share of the epochs for each strategy: swarm, weighted, macro steps, link priorities, coverage.
     #[arg(long, value_name = "N,N,N,N,N", value_parser = shares)]
     shares: Option<[u32; 5]>,
@@ -117,11 +114,8 @@ pub(crate) fn explore_rules(args: &ExploreRules, out: &mut impl Write) -> Result
 }
 
 fn search(args: &ExploreRules, rule: Rule, seed: u64) -> Result<Searched, ScenarioError> {
-    let mut search =
+    let search =
         SearchRequest { seed, rules_off: vec![rule], shares: args.shares(), ..SearchRequest::default() }.search()?;
-    if args.empty_heartbeats {
-        search.harm_version = 2;
-    }
     let begun = CpuTime::now();
     let mut searched = Searched { seed, ..Searched::default() };
     for number in 0.. {

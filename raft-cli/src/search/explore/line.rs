@@ -2,12 +2,15 @@
 
 use std::collections::BTreeMap;
 
+use raft_core::Rule;
 use raft_sim::explore::Search;
-use raft_sim::{Conclusion, Property, ScenarioError};
+use raft_sim::{Conclusion, Property, Scenario, ScenarioError};
 use serde::{Deserialize, Serialize};
 
-use crate::search::results::{Experiment, Stored};
+use crate::search::results::{Experiment, SCENARIO_VERSION, Stored};
 use crate::shared::output::{counted, note};
+
+const HARM_STRATEGY: &str = "sentences";
 
 #[derive(Clone, Default, Serialize, Deserialize, Debug)]
 pub(super) struct Line {
@@ -52,7 +55,7 @@ impl Line {
         let (epoch, undecided) = search.harm_epoch_with_undecided(number)?;
         let found =
             (!epoch.found.is_empty()).then(|| ("harm".to_owned(), epoch.found.len() as u64)).into_iter().collect();
-        let strategy = "sentences".to_owned();
+        let strategy = HARM_STRATEGY.to_owned();
         Ok(Self {
             epoch: number,
             strategy,
@@ -74,7 +77,18 @@ impl Stored for Line {
         self.epoch
     }
 
-    fn fingerprint(&self) -> String {
+    fn scenario_version(&self) -> u32 {
+        let setting = |flag| self.experiment.as_ref()?.get(flag);
+        if let Some(version) = setting(SCENARIO_VERSION).and_then(|version| version.parse().ok()) {
+            return version;
+        }
+        // Before 0.2.0, only the search for the harm of this rule ran on version 2.
+        let is_on_version_2 =
+            self.strategy == HARM_STRATEGY && self.search.contains(Rule::CommitOnlyWhatWasVerified.name());
+        if is_on_version_2 { 2 } else { Scenario::FIRST_VERSION }
+    }
+
+    fn digest(&self) -> String {
         format!("{} findings in {} steps", self.found.values().sum::<u64>(), self.actions)
     }
 

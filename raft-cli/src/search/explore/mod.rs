@@ -77,7 +77,8 @@ pub(crate) fn explore(args: &Explore, out: &mut impl Write) -> Result<Verdict, E
 
 impl<'a> Exploration<'a> {
     fn new(args: &'a Explore) -> Result<Self, String> {
-        let settings = Settings::of(args);
+        let continued = args.merge.first().or(args.out.as_ref()).map(PathBuf::as_path);
+        let settings = Settings::of(args, results::scenario_version::<Line>(continued));
         Ok(Self {
             args,
             search: settings.search()?,
@@ -124,11 +125,13 @@ impl<'a> Exploration<'a> {
     fn require_same_experiment(&mut self, line: &Line) -> Result<(), String> {
         let remedy = "Use the same settings and version, or another file";
         if let Some(experiment) = &line.experiment {
+            let experiment = experiment.clone().with(results::SCENARIO_VERSION, line.scenario_version());
             return experiment.require(&self.experiment, remedy);
         }
         if !self.accepted_names.contains(&line.search) {
             let unknown = || format!("expected the search ({}), found ({}). {remedy}", self.name, line.search);
-            Settings::from_name(&line.search).ok_or_else(unknown)?.experiment()?.require(&self.experiment, remedy)?;
+            let settings = Settings::from_name(&line.search, line.scenario_version()).ok_or_else(unknown)?;
+            settings.experiment()?.require(&self.experiment, remedy)?;
             self.accepted_names.insert(line.search.clone());
         }
         Ok(())

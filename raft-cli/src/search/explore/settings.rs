@@ -8,7 +8,7 @@ use raft_sim::explore::{FeatureSet, Goal, Search, SearchConfig, SearchRequest, S
 use super::args::{self, Explore, shares_of};
 use super::harm::Sought;
 use crate::args::values::rule;
-use crate::search::results::Experiment;
+use crate::search::results::{Experiment, SCENARIO_VERSION};
 
 #[derive(Clone)]
 pub(super) struct Settings {
@@ -20,12 +20,14 @@ pub(super) struct Settings {
     shares: Option<[u32; 5]>,
     rules_off: Vec<Rule>,
     goal: Sought,
+    scenario_version: u32,
 }
 
 impl Settings {
-    pub(super) fn of(args: &Explore) -> Self {
+    pub(super) fn of(args: &Explore, scenario_version: u32) -> Self {
         let &Explore { seed, on, servers, spares, actions, shares, .. } = args;
-        Self { seed, on, servers, spares, actions, shares, rules_off: args.rules_off.clone(), goal: args.goal.clone() }
+        let (rules_off, goal) = (args.rules_off.clone(), args.goal.clone());
+        Self { seed, on, servers, spares, actions, shares, rules_off, goal, scenario_version }
     }
 
     pub(super) fn search(&self) -> Result<Search, String> {
@@ -47,6 +49,7 @@ impl Settings {
             actions_max: self.actions,
             shares: self.shares.map_or_else(Shares::default, shares_of),
             weights: None,
+            version: self.scenario_version,
         };
         request.search().map_err(|why| why.to_string())
     }
@@ -64,6 +67,7 @@ impl Settings {
         let Shares { swarm, weighted, macros, priorities, coverage } = search.shares;
         Ok(Experiment::new(&self.rules_off)
             .with("seed", self.seed)
+            .with(SCENARIO_VERSION, self.scenario_version)
             .with("goal", &self.goal)
             .with("on", feature_name(Some(on)))
             .with("servers", values(|config| config.servers))
@@ -87,7 +91,7 @@ impl Settings {
     }
 
     /// The inverse of [`Self::name`]. Results from version 0.1.3 or earlier have no other record of their settings.
-    pub(super) fn from_name(name: &str) -> Option<Self> {
+    pub(super) fn from_name(name: &str, scenario_version: u32) -> Option<Self> {
         let (flags, goal) = name.split_once(", goal ").unwrap_or((name, "violation"));
         let [seed, on, servers, spares, actions, shares, rules] = flags.split(", ").collect::<Vec<_>>()[..] else {
             return None;
@@ -102,6 +106,7 @@ impl Settings {
             shares: args::shares(shares).ok(),
             rules_off: rules.strip_prefix("without ")?.split('+').flat_map(rule).collect(),
             goal: goal.parse().ok()?,
+            scenario_version,
         };
         // A value that failed to parse has silently become a default. Detect that by formatting the settings again.
         (settings.name() == name).then_some(settings)

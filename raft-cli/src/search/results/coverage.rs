@@ -10,12 +10,31 @@ use crate::shared::output::counted;
 
 #[derive(Default)]
 pub(crate) struct Coverage {
-    fingerprints: BTreeMap<u64, String>,
+    results: BTreeMap<u64, Summary>,
     /// The seed or epoch ranges that the results were planned to cover.
     planned: BTreeSet<[u64; 2]>,
     /// The span of seeds or epochs in each file from version 0.1.3 or earlier, which stores no planned range. A number
     /// that is missing within a span reveals a missing shard.
     old_spans: BTreeMap<PathBuf, [u64; 2]>,
+}
+
+/// The parts of a result that a repeated run must reproduce. See [`Stored`].
+struct Summary {
+    digest: String,
+    fingerprint: Option<(String, String)>,
+}
+
+impl Summary {
+    /// Describes how `earlier`, a result for the same seed or epoch, differs.
+    fn conflict_with(&self, earlier: &Self) -> Option<String> {
+        if let (Some((release, own)), Some((earlier_release, other))) = (&self.fingerprint, &earlier.fingerprint)
+            && release == earlier_release
+            && own != other
+        {
+            return Some(format!("conflicting fingerprints: {own} and {other}"));
+        }
+        (self.digest != earlier.digest).then(|| format!("conflicting results: {} and {}", self.digest, earlier.digest))
+    }
 }
 
 impl Coverage {
@@ -29,20 +48,19 @@ impl Coverage {
             *start = number.min(*start);
             *end = number.saturating_add(1).max(*end);
         }
-        match self.fingerprints.insert(number, line.fingerprint()) {
-            Some(earlier) if earlier != line.fingerprint() => {
-                Err(format!("{} {number} has conflicting fingerprints: {} and {earlier}", T::UNIT, line.fingerprint()))
-            }
-            earlier => Ok(earlier.is_none()),
+        let summary = Summary { digest: line.digest(), fingerprint: line.fingerprint() };
+        if let Some(conflict) = self.results.get(&number).and_then(|earlier| summary.conflict_with(earlier)) {
+            return Err(format!("{} {number} has {conflict}", T::UNIT));
         }
+        Ok(self.results.insert(number, summary).is_none())
     }
 
     /// The shard's seeds or epochs that have no result yet: their count, and an iterator over them.
     pub(crate) fn remaining(&self, range: &Range<u64>, shard: Shard) -> (u64, impl Iterator<Item = u64>) {
         let numbers = shard.within(range);
-        let done = self.fingerprints.range(range.clone()).filter(|&(&number, _)| shard.holds(number)).count();
+        let done = self.results.range(range.clone()).filter(|&(&number, _)| shard.holds(number)).count();
         let count = numbers.size_hint().0 - done;
-        (count as u64, numbers.filter(|number| !self.fingerprints.contains_key(number)))
+        (count as u64, numbers.filter(|number| !self.results.contains_key(number)))
     }
 
     /// Describes the results that are missing from `required`, if any. By default, the recorded ranges are required.
@@ -56,8 +74,8 @@ impl Coverage {
             // The ranges are sorted by their starts, and may overlap.
             let mut range = start.max(counted_until)..end;
             if !range.is_empty() {
-                count += end - range.start - self.fingerprints.range(range.clone()).count() as u64;
-                first = first.or_else(|| range.find(|number| !self.fingerprints.contains_key(number)));
+                count += end - range.start - self.results.range(range.clone()).count() as u64;
+                first = first.or_else(|| range.find(|number| !self.results.contains_key(number)));
                 counted_until = end;
             }
         }

@@ -6,8 +6,9 @@ use std::fmt;
 use raft_core::Rule;
 use serde::{Deserialize, Serialize};
 
-/// The versions in which a seed gives the same run as in this version. Their results can be resumed and merged.
-const VERSIONS_WITH_SAME_RUNS: [&str; 3] = ["0.1.4", "0.1.5", env!("CARGO_PKG_VERSION")];
+/// The versions in which a seed and a scenario version give the same run as in this version. Their results can be
+/// resumed and merged.
+const VERSIONS_WITH_SAME_RUNS: [&str; 4] = ["0.1.4", "0.1.5", "0.1.6", env!("CARGO_PKG_VERSION")];
 
 /// Maps flag names to values. Settings with the same effect have the same text.
 #[derive(Clone, Default, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
@@ -24,6 +25,10 @@ impl Experiment {
     pub(crate) fn with(mut self, flag: &str, value: impl ToString) -> Self {
         self.0.insert(flag.to_owned(), value.to_string());
         self
+    }
+
+    pub(crate) fn get(&self, flag: &str) -> Option<&str> {
+        self.0.get(flag).map(String::as_str)
     }
 
     /// Removes the settings that `part` contains.

@@ -6,6 +6,7 @@ mod lines;
 
 use std::path::Path;
 
+use raft_sim::Scenario;
 use serde::de::DeserializeOwned;
 
 use crate::shared::error::Error;
@@ -14,6 +15,9 @@ use crate::shared::progress::Progress;
 pub(crate) use coverage::Coverage;
 pub(crate) use experiment::Experiment;
 pub(crate) use lines::{LINE_BYTES_MAX, is_cut_off};
+
+/// The name of the scenario version in an [`Experiment`].
+pub(crate) const SCENARIO_VERSION: &str = "scenario-version";
 
 /// A line of a result file.
 pub(crate) trait Stored: DeserializeOwned {
@@ -26,8 +30,14 @@ pub(crate) trait Stored: DeserializeOwned {
 
     /// The seed or epoch of this result.
     fn number(&self) -> u64;
-    /// A digest of the result. Running the same seed or epoch again with the same settings gives the same digest.
-    fn fingerprint(&self) -> String;
+    /// The version of the scenarios that were run.
+    fn scenario_version(&self) -> u32;
+    /// A digest of the result. The same seed or epoch with the same settings gives the same digest in every release.
+    fn digest(&self) -> String;
+    /// The release that wrote the result, and the fingerprint of the run. Only one release's fingerprints are comparable.
+    fn fingerprint(&self) -> Option<(String, String)> {
+        None
+    }
     /// The start and end of the range that all shards were planned to cover together. `None` up to version 0.1.3.
     fn range(&self) -> Option<[u64; 2]>;
 }
@@ -38,6 +48,27 @@ pub(crate) fn resume<T: Stored>(path: &Path, take: impl FnMut(T) -> Result<(), S
         read(path, take)?;
     }
     Ok(())
+}
+
+/// The scenario version of the results that a search continues, or the current one if there are none.
+pub(crate) fn scenario_version<T: Stored>(path: Option<&Path>) -> u32 {
+    let mut first = None;
+    if let Some(path) = path.filter(|path| path.is_file() && *path != Path::new("-")) {
+        // The error stops at the first result. A damaged file is reported when it is read in full.
+        let _ = lines::for_each(path, |line: T| {
+            first = Some(line.scenario_version());
+            Err(String::new())
+        });
+    }
+    let version = first.unwrap_or(Scenario::VERSION);
+    if let Some(path) = path.filter(|_| version != Scenario::VERSION) {
+        note!(
+            "notice: {} has runs of an earlier Raft (scenario version {version}), and this search continues them. \
+             To test the current Raft, use a new file",
+            path.display()
+        );
+    }
+    version
 }
 
 /// Reads a file to merge. A file without results is an error, because it means that a shard failed at its start.

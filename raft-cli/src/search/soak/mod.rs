@@ -15,7 +15,7 @@ use raft_sim::Property;
 use raft_sim::soak::profiles::{Plan, Planned};
 
 use crate::args::values::{duration_us, rule, seeds};
-use crate::search::results::{self, Coverage, Experiment};
+use crate::search::results::{self, Coverage, Experiment, Stored};
 use crate::search::shards::{self, Shard};
 use crate::shared::error::Error;
 use crate::shared::interrupt::until_interrupted;
@@ -48,32 +48,22 @@ pub(crate) struct Soak {
     /// Names of the rules to disable on all servers.
     #[arg(long, value_name = "RULE,...", value_delimiter = ',', value_parser = rule)]
     rules_off: Vec<Rule>,
-    /// Version of the scenarios. With 4, servers behave as those of raft-node do. From 2, repeated data fails a run.
-    /// Default: 1, so that a seed keeps its run.
+    /// Repeat the runs of an earlier release, whose results state this version. Default: the current Raft, or that of
+    /// the results in --out.
     #[arg(long, value_name = "N")]
-    #[arg(value_parser = clap::value_parser!(u32).range(1..=i64::from(raft_sim::Scenario::VERSION_MAX)))]
+    #[arg(value_parser = clap::value_parser!(u32).range(1..=i64::from(raft_sim::Scenario::VERSION)))]
     scenario_version: Option<u32>,
     /// Append the results to this file, and skip the seeds that it already contains.
     #[arg(long)]
     out: Option<PathBuf>,
 }
 
-impl Soak {
-    fn version(&self) -> u32 {
-        self.scenario_version.unwrap_or(1)
-    }
-}
-
-/// A notice about the default of `--scenario-version`. That stays 1, so that a seed gives the same run as before.
-const DEFAULT_VERSION_NOTE: &str =
-    "These runs have scenario version 1. To test the behaviour that raft-node uses, add --scenario-version 4.";
-
 const HELP: &str = "\
 Prints one line of JSON per run, with its verdict. With --out, an interrupted soak resumes where it stopped. \
 A file of other settings or of another version is refused. If no run fails but one is undecided, the exit code is 2.";
 
 fn help() -> String {
-    let examples = shards::examples("soak", "--seeds 0..1000000 --scenario-version 4", "merge --seeds 0..1000000");
+    let examples = shards::examples("soak", "--seeds 0..1000000", "merge --seeds 0..1000000");
     format!("{HELP}\n\n{examples}")
 }
 
@@ -100,14 +90,12 @@ const REPEATED_MAX: usize = 8;
 const RESUME_REMEDY: &str = "Use the same settings and version, or another file for --out";
 
 pub(crate) fn soak(args: &Soak) -> Result<Verdict, Error> {
-    let experiment = with_faults(Experiment::new(&args.rules_off), args.faults.name(), args.duration, args.version());
+    let version = args.scenario_version.unwrap_or_else(|| results::scenario_version::<Outcome>(args.out.as_deref()));
+    let experiment = with_faults(Experiment::new(&args.rules_off), args.faults.name(), args.duration, version);
     let path = args.out.as_deref().unwrap_or(Path::new("-"));
     let (mut sum, stored) = resume(path, args, &experiment)?;
     let mut file = OutputFile::open(path, Kind::Results, &[])?;
 
-    if args.scenario_version.is_none() {
-        note!("{DEFAULT_VERSION_NOTE}");
-    }
     let quiet_us = args.faults.quiet_period_us();
     if args.faults != Plan::Calm && args.duration <= quiet_us {
         let seconds = quiet_us / 1_000_000;
@@ -115,7 +103,7 @@ pub(crate) fn soak(args: &Soak) -> Result<Verdict, Error> {
     }
     let (count, seeds) = stored.remaining(&args.seeds, args.shard);
     let progress = Progress::start(count, "runs");
-    let work = |seed| run_seed(args, seed);
+    let work = |seed| run_seed(args, seed, version);
     let ended = in_parallel(args.jobs, until_interrupted(seeds), work, |mut outcome| {
         sum.add(&outcome);
         progress.advance(1);
@@ -132,9 +120,9 @@ pub(crate) fn soak(args: &Soak) -> Result<Verdict, Error> {
     Ok(verdict)
 }
 
-fn run_seed(args: &Soak, seed: u64) -> Outcome {
+fn run_seed(args: &Soak, seed: u64, scenario_version: u32) -> Outcome {
     let mut planned = args.faults.run(seed, args.duration, &args.rules_off);
-    planned.scenario.version = args.version();
+    planned.scenario.version = scenario_version;
     run_catching_panics(args.faults, &planned)
 }
 
@@ -159,7 +147,7 @@ fn with_faults(experiment: Experiment, plan: &str, duration_us: u64, scenario_ve
     } else {
         format!("{duration_us}us")
     };
-    experiment.with("faults", plan).with("duration", duration).with("scenario-version", scenario_version)
+    experiment.with("faults", plan).with("duration", duration).with(results::SCENARIO_VERSION, scenario_version)
 }
 
 /// The fault settings of a result, which every version records.
@@ -190,7 +178,7 @@ fn resume(path: &Path, args: &Soak, experiment: &Experiment) -> Result<(Sum, Cov
 fn require_same_run(args: &Soak, old: &Outcome) -> Result<(), String> {
     // This version decides Linearizability for more histories than 0.1.3 did, so it may end the same run elsewhere.
     let may_end_elsewhere = old.undecided > 0 || old.property.as_deref() == Some(Property::Linearizability.name());
-    if may_end_elsewhere || run_seed(args, old.seed).fingerprint == old.fingerprint {
+    if may_end_elsewhere || run_seed(args, old.seed, old.scenario_version).digest() == old.digest() {
         return Ok(());
     }
     let cause = "so --rules-off or the version differs";
@@ -209,9 +197,9 @@ pub(crate) fn merge(args: &Merge, out: &mut impl Write) -> Result<Verdict, Error
     let mut settings = BTreeMap::<Experiment, Coverage>::new();
     let mut first_raft = None;
     for path in &args.results {
-        results::merge(path, |mut outcome: Outcome| {
+        results::merge(path, |outcome: Outcome| {
             let faults = faults_of(&outcome);
-            if let Some(raft) = outcome.experiment.take().map(|experiment| experiment.without(&faults)) {
+            if let Some(raft) = outcome.experiment.clone().map(|experiment| experiment.without(&faults)) {
                 let remedy = || format!("Merge it apart from the results at the start of {}", path.display());
                 let (expected, remedy) = first_raft.get_or_insert_with(|| (raft.clone(), remedy()));
                 raft.require(expected, remedy)?;

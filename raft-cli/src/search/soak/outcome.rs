@@ -17,7 +17,7 @@ pub(crate) struct Outcome {
     pub(crate) seed: u64,
     /// The planned duration of the run, in microseconds of virtual time.
     pub(crate) duration_us: u64,
-    #[serde(default = "default_version", skip_serializing_if = "is_default_version")]
+    #[serde(default = "first_version")]
     pub(crate) scenario_version: u32,
     /// The stored verdict. Use [`Self::kind`], which corrects the verdicts of old versions.
     verdict: Kind,
@@ -54,8 +54,18 @@ impl Stored for Outcome {
         self.seed
     }
 
-    fn fingerprint(&self) -> String {
-        self.fingerprint.clone()
+    fn scenario_version(&self) -> u32 {
+        self.scenario_version
+    }
+
+    fn digest(&self) -> String {
+        let verdict = serde_json::json!(self.kind());
+        format!("{verdict} after {} events with {} entries committed", self.events, self.committed)
+    }
+
+    fn fingerprint(&self) -> Option<(String, String)> {
+        let release = self.experiment.as_ref().and_then(|experiment| experiment.get("version"));
+        Some((release.unwrap_or_default().to_owned(), self.fingerprint.clone()))
     }
 
     fn range(&self) -> Option<[u64; 2]> {
@@ -63,13 +73,8 @@ impl Stored for Outcome {
     }
 }
 
-const fn default_version() -> u32 {
-    Scenario::VERSION
-}
-
-#[allow(clippy::trivially_copy_pass_by_ref)] // serde passes a reference.
-const fn is_default_version(version: &u32) -> bool {
-    *version == Scenario::VERSION
+const fn first_version() -> u32 {
+    Scenario::FIRST_VERSION
 }
 
 /// The verdict of a run.
