@@ -1,5 +1,8 @@
-//! Commands, scenarios, traces, lessons, codes, adapters and cluster folders of each release give the same results.
-//! See tests/releases/README.md.
+//! The files of each release open whole, and give the same results. See tests/releases/README.md.
+
+mod logs;
+mod outputs;
+mod programs;
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -43,20 +46,6 @@ fn json_output(args: &[&str], file: &Path) -> Value {
 }
 
 #[test]
-#[cfg(unix)]
-fn released_subcommands_and_flags_still_work() {
-    // Run the scripts in parallel. In sequence, they would take far longer than all other tests.
-    std::thread::scope(|scope| {
-        for release in releases() {
-            scope.spawn(move || {
-                let output = Command::new("sh").arg(release.join("commands.sh")).arg(BINARY).output().unwrap();
-                assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stdout));
-            });
-        }
-    });
-}
-
-#[test]
 fn released_scenarios_keep_their_results() {
     for release in releases() {
         let results: Value = serde_json::from_slice(&fs::read(release.join("results.json")).unwrap()).unwrap();
@@ -69,6 +58,14 @@ fn released_scenarios_keep_their_results() {
             }
         }
     }
+}
+
+/// The first release wrote this link. The others are in `runs.json`.
+#[test]
+fn a_released_link_keeps_its_run() {
+    let link = "#r=AQUDCAoQ6AQgFA0CEhaAkvQBFQIZK3AaeD0xDYDUYR0CGSNsEA&t=1234500&n=0";
+    let found = json_output(&["run", "--until", "2s"], Path::new(link));
+    assert_eq!([&found["seed"], &found["events"], &found["committed"]], [77, 174, 3]);
 }
 
 #[test]

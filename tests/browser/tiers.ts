@@ -32,7 +32,7 @@ const FIRST_TIER: Table = {
 
 /** The slow tests that every run of CI has. */
 const FIXED: Table = {
-  // Releases.
+  // The stored data of releases.
   'lessons-random': ['earlier releases'],
   progress: ALL,
   releases: ALL,

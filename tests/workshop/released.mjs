@@ -1,4 +1,4 @@
-// Finds and grades the programs that were written against a release. See tests/releases/README.md.
+// Finds and grades the Rafts that users wrote for a release. See tests/releases/README.md.
 import assert from 'node:assert/strict';
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';

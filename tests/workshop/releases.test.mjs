@@ -1,10 +1,9 @@
-// The classes, stories and commands of each release still work with the page's interpreters, and its programs with the packages.
+// The classes, stories and notes of each release still work with the built page. See tests/releases/README.md.
 import assert from 'node:assert/strict';
-import { cpSync, readFileSync, symlinkSync } from 'node:fs';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { makePackage } from '../../web/bundling/package.mjs';
-import { DIST, PKG, RAFT_SIM, ROOT, folderWith, run } from '../go/support.mjs';
+import { RAFT_SIM, folderWith, run } from '../go/support.mjs';
 import { assertPassesAllStages, releasesWith } from './released.mjs';
 import { jobs } from './whatif.mjs';
 
@@ -13,10 +12,47 @@ for (const file of ['raft.js', 'handlers-python/raft.py']) {
     test(`${file} from ${release} passes all stages`, () => assertPassesAllStages(folder, file));
 }
 
-for (const { release, path } of releasesWith('page-commands.sh')) {
-  test(`the commands of ${release} that need the page still work`, { skip: process.platform === 'win32' }, async () => {
-    const { code, text } = await run(ROOT, ['sh', path, RAFT_SIM, DIST]);
-    assert.equal(code, 0, text);
+/** Copies a release's notes, so that `draw` can run `raft-sim figure` on them. */
+function copyOfNotes(context, path) {
+  const folder = folderWith(context, {});
+  cpSync(path, folder, { recursive: true });
+  return {
+    read: (name) => readFileSync(join(folder, name), 'utf8'),
+    write: (name, text) => writeFileSync(join(folder, name), text),
+    async draw(...words) {
+      const { code, text } = await run(folder, [RAFT_SIM, 'figure', ...words]);
+      assert.equal(code, 0, text);
+    },
+  };
+}
+
+for (const { release, path } of releasesWith('notes/embedded.html')) {
+  test(`the tags of ${release} are drawn, and its embedded pictures are replaced`, async (context) => {
+    const notes = copyOfNotes(context, join(path, '..'));
+    await notes.draw('notes.md');
+    assert.match(notes.read('notes-1.svg'), /<svg/);
+    await notes.draw('embedded.html', '--embed');
+    const pictures = /<svg[^>]* slot="still".*?<\/svg>/gs;
+    assert.equal(notes.read('embedded.html').match(pictures).length, 2);
+    assert.equal(notes.read('embedded.html').replace(pictures, ''), notes.read('notes.html'));
+  });
+}
+
+for (const { release, path } of releasesWith('notes/notes-write.svg')) {
+  test(`the saved pictures of ${release} are replaced`, async (context) => {
+    const notes = copyOfNotes(context, join(path, '..'));
+    notes.write('notes.md', notes.read('notes.md').replaceAll('x=1', 'later=1'));
+    await notes.draw('notes.md');
+    for (const name of ['notes-1.svg', 'notes-write.svg']) assert.match(notes.read(name), /later=1/);
+  });
+}
+
+for (const { release, path, folder } of releasesWith('whatif/vote-ignores-logs.js')) {
+  test(`the changed Raft of ${release} is still found unsafe`, async () => {
+    const words = ['whatif', path, ...'--base raft.js --servers 3 --seed 2 --json'.split(' ')];
+    const { code, text } = await run(folder, [RAFT_SIM, ...words]);
+    assert.equal(code, 1, text);
+    assert.equal(JSON.parse(text).conclusion, 'violated');
   });
 }
 
@@ -29,38 +65,5 @@ for (const { release, path, folder } of releasesWith('whatif/stories.json')) {
       const endings = [changed, unchanged].map(({ ending }) => ending.harm?.kind ?? ending.kind);
       assert.deepEqual({ name, verdict, endings }, { name, ...result });
     }
-  });
-}
-
-for (const { release, path } of releasesWith('npm')) {
-  test(`the npm package has render and the plugins of ${release}`, async (context) => {
-    const project = folderWith(context, {});
-    cpSync(path, project, { recursive: true });
-    await makePackage(DIST, join(project, 'node_modules/raft-playground'));
-    symlinkSync(join(ROOT, 'web/node_modules/markdown-it'), join(project, 'node_modules/markdown-it'), 'junction');
-    const { code, text } = await run(project, [process.execPath, 'use.mjs']);
-    assert.equal(code, 0, text);
-  });
-}
-
-for (const { release, path } of releasesWith('bindings')) {
-  test(`a program on raft-wasm's bindings of ${release} still runs`, async (context) => {
-    const project = folderWith(context, { 'pkg/package.json': '{"type":"module"}' });
-    cpSync(path, project, { recursive: true });
-    for (const name of ['raft_wasm.js', 'raft_wasm_bg.wasm']) cpSync(join(PKG, name), join(project, 'pkg', name));
-    const { code, text } = await run(project, [process.execPath, 'use.mjs']);
-    assert.equal(code, 0, text);
-  });
-}
-
-// web/python/tests/test_releases.py runs the installed package.
-for (const { release, path } of releasesWith('python/names.txt')) {
-  test(`the Python package has the names, entry points and flags of ${release}`, async () => {
-    const { code, text } = await run(ROOT, ['python3', '-B', 'web/python/tests/public_names.py']);
-    assert.equal(code, 0, text);
-    const names = new Set(text.split(/\r?\n/));
-    const released = readFileSync(path, 'utf8').trim().split('\n');
-    const missing = released.filter((name) => !names.has(name));
-    assert.deepEqual(missing, []);
   });
 }

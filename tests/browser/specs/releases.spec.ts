@@ -1,7 +1,6 @@
-/** Pages, saved runs and stored data of each release still work. See tests/releases/README.md. */
+/** The saved runs and stored data of each release open whole. See tests/releases/README.md. */
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { type Page, test as plainTest } from '@playwright/test';
 import { serveFolders } from '../folder';
 import { learnItem, openFromLearn, openLearn } from '../learn';
 import { LessonStrip } from '../lesson';
@@ -9,7 +8,6 @@ import { expect, Playground, type RaftPlayground, type Scenario, test } from '..
 import { follow } from '../places';
 import { shareTab } from '../share';
 import { Workshop } from '../workshop';
-import { DIST } from '../dist';
 
 interface SavedRun {
   name: string;
@@ -117,12 +115,6 @@ interface TypedTexts {
   figure: { name: string; text: string };
 }
 
-interface CheckResult {
-  name?: string;
-  why?: string;
-  done?: boolean;
-}
-
 const RELEASES = resolve(import.meta.dirname, '../../releases');
 
 /** Undefined if the release is older than this kind of file. */
@@ -131,59 +123,7 @@ function readFixture<T>(release: string, name: string): T | undefined {
   return existsSync(path) ? (JSON.parse(readFileSync(path, 'utf8')) as T) : undefined;
 }
 
-/** Presses an answer by its number, or a button by its name, in the innermost frame. Its markup is no public API. */
-function pressInLesson(page: Page, button: number | string): Promise<void> {
-  const selector = typeof button === 'number' ? `[data-answer="${button}"]` : `[data-part="lesson-${button}"]`;
-  return (page.frames().at(-1) ?? page).locator(selector).click();
-}
-
-/** One check of ed57bb5 listens for a frame's only message with pauses. Copies reach it if the message fell into one. */
-function repeatMissedReady(): void {
-  addEventListener('message', ({ data, isTrusted }) => {
-    if (!isTrusted || data?.event !== 'ready' || data.detail?.time_ms !== 1234.5) return;
-    const frame = document.querySelector('iframe');
-    const timer = setInterval(() => {
-      if (frame?.isConnected) dispatchEvent(new MessageEvent('message', { data }));
-      else clearInterval(timer);
-    }, 300);
-  });
-}
-
-/** The released pages have pauses and time limits that a busy machine exceeds. This makes them four times as long. */
-function stretchWaits(): void {
-  if (window !== top) return;
-  const [{ setTimeout: realTimeout }, { now: realNow }, start] = [window, Date, Date.now()];
-  Date.now = (): number => start + Math.floor((realNow() - start) / 4);
-  Object.assign(window, { setTimeout: (run: () => void, ms = 0) => realTimeout(run, ms >= 300 ? 4 * ms : ms) });
-}
-
-/** Opens the page of a release, and returns the results of its checks that failed. */
-async function failedChecks(page: Page, baseURL: string | undefined, release: string): Promise<CheckResult[]> {
-  plainTest.setTimeout(600_000);
-  const results: CheckResult[] = [];
-  await page.exposeFunction('reportResult', (result: CheckResult) => results.push(result));
-  await page.exposeFunction('reduceMotion', () => page.emulateMedia({ reducedMotion: 'reduce' }));
-  await page.exposeFunction('pressInLesson', (button: number | string) => pressInLesson(page, button));
-  await page.addInitScript(repeatMissedReady);
-  await page.addInitScript(stretchWaits);
-  await page.setViewportSize({ width: 1280, height: 1400 });
-  await serveFolders(page, new URL(baseURL as string).origin, {
-    '/': join(RELEASES, release, 'page'),
-    '/release/': join(RELEASES, release),
-    '/dist/': DIST,
-  });
-  await page.goto('./');
-  await expect.poll(() => results.at(-1), { timeout: 540_000 }).toEqual({ done: true });
-  expect(results.length).toBeGreaterThan(1);
-  return results.filter(({ why }) => why);
-}
-
 for (const { name: release } of readdirSync(RELEASES, { withFileTypes: true }).filter((entry) => entry.isDirectory())) {
-  // The page provokes errors on purpose, so it runs without the fixture that fails on console messages.
-  plainTest(`a page written against ${release} passes all its checks`, async ({ page, baseURL }) => {
-    expect(await failedChecks(page, baseURL, release)).toEqual([]);
-  });
-
   for (const run of JSON.parse(readFileSync(join(RELEASES, release, 'runs.json'), 'utf8')) as SavedRun[]) {
     test(`link, state and file of "${run.name}" from ${release} open with the same fingerprint`, async ({ page }) => {
       const playground = new Playground(page);

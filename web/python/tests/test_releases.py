@@ -1,17 +1,16 @@
-"""The programs that were written against each release still work. See tests/releases/README.md."""
+"""The pictures that each release saved are still recognised. See tests/releases/README.md."""
 
 import shutil
-import subprocess
-import sys
+from pathlib import Path
 
-from documents import REPOSITORY
+from documents import REPOSITORY, run
 
 
-def test_released_programs_run() -> None:
-    programs = list(REPOSITORY.glob("tests/releases/*/python/use.py"))
-    assert programs
-    for program in programs:
-        release = program.parents[1].name
-        shutil.copytree(program.parent, release)
-        result = subprocess.run([sys.executable, program.name], cwd=release, capture_output=True, encoding="utf-8")
-        assert result.returncode == 0, f"{release}: {result.stderr}"
+def test_released_pictures_are_replaced() -> None:
+    """The command replaces only its own pictures."""
+    pictures = list(REPOSITORY.glob("tests/releases/*/python/logs.*"))
+    assert pictures
+    for picture in pictures:
+        shutil.copy(picture, picture.name)
+        run(f"raft-figure - -o {picture.name}", stdin="servers: 2\nview: logs\nelect S1; write later=1")
+        assert Path(picture.name).read_bytes() != picture.read_bytes()

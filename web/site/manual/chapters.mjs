@@ -35,7 +35,7 @@ const parserWithoutHtml = markdownIt();
 /** @type {typeof import('./generated/expand')} */
 const { expand } = await importInNode(new URL('./generated/expand.ts', import.meta.url));
 
-/** A chapter keeps its path in the repository. @param {string} source It may have an anchor. @returns {string} */
+/** A chapter keeps its path in the repository. @param {string} source @returns {string} */
 const addressOf = (source) => `manual/${source.replace(/\.md$/, '.html')}`;
 
 /** @param {string} file @returns {string} */

@@ -51,7 +51,7 @@ pub(super) const ALONE: &str = "browser";
 pub(super) const GATE: &str = "site";
 
 pub(super) const LEFT_TO_SLOW_TIER: &str = "the native tests of the simulator, the commands and raft-node, \
-    Go, Python, released versions, the shipped site, most browser tests, and long runs";
+    Go, Python, stored data, the shipped site, most browser tests, and long runs";
 
 pub(super) const LEFT_TO_STATIC_CHECKS: &str = "formatting, linters, types, packaging, and raft-core without std";
 

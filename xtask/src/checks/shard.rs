@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use std::fmt;
 
 /// Every shard runs the slow Rust tests and test files whose names have one of these prefixes. These tests cover
-/// compatibility with releases, and guards against untrusted input.
+/// the stored data of releases, and guards against untrusted input.
 const FIXED: [&str; 10] = [
     "releases",
     "test_releases.py",
