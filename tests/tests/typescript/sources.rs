@@ -5,9 +5,12 @@ use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::rc::Rc;
 
-use syn::{Item, UseTree};
+use syn::{Item, ItemMod, UseTree};
 
 use super::declarations::Declaration;
+
+/// Each of its inline modules re-exports the module of that name from another crate.
+const FACADE: &str = "raft-sim/src/lib.rs";
 
 /// The Rust files of the workspace. Each is parsed on first use.
 pub(super) struct Sources {
@@ -82,6 +85,13 @@ impl Sources {
         for item in syn::parse_file(&text).unwrap().items {
             match item {
                 Item::Use(item) => source.import(&item.tree, &[]),
+                Item::Mod(ItemMod { content: Some((_, items)), .. }) if file == FACADE => {
+                    for item in items {
+                        if let Item::Use(item) = item {
+                            source.import(&item.tree, &[]);
+                        }
+                    }
+                }
                 item => source.declarations.extend(Declaration::of(item, file).map(Rc::new)),
             }
         }
@@ -97,7 +107,7 @@ impl Source {
             UseTree::Group(group) => group.items.iter().for_each(|item| self.import(item, prefix)),
             UseTree::Name(item) => self.imports.extend([(item.ident.to_string(), path_to(&item.ident))]),
             UseTree::Rename(item) => self.imports.extend([(item.rename.to_string(), path_to(&item.ident))]),
-            UseTree::Glob(_) => {}
+            UseTree::Glob(_) => self.imports.extend(prefix.last().map(|module| (module.clone(), prefix.to_vec()))),
         }
     }
 }
