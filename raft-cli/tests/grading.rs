@@ -3,7 +3,6 @@
 use std::fs;
 use std::path::Path;
 
-use encoding_rs::{GBK, SHIFT_JIS, WINDOWS_1252};
 use serde_json::Value;
 
 use crate::support::{Finished, assert_contains, raft_sim};
@@ -169,25 +168,31 @@ fn a_name_belongs_to_the_lone_codes_below_it() {
 
 #[test]
 #[ignore = "slow"]
-fn the_encodings_of_spreadsheets_are_recognised() {
-    let export = |name: &str| format!("Name;Code\r\n{name};{}\r\n", code());
-    // The Windows-1252 bytes of the first two names are also valid GBK.
-    let names = [
-        ("Jürgen Müller", WINDOWS_1252),
-        ("Conceição", WINDOWS_1252),
-        ("Zoë", WINDOWS_1252),
-        ("张伟", GBK),
-        ("李 Ada", GBK),
-    ];
-    for (name, encoding) in names {
-        let graded = grade_file("older.csv", &encoding.encode(&export(name)).0, "--json");
+fn an_older_encoding_is_read_only_if_it_is_named() {
+    for (name, bytes, encoding) in [
+        ("Иван Петров", &b"\xc8\xe2\xe0\xed \xcf\xe5\xf2\xf0\xee\xe2"[..], "windows-1251"),
+        ("Dvořák", b"Dvo\xf8\xe1k", "windows-1250"),
+        ("Zoë", b"Zo\xeb", "windows-1252"),
+        ("张伟", b"\xd5\xc5\xce\xb0", "gbk"),
+        ("山田", b"\x8e\x52\x93\x63", "shift_jis"),
+    ] {
+        let export = [b"Name;Code\r\n", bytes, b";", code().as_bytes()].concat();
+        let refused = grade_file("older.csv", &export, "--json");
+        assert_eq!((refused.code, refused.out.as_str()), (Some(2), ""), "{name}");
+        assert_contains(&refused.err, "line 2: found bytes that are invalid in UTF-8");
+        assert_contains(&refused.err, "--encoding");
+        let graded = grade_file("older.csv", &export, &format!("--json --encoding {encoding}"));
         assert_eq!(summary(&graded), [format!("2 {name}: complete")]);
-        assert_contains(&graded.err, &format!("read as {}", encoding.name()));
     }
-    let wide: Vec<u8> = format!("\u{feff}{}", export("张伟")).encode_utf16().flat_map(u16::to_le_bytes).collect();
-    assert_eq!(summary(&grade_file("wide.csv", &wide, "--json")), ["2 张伟: complete"]);
-    let japanese = grade_file("named.csv", &SHIFT_JIS.encode(&export("山田")).0, "--json --encoding shift_jis");
-    assert_eq!(summary(&japanese), ["2 山田: complete"]);
+}
+
+#[test]
+fn utf16_needs_a_byte_order_mark_or_its_name() {
+    let marked: Vec<u8> = format!("\u{feff}张伟;{}", code()).encode_utf16().flat_map(u16::to_le_bytes).collect();
+    let unmarked = &marked[2..];
+    assert_eq!(summary(&grade_file("wide.csv", &marked, "--json")), ["1 张伟: complete"]);
+    assert_eq!(summary(&grade_file("wide.csv", unmarked, "--json --encoding utf-16le")), ["1 张伟: complete"]);
+    assert_contains(&grade_file("wide.csv", unmarked, "--json").err, "UTF-16 without a byte-order mark");
 }
 
 #[test]

@@ -30,12 +30,17 @@ fn utf16(text: &str) -> Vec<u8> {
     text.encode_utf16().flat_map(u16::to_le_bytes).collect()
 }
 
+fn utf16_big_endian(text: &str) -> Vec<u8> {
+    text.encode_utf16().flat_map(u16::to_be_bytes).collect()
+}
+
 #[track_caller]
 fn assert_all_forms_agree(name: &str, args: &str, text: &str, code: i32) {
     let clean = run(name, args, text);
     assert_eq!(clean.0, code, "{clean:?}");
-    for text in [text, &format!("\u{feff}{}", text.replace('\n', "\r\n")), text.trim_end()] {
-        for bytes in [text.into(), utf16(text), text.encode_utf16().flat_map(u16::to_be_bytes).collect()] {
+    for text in [text, &text.replace('\n', "\r\n"), text.trim_end()] {
+        let marked = format!("\u{feff}{text}");
+        for bytes in [text.into(), utf16(&marked), utf16_big_endian(&marked), marked.into_bytes()] {
             assert_eq!(run(name, args, &bytes), clean, "{args}: {:x?}", &bytes[..4]);
         }
     }
@@ -69,7 +74,7 @@ fn traces_give_the_same_verdict_in_every_encoding() {
 
 #[test]
 fn a_utf16_trace_may_be_cut_off_within_a_character() {
-    let bytes = utf16(&format!("{HEADER}{{\"value\":\"🦀"));
+    let bytes = utf16(&format!("\u{feff}{HEADER}{{\"value\":\"🦀"));
     for missing in 0..4 {
         let (code, out, _) = run("cut", "check -", &bytes[..bytes.len() - missing]);
         assert!(code == 2 && out.contains("line 2: the last line is cut off"), "{out}");
@@ -78,18 +83,37 @@ fn a_utf16_trace_may_be_cut_off_within_a_character() {
 
 #[test]
 fn unsupported_encodings_are_named() {
-    let lone_surrogate = [utf16("{\"about\":\""), vec![0, 0xd8], utf16("\"}\n")].concat();
+    let lone_surrogate = [utf16("\u{feff}{\"about\":\""), vec![0, 0xd8], utf16("\"}\n")].concat();
     for (bytes, cause) in [
         (&b"\xff\xfe\0\0{\0\0\0"[..], "UTF-32"),
         (b"\x1f\x8b\x08\0", "compressed"),
         (b"{\"about\":\"caf\xe9\"}\n", "save the file as UTF-8"),
         (&lone_surrogate, "save the file as UTF-8"),
+        (&utf16(HEADER), "UTF-16 without a byte-order mark"),
+        (&utf16_big_endian(HEADER), "UTF-16 without a byte-order mark"),
     ] {
         for args in ["run FILE", "check FILE"] {
             let (code, _, err) = run("unsupported", args, bytes);
             assert!(code == 2 && err.contains(cause), "{args}: {err}");
         }
     }
+}
+
+#[test]
+fn notes_and_results_in_unsupported_encodings_are_refused() {
+    for (bytes, cause) in [(&b"caf\xe9\n"[..], "invalid in UTF-8"), (&utf16(HEADER), "without a byte-order mark")] {
+        for args in ["figure FILE", "merge FILE"] {
+            let (code, _, err) = run("refused", args, bytes);
+            assert!(code == 2 && err.contains(cause) && err.contains("save the file as UTF-8"), "{args}: {err}");
+        }
+    }
+}
+
+#[test]
+fn values_with_invalid_bytes_are_not_taken_for_equal() {
+    let latin_1: Vec<u8> = client_trace("é", "è").chars().map(|sign| sign as u8).collect();
+    let (code, _, err) = run("latin-1", "check FILE", latin_1);
+    assert!(code == 2 && err.contains("line 2") && err.contains("save the file as UTF-8"), "{err}");
 }
 
 #[test]
@@ -114,9 +138,10 @@ fn result_files_are_merged_and_resumed_without_losing_a_line() {
     let (resume, first) = (format!("{soak} --out FILE"), results.lines().next().unwrap());
     assert_eq!(run("results", &resume, format!("\u{feff}{first}")).0, 0);
     assert_eq!(fs::read_to_string(path("results")).unwrap(), format!("\u{feff}{results}"));
-    let (code, _, err) = run("results", &resume, utf16(first));
+    let wide = utf16(&format!("\u{feff}{first}"));
+    let (code, _, err) = run("results", &resume, &wide);
     assert!(code == 2 && err.contains("found UTF-16"), "{err}");
-    assert_eq!(fs::read(path("results")).unwrap(), utf16(first));
+    assert_eq!(fs::read(path("results")).unwrap(), wide);
 }
 
 #[test]

@@ -43,7 +43,6 @@ test('a file gives the same result after an editor has saved it again', async ()
     text.replaceAll('\n', '\r\n'),
     text.replaceAll('值', '\\u503c'),
     JSON.stringify(JSON.parse(text), reversed, '\t'),
-    Buffer.from(text, 'utf16le'),
     Buffer.from(`\ufeff${text}`, 'utf16le'),
     Buffer.from(`\ufeff${text}`, 'utf16le').swap16(),
   ];

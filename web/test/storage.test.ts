@@ -66,12 +66,12 @@ test('a file is a scenario, or it says what it is', async () => {
   await assert.rejects(readScenario(file('{}', FILE_BYTES_MAX + 1)), /it has 5000001 bytes; expected at most 5000000/);
 });
 
-test('a scenario file may be UTF-8 or UTF-16, with or without a byte-order mark', async () => {
-  for (const mark of ['', '\ufeff']) {
-    const text = `${mark}{\r\n"title":"é共识🦀"}\r\n`;
-    for (const bytes of [Buffer.from(text), Buffer.from(text, 'utf16le'), Buffer.from(text, 'utf16le').swap16()]) {
-      assert.deepEqual(await readScenario(new Blob([bytes])), { title: 'é共识🦀' });
-    }
+test('a scenario file may be UTF-8, or UTF-16 with a byte-order mark', async () => {
+  const title = 'é共识🦀\ufffd';
+  const text = `{\r\n"title":"${title}"}\r\n`;
+  const wide = Buffer.from(`\ufeff${text}`, 'utf16le');
+  for (const bytes of [text, `\ufeff${text}`, wide, Buffer.from(wide).swap16()]) {
+    assert.deepEqual(await readScenario(new Blob([bytes])), { title });
   }
 });
 
@@ -79,6 +79,8 @@ test('a scenario file in another encoding is refused with the cause', async () =
   const read = (bytes: string): Promise<unknown> => readScenario(new Blob([Buffer.from(bytes, 'latin1')]));
   await assert.rejects(read('{"title":"caf\xe9"}'), /save it as UTF-8/);
   await assert.rejects(read('\xff\xfe\0\0{\0\0\0'), /save it as UTF-8/);
+  await assert.rejects(read('{\0}\0'), /UTF-16 with a byte-order mark; save it as UTF-8/);
+  await assert.rejects(read('\0{\0}'), /UTF-16 with a byte-order mark; save it as UTF-8/);
   await assert.rejects(read('\x1f\x8b\x08\0'), /compressed/);
 });
 

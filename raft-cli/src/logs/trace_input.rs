@@ -181,7 +181,7 @@ impl<'a> Matcher<'a> {
     }
 
     fn push(&mut self, chunk: &[u8], last: bool, loader: &mut Loader) -> Result<(), LoadError> {
-        self.partial.extend(self.decoder.decode(chunk, last)?);
+        self.partial.extend(self.decoder.decode(chunk));
         let whole_lines = self.partial.iter().rposition(|&byte| byte == b'\n').map_or(0, |end| end + 1);
         let rest = self.partial.split_off(if last { self.partial.len() } else { whole_lines });
         for line in String::from_utf8_lossy(&std::mem::replace(&mut self.partial, rest)).lines() {

@@ -14,6 +14,7 @@ from .errors import FigureError
 from .fences import fence_line, mark_blocks, replace_blocks, unread_block, unread_line
 from .figure import render
 from .markup import inline_script
+from .text_files import read_file
 from .unread_fences import UNREAD
 
 _AFTER_RAW_HTML = 5
@@ -43,7 +44,7 @@ class Notes:
             raise self._error(f"{UNREAD} {_NESTING}", unread_line(start, self._source()), start)
 
     def _source(self) -> str:
-        return self.file.read_text("utf-8-sig") if self.file and self.file.is_file() else ""
+        return read_file(self.file) if self.file and self.file.is_file() else ""
 
     def _error(self, message: str, line: int | None, block: str) -> FigureError:
         """A block from a snippet or a macro has no line in the page's file, and is quoted."""

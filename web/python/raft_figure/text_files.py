@@ -1,15 +1,17 @@
 """Reads text as editors and shells save it."""
 
-import codecs
 import os
 from pathlib import Path
 from typing import BinaryIO
+
+import webencodings
 
 from .errors import FigureError
 
 StrPath = str | os.PathLike[str]
 
 BYTES_MAX = 4_000_000
+_ADVICE = "Save the file as UTF-8."
 
 
 def read_stream(stream: BinaryIO, name: str) -> str:
@@ -18,10 +20,13 @@ def read_stream(stream: BinaryIO, name: str) -> str:
     if len(data) > BYTES_MAX:
         raise FigureError(f"The file is too large; expected at most {BYTES_MAX:,} bytes.", name)
     try:
-        return data.decode("utf-16" if data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)) else "utf-8-sig")
+        text: str = webencodings.decode(data, webencodings.UTF8, errors="strict")[0]
     except UnicodeDecodeError as error:
         line = error.object.count(b"\n", 0, error.start) + 1
-        raise FigureError(f"Found the byte {error.object[error.start]:#04x}; expected UTF-8.", name, line) from None
+        raise FigureError(f"Found the byte {error.object[error.start]:#04x}. {_ADVICE}", name, line) from None
+    if "\0" in text:
+        raise FigureError(f"Found zero bytes, as in UTF-16 without a byte-order mark. {_ADVICE}", name)
+    return text
 
 
 def read_file(path: Path) -> str:

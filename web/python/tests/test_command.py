@@ -67,6 +67,7 @@ def test_any_other_file_stays(picture: Path, capsys: pytest.CaptureFixture[str])
         pytest.param(f"{LOGS}crash S9", "a.raft:5: ", id="mistake"),
         pytest.param(f"lang: zh-Hans\n{LOGS}", "a.raft:1: No font has", id="font"),
         pytest.param(f"{LOGS}caption: é".encode("latin-1"), "a.raft:5: Found the byte 0xe9", id="encoding"),
+        pytest.param(LOGS.encode("utf-16-le"), "a.raft: Found zero bytes, as in UTF-16 without", id="no mark"),
         pytest.param(b" " * 4_000_001, "a.raft: The file is too large", id="size"),
     ],
 )

@@ -32,7 +32,8 @@ export async function fetchFile(src: string): Promise<unknown> {
   try {
     const response = await fetch(src);
     if (!response.ok) throw new Error(`HTTP ${response.status}`);
-    return await response.json();
+    // `Response.json()` would silently replace invalid bytes.
+    return JSON.parse(new TextDecoder('utf-8', { fatal: true }).decode(await response.arrayBuffer()));
   } catch (error) {
     throw mistakeIn('src', src, 'file', (error as Error).message);
   }

@@ -4,11 +4,13 @@ use std::fs::File;
 use std::io::Read;
 use std::path::Path;
 
+use encoding_rs::UTF_8;
 use raft_sim::trace::Decoder;
 use serde::de::IgnoredAny;
 
 use super::Stored;
 use crate::shared::error::Error;
+use crate::shared::load::decode;
 use crate::shared::output::note;
 
 pub(crate) const LINE_BYTES_MAX: usize = 1_000_000;
@@ -45,7 +47,7 @@ pub(super) fn for_each<T: Stored>(path: &Path, mut take: impl FnMut(T) -> Result
     let mut pending = Vec::new();
     loop {
         let length = file.read(&mut chunk).map_err(in_file)?;
-        pending.extend(decoder.decode(&chunk[..length], length == 0).map_err(|why| Error::unreadable(path, why))?);
+        pending.extend(decoder.decode(&chunk[..length]));
         let whole_lines = pending.iter().rposition(|&byte| byte == b'\n').map_or(0, |end| end + 1);
         pending[..whole_lines].split_inclusive(|&byte| byte == b'\n').try_for_each(&mut take_line)?;
         pending.drain(..whole_lines);
@@ -73,8 +75,9 @@ fn parse<T: Stored>(line: &[u8]) -> Result<T, String> {
     if let Some((_, merge)) = LINE_STARTS.iter().find(|&&(start, merge)| merge != T::MERGE && line.starts_with(start)) {
         return Err(format!("expected a result of this command, found one that `raft-sim {merge}` reads"));
     }
-    serde_json::from_slice(line).map_err(|error| {
-        let start: String = String::from_utf8_lossy(line.trim_ascii()).chars().take(40).collect();
+    let line = decode::text(line, UTF_8).map_err(|why| format!("{}; {}", why.cause, decode::SAVE_AS_UTF_8))?;
+    serde_json::from_str(&line).map_err(|error| {
+        let start: String = line.trim_ascii().chars().take(40).collect();
         // The parser sees one line at a time, so its line number is always 1.
         let reason = error.to_string().replace(" at line 1 column ", " at column ");
         format!("expected a result in JSON, found {start:?} ({reason})")

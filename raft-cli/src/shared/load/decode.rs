@@ -1,26 +1,32 @@
-//! Converts whole input files to UTF-8.
+//! Converts whole input files to text.
 
-use std::io;
+use std::borrow::Cow;
 
-use raft_sim::trace::Decoder;
+use encoding_rs::Encoding;
 
-/// Converts a file to UTF-8 without validating it.
-pub(crate) fn utf8(bytes: &[u8]) -> io::Result<Vec<u8>> {
-    Decoder::default().decode(bytes, true).map_err(io::Error::other)
+pub(crate) const SAVE_AS_UTF_8: &str = "save the file as UTF-8";
+
+/// The reason why bytes are not text.
+pub(crate) struct NotText {
+    line: usize,
+    pub(crate) cause: String,
 }
 
-pub(crate) fn is_utf16(bytes: &[u8]) -> io::Result<bool> {
-    let mut decoder = Decoder::default();
-    decoder.decode(&bytes[..bytes.len().min(4)], true).map_err(io::Error::other)?;
-    Ok(decoder.is_utf16())
+impl NotText {
+    pub(crate) fn with_advice(&self, advice: &str) -> String {
+        format!("line {}: {}; {advice}", self.line, self.cause)
+    }
 }
 
-/// Decodes a file. The error for invalid text names its line.
-pub(super) fn text(bytes: &[u8]) -> io::Result<String> {
-    String::from_utf8(utf8(bytes)?).map_err(|error| {
-        let line = error.as_bytes()[..error.utf8_error().valid_up_to()].split(|&byte| byte == b'\n').count();
-        io::Error::other(format!(
-            "line {line}: expected text in UTF-8 or UTF-16, found another encoding; save the file as UTF-8"
-        ))
-    })
+/// Decodes a file. A byte-order mark takes precedence over `encoding`, and is removed.
+pub(crate) fn text<'a>(bytes: &'a [u8], encoding: &'static Encoding) -> Result<Cow<'a, str>, NotText> {
+    let (text, used, has_errors) = encoding.decode(bytes);
+    let (sign, cause) = if text.contains('\0') {
+        ('\0', "found zero bytes, as in UTF-16 without a byte-order mark, UTF-32 or binary data".to_owned())
+    } else if has_errors {
+        (char::REPLACEMENT_CHARACTER, format!("found bytes that are invalid in {}", used.name()))
+    } else {
+        return Ok(text);
+    };
+    Err(NotText { line: 1 + text.lines().take_while(|line| !line.contains(sign)).count(), cause })
 }

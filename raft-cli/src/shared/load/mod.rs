@@ -2,7 +2,6 @@
 
 mod block;
 pub(crate) mod decode;
-mod export;
 mod link;
 mod source;
 
@@ -10,14 +9,16 @@ use std::fs::File;
 use std::io::{self, Read};
 use std::path::Path;
 
-use encoding_rs::Encoding;
-pub(crate) use export::older_encoding;
+use encoding_rs::{Encoding, UTF_8};
+use raft_sim::trace::Contents;
 pub(crate) use source::{Loaded, MINUTE_US, Source};
 
 use crate::shared::error::Error;
 
 /// The maximum size of an input file.
 const FILE_BYTES_MAX: u64 = 5_000_000;
+/// The magic bytes of a zip archive (such as .xlsx), and of an .xls file.
+const WORKBOOKS: [&[u8]; 2] = [b"PK\x03\x04", b"\xd0\xcf\x11\xe0"];
 
 /// Opens a file, or the standard input for `-`.
 pub(crate) fn open(path: &Path) -> io::Result<Box<dyn Read>> {
@@ -26,12 +27,27 @@ pub(crate) fn open(path: &Path) -> io::Result<Box<dyn Read>> {
 
 /// The text of a file, or of the standard input for `-`.
 pub(crate) fn text(path: &Path) -> Result<String, Error> {
-    decode::text(&bytes(path)?).map_err(|error| Error::File { path: path.into(), error })
+    text_of(&bytes(path)?, path)
 }
 
-/// Like [`text`], for a file from a spreadsheet or a form, which may have a legacy encoding.
-pub(crate) fn exported_text(path: &Path, encoding: Option<&'static Encoding>) -> Result<String, Error> {
-    export::text(&bytes(path)?, encoding).map_err(|why| Error::unreadable(path, why))
+/// The text in the bytes of the file at `path`.
+pub(crate) fn text_of(bytes: &[u8], path: &Path) -> Result<String, Error> {
+    decode::text(bytes, UTF_8).map(String::from).map_err(|why| match Contents::of(bytes) {
+        Contents::Packed => Error::unreadable(path, "expected text, found a compressed file; unpack it first"),
+        _ => Error::unreadable(path, why.with_advice(decode::SAVE_AS_UTF_8)),
+    })
+}
+
+/// Like [`text`], for a file from a spreadsheet or a form, whose encoding `--encoding` names.
+pub(crate) fn exported_text(path: &Path, encoding: &'static Encoding) -> Result<String, Error> {
+    let bytes = bytes(path)?;
+    if WORKBOOKS.iter().any(|start| bytes.starts_with(start)) {
+        let why = "found a workbook or a zip archive; expected text. Save it as CSV, or unpack it";
+        return Err(Error::unreadable(path, why));
+    }
+    let advice = "name the file's encoding with --encoding, such as windows-1252, windows-1251, gbk or utf-16le, \
+                  or save it as UTF-8";
+    decode::text(&bytes, encoding).map(String::from).map_err(|why| Error::unreadable(path, why.with_advice(advice)))
 }
 
 /// The bytes of a file, or of the standard input for `-`.

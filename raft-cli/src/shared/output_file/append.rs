@@ -4,15 +4,16 @@ use std::fs::File;
 use std::io::{self, Read, Seek, SeekFrom, Write};
 use std::path::Path;
 
+use encoding_rs::{Encoding, UTF_8};
+
 use crate::search::results::{LINE_BYTES_MAX, is_cut_off};
-use crate::shared::load::decode;
 
 /// Opens a file for appending. A truncated last line is removed, and a complete one gets its missing line break.
 pub(super) fn open(path: &Path) -> io::Result<File> {
     let mut file = File::options().create(true).read(true).append(true).open(path)?;
     let mut head = Vec::new();
     (&file).take(4).read_to_end(&mut head)?;
-    if decode::is_utf16(&head)? {
+    if Encoding::for_bom(&head).is_some_and(|(encoding, _)| encoding != UTF_8) {
         return Err(io::Error::other("expected UTF-8 to append to, found UTF-16; save the file as UTF-8"));
     }
     let tail_start = file.metadata()?.len().saturating_sub(LINE_BYTES_MAX as u64);

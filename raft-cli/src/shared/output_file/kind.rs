@@ -4,10 +4,10 @@ use std::fs::File;
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
+use encoding_rs::UTF_8;
 use serde_json::Value;
 
 use crate::own_raft::test;
-use crate::shared::load::decode;
 use crate::teach::figure::mark;
 
 /// The number of bytes read to recognise a scenario or a picture. A trace is recognised by its first line.
@@ -81,7 +81,7 @@ impl Kind {
 fn read_start(path: &Path, limit: u64) -> io::Result<String> {
     let mut bytes = Vec::new();
     File::open(path)?.take(limit).read_to_end(&mut bytes)?;
-    Ok(String::from_utf8_lossy(&decode::utf8(&bytes).unwrap_or(bytes)).into_owned())
+    Ok(UTF_8.decode(&bytes).0.into_owned())
 }
 
 fn trace_header(text: &str) -> Option<Value> {

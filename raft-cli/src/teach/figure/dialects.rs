@@ -48,16 +48,15 @@ fn without_item_marker(line: &str) -> &str {
     if is_number || ["-", "*", "+"].contains(&marker) { content.trim_start_matches(' ') } else { line }
 }
 
-/// Replaces the byte order mark and the front matter by empty lines, and each lone carriage return by a line feed.
+/// Replaces the front matter by empty lines, and each lone carriage return by a line feed.
 fn body(text: &str) -> String {
-    let lines: Vec<_> =
-        text.trim_start_matches('\u{feff}').split("\r\n").map(|line| line.replace('\r', "\n")).collect();
-    let unmarked = lines.join("\r\n");
+    let lines: Vec<_> = text.split("\r\n").map(|line| line.replace('\r', "\n")).collect();
+    let whole = lines.join("\r\n");
     // Front matter counts only at the start of the file. Further down, `---` separates slides.
     let options = Options::ENABLE_YAML_STYLE_METADATA_BLOCKS | Options::ENABLE_PLUSES_DELIMITED_METADATA_BLOCKS;
-    let body = match Parser::new_ext(&unmarked, options).into_offset_iter().next() {
-        Some((Event::Start(Tag::MetadataBlock(_)), range)) if range.start == 0 => &unmarked[range.end..],
-        _ => &unmarked,
+    let body = match Parser::new_ext(&whole, options).into_offset_iter().next() {
+        Some((Event::Start(Tag::MetadataBlock(_)), range)) if range.start == 0 => &whole[range.end..],
+        _ => &whole,
     };
     "\n".repeat(text.len() - body.len()) + body
 }

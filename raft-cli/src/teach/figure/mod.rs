@@ -124,14 +124,17 @@ pub(crate) fn figure(args: &Args, out: &mut impl Write) -> Result<(), Error> {
             let why = "embedded pictures would change how the notes are read; save the pictures without --embed";
             return Err(Error::unreadable(&args.file, why));
         }
+        let Some(bytes) = notes.with_text(text) else {
+            return Err(Error::unreadable(&args.file, "--embed cannot write UTF-16; save the file as UTF-8"));
+        };
         let file = OutputFile::open(&args.file, Kind::Notes, &[])?;
-        if Notes::read(&args.file)?.text != notes.text {
+        if Notes::read(&args.file)? != notes {
             return Err(Error::unreadable(
                 &args.file,
                 "the notes were edited while their figures were drawn; run again",
             ));
         }
-        file.save(notes.encode(text))?;
+        file.save(bytes)?;
     }
     save_pictures(args, &figures, &drawings, files, out)?;
     if args.embed {

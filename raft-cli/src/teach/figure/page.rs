@@ -66,7 +66,7 @@ impl Page {
     /// Whether an offset is at the start of a line of HTML, apart from indentation.
     pub(super) fn starts_line(&self, at: usize) -> bool {
         let piece = self.piece_at(at);
-        let before = self.html[piece.html.start..at].trim_end_matches([' ', '\t', '\u{feff}']);
+        let before = self.html[piece.html.start..at].trim_end_matches([' ', '\t']);
         piece.origin == Origin::Lines && (before.is_empty() || before.ends_with(['\n', '\r']))
     }
 

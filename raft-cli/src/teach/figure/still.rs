@@ -47,7 +47,7 @@ fn line_break(text: &str, start_tag: &Range<usize>) -> Option<String> {
     let after = text[start_tag.end..].trim_start_matches([' ', '\t']);
     let mut result = ["\r\n", "\n", "\r"].into_iter().find(|end| after.starts_with(end))?.to_owned();
     // Indent the new line so that it stays inside the tag's block quotes and list items, without starting a new item.
-    for sign in text[..start_tag.start].rsplit(['\n', '\r', '\u{feff}']).next()?.chars() {
+    for sign in text[..start_tag.start].rsplit(['\n', '\r']).next()?.chars() {
         match sign {
             '>' | ' ' | '\t' => result.push(sign),
             // Add two spaces, because the first space after `>` does not count as indentation.
@@ -84,7 +84,7 @@ mod tests {
     fn a_picture_is_added_once_and_nothing_else_changes() {
         let child = "<svg data-raft-sim=\"\" slot=\"still\"><svg></svg>&#19968;&#42;</svg>";
         for (text, syntax, before_child) in [
-            ("\u{feff}<p>é<raft-figure a=1>%Caption <svg></svg></raft-figure>\r\n", Syntax::Html, ""),
+            ("<p>é<raft-figure a=1>%Caption <svg></svg></raft-figure>\r\n", Syntax::Html, ""),
             ("a\r\n\t<raft-figure>%\r\n\tCaption\r\n</raft-figure>", Syntax::Html, "\r\n\t"),
             ("> <raft-figure>%\n> Caption\n> </raft-figure>", Syntax::Markdown, "\n> "),
         ] {

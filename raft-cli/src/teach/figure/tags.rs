@@ -254,7 +254,7 @@ mod tests {
         let boxes =
             "!!! note\n\n    @\n\n        @\n\n    ???+ tip \"é\"\n        @\n\n=== \"Tab\"\n\n    ```raft\n    ```";
         assert_eq!(lines(boxes, Syntax::Markdown), [3, 8, 12]);
-        assert_eq!(lines("\u{feff}---\ntitle: \"@\"\n---\n\n---\n@\n---\n", Syntax::Markdown), [6]);
+        assert_eq!(lines("---\ntitle: \"@\"\n---\n\n---\n@\n---\n", Syntax::Markdown), [6]);
         assert_eq!(lines("Term\n:   a\n\n    @\n\n[^1]: a\n\n    @", Syntax::Markdown), [4, 8]);
         assert_eq!(
             lines("```{raft}\n```\n```{#a .raft}\n```\n```rafts\n```\n```{raw} html\n@", Syntax::Markdown),

@@ -34,9 +34,9 @@ pub(crate) struct Grade {
     /// Print CSV for a spreadsheet.
     #[arg(long, conflicts_with = "json")]
     csv: bool,
-    /// The file's encoding, such as shift_jis. Default: UTF-8, UTF-16, GBK or Windows-1252, whichever fits.
-    #[arg(long, value_parser = encoding_named)]
-    encoding: Option<&'static Encoding>,
+    /// The encoding of a file without a byte-order mark, such as windows-1252, gbk or shift_jis.
+    #[arg(long, default_value = "utf-8", value_parser = encoding_named)]
+    encoding: &'static Encoding,
 }
 
 fn encoding_named(label: &str) -> Result<&'static Encoding, &'static str> {

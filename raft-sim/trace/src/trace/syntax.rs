@@ -16,16 +16,24 @@ pub(super) fn resembles_header(text: &[u8]) -> bool {
     text.windows(FIELD.len()).any(|window| window == FIELD)
 }
 
+/// The line as text, or what it contains instead, for an error message.
+pub(super) fn as_text(line: &[u8]) -> Result<&str, &'static str> {
+    if line.contains(&0) {
+        return Err(
+            "zero bytes, as in UTF-16 without a byte-order mark, UTF-32 or binary data (save the file as UTF-8)",
+        );
+    }
+    str::from_utf8(line).map_err(|_| "bytes that are not valid Unicode (save the file as UTF-8)")
+}
+
 /// Describes the content of a line that is not a JSON object, for an error message.
 pub(super) fn describe(text: &[u8], error: &Error) -> String {
     if is_cut_off(text, error) {
         return format!("a line that is cut off after column {}", text.len());
     }
-    if text.contains(&0) {
-        return "zero bytes (binary data, or UTF-16 where UTF-8 is expected)".to_owned();
-    }
-    let Ok(text) = std::str::from_utf8(text.trim_ascii()) else {
-        return "bytes that are not valid Unicode (save the file as UTF-8)".to_owned();
+    let text = match as_text(text.trim_ascii()) {
+        Ok(text) => text,
+        Err(found) => return found.to_owned(),
     };
     if !text.starts_with('{') {
         return format!("the text {}", quoted(text));

@@ -5,10 +5,10 @@ import { dirname, resolve } from 'node:path';
 import type { BlockMistake, PluginOptions, Rendered } from '../../raft-figure.render';
 import { render } from './render';
 
-/** The text of a regular file, if it can be read. A pipe or a device might never end. */
+/** The text of a regular file, if it can be read as UTF-8. A pipe or a device might never end. */
 export function textOf(path: string): string | undefined {
   try {
-    return statSync(path).isFile() ? readFileSync(path, 'utf8').replace(/^\ufeff/, '') : undefined;
+    return statSync(path).isFile() ? new TextDecoder('utf-8', { fatal: true }).decode(readFileSync(path)) : undefined;
   } catch {
     return undefined;
   }
@@ -20,6 +20,6 @@ export function renderInFile(text: string, notes: string | undefined, options: P
   if (!('mistake' in result) || !result.src) return result;
   const path = resolve(dirname(notes ?? '.'), result.src);
   const source = textOf(path);
-  if (source === undefined) return { mistake: `${result.mistake} Cannot read ${path}.`, line: result.line };
+  if (source === undefined) return { mistake: `${result.mistake} Cannot read ${path} as UTF-8.`, line: result.line };
   return render(text, { ...options, source });
 }

@@ -10,7 +10,7 @@ import { hostedInstance } from '../../programs/hosted/instance';
 import { refuse } from '../../engine/refusal';
 import { WRONG } from '../../i18n/en/argument-errors';
 import { FILES } from '../../i18n/en/links';
-import { baseName, FILE_BYTES_MAX, readScenario } from '../../storage/file';
+import { baseName, decode, FILE_BYTES_MAX, readScenario } from '../../storage/file';
 import { askBeforeLeaving } from '../../ui/leave-guard';
 import recordingStyle from '../../styles/recording.css';
 import { adopt } from '../../ui/adopt-styles';
@@ -58,10 +58,19 @@ interface EditedCode {
 
 const pathOf = (file: File): string => file.webkitRelativePath || file.name;
 
+async function readSource(file: File): Promise<readonly [path: string, text: string]> {
+  const bytes = new Uint8Array(await file.arrayBuffer());
+  try {
+    return [pathOf(file), decode(bytes)];
+  } catch (error) {
+    throw refuse(TypeError, `${pathOf(file)}: ${messageOf(error)}`);
+  }
+}
+
 async function readSources(files: readonly File[]): Promise<Sources> {
   const size = files.reduce((sum, file) => sum + file.size, 0);
   if (size > FILE_BYTES_MAX) throw refuse(RangeError, FILES.tooLarge(size, FILE_BYTES_MAX));
-  return Object.fromEntries(await Promise.all(files.map(async (file) => [pathOf(file), await file.text()] as const)));
+  return Object.fromEntries(await Promise.all(files.map(readSource)));
 }
 
 export class Workbench {

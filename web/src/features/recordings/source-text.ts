@@ -1,7 +1,7 @@
 /** The text of opened files. It is kept in memory, because the next test run may overwrite a file while it is shown. */
 
 import type { Source, SourceLines } from '../../engine/recording/types';
-import { encodingOf } from '../../storage/file';
+import { decoderOf } from '../../storage/file';
 
 /** Longer lines are shortened for display. */
 const SHOWN_CHARACTERS_MAX = 2_000;
@@ -28,7 +28,7 @@ export class SourceText implements SourceLines {
 
   /** Adds the next bytes of the current file. Returns the lines that they complete. */
   push(bytes: Uint8Array, last: boolean): Block | undefined {
-    this.decoder ??= new TextDecoder(encodingOf(bytes));
+    this.decoder ??= decoderOf(bytes);
     const added = this.decoder.decode(bytes, { stream: !last });
     const end = last && !added.endsWith('\n') ? added.length : added.lastIndexOf('\n');
     if (end < 0) {

@@ -17,7 +17,7 @@ export const LINKS = spoken('links', {
 export const FILES = spoken('files', {
   tooLarge: (found: number, most: number) => `it has ${found} bytes; expected at most ${most}`,
   noJson: (why: string) => `it is not JSON: ${why}`,
-  encoding: 'its encoding is neither UTF-8 nor UTF-16; save it as UTF-8',
+  encoding: 'its encoding is neither UTF-8 nor UTF-16 with a byte-order mark; save it as UTF-8',
   compressed: 'it is compressed; unpack it first',
   noObject: 'it is not an object; expected a scenario, { "servers": 5, … }',
 });

@@ -16,7 +16,7 @@ export const links: Catalogue['links'] = {
 export const files: Catalogue['files'] = {
   tooLarge: (found, most) => `它有 ${found} 字节；至多应为 ${most}`,
   noJson: (why) => `它不是 JSON：${why}`,
-  encoding: '它的编码既不是 UTF-8 也不是 UTF-16；请另存为 UTF-8',
+  encoding: '它的编码既不是 UTF-8，也不是带字节顺序标记（BOM）的 UTF-16；请另存为 UTF-8',
   compressed: '它是压缩文件；请先解压',
   noObject: '它不是对象；应为一个场景，{ "servers": 5, … }',
 };

@@ -171,13 +171,13 @@ impl Loader {
     /// Reads the next bytes of the current file. A chunk may end anywhere.
     ///
     /// # Errors
-    /// For an unsupported encoding. Other errors wait for [`TraceCheck::finish`], because they must not
-    /// hide an earlier violation.
+    /// If a run of the file ends here and cannot be checked. Other errors wait for [`TraceCheck::finish`], because they
+    /// must not hide an earlier violation.
     pub fn push(&mut self, chunk: &[u8]) -> Result<(), LoadError> {
         if self.lines_used.is_empty() {
             self.start_file()?;
         }
-        chunk.chunks(1 << 16).try_for_each(|chunk| self.split(chunk, false))
+        chunk.chunks(1 << 16).try_for_each(|chunk| self.split(chunk))
     }
 
     /// Reads a line of any text that the caller has split with a regular expression. `time` may be empty.
@@ -294,14 +294,13 @@ impl Loader {
     }
 
     fn end_file(&mut self) -> Result<(), LoadError> {
-        self.split(&[], true)?;
         self.decoder = Decoder::default();
         if self.partial.is_empty() || self.stopped { Ok(()) } else { self.end_line(false) }
     }
 
-    fn split(&mut self, chunk: &[u8], last: bool) -> Result<(), LoadError> {
+    fn split(&mut self, chunk: &[u8]) -> Result<(), LoadError> {
         let limits = self.options.limits;
-        let text = self.decoder.decode(chunk, last).map_err(|error| error.at(Source { line: 1, ..self.source }))?;
+        let text = self.decoder.decode(chunk);
         for part in text.split_inclusive(|&byte| byte == b'\n') {
             if self.stopped {
                 break;
@@ -416,9 +415,9 @@ impl Loader {
     /// a log format, the earlier lines are converted again.
     fn detect(&mut self, line: &[u8]) {
         if self.unknown.is_none() {
-            let found = match std::str::from_utf8(line) {
+            let found = match syntax::as_text(line) {
                 Ok(text) => format!("none; the text starts with {}. {KNOWN_SYSTEMS}", quoted(text)),
-                Err(_) => "bytes that are not valid Unicode (save the file as UTF-8)".to_owned(),
+                Err(found) => found.to_owned(),
             };
             let expected = format!("a line in {} format", self.options.format.map_or("a known", Format::name));
             self.unknown = Some(LoadError::new(LoadErrorKind::UnknownFormat, &expected, &found).at(self.source));

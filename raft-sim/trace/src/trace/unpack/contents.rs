@@ -13,7 +13,7 @@ pub enum Contents {
     Packed,
     /// A JSON array, CSV with a header, or a log with leading zero bytes.
     Export,
-    /// A binary file, or an unsupported archive.
+    /// A binary file, or an unsupported archive or encoding.
     Other,
 }
 
@@ -43,7 +43,7 @@ pub(super) enum Kind {
     /// Leading zero bytes, which text may follow.
     Padded,
     Binary,
-    /// An archive format that is not read, with the message for the user.
+    /// An archive format or an encoding that is not read, with the message for the user.
     Unsupported(&'static str),
 }
 
@@ -64,6 +64,9 @@ pub(super) fn kind_of(head: &[u8]) -> Kind {
         _ if head.get(TAR_MAGIC_AT..).is_some_and(|rest| rest.starts_with(b"ustar")) && head.contains(&0) => {
             Kind::Unsupported("the file is a tar archive; unpack it with `tar -xf`, and pass the folder")
         }
+        [1..=255, 0, 1..=255, 0, 1..=255, 0, 1..=255, 0, ..] | [0, 1..=255, 0, 1..=255, 0, 1..=255, 0, 1..=255, ..] => {
+            Kind::Unsupported("the file looks like UTF-16 without a byte-order mark; save it as UTF-8")
+        }
         [0, 0, 0, 0, ..] => Kind::Padded,
         _ if is_text(head) => Kind::Text,
         _ => Kind::Binary,
@@ -72,10 +75,9 @@ pub(super) fn kind_of(head: &[u8]) -> Kind {
 
 /// Whether at most 1% of `head` is control characters. A run of zero bytes, as a crash can leave, counts as one.
 fn is_text(head: &[u8]) -> bool {
-    let mut decoder = Decoder::default();
-    let Ok(text) = decoder.decode(head, true) else { return false };
-    let is_control = |byte: &&u8| matches!(byte, 1..=6 | 14..=26 | 0xff);
+    let text = Decoder::default().decode(head);
+    let is_control = |byte: &&u8| matches!(byte, 1..=6 | 14..=26);
     let zero_runs = text.windows(2).filter(|pair| pair[0] != 0 && pair[1] == 0).count();
-    let has_lines = text.contains(&b'\n') || !(text.contains(&0) || decoder.is_utf16());
+    let has_lines = text.contains(&b'\n') || !text.contains(&0);
     has_lines && text.iter().filter(is_control).count() + zero_runs <= text.len() / 100
 }

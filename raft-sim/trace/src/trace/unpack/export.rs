@@ -18,7 +18,7 @@ pub(super) struct Export {
 impl Export {
     /// Returns `None` if the file is not an export.
     pub(super) fn detect(head: &[u8]) -> Result<Option<Self>, String> {
-        let Ok(text) = Decoder::default().decode(head, true) else { return Ok(None) };
+        let text = Decoder::default().decode(head);
         let records = match JsonArray::detect(&text) {
             Some(array) => Some(Records::Array(array)),
             None => Csv::detect(&text)?.map(|table| Records::Table(Box::new(table))),
@@ -28,7 +28,7 @@ impl Export {
 
     /// Converts the next chunk, and appends the result to `lines`. A chunk may end anywhere.
     pub(super) fn push(&mut self, chunk: &[u8], last: bool, lines: &mut Vec<u8>) -> Result<(), String> {
-        let text = self.decoder.decode(chunk, last).map_err(|error| error.message)?;
+        let text = self.decoder.decode(chunk);
         match &mut self.records {
             Records::Array(array) => array.push(&text, last, lines),
             Records::Table(table) => table.push(&text, last, lines),

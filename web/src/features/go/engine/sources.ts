@@ -143,7 +143,7 @@ export function selectRaft(sources: Sources): Selection {
   const folders = new Map<string, Record<string, string>>();
   const leftOut: [path: string, text: string][] = [];
   for (const path of Object.keys(sources).sort()) {
-    const text = (sources[path] as string).replace(/^\uFEFF/, '').replaceAll('\r\n', '\n');
+    const text = (sources[path] as string).replaceAll('\r\n', '\n');
     if (isLeftOut(nameOf(path), text)) leftOut.push([path, text]);
     else folders.set(folderOf(path), { ...folders.get(folderOf(path)), [nameOf(path)]: text });
   }

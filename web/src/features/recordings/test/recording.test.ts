@@ -20,8 +20,9 @@ function read(bytes: Uint8Array, chunk: number): SourceText {
 test('lines keep their numbers in every encoding, line ending and chunk size', () => {
   const lines = ['first', '', 'Vote 领导者 (a.*)', 'last vote'];
   for (const ending of ['\n', '\r\n']) {
-    for (const whole of [lines.join(ending), `\ufeff${lines.join(ending)}${ending}`]) {
-      for (const bytes of [Buffer.from(whole), Buffer.from(whole, 'utf16le'), Buffer.from(whole, 'utf16le').swap16()]) {
+    for (const whole of [lines.join(ending), lines.join(ending) + ending]) {
+      const wide = Buffer.from(`\ufeff${whole}`, 'utf16le');
+      for (const bytes of [Buffer.from(whole), Buffer.from(`\ufeff${whole}`), wide, Buffer.from(wide).swap16()]) {
         for (const chunk of [2, 3, 7, 1_000]) {
           const text = read(bytes, chunk);
           assert.deepEqual(

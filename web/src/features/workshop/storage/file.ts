@@ -28,7 +28,6 @@ export async function readCodeFile(file: Pick<File, 'name' | 'size' | 'arrayBuff
   if (!language) throw refuse(TypeError, SAVING.file.ending);
   if (file.size > BYTES_MAX) throw refuse(RangeError, FILES.tooLarge(file.size, BYTES_MAX));
   const source = decode(new Uint8Array(await file.arrayBuffer())).replace(/\r\n?/g, '\n');
-  if (source.includes('\0')) throw refuse(TypeError, FILES.encoding);
   if (source.trim() === '') throw refuse(TypeError, SAVING.file.empty);
   if (source.length > SOURCE_LENGTH_MAX) throw refuse(RangeError, SAVING.codeTooLong(source.length, SOURCE_LENGTH_MAX));
   return { language, source };

@@ -129,7 +129,7 @@ const file = (name: string, bytes: Uint8Array | string): File => new File([Buffe
 test('a file is read as editors save it', async () => {
   const text = '\uFEFF// 任期\r\nclass Raft {}\r\n';
   const utf16 = Buffer.from(text, 'utf16le');
-  for (const bytes of [Buffer.from(text), utf16, Buffer.from(utf16).swap16(), utf16.subarray(2)]) {
+  for (const bytes of [Buffer.from(text), utf16, Buffer.from(utf16).swap16()]) {
     assert.deepEqual(await readCodeFile(file('Raft (1).JS', bytes)), js('// 任期\nclass Raft {}\n'));
   }
   assert.equal((await readCodeFile(file('raft.py.txt', 'pass'))).language, 'python');
@@ -140,6 +140,7 @@ test('other files are refused with the reason', async () => {
     [file('raft.go', 'package raft'), /expected \.js or \.py/],
     [file('raft.js', ' \n'), /empty/],
     [file('raft.js', Uint8Array.of(47, 47, 0xe9, 10)), /neither UTF-8 nor UTF-16/],
+    [file('raft.js', Buffer.from('class Raft {}', 'utf16le')), /byte-order mark/],
     [file('raft.js', 'x'.repeat(SOURCE_LENGTH_MAX + 1)), /100001 characters; expected at most 100000/],
     [file('raft.js', 'x'.repeat(500_000)), /500000 bytes/],
   ];
