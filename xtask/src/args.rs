@@ -2,6 +2,7 @@
 
 use crate::checks::{self, CRATES, FEATURES, Phase, Scope, Selection, Shard, Tier};
 use crate::error::Error;
+use lexopt::{Arg::Long, Parser, ValueExt};
 use std::path::PathBuf;
 
 #[derive(Debug, PartialEq, Eq)]
@@ -26,142 +27,134 @@ const COMMANDS: &str = "Commands:
   serve   Serve a directory that is already built
   setup   Install the tools that `play` needs";
 
+type Parsed<T = Request> = Result<T, lexopt::Error>;
+
 pub(crate) fn parse(words: &[String]) -> Result<Request, Error> {
-    let Some((command, rest)) = words.split_first() else {
+    let Some((command, options)) = words.split_first() else {
         return Err(Error::usage("`cargo xtask` needs a command.", COMMANDS));
     };
-    let mut options = Options { command, words: rest.iter() };
-    match command.as_str() {
-        "help" | "--help" | "-h" => Ok(Request::Help(general_help())),
-        "play" => play(&mut options),
-        "test" => test(&mut options),
-        "build" => build(&mut options),
-        "dist" => dist(&mut options),
-        "wheel" => wheel(&mut options),
-        "serve" => serve(&mut options),
-        "setup" => setup(&mut options),
-        _ => Err(Error::usage(format!("There is no command `{command}`."), COMMANDS)),
+    let (parse_options, help): (fn(Parser) -> Parsed, &str) = match command.as_str() {
+        "help" | "--help" | "-h" => return Ok(Request::Help(general_help())),
+        "play" => (play, PLAY_HELP),
+        "test" => (test, &test_help()),
+        "build" => (build, BUILD_HELP),
+        "dist" => (dist, DIST_HELP),
+        "wheel" => (wheel, WHEEL_HELP),
+        "serve" => (serve, SERVE_HELP),
+        "setup" => (setup, SETUP_HELP),
+        _ => return Err(Error::usage(format!("There is no command `{command}`."), COMMANDS)),
+    };
+    if options.iter().any(|option| option == "--help" || option == "-h") {
+        return Ok(Request::Help(help.to_owned()));
     }
+    parse_options(Parser::from_args(options)).map_err(|wrong| {
+        let usage = help.lines().find(|line| line.starts_with("Usage: ")).unwrap_or_default();
+        Error::usage(wrong.to_string(), format!("{usage}\n`cargo xtask {command} --help` lists the options."))
+    })
 }
 
-fn play(options: &mut Options<'_>) -> Result<Request, Error> {
+fn play(mut parser: Parser) -> Parsed {
     let (mut port, mut open) = (None, true);
-    while let Some(option) = options.next()? {
-        match option.name {
-            "--port" => port = Some(options.port(&option)?),
-            "--no-open" => open = options.flag(&option, false)?,
-            _ => return options.help_or_unknown(&option, PLAY_HELP),
+    while let Some(option) = parser.next()? {
+        match option {
+            Long("port") => port = Some(parser.value()?.parse()?),
+            Long("no-open") => open = false,
+            _ => return Err(option.unexpected()),
         }
     }
     Ok(Request::Play { port, open })
 }
 
-fn serve(options: &mut Options<'_>) -> Result<Request, Error> {
+fn serve(mut parser: Parser) -> Parsed {
     let (mut port, mut dir) = (None, None);
-    while let Some(option) = options.next()? {
-        match option.name {
-            "--port" => port = Some(options.port(&option)?),
-            "--dir" => dir = Some(PathBuf::from(options.value(&option, "a directory")?)),
-            _ => return options.help_or_unknown(&option, SERVE_HELP),
+    while let Some(option) = parser.next()? {
+        match option {
+            Long("port") => port = Some(parser.value()?.parse()?),
+            Long("dir") => dir = Some(text(&mut parser)?.into()),
+            _ => return Err(option.unexpected()),
         }
     }
     Ok(Request::Serve { port, dir })
 }
 
-fn dist(options: &mut Options<'_>) -> Result<Request, Error> {
+fn dist(mut parser: Parser) -> Parsed {
     let mut since = None;
-    while let Some(option) = options.next()? {
-        match option.name {
-            "--since" => since = Some(options.value(&option, "a git revision")?.to_owned()),
-            _ => return options.help_or_unknown(&option, DIST_HELP),
+    while let Some(option) = parser.next()? {
+        match option {
+            Long("since") => since = Some(text(&mut parser)?),
+            _ => return Err(option.unexpected()),
         }
     }
     Ok(Request::Dist { since })
 }
 
-fn wheel(options: &mut Options<'_>) -> Result<Request, Error> {
+fn wheel(mut parser: Parser) -> Parsed {
     let mut scripts = None;
-    while let Some(option) = options.next()? {
-        match option.name {
-            "--scripts" => scripts = Some(PathBuf::from(options.value(&option, "a directory")?)),
-            _ => return options.help_or_unknown(&option, WHEEL_HELP),
+    while let Some(option) = parser.next()? {
+        match option {
+            Long("scripts") => scripts = Some(text(&mut parser)?.into()),
+            _ => return Err(option.unexpected()),
         }
     }
     Ok(Request::Wheel { scripts })
 }
 
-fn build(options: &mut Options<'_>) -> Result<Request, Error> {
+fn build(mut parser: Parser) -> Parsed {
     let (mut go, mut record_sizes, mut reason, mut fast) = (true, false, None, false);
-    while let Some(option) = options.next()? {
-        match option.name {
-            "--record-sizes" => record_sizes = options.flag(&option, true)?,
-            "--reason" => reason = Some(options.value(&option, "the reason for the growth")?.to_owned()),
-            "--fast" => fast = options.flag(&option, true)?,
-            "--no-go" => go = options.flag(&option, false)?,
-            _ => return options.help_or_unknown(&option, BUILD_HELP),
+    while let Some(option) = parser.next()? {
+        match option {
+            Long("record-sizes") => record_sizes = true,
+            Long("reason") => reason = Some(text(&mut parser)?),
+            Long("fast") => fast = true,
+            Long("no-go") => go = false,
+            _ => return Err(option.unexpected()),
         }
     }
     if fast && record_sizes {
-        return Err(Error::usage(
-            "--fast and --record-sizes were both given.",
-            "Only a full build's sizes are recorded.",
-        ));
+        return Err("--fast and --record-sizes were both given. Only a full build's sizes are recorded.".into());
     }
     if reason.is_some() && !record_sizes {
-        return Err(Error::usage("--reason was given alone.", "Add --record-sizes, which stores the reason."));
-    }
-    if reason.as_ref().is_some_and(|text| text.trim().is_empty()) {
-        return Err(Error::usage("--reason is empty.", "Say why the downloads have grown."));
+        return Err("--reason was given alone. Add --record-sizes, which stores the reason.".into());
     }
     Ok(if fast { Request::FastBuild { go } } else { Request::Build { go, record_sizes, reason } })
 }
 
-fn setup(options: &mut Options<'_>) -> Result<Request, Error> {
+fn setup(mut parser: Parser) -> Parsed {
     let mut test = false;
-    while let Some(option) = options.next()? {
-        match option.name {
-            "--test" => test = options.flag(&option, true)?,
-            _ => return options.help_or_unknown(&option, SETUP_HELP),
+    while let Some(option) = parser.next()? {
+        match option {
+            Long("test") => test = true,
+            _ => return Err(option.unexpected()),
         }
     }
     Ok(Request::Setup { test })
 }
 
-fn test(options: &mut Options<'_>) -> Result<Request, Error> {
+fn test(mut parser: Parser) -> Parsed {
     let (mut only, mut skip, mut scopes, mut tiers) = (Vec::new(), Vec::new(), Vec::new(), Vec::new());
     let mut all = false;
-    while let Some(option) = options.next()? {
-        match option.name {
-            "--all" => all = options.flag(&option, true)?,
-            "--shard" => scopes.push(Scope::Shard(options.shard(&option)?)),
-            "--static" => tiers.push(options.flag(&option, Tier::Static)?),
-            "--slow" => tiers.push(options.flag(&option, Tier::Slow)?),
-            "--crate" => scopes.push(Scope::Crate(options.crate_name(&option)?)),
-            "--feature" => scopes.push(Scope::Feature(options.value(&option, "the name of a feature")?.to_owned())),
-            "--only" => only.extend(options.checks(&option)?),
-            "--skip" => skip.extend(options.checks(&option)?),
-            "--changed" => drop(options.flag(&option, true)?),
-            _ => return options.help_or_unknown(&option, &test_help()),
+    while let Some(option) = parser.next()? {
+        match option {
+            Long("all") => all = true,
+            Long("shard") => scopes.push(Scope::Shard(parser.value()?.parse_with(shard)?)),
+            Long("static") => tiers.push(Tier::Static),
+            Long("slow") => tiers.push(Tier::Slow),
+            Long("crate") => scopes.push(Scope::Crate(parser.value()?.parse_with(crate_name)?)),
+            Long("feature") => scopes.push(Scope::Feature(text(&mut parser)?)),
+            Long("only") => only.extend(parser.value()?.parse_with(check_names)?),
+            Long("skip") => skip.extend(parser.value()?.parse_with(check_names)?),
+            _ => return Err(option.unexpected()),
         }
     }
     if scopes.len() > 1 {
-        return Err(Error::usage(
-            "--shard, --crate and --feature were given more than once.",
-            "Expected one of them, once.",
-        ));
+        return Err("--shard, --crate and --feature were given more than once. Expected one of them, once.".into());
     }
     if tiers.contains(&Tier::Static) && (tiers.contains(&Tier::Slow) || !scopes.is_empty()) {
-        return Err(Error::usage(
-            "--static was given with --slow, --shard, --crate or --feature.",
-            "Run them one at a time.",
-        ));
+        return Err("--static was given with --slow, --shard, --crate or --feature. Run them one at a time.".into());
     }
     let scope = scopes.pop().unwrap_or(Scope::All);
     if all && !(tiers.is_empty() && only.is_empty() && scope.is_project()) {
-        return Err(Error::usage(
-            "--all was given with an option that selects a part.",
-            "It takes only --shard and --skip.",
-        ));
+        return Err("--all was given with an option that selects a part. It takes only --shard and --skip.".into());
     }
 
     let phase = |tier, scope| Phase::new(Selection { tier, scope }, &only, &skip);
@@ -172,111 +165,30 @@ fn test(options: &mut Options<'_>) -> Result<Request, Error> {
     };
     phases.retain(|phase| !phase.chosen.is_empty());
     if phases.is_empty() {
-        return Err(Error::usage("--only and --skip leave no check to run.", known_checks()));
+        return Err(format!("--only and --skip leave no check to run. {}", known_checks()).into());
     }
     Ok(Request::Test(phases))
 }
 
-/// One option as typed: `--port 80` and `--port=80` are the same.
-struct Given<'a> {
-    name: &'a str,
-    attached: Option<&'a str>,
+/// The option's value. An empty one is refused, because it usually comes from an unset variable of a shell.
+fn text(parser: &mut Parser) -> Parsed<String> {
+    parser.value()?.parse_with(|text| if text.trim().is_empty() { Err("Expected a value.") } else { Ok(text.into()) })
 }
 
-impl Given<'_> {
-    fn invalid(&self, value: &str, expected: &str) -> Error {
-        Error::usage(format!("`{}` got `{value}`.", self.name), format!("Expected {expected}."))
-    }
+fn shard(text: &str) -> Result<Shard, &'static str> {
+    Shard::parse(text).ok_or("Expected 1/3, 2/3 or 3/3.")
 }
 
-struct Options<'a> {
-    command: &'a str,
-    words: std::slice::Iter<'a, String>,
+fn crate_name(wanted: &str) -> Result<&'static str, String> {
+    CRATES.into_iter().find(|name| *name == wanted).ok_or_else(|| format!("The crates are: {}.", CRATES.join(", ")))
 }
 
-impl<'a> Options<'a> {
-    fn next(&mut self) -> Result<Option<Given<'a>>, Error> {
-        let Some(word) = self.words.next() else { return Ok(None) };
-        if !word.starts_with('-') {
-            return Err(Error::usage(
-                format!("`cargo xtask {}` does not understand `{word}`: its options begin with `--`.", self.command),
-                self.where_to_look(),
-            ));
-        }
-        let (name, attached) = match word.split_once('=') {
-            Some((name, value)) => (name, Some(value)),
-            None => (word.as_str(), None),
-        };
-        Ok(Some(Given { name, attached }))
-    }
-
-    fn value(&mut self, option: &Given<'a>, expected: &str) -> Result<&'a str, Error> {
-        option
-            .attached
-            .or_else(|| self.words.next().map(String::as_str))
-            .filter(|value| !value.is_empty())
-            .ok_or_else(|| Error::usage(format!("`{}` needs {expected} after it.", option.name), self.where_to_look()))
-    }
-
-    fn port(&mut self, option: &Given<'a>) -> Result<u16, Error> {
-        let expected = "a port number from 0 to 65535 (0: any free port)";
-        let value = self.value(option, expected)?;
-        value.parse().map_err(|_| option.invalid(value, expected))
-    }
-
-    fn shard(&mut self, option: &Given<'a>) -> Result<Shard, Error> {
-        let expected = "1/3, 2/3 or 3/3";
-        let value = self.value(option, expected)?;
-        Shard::parse(value).ok_or_else(|| option.invalid(value, expected))
-    }
-
-    fn flag<T>(&self, option: &Given<'a>, meaning: T) -> Result<T, Error> {
-        match option.attached {
-            None => Ok(meaning),
-            Some(value) => {
-                Err(Error::usage(format!("`{}` takes no value, but got `{value}`.", option.name), self.where_to_look()))
-            }
-        }
-    }
-
-    fn checks(&mut self, option: &Given<'a>) -> Result<Vec<&'static str>, Error> {
-        let value = self.value(option, "the names of checks, separated by commas,")?;
-        value
-            .split(',')
-            .map(|wanted| {
-                let unknown =
-                    || Error::usage(format!("`{}` got `{wanted}`, which is not a check.", option.name), known_checks());
-                checks::names().into_iter().find(|name| *name == wanted.trim()).ok_or_else(unknown)
-            })
-            .collect()
-    }
-
-    fn crate_name(&mut self, option: &Given<'a>) -> Result<&'static str, Error> {
-        let wanted = self.value(option, "the name of a crate")?;
-        CRATES.into_iter().find(|name| *name == wanted).ok_or_else(|| {
-            Error::usage(
-                format!("`{}` got `{wanted}`.", option.name),
-                format!("The crates are: {}.", CRATES.join(", ")),
-            )
-        })
-    }
-
-    fn help_or_unknown(&self, option: &Given<'a>, help: &str) -> Result<Request, Error> {
-        match option.name {
-            "--help" | "-h" => Ok(Request::Help(help.to_owned())),
-            name => {
-                let usage = help.lines().find(|line| line.starts_with("Usage: ")).unwrap_or_default();
-                Err(Error::usage(
-                    format!("`cargo xtask {}` has no option `{name}`.", self.command),
-                    format!("{usage}\n{}", self.where_to_look()),
-                ))
-            }
-        }
-    }
-
-    fn where_to_look(&self) -> String {
-        format!("`cargo xtask {} --help` lists the options.", self.command)
-    }
+fn check_names(list: &str) -> Result<Vec<&'static str>, String> {
+    let check = |wanted: &str| {
+        let found = checks::names().into_iter().find(|name| *name == wanted.trim());
+        found.ok_or_else(|| format!("`{wanted}` is not a check. {}", known_checks()))
+    };
+    list.split(',').map(check).collect()
 }
 
 fn known_checks() -> String {
@@ -368,8 +280,7 @@ Usage: cargo xtask test [--all | --static | --slow] [--shard N/3 | --crate NAME 
   --feature NAME   Run only the tests of one feature of the page: {features},
                    or the start of the name of a test file, such as `walls`
   --only NAMES     Run only these checks, separated by commas, also those that only another tier has
-  --skip NAMES     Skip these checks
-  --changed        Has no effect"
+  --skip NAMES     Skip these checks"
     );
     for (tier, title) in
         Tier::ALL.into_iter().zip(["Static checks", "Checks of the first tier", "Checks of the slow tier"])
@@ -403,7 +314,7 @@ mod tests {
     fn a_release_may_be_compared_with_a_revision() {
         assert_eq!(parsed("dist").unwrap(), Request::Dist { since: None });
         assert_eq!(parsed("dist --since v0.1.0").unwrap(), Request::Dist { since: Some("v0.1.0".to_owned()) });
-        assert!(refusal("dist --since").contains("`--since` needs a git revision"));
+        assert!(refusal("dist --since").contains("missing argument for option '--since'"));
     }
 
     #[test]
@@ -429,14 +340,14 @@ mod tests {
         assert!(refusal("").contains("needs a command"));
         assert!(refusal("sevre").contains("no command `sevre`"));
         assert!(refusal("sevre").contains("serve   "));
-        assert!(refusal("play --prot 1").contains("`cargo xtask play` has no option `--prot`"));
+        assert!(refusal("play --prot 1").contains("invalid option '--prot'"));
         assert!(refusal("play --prot 1").contains("Usage: cargo xtask play [--port N]"));
-        assert!(refusal("play 8080").contains("does not understand `8080`"));
-        assert!(refusal("play --port").contains("`--port` needs a port number"));
-        assert!(refusal("play --port 70000").contains("got `70000`"));
-        assert!(refusal("play --no-open=1").contains("takes no value"));
-        assert!(refusal("build --tiny").contains("no option `--tiny`"));
-        assert!(refusal("test --only wsam").contains("`wsam`, which is not a check"));
+        assert!(refusal("play 8080").contains("8080"));
+        assert!(refusal("play --port").contains("missing argument for option '--port'"));
+        assert!(refusal("play --port 70000").contains("70000"));
+        assert!(refusal("play --no-open=1").contains("unexpected argument for option '--no-open'"));
+        assert!(refusal("build --tiny").contains("invalid option '--tiny'"));
+        assert!(refusal("test --only wsam").contains("`wsam` is not a check"));
     }
 
     fn phases(line: &str) -> Vec<Phase> {
@@ -474,7 +385,7 @@ mod tests {
 
     #[test]
     fn only_and_skip_choose_checks_in_their_own_order() {
-        assert_eq!(tests("test --only web,core --changed"), (vec!["core", "web"], Tier::First, Scope::All));
+        assert_eq!(tests("test --only web,core"), (vec!["core", "web"], Tier::First, Scope::All));
         assert_eq!(tests("test --skip browser").0.len(), tests("test").0.len() - 1);
         assert!(refusal("test --only fmt --skip fmt").contains("leave no check"));
     }
