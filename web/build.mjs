@@ -9,6 +9,7 @@
 import { copyFile, mkdir, readFile, readdir, rm, writeFile } from 'node:fs/promises';
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { parseArgs } from 'node:util';
 import { wholeScript, widgetModule } from './bundling/classic.mjs';
 import { buildDocuments } from './site/documents.mjs';
 import { buildEngine } from './bundling/engine-module.mjs';
@@ -31,15 +32,20 @@ import { scenes, web } from './bundling/settings.mjs';
 import { buildSite } from './bundling/site.mjs';
 import { lateInPage, STARTER_MODULES, writeLateModules } from './bundling/starter.mjs';
 
-const option = (name, otherwise) => {
-  const at = process.argv.indexOf(`--${name}`);
-  return resolve(web, at < 0 ? otherwise : (process.argv[at + 1] ?? otherwise));
-};
-const pkg = option('pkg', 'pkg');
-const out = option('out', '../dist');
-const starter = process.argv.includes('--starter');
-const preview = starter || process.argv.includes('--preview');
-const onlyEssay = process.argv.includes('--essay');
+const { values } = parseArgs({
+  options: {
+    pkg: { type: 'string', default: 'pkg' },
+    out: { type: 'string', default: '../dist' },
+    preview: { type: 'boolean' },
+    quick: { type: 'boolean' },
+    starter: { type: 'boolean' },
+    late: { type: 'boolean' },
+    essay: { type: 'boolean' },
+  },
+});
+const [pkg, out] = [resolve(web, values.pkg), resolve(web, values.out)];
+const { starter, essay: onlyEssay } = values;
+const preview = starter || values.preview;
 
 const needed = starter ? STARTER_MODULES : Object.values(MODULES);
 if (!needed.every((name) => existsSync(join(pkg, `${name}.js`)))) {
@@ -80,7 +86,7 @@ async function writeDocument(name, write) {
     await write();
   } catch (error) {
     console.error(`The ${name} has a mistake. ${error.message}`);
-    if (onlyEssay || !(preview || process.argv.includes('--quick'))) process.exit(1);
+    if (onlyEssay || !(preview || values.quick)) process.exit(1);
   }
 }
 
@@ -90,7 +96,7 @@ async function writeEssay() {
 }
 
 await mkdir(out, { recursive: true });
-if (process.argv.includes('--late')) {
+if (values.late) {
   await writeLateModules(pkg, out);
   process.exit(0);
 }

@@ -4,15 +4,14 @@ import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { execFileSync } from 'node:child_process';
 import { join, resolve } from 'node:path';
+import { parseArgs } from 'node:util';
 import { makePackage } from './bundling/package.mjs';
 import { web } from './bundling/settings.mjs';
 
-const option = (name, otherwise) => {
-  const at = process.argv.indexOf(`--${name}`);
-  return resolve(web, at < 0 ? otherwise : (process.argv[at + 1] ?? otherwise));
-};
-const dist = option('dist', '../dist');
-const out = option('out', '../release/npm');
+const { values } = parseArgs({
+  options: { dist: { type: 'string', default: '../dist' }, out: { type: 'string', default: '../release/npm' } },
+});
+const [dist, out] = [resolve(web, values.dist), resolve(web, values.out)];
 
 if (!existsSync(join(dist, 'raft-playground.js'))) {
   console.error(`${dist} holds no site. \`cargo xtask build\` at the project's root makes it.`);

@@ -16,6 +16,7 @@
 //   solver   from a key in "Solve an exam question" to its answer, for 7 servers, 12 entries and 8 terms
 //   whatif   from a change of Raft to its story, for each listed change that is unsafe or stalls
 // With --check a figure over its budget ends in failure.
+import { parseArgs } from 'node:util';
 import { edit } from './bench-edit.mjs';
 import { figures } from './bench-figures.mjs';
 import { frames } from './bench-frames.mjs';
@@ -29,20 +30,24 @@ import { first } from './bench-start.mjs';
 import { whatif } from './bench-whatif.mjs';
 import { PORT, withServer, withSite } from './site.mjs';
 
-/** @param {string} name @param {string} otherwise */
-const option = (name, otherwise) => {
-  const at = process.argv.indexOf(`--${name}`);
-  return at < 0 ? otherwise : (process.argv[at + 1] ?? otherwise);
-};
-
-const seconds = Number(option('seconds', '10'));
-const minutes = Number(option('minutes', '10'));
-const rounds = Number(option('rounds', '15'));
-const against = option('against', '');
+const { values } = parseArgs({
+  options: {
+    check: { type: 'boolean' },
+    only: { type: 'string' },
+    seconds: { type: 'string', default: '10' },
+    minutes: { type: 'string', default: '10' },
+    rounds: { type: 'string' },
+    against: { type: 'string', default: '' },
+  },
+});
+const seconds = Number(values.seconds);
+const minutes = Number(values.minutes);
+const rounds = Number(values.rounds ?? 15);
+const { against } = values;
 
 /** @type {Record<string, (browser: import('@playwright/test').Browser, address: string) => Promise<number>>} */
 const PARTS = {
-  frames: (browser, address) => frames(browser, address, seconds, Number(option('rounds', '3'))),
+  frames: (browser, address) => frames(browser, address, seconds, Number(values.rounds ?? 3)),
   searching: (browser, address) => searching(browser, address, seconds),
   long: longRun,
   seek,
@@ -57,7 +62,7 @@ const PARTS = {
   whatif,
   memory: (browser, address) => memory(browser, address, minutes),
 };
-const wanted = option('only', Object.keys(PARTS).join(',')).split(',');
+const wanted = values.only?.split(',') ?? Object.keys(PARTS);
 const unknown = wanted.filter((name) => !(name in PARTS));
 if (unknown.length > 0 || !(seconds > 0) || !(minutes > 0) || !(rounds > 0)) {
   console.error(`usage: node bench.mjs [--check] [--only ${Object.keys(PARTS).join(',')}] [--seconds N] [--minutes N] [--rounds N] [--against DIR]`);
@@ -70,4 +75,4 @@ await withSite(async (browser, address) => {
   for (const name of wanted) over += (await PARTS[name]?.(browser, address)) ?? 0;
 });
 console.log(`\n${over === 0 ? 'All budgets are kept.' : `${over} over their budgets.`}`);
-if (over > 0 && process.argv.includes('--check')) process.exitCode = 1;
+if (over > 0 && values.check) process.exitCode = 1;

@@ -5,6 +5,7 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { parseArgs } from 'node:util';
 import { row, table } from './bench-measure.mjs';
 import { CHROMIUM_ARGS, chromiumPath } from './browser.mjs';
 import { withHost } from './host.mjs';
@@ -21,13 +22,11 @@ const CATEGORIES = /** @type {const} */ (['performance', 'accessibility', 'best-
 /** @typedef {{ lhr: Result; report: string }} Run */
 /** @typedef {(address: string, flags: object, config?: object) => Promise<Run>} Lighthouse */
 
-/** @param {string} name @param {string} otherwise */
-const option = (name, otherwise) => {
-  const at = process.argv.indexOf(`--${name}`);
-  return at < 0 ? otherwise : (process.argv[at + 1] ?? otherwise);
-};
-const runs = Number(option('runs', '3'));
-const reports = option('reports', '');
+const { values } = parseArgs({
+  options: { check: { type: 'boolean' }, runs: { type: 'string', default: '3' }, reports: { type: 'string' } },
+});
+const runs = Number(values.runs);
+const { reports } = values;
 if (!(runs > 0)) {
   console.error('usage: node lighthouse.mjs [--check] [--runs N] [--reports FOLDER]');
   process.exit(1);
@@ -101,4 +100,4 @@ await withHost(resolve(import.meta.dirname, process.env['RAFT_TEST_DIST'] ?? '..
 });
 console.log(`\n${notes.length === 0 ? 'Nothing was found wanting.' : `Found wanting:\n${notes.join('\n')}`}`);
 console.log(`\n${below === 0 ? `All scores are ${SCORE_MIN} or more.` : `${below} below ${SCORE_MIN}.`}`);
-if (below > 0 && process.argv.includes('--check')) process.exitCode = 1;
+if (below > 0 && values.check) process.exitCode = 1;
