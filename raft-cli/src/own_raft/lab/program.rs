@@ -5,9 +5,10 @@ use std::io;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::time::{Duration, UNIX_EPOCH};
+use std::time::Duration;
 
 use serde::Deserialize;
+use tempfile::TempDir;
 
 use super::compile::Go;
 use crate::shared::error::Error;
@@ -20,7 +21,7 @@ const TRACE_VARIABLE: &str = "RAFT_TRACE=/raft-trace.jsonl";
 
 /// The compiled tests, in a temporary folder that is removed on drop.
 pub(super) struct Program {
-    folder: PathBuf,
+    folder: TempDir,
     variables: Vec<String>,
 }
 
@@ -48,18 +49,16 @@ impl Program {
         let go = Go::find()?;
         require_node("lab")?;
 
-        let unique = UNIX_EPOCH.elapsed().unwrap_or_default().as_nanos();
-        let folder = std::env::temp_dir().join(format!("raft-sim-lab-{}-{unique}", std::process::id()));
-        fs::create_dir(&folder).map_err(in_file(&folder))?;
+        let folder = TempDir::with_prefix("raft-sim-lab-").map_err(in_file(&std::env::temp_dir()))?;
         let variables = variables.iter().cloned().chain(traces.then(|| TRACE_VARIABLE.to_owned())).collect();
         let program = Self { folder, variables };
-        go.compile(&program.folder, arguments, traces)?;
+        go.compile(program.folder.path(), arguments, traces)?;
         Ok(program)
     }
 
     /// The path of a run's output (`log`), trace (`jsonl`), result (`json`) or folder of created files (`files`).
     pub(super) fn file(&self, seed: u32, extension: &str) -> PathBuf {
-        self.folder.join(format!("{seed}.{extension}"))
+        self.folder.path().join(format!("{seed}.{extension}"))
     }
 
     /// Runs the tests with one seed. Returns `None` once `stop` is set, or after Ctrl+C.
@@ -70,7 +69,7 @@ impl Program {
         }
         let log = self.file(seed, "log");
         let mut node = Command::new("node");
-        node.arg(self.folder.join("run.mjs")).args([seed, stall_seconds].map(|number| number.to_string()));
+        node.arg(self.folder.path().join("run.mjs")).args([seed, stall_seconds].map(|number| number.to_string()));
         node.args(&self.variables).stdin(Stdio::null()).stdout(File::create(&log).map_err(in_file(&log))?);
         let failed = in_file(Path::new("node"));
         let mut group = ProcessGroup::spawn(&mut node).map_err(&failed)?;
@@ -94,12 +93,6 @@ impl Program {
             drop(fs::remove_file(self.file(seed, extension)));
         }
         drop(fs::remove_dir_all(self.file(seed, "files")));
-    }
-}
-
-impl Drop for Program {
-    fn drop(&mut self) {
-        drop(fs::remove_dir_all(&self.folder));
     }
 }
 

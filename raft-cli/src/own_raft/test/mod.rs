@@ -19,6 +19,7 @@ use std::path::{Path, PathBuf};
 use clap::value_parser;
 use raft_sim::hosted::{Cluster, Failure, Profile, SERVERS_MAX, STAGES};
 use serde_json::Value;
+use tempfile::TempDir;
 
 use crate::Verdict;
 use crate::logs::open;
@@ -83,7 +84,9 @@ pub(crate) struct Test {
 }
 
 pub(crate) fn test(args: &Test, out: &mut impl Write) -> Result<Verdict, Error> {
-    let trace_file = open_trace(args)?;
+    let temporary = (args.open && args.trace.is_none()).then(|| TempDir::with_prefix("raft-sim-test-")).transpose();
+    let temporary = temporary.map_err(|error| Error::File { path: std::env::temp_dir(), error })?;
+    let trace_file = open_trace(args, temporary.as_ref())?;
     let pool = Pool::new(args)?;
     let is_staged = args.stage.is_some() || args.file.is_some();
     let (verdict, failure) = if is_staged { stages::run(args, &pool, out)? } else { search::run(args, &pool, out)? };
@@ -97,9 +100,8 @@ pub(crate) fn test(args: &Test, out: &mut impl Write) -> Result<Verdict, Error> 
     verdict.after(printed)
 }
 
-fn open_trace(args: &Test) -> Result<Option<OutputFile>, Error> {
-    let temporary = || std::env::temp_dir().join(format!("raft-sim-test-{}.jsonl", std::process::id()));
-    let path = args.trace.clone().or_else(|| args.open.then(temporary));
+fn open_trace(args: &Test, temporary: Option<&TempDir>) -> Result<Option<OutputFile>, Error> {
+    let path = temporary.map(|folder| folder.path().join("trace.jsonl")).or_else(|| args.trace.clone());
     let program_files = args.program.iter().map(Path::new).filter(|word| word.is_file());
     let inputs: Vec<&Path> = program_files.chain(args.file.as_deref()).collect();
     OutputFile::open_if_given(path.as_deref(), Kind::Trace, &inputs)
