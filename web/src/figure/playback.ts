@@ -1,5 +1,6 @@
 /** One tag on the engine: its moment, its step and the run that it shows. It needs no browser. */
 
+import { fromBase64 } from '../engine/base64';
 import { writeFragment } from '../storage/format-link';
 import type { Attributes, EngineFigure, FigureGlue, FigureState, InputControl, Mistake, Moment, Outline } from './data';
 import { hasNotes } from './size';
@@ -35,7 +36,7 @@ function resolve(glue: FigureGlue, attributes: Attributes, file: unknown): [Attr
   if (!name.startsWith('#')) throw mistakeIn('scenario', name, 'one_of', glue.Figure.scene_names());
   const [, data, us] = FRAGMENT.exec(name) ?? [];
   if (!data || data.length % 4 === 1) throw mistakeIn('scenario', name, 'like', '#r=…&t=…');
-  const bytes = Uint8Array.from(atob(data.replaceAll('-', '+').replaceAll('_', '/')), (sign) => sign.charCodeAt(0));
+  const bytes = fromBase64(data);
   return [Number(us) > 0 ? { range: `* ${Number(us) / 1_000}`, ...attributes } : attributes, bytes];
 }
 

@@ -1,5 +1,7 @@
 /** A run and a moment of it as the fragment of an address: `#r=<bytes>&t=<microseconds>&n=<events>`. */
 
+import { toBase64 } from '../engine/base64';
+
 /** A moment: after so many events of a microsecond, or after all that it has. */
 export interface Place {
   readonly time_us: number;
@@ -12,9 +14,7 @@ export interface Link extends Place {
 }
 
 export function toText(bytes: Uint8Array): string {
-  let binary = '';
-  for (const byte of bytes) binary += String.fromCharCode(byte);
-  return btoa(binary).replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '');
+  return toBase64(bytes).replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '');
 }
 
 export function writeFragment({ bytes, time_us, events }: Link): string {

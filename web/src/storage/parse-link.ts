@@ -1,5 +1,6 @@
 /** Reads what link.ts writes, and says what is wrong with anything else. */
 
+import { fromBase64 } from '../engine/base64';
 import { LINKS } from '../i18n/en/links';
 import { WRONG } from '../i18n/en/argument-errors';
 import { type Link, toText } from './format-link';
@@ -22,7 +23,7 @@ export function toBytes(name: string, text: string): Uint8Array {
   if (wrong) throw new BadLink(LINKS.letters(name, JSON.stringify(wrong[0]), wrong.index + 1));
   if (text.length === 0) throw new BadLink(LINKS.empty(name));
   if (text.length % 4 !== 1) {
-    const bytes = Uint8Array.from(atob(text.replaceAll('-', '+').replaceAll('_', '/')), (char) => char.charCodeAt(0));
+    const bytes = fromBase64(text);
     if (toText(bytes) === text) return bytes;
   }
   throw new BadLink(LINKS.cutShort(name));

@@ -1,6 +1,7 @@
 /** The entry point of raft-figure.render.js, and of its classic script. Both contain the engine. */
 
 import base64 from 'wasm-engine-figure/wasm';
+import { fromBase64 } from '../../engine/base64';
 import { glueOf } from '../../figure/instance';
 import { renderBlock } from '../../figure/render';
 import type * as Published from '../../raft-figure.render';
@@ -9,6 +10,6 @@ import type * as Published from '../../raft-figure.render';
 let engine: WebAssembly.Module | undefined;
 
 export const render: typeof Published.render = (text, options) => {
-  engine ??= new WebAssembly.Module(Uint8Array.from(atob(base64), (sign) => sign.charCodeAt(0)));
+  engine ??= new WebAssembly.Module(fromBase64(base64));
   return renderBlock(glueOf(engine), text, options ?? {});
 };

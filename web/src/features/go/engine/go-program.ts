@@ -10,6 +10,7 @@
  * A vote that a restart loses is reported at the run's first vote, because saved runs with this bug end before any restart.
  */
 
+import { fromBase64 } from '../../../engine/base64';
 import type { Command, Program, Report, TimedAction } from '../../../programs/hosted/types';
 import type { ProcessImage } from './go-process';
 import { GoServer, NO_DATA, type Step } from './go-server';
@@ -66,13 +67,6 @@ interface Options {
 
 const UNREAD: Report = { unread: true, term: 0, role: 'follower', commit: 0 };
 const encoder = new TextEncoder();
-
-function bytesOf(base64: string): Uint8Array {
-  const text = atob(base64);
-  const bytes = new Uint8Array(text.length);
-  for (let i = 0; i < text.length; i += 1) bytes[i] = text.charCodeAt(i);
-  return bytes;
-}
 
 export class GoProgram implements Program {
   state: State = { shared: newShared(), machines: [] };
@@ -162,10 +156,10 @@ export class GoProgram implements Program {
         return server.fireTimer();
       case 'receive':
         if ((command.request ?? command.call) === undefined)
-          return server.execute(COMMAND.message, [], bytesOf(command.data));
+          return server.execute(COMMAND.message, [], fromBase64(command.data));
         return command.request === undefined
-          ? server.execute(COMMAND.reply, [command.call ?? 0], bytesOf(command.data))
-          : server.execute(COMMAND.request, [command.from - 1, command.request], bytesOf(command.data));
+          ? server.execute(COMMAND.reply, [command.call ?? 0], fromBase64(command.data))
+          : server.execute(COMMAND.request, [command.from - 1, command.request], fromBase64(command.data));
       case 'call_failed':
         return server.execute(COMMAND.reply, [command.call]);
       case 'propose':

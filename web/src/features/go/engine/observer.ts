@@ -12,6 +12,7 @@
  * - A leader may adopt a follower's commit index, which is harmless.
  */
 
+import { toBase64 } from '../../../engine/base64';
 import type { Entry, EntryId, Outgoing, Report } from '../../../programs/hosted/types';
 import { commonLength, lastEntries, savesAround } from './last-entries';
 import { namesOf } from './layout';
@@ -35,12 +36,6 @@ const differ = (a: readonly Entry[], b: readonly Entry[]): boolean => commonLeng
 function asksForVote({ kind, numbers }: GoReport): boolean {
   const [message = 0, isReply] = kind === REPORT.post ? [numbers[1], numbers[4]] : [numbers[2], numbers[3]];
   return (kind === REPORT.send || kind === REPORT.post) && MESSAGE_KINDS[message] === 'RequestVote' && isReply === 0;
-}
-
-function base64Of(bytes: Uint8Array): string {
-  let text = '';
-  for (const byte of bytes) text += String.fromCharCode(byte);
-  return btoa(text);
 }
 
 export interface Context {
@@ -436,7 +431,7 @@ export class Observation {
     // Another field may make a RequestVote a Pre-Vote, which is granted without a vote and without its term.
     const isPromise = accepted === 1 && (kind !== 'RequestVote' || !hasMoreFields || server.vote === peer + 1);
     const term = this.termOf(kind, isReply && !isPromise ? replyTerm : requestTerm, isReply);
-    const send: Outgoing = { to: peer + 1, kind: `${kind}${isReply ? 'Reply' : ''}`, term, data: base64Of(data) };
+    const send: Outgoing = { to: peer + 1, kind: `${kind}${isReply ? 'Reply' : ''}`, term, data: toBase64(data) };
     // Without the vote's field, the disk would seem to lack every vote.
     const { readsVote } = this;
     if (!isReply && readsVote && server.vote === server.id && requestTerm === server.term)
@@ -466,7 +461,7 @@ export class Observation {
     const [peer = 0, kindNumber = 0, stated = 0, entries = 0, reply, accepted, index = 0] = numbers;
     const [kind, isReply] = [MESSAGE_KINDS[kindNumber], reply === 1];
     const term = this.termOf(kind, stated, isReply);
-    const send: Outgoing = { to: peer + 1, kind: `${kind}${isReply ? 'Reply' : ''}`, term, data: base64Of(data) };
+    const send: Outgoing = { to: peer + 1, kind: `${kind}${isReply ? 'Reply' : ''}`, term, data: toBase64(data) };
     if (isReply && accepted && stated === server.term) this.answered(kind);
     if (!isReply) {
       send.entries = entries;
