@@ -202,7 +202,7 @@ struct ViolationView {
     property: String,
     section: String,
     time_ms: f64,
-    /// A description in English. Its wording does not change between releases.
+    /// The sentence that `raft-sim` prints, in English. Its wording may change, so programs should use `details`.
     text: String,
     /// The violation as data, such as `{ kind: 'two_leaders', first: 1, second: 3, term: 2 }`. More kinds may be added.
     details: Option<ViolationKind>,

@@ -2,7 +2,7 @@
 //! The user's code runs in an interpreter. Results are returned as JSON strings.
 
 use raft_sim::hosted::{
-    Cluster, Guest, Handlers, Mark, Outcome, ProgramError, Replayer, STAGES, Schedule, Stage, Symptom, Test, Workshop,
+    Cluster, Guest, Handlers, Mark, Outcome, ProgramError, Replayer, STAGES, Schedule, Stage, Test, Workshop,
 };
 use serde::Serialize;
 use serde_json::{Value, json};
@@ -46,8 +46,7 @@ struct TestRun<'a> {
     schedule: &'a Schedule,
     /// The election timeout of the user's code, which `WorkshopTests::new` measured by running that code.
     timeout_us: u64,
-    /// The serialized `Failure`, or null if the test passed. Where they apply, two fields are added to it.
-    /// `cause.text` describes the cause in English. `symptom.violation.details` holds the violation as data.
+    /// The serialized `Failure`, or null if the test passed. `cause.text` is added, and describes the cause in English.
     failure: Value,
     /// The source lines to highlight for a failure: first its cause, if known, then the failure itself.
     marks: Vec<Mark>,
@@ -141,9 +140,6 @@ impl WorkshopTests {
         let mut described = json!(failure);
         if let Some(cause) = failure.as_ref().and_then(|failure| failure.cause) {
             described["cause"]["text"] = cause.to_string().into();
-        }
-        if let Some(Symptom::Violation { violation }) = failure.as_ref().map(|failure| &failure.symptom) {
-            described["symptom"]["violation"]["details"] = json!(violation.kind());
         }
         let marks = marks.unwrap_or_default();
         Ok(text(&TestRun {

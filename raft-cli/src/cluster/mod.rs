@@ -168,8 +168,7 @@ async fn publish(cluster: &Arc<Cluster>, out: &mut impl Write) {
             state.publish();
             let (violated, refused) = (state.relay.violations(), state.relay.contradictions());
             let new = violated[std::mem::replace(&mut violations, violated.len())..].iter();
-            let new =
-                new.map(|violation| format!("{} is violated: {}", violation.property.name(), violation.sentence()));
+            let new = new.map(|violation| format!("{} is violated: {}", violation.property.name(), violation.text));
             new.chain(refused[std::mem::replace(&mut contradictions, refused.len())..].iter().cloned()).collect()
         });
         for finding in findings {

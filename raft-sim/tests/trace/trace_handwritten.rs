@@ -75,7 +75,6 @@ fn breaks(property: Property, observed: &str, before: &[&str], notes: &[&str], t
     assert_eq!(broken.verdict(property), Verdict::Violated);
     let evidence = broken.evidence.unwrap();
     assert_eq!((evidence.violation.property, evidence.violation.text.as_str()), (property, text));
-    assert!(evidence.violation.kind().is_some(), "{text}");
     assert_eq!((evidence.line, evidence.violation.at), (all.len() as u64 + 1, Time(10 * all.len() as u64)));
     assert_eq!(evidence.lines.last(), Some(&evidence.line));
 }
@@ -126,7 +125,7 @@ fn a_minimal_trace_holds_and_small_changes_violate_it() {
     let other: Vec<String> = early.iter().map(|note| note.replace("2 leader term=3", "3 leader term=3")).collect();
     let other: Vec<&str> = other.iter().map(String::as_str).collect();
     let evidence = checked(MINIMAL, &other).evidence.unwrap();
-    let text = "S3 leads term 3 without the entry at index 2, committed in term 1.";
+    let text = "S3, leader of term 3, lacks entry 2, which was committed in term 1.";
     assert_eq!((evidence.violation.text.as_str(), evidence.line), (text, 15));
     assert_eq!(
         evidence.lines,
@@ -156,28 +155,28 @@ fn server_states_are_available_at_each_line() {
 
 #[test]
 fn election_safety() {
-    let text = "S1 and S2 were both elected leader in term 1.";
+    let text = "S1 and S2 were both leader in term 1.";
     breaks(Property::ElectionSafety, "", TWO_COMMITTED, &["2 leader term=1"], text);
 }
 
 #[test]
 fn leader_append_only() {
-    let text = "S1 leads term 1 and changed its own log at index 3 or after it.";
+    let text = "S1, leader of term 1, overwrote or deleted entries of its own log, at index 3 or later.";
     let notes = ["1 append from=3 entries=[[1]]", "1 truncate from=3"];
     breaks(Property::LeaderAppendOnly, "", TWO_COMMITTED, &notes, text);
 }
 
 #[test]
 fn log_matching() {
-    let text = "S1 and S3 both have an entry of term 1 at index 2, but their logs up to it differ.";
+    let text = "S1 and S3 both stored entry 2 of term 1, but their logs up to it differed.";
     breaks(Property::LogMatching, "", TWO_COMMITTED, &["3 append from=2 entries=[[1,\"x=2\"]]"], text);
-    let text = "S3 has an entry at index 3; its log ended at index 1.";
+    let text = "S3 wrote entry 3, although its log ended at index 1.";
     breaks(Property::LogMatching, "", TWO_COMMITTED, &["3 append from=3 entries=[[1]]"], text);
 }
 
 #[test]
 fn leader_completeness() {
-    let text = "S3 leads term 2 without the entry at index 2, committed in term 1.";
+    let text = "S3, leader of term 2, lacks entry 2, which was committed in term 1.";
     breaks(Property::LeaderCompleteness, "", TWO_COMMITTED, &["3 term term=2", "3 leader term=2"], text);
 }
 
@@ -186,24 +185,28 @@ fn state_machine_safety() {
     let breaks = |observed, notes: &[&str], text| {
         breaks(Property::StateMachineSafety, observed, TWO_COMMITTED, notes, text);
     };
-    breaks("", &["3 commit index=2"], "S3 committed index 2, which its log does not reach.");
-    breaks("", &["3 snapshot last=[3,1]"], "S3 has a snapshot that ends with the entry 3.1, which is not committed.");
-    let text = "S1 applied the entry at index 2, where 1 was next.";
+    breaks("", &["3 commit index=2"], "S3 committed index 2, which is beyond the end of its log.");
+    breaks(
+        "",
+        &["3 snapshot last=[3,1]"],
+        "S3 has a snapshot up to entry 3 of term 1, although that entry is not committed.",
+    );
+    let text = "S1 applied entry 2, although entry 1 was next.";
     breaks("\"apply\"", &["1 apply index=2"], text);
-    let text = "S1 applied another entry at index 1 than the committed one.";
+    let text = "S1 applied an entry at index 1 that was not committed.";
     breaks("\"apply\"", &["1 apply index=1 term=2"], text);
     let notes = ["1 append from=3 entries=[[1]]", "1 apply index=1", "1 apply index=2", "1 apply index=3"];
-    breaks("\"apply\"", &notes, "S1 applied another entry at index 3 than the committed one.");
+    breaks("\"apply\"", &notes, "S1 applied an entry at index 3 that was not committed.");
     let notes = ["1 apply index=1 state=\"a\"", "2 apply index=1 state=\"b\""];
-    let text = "S2 has another state after index 1 than the committed log gives.";
+    let text = "After entry 1, the state machine of S2 differs from the one first seen after that entry.";
     breaks("\"apply\",\"state\"", &notes, text);
     let notes = ["3 snapshot last=[2,1]", "3 restore index=2", "3 restore index=1"];
-    breaks("\"apply\"", &notes, "S3 took its state machine back from index 2 to 1.");
+    breaks("\"apply\"", &notes, "S3 rolled its state machine back from index 2 to 1.");
 }
 
 #[test]
 fn one_vote_per_term() {
-    let text = "S2 has voted for S1 and for S3 in term 1.";
+    let text = "S2 voted for both S1 and S3 in term 1.";
     let notes = ["2 vote term=1 for=1", "2 crash", "2 restart term=1", "2 vote term=1 for=3"];
     breaks(Property::OneVotePerTerm, "\"vote\"", TWO_COMMITTED, &notes, text);
     let notes = ["2 send to=1 term=1 vote=1", "2 send to=3 term=1 vote=3"];
@@ -214,23 +217,23 @@ fn one_vote_per_term() {
 fn terms_never_fall() {
     let breaks =
         |observed, notes: &[&str], text| breaks(Property::TermsNeverFall, observed, TWO_COMMITTED, notes, text);
-    breaks("", &["3 term term=4", "3 term term=3"], "S3 has gone back from term 4 to term 3.");
-    let text = "S3 has an entry of term 2 at index 2, and is in term 1.";
+    breaks("", &["3 term term=4", "3 term term=3"], "S3 went back from term 4 to term 3.");
+    let text = "S3 has entry 2 of term 2, although it is only in term 1.";
     breaks("", &["2 term term=2", "2 leader term=2", "3 append from=2 entries=[[2]]"], text);
-    breaks("\"send\"", &["3 send to=1 term=2"], "S3 sends a message of term 2, and is in term 1.");
+    breaks("\"send\"", &["3 send to=1 term=2"], "S3 sent a message of term 2, although it is only in term 1.");
     let notes = ["3 term term=2", "3 send to=1 term=2", "3 crash", "3 restart term=1"];
-    breaks("\"send\"", &notes, "S3 starts again in term 1; it had sent messages in term 2.");
+    breaks("\"send\"", &notes, "S3 restarted in term 1, although it had started or sent messages in term 2.");
 }
 
 #[test]
 fn indexes_never_fall() {
     let breaks =
         |observed, notes: &[&str], text| breaks(Property::IndexesNeverFall, observed, TWO_COMMITTED, notes, text);
-    breaks("", &["2 commit index=1"], "S2 has taken its commit index back from 2 to 1.");
+    breaks("", &["2 commit index=1"], "S2 lowered its commit index from 2 to 1.");
     let notes = ["1 progress follower=2 match=2 next=3", "1 progress follower=2 match=1 next=2"];
-    let text = "S1 knew S2 to hold all up to index 2, and takes it back to 1.";
+    let text = "S1 lowered its matchIndex for S2 from 2 to 1.";
     breaks("\"progress\"", &notes, text);
-    let text = "S1 knows S2 to hold all up to index 2, and would send it index 2 next.";
+    let text = "S1 has nextIndex 2 for S2, which is not above its matchIndex 2.";
     breaks("\"progress\"", &["1 progress follower=2 match=2 next=2"], text);
 }
 
@@ -271,15 +274,15 @@ fn follower_progress_is_reset_by_a_new_leadership_and_by_a_new_membership() {
 #[test]
 fn one_author_per_term() {
     let breaks = |notes: &[&str], text| breaks(Property::OneAuthorPerTerm, "", TWO_COMMITTED, notes, text);
-    let text = "S2 has an entry of term 2 at index 3, and nobody was elected in that term.";
+    let text = "S2 has entry 3 of term 2, although no server was seen leading that term.";
     breaks(&["2 term term=2", "2 append from=3 entries=[[2]]"], text);
-    let text = "S2 has an entry of term 1 at index 3; S1, who led that term, wrote none behind index 2.";
+    let text = "S2 has entry 3 of term 1, although S1 wrote no entry after index 2 while it led that term.";
     breaks(&["2 append from=3 entries=[[1]]"], text);
 }
 
 #[test]
 fn own_term_commit_is_checked_unless_the_header_disables_it() {
-    let text = "S2 leads term 2 and finds index 3 committed, an entry of term 1.";
+    let text = "S2, leader of term 2, committed entry 3 of term 1 without committing an entry of its own term.";
     let notes = [
         "1 append from=3 entries=[[1]]",
         "2 append from=3 entries=[[1]]",
@@ -313,13 +316,22 @@ fn durable_before_sent() {
         breaks(Property::DurableBeforeSent, observed, TWO_SAVED, notes, text);
     };
     let sends = "\"save\",\"send\"";
-    breaks(sends, &["3 term term=2", "3 send to=1 term=2"], "S3 sends a message of term 2; its disk is in term 1.");
+    breaks(
+        sends,
+        &["3 term term=2", "3 send to=1 term=2"],
+        "S3 sent a message of term 2 without saving that term. Its disk has term 1.",
+    );
     let notes = ["3 send to=1 term=1", "3 send to=1 term=1 vote=1"];
-    breaks(sends, &notes, "S3 votes for S1 in term 1, which its disk does not hold.");
+    breaks(sends, &notes, "S3 sent its vote for S1 in term 1 without saving it.");
     let notes = ["2 send to=1 term=1 match=2", "3 send to=1 term=1 match=1"];
-    breaks(sends, &notes, "S3 acknowledges all up to index 1; its disk holds no more than 0.");
+    breaks(
+        sends,
+        &notes,
+        "S3 acknowledged entry 1, which it never appended or has not saved. The log on its disk \
+                           ends at index 0.",
+    );
     let notes = ["2 vote term=1 for=1", "3 vote term=1 for=1"];
-    breaks("\"save\",\"vote\"", &notes, "S3 votes for S1 in term 1, which its disk does not hold.");
+    breaks("\"save\",\"vote\"", &notes, "S3 sent its vote for S1 in term 1 without saving it.");
 }
 
 #[test]
@@ -327,10 +339,9 @@ fn committed_is_durable() {
     let breaks = |notes: &[&str], text| breaks(Property::CommittedIsDurable, "\"save\"", TWO_SAVED, notes, text);
     let notes =
         ["1 append from=3 entries=[[1]]", "2 append from=3 entries=[[1]]", "1 save last=[3,1]", "1 commit index=3"];
-    let text = "S1 leads term 1 and finds index 3 committed, which is on 1 of 2 disks that a quorum takes.";
+    let text = "S1, leader of term 1, committed entry 3, which no quorum had on disk. Copies on disk: 1, needed: 2.";
     breaks(&notes, text);
-    let text = "S2, S3 are a quorum, and no disk of theirs holds the entry at index 2 any more since S2's lost it; it is \
-                committed.";
+    let text = "S2 lost committed entry 2 from its disk. Now S2 and S3 could elect a leader without it.";
     breaks(&["2 crash last=[1,1]"], text);
     breaks(&["2 crash", "2 restart term=1 last=[1,1]"], text);
     breaks(&["3 crash", "3 restart term=1", "2 crash last=[0,0]"], &text.replace("at index 2", "at index 1"));
@@ -342,10 +353,10 @@ fn acknowledged_writes_survive() {
         breaks(Property::AcknowledgedWritesSurvive, observed, TWO_SAVED, notes, text);
     };
     let notes = ["1 append from=3 entries=[[1]]", "1 acknowledge index=3 term=1"];
-    let text = "S1 tells a client that its write stands at index 3, which is not committed.";
+    let text = "S1 acknowledged a client's write at index 3, although that entry is not committed.";
     breaks("\"save\",\"acknowledge\"", &notes, text);
-    let text = "S2, S3 are a quorum, and no disk of theirs holds the entry at index 2 any more since S2's lost it; a client \
-                was told that it is written.";
+    let text = "S2 lost entry 2 from its disk, after it was acknowledged to a client. Now S2 and S3 could elect a \
+                leader without it.";
     let notes = ["1 acknowledge index=2 term=1", "2 crash last=[1,1]"];
     breaks("\"save\",\"acknowledge\"", &notes, text);
 }
@@ -354,13 +365,13 @@ fn acknowledged_writes_survive() {
 fn membership_safety() {
     let breaks =
         |observed, notes: &[&str], text| breaks(Property::MembershipSafety, observed, TWO_COMMITTED, notes, text);
-    let text = "S1 has a configuration at index 3 that can decide without a server of the one before it.";
+    let text = "S1 has a configuration at index 3 whose quorums do not all overlap those of the previous one.";
     breaks("", &["1 append from=3 entries=[[1,{\"voters\":[3]}]]"], text);
-    let text = "S1 has a configuration at index 4 before that at index 3 is committed.";
+    let text = "S1 has a new configuration at index 4, although the one at index 3 is not committed.";
     let notes =
         ["1 append from=3 entries=[[1,{\"voters\":[1,2]}]]", "1 append from=4 entries=[[1,{\"voters\":[1,2,3]}]]"];
     breaks("", &notes, text);
-    let text = "S1 counts by another configuration than the latest of its log, at index 0.";
+    let text = "S1 does not use the latest configuration in its log (index 0).";
     breaks("\"configuration\"", &["1 configuration voters=[1,2,3]", "1 configuration voters=[1,2]"], text);
     let joint = "{\"voters\":[2,3],\"old\":[1,2],\"learners\":[1]}";
     let header = "\"servers\":3,\"configuration\":{\"voters\":[1,2],\"learners\":[3]},\"observed\":[\"configuration\"]";
@@ -371,8 +382,8 @@ fn membership_safety() {
 
 #[test]
 fn linearizable_reads() {
-    let text = "S3 answered a read from its state at index 1; the operation at index 2 had been answered before the read was \
-                asked for.";
+    let text = "S3 answered a read with stale data from index 1. The operation at index 2 had completed before the \
+                read began.";
     let notes = ["2 read index=2 answered=2", "3 read index=1 answered=2"];
     breaks(Property::LinearizableReads, "\"read\"", TWO_COMMITTED, &notes, text);
 }
@@ -387,8 +398,8 @@ fn linearizability() {
         "- answer client=9 sequence=5 value=\"1\"",
         "- answer client=8 sequence=1",
     ];
-    let text = "client 8 read x as never written (asked at 0.120 ms, answered at 0.150 ms), after client 7's write x=1 had \
-                been answered (at 0.110 ms). No order of the operations on x explains what was read.";
+    let text = "Client 7 completed the write x=1. Client 8 then read x and got no value. No order of the operations \
+                explains this read.";
     breaks(Property::Linearizability, "\"client\"", TWO_COMMITTED, &notes, text);
     let header = "\"servers\":3,\"observed\":[\"client\"]";
     let broken = checked(header, &[TWO_COMMITTED, &notes].concat());
@@ -459,7 +470,8 @@ fn a_trace_may_begin_at_any_index() {
             2 apply index={next} state=\"c\""
         );
         let notes: Vec<&str> = notes.lines().map(str::trim).collect();
-        let text = format!("S2 has another state after index {next} than the committed log gives.");
+        let text =
+            format!("After entry {next}, the state machine of S2 differs from the one first seen after that entry.");
         breaks(Property::StateMachineSafety, r#""save","apply","state""#, &[], &notes, &text);
     }
 }
@@ -479,7 +491,7 @@ fn only_pre_votes_may_carry_the_next_term() {
         r#"2 send to=1 term=1 kind="MsgRequestPreVoteResponse""#,
     ];
     for other in [r#"1 send to=2 term=1 kind="MsgVote""#, r#"1 send to=2 term=1 vote=1 kind="MsgPreVote""#] {
-        let text = "S1 sends a message of term 1, and is in term 0.";
+        let text = "S1 sent a message of term 1, although it is only in term 0.";
         breaks(Property::TermsNeverFall, r#""save","send""#, &pre_votes, &[other], text);
     }
 }
@@ -521,13 +533,7 @@ fn a_follower_may_begin_behind_the_snapshot_of_its_leader() {
     ] {
         let follower = format!("2 begin term=3 snapshot=[50,2] entries={entries} commit=50");
         let notes = [leader, &follower, "2 commit index=52", "2 apply index=51 term=2", catch_up, "2 commit index=51"];
-        breaks(
-            Property::IndexesNeverFall,
-            "\"apply\"",
-            &[],
-            &notes,
-            "S2 has taken its commit index back from 52 to 51.",
-        );
+        breaks(Property::IndexesNeverFall, "\"apply\"", &[], &notes, "S2 lowered its commit index from 52 to 51.");
     }
 }
 
@@ -539,8 +545,8 @@ fn a_follower_may_compact_older_entries_that_only_an_initial_snapshot_covers() {
     // Only the last line is wrong.
     let notes =
         [leader, follower, "2 commit index=51", snapshot, "2 crash", restart, "2 commit index=52", "2 commit index=51"];
-    breaks(Property::IndexesNeverFall, "", &[], &notes, "S2 has taken its commit index back from 52 to 51.");
-    let uncommitted = "S2 has a snapshot that ends with the entry 51.2, which is not committed.";
+    breaks(Property::IndexesNeverFall, "", &[], &notes, "S2 lowered its commit index from 52 to 51.");
+    let uncommitted = "S2 has a snapshot up to entry 51 of term 2, although that entry is not committed.";
     breaks(Property::StateMachineSafety, "", &[], &[leader, follower, snapshot], uncommitted);
 }
 

@@ -268,7 +268,7 @@ fn an_invalid_state_is_refused_at_its_field() {
         // Two different entries of one term at one index.
         (
             servers(r#"{"server": 1, "log": [[1, "x=1"]]}, {"server": 2, "log": [[1, "x=2"]]}"#),
-            "initial.servers[1] is impossible (S1 and S2 both have an entry of term 1 at index 1, but their logs up to it differ",
+            "initial.servers[1] is impossible (S1 and S2 both stored entry 1 of term 1, but their logs up to it differed",
         ),
         // S4 has an entry of term 2, but a majority is still in term 1, so term 2 cannot have had a leader.
         (
@@ -298,7 +298,7 @@ fn an_invalid_state_is_refused_at_its_field() {
             servers(
                 r#"{"server": 1, "role": "leader", "log": [1], "term": 3}, {"server": 2, "log": [1, 2], "commit_index": 2}, {"server": 3, "log": [1, 2]}, {"server": 4, "log": [1, 2], "voted_for": 1}, {"server": 5, "voted_for": 1, "log": [1, 2]}"#,
             ),
-            "initial.servers[0] is impossible (S1 leads term 3 without the entry at index 2, committed in term 2); expected a state",
+            "initial.servers[0] is impossible (S1, leader of term 3, lacks entry 2, which was committed in term 2); expected a state",
         ),
         (
             servers(r#"{"server": 1, "snapshot": {"last_included_index": 0, "last_included_term": 1}}"#),
@@ -308,7 +308,7 @@ fn an_invalid_state_is_refused_at_its_field() {
             servers(
                 r#"{"server": 1, "snapshot": {"last_included_index": 2, "last_included_term": 1, "values": ["x=1"]}}, {"server": 2, "log": [[1, 1, "x=2"]]}, {"server": 3, "log": [[1, 1, "x=2"]]}"#,
             ),
-            "initial.servers[0] is impossible (S1 has another state after index 2 than the committed log gives",
+            "initial.servers[0] is impossible (After entry 2, the state machine of S1 differs from the one first seen",
         ),
         (
             servers(

@@ -133,11 +133,8 @@ fn local_read_by_a_deposed_leader_is_older_than_what_was_answered() {
     let (client, _, kind, _, value) = what(read);
     assert_eq!((kind, value), (OperationKind::Read, None));
     assert!(write.answered_us.unwrap() <= read.asked_us && read.answered_us == Some(world.now()));
-    assert!(violation.text.starts_with(&format!("client {client} read k1 as never written (asked at ")), "{violation}");
-    assert!(
-        violation.text.contains("ms), after the person's client's write k1=1 had been answered (at "),
-        "{violation}"
-    );
+    let text = format!("Client 1 completed the write k1=1. Client {client} then read k1 and got no value. ");
+    assert!(violation.text.starts_with(&text), "{violation}");
 
     // With Raft's own reads, S1 cannot confirm its leadership, and the clients move on to S2.
     for by in [ReadsBy::ReadIndex, ReadsBy::Log] {
@@ -167,9 +164,8 @@ fn retry_without_session_is_done_twice() {
     let without = retry_without_an_answer(false);
     let violation = without.violation().unwrap();
     assert_eq!((violation.property, without.servers()[1].store().value("x")), (Property::Linearizability, Some("11")));
-    let text = "the person's client read x=11 (asked at ";
+    let text = "Client 1 completed the append x+=1. Client 1 then read x and got \"11\". ";
     assert!(violation.text.starts_with(text), "{violation}");
-    assert!(violation.text.contains("after the person's client's append x+=1 had been answered"), "{violation}");
 }
 
 #[test]

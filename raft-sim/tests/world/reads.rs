@@ -125,7 +125,7 @@ fn a_stale_read_without_leadership_confirmation_is_detected() {
     world.apply(read("x", S1)).unwrap();
     let violation = world.violation().unwrap();
     assert_eq!((violation.property, violation.servers.as_slice()), (Property::LinearizableReads, &[S1][..]));
-    let text = "S1 answered a read from its state at index 1; the operation at index 3 had been answered before the \
-                read was asked for.";
+    let text = "S1 answered a read with stale data from index 1. The operation at index 3 had completed before the \
+                read began.";
     assert_eq!(violation.text, text);
 }

@@ -8,7 +8,6 @@ use crate::shared::interrupt::interrupted;
 /// Searches for a run in which `failure` leads to harm, such as a lost write, and stores the result in `failure`.
 /// Errors of the tested program are ignored. With `--harm`, the harmful run's trace replaces the failure's trace.
 pub(super) fn with_harm(pool: &Pool<'_>, search: &Search, mut failure: Failure) -> Failure {
-    // Existing scripts read the JSON field `harm`, so `--json` runs the search too.
     if !(pool.args.harm || pool.args.json) || interrupted() {
         return failure;
     }

@@ -151,7 +151,7 @@ impl Symptom {
 impl fmt::Display for Symptom {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Violation { violation } => write!(f, "{} is violated. {}", violation.property, violation.sentence()),
+            Self::Violation { violation } => write!(f, "{} is violated. {}", violation.property, violation.text),
             Self::Stall { stall, waited_us, .. } => match waited_us / 1_000 {
                 ms @ ..MILLISECONDS_MAX => write!(f, "After {ms} ms without faults, {stall}."),
                 ms => write!(f, "After {} s without faults, {stall}.", ms / 1_000),

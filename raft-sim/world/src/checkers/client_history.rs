@@ -3,14 +3,11 @@
 mod initial;
 pub(crate) mod recent;
 
-use std::collections::VecDeque;
-use std::fmt::Write;
-
 use raft_core::{Index, Payload, Term, Time};
 use serde::Serialize;
 
 use crate::checkers::linearizability::{ClientOperation, KeyHistory, Limits, OperationKind, Value, Verdict};
-use crate::checkers::{Check, Property, Violation};
+use crate::checkers::{Check, Violation};
 use crate::util::kv_store::{Operation, Wanted};
 use crate::util::sorted_map::SortedMap;
 
@@ -35,22 +32,6 @@ pub struct Linearizability {
     pub undecided_since_us: Option<Time>,
 }
 
-/// The recorded operations on one key.
-#[derive(Clone, Debug)]
-struct Key {
-    history: KeyHistory,
-    /// The most recently answered writes and appends. The `text` of a violation names one of them.
-    latest: VecDeque<ClientOperation>,
-}
-
-impl Key {
-    const fn new(value: Value, limits: Limits) -> Self {
-        Self { history: KeyHistory::new(value, limits), latest: VecDeque::new() }
-    }
-}
-
-/// The maximum number of operations in [`Key::latest`].
-const LATEST: usize = 8;
 /// After every this many abandoned operations, `open` drops the operations that their key's history no longer stores.
 const ABANDONED_PER_SWEEP: u64 = 32;
 
@@ -58,12 +39,10 @@ const ABANDONED_PER_SWEEP: u64 = 32;
 #[derive(Clone, Debug, Default)]
 #[doc(hidden)]
 pub struct ClientHistory {
-    keys: SortedMap<String, Key>,
+    keys: SortedMap<String, KeyHistory>,
     /// For each operation that is pending or ended without an answer: its key, and its number in that key's history.
     open: SortedMap<Which, (String, u64)>,
     limits: Limits,
-    /// The first violation, worded as in the project's first release. A run's fingerprint hashes this wording.
-    released: Option<Box<Violation>>,
     direct: u64,
     /// Whether keys start with unknown values.
     values_unknown: bool,
@@ -82,12 +61,6 @@ pub struct ClientHistory {
 impl ClientHistory {
     pub fn new(limits: Limits) -> Self {
         Self { limits, ..Self::default() }
-    }
-
-    /// The run's first violation in the form that fingerprints hash. For Linearizability, that form names the bad read
-    /// and the last write or append completed before it, even if that operation is irrelevant to the violation.
-    pub(crate) fn for_fingerprint<'a>(&'a self, first: &'a Violation) -> &'a Violation {
-        self.released.as_deref().filter(|_| first.property == Property::Linearizability).unwrap_or(first)
     }
 
     /// Returns the next sequence number for a request that the user sends directly to a server.
@@ -112,13 +85,14 @@ impl ClientHistory {
     pub fn asked(&mut self, now: Time, which: Which, wanted: Wanted<'_>) {
         let operation = operation(now, which, wanted);
         let key = operation.key.clone();
-        let number = self.key(&key).history.ask(operation);
+        let number = self.key(&key).ask(operation);
         self.open.insert(which, (key, number));
         self.counts.asked += 1;
     }
 
-    fn key(&mut self, name: &str) -> &mut Key {
-        let new = || Key::new(if self.values_unknown { Value::Unknown } else { Value::Known(None) }, self.limits);
+    fn key(&mut self, name: &str) -> &mut KeyHistory {
+        let new =
+            || KeyHistory::new(if self.values_unknown { Value::Unknown } else { Value::Known(None) }, self.limits);
         self.keys.get_or_insert_with(name, new)
     }
 
@@ -136,7 +110,7 @@ impl ClientHistory {
             && let Some((name, number)) = self.open.get(&(client, sequence))
             && let Some(key) = self.keys.get_mut(name)
         {
-            key.history.apply(*number);
+            key.apply(*number);
         }
     }
 
@@ -146,25 +120,9 @@ impl ClientHistory {
         let Some((name, number)) = self.open.remove(&which) else { return Ok(()) };
         let Some(key) = self.keys.get_mut(&name) else { return Ok(()) };
         self.counts.answered += 1;
-        let change = key.history.get(number).filter(|operation| operation.kind != OperationKind::Read);
-        if let Some(change) = change {
-            if key.latest.len() == LATEST {
-                key.latest.pop_front();
-            }
-            key.latest.push_back(ClientOperation { answered_us: Some(now), ..change.clone() });
-        }
-        match key.history.answer(number, now, shows) {
+        match key.answer(number, now, shows) {
             Verdict::Ok => Ok(()),
-            Verdict::Violated(operations) => {
-                let Some(read) = operations.last() else { return Ok(()) };
-                let before = key.latest.iter().rfind(|change| change.precedes(read));
-                let mut check = violation(now, read.clone(), before.cloned());
-                if let Err(violation) = &mut check {
-                    self.released.get_or_insert_with(|| violation.clone());
-                    violation.operations = operations;
-                }
-                check
-            }
+            Verdict::Violated(operations) => Violation::not_linearizable(now, operations),
             Verdict::Undecided => {
                 self.undecided(now);
                 Ok(())
@@ -178,8 +136,8 @@ impl ClientHistory {
         let Some((name, number)) = self.open.get(&which) else { return };
         self.counts.unknown += 1;
         let Some(key) = self.keys.get_mut(name) else { return };
-        key.history.abandon(*number);
-        if key.history.get(*number).is_none() {
+        key.abandon(*number);
+        if key.get(*number).is_none() {
             self.open.remove(&which);
         }
         if self.counts.unknown.is_multiple_of(ABANDONED_PER_SWEEP) {
@@ -189,7 +147,7 @@ impl ClientHistory {
 
     fn remove_discarded(&mut self) {
         let Self { keys, open, .. } = self;
-        open.retain(|_, (name, number)| keys.get(name.as_str()).is_some_and(|key| key.history.get(*number).is_some()));
+        open.retain(|_, (name, number)| keys.get(name.as_str()).is_some_and(|key| key.get(*number).is_some()));
     }
 
     /// Undoes `asked` for a direct request that the server rejected immediately.
@@ -197,7 +155,7 @@ impl ClientHistory {
         if let Some((name, number)) = self.open.remove(&which)
             && let Some(key) = self.keys.get_mut(&name)
         {
-            key.history.abandon(number);
+            key.abandon(number);
         }
         self.recent.take_back(which);
         self.direct -= 1;
@@ -221,53 +179,6 @@ fn operation(now: Time, (client, sequence): Which, wanted: Wanted<'_>) -> Client
     };
     let (key, value) = (key.to_owned(), text.map(str::to_owned));
     ClientOperation { client, sequence, kind, key, value, asked_us: now, answered_us: None }
-}
-
-/// The violation for a read whose result no order explains. `before` is the last write or append answered before the
-/// read began. Fingerprints hash the text, so its wording must not change.
-fn violation(now: Time, read: ClientOperation, before: Option<ClientOperation>) -> Check {
-    let mut text = format!("{} read {}", who(&read), shown(&read, "="));
-    at(&mut text, " (asked at", Some(read.asked_us));
-    at(&mut text, ", answered at", read.answered_us);
-    text += ")";
-    if let Some(change) = &before {
-        let (what, sign) = match change.kind {
-            OperationKind::Append => ("append", "+="),
-            _ => ("write", "="),
-        };
-        text += &format!(", after {}'s {what} {} had been answered", who(change), shown(change, sign));
-        at(&mut text, " (at", change.answered_us);
-        text += ")";
-    }
-    text += &format!(". No order of the operations on {} explains what was read.", read.key);
-    let mut violation = Violation::with_text(Property::Linearizability, now, text, &[], &[], &[]);
-    if let Err(violation) = &mut violation {
-        violation.operations = before.into_iter().chain([read]).collect();
-    }
-    violation
-}
-
-fn who(operation: &ClientOperation) -> String {
-    match operation.client {
-        0 => "the person".to_owned(),
-        1 => "the person's client".to_owned(),
-        client => format!("client {client}"),
-    }
-}
-
-fn shown(operation: &ClientOperation, sign: &str) -> String {
-    match &operation.value {
-        Some(value) => format!("{}{sign}{value}", operation.key),
-        None => format!("{} as never written", operation.key),
-    }
-}
-
-/// Appends `before` and the time in milliseconds with three decimals, if there is a time.
-fn at(text: &mut String, before: &str, moment: Option<Time>) {
-    if let Some(Time(us)) = moment {
-        // Writing to a string does not fail.
-        let _ = write!(text, "{before} {}.{:03} ms", us / 1_000, us % 1_000);
-    }
 }
 
 #[cfg(test)]

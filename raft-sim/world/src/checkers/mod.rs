@@ -33,7 +33,6 @@ mod state_hash;
 pub(crate) mod trace_events;
 mod violation;
 mod violation_kind;
-mod wording;
 
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;

@@ -81,7 +81,7 @@ fn election_safety_a_second_leader_of_a_term_is_found_however_late() {
     checkers.won(NOW, S2, Term(12)).unwrap();
     checkers.won(NOW, S1, Term(11)).unwrap();
     let check = checkers.won(NOW, S3, Term(11));
-    assert_violated(check, Property::ElectionSafety, "S1 and S3 were both elected leader in term 11.");
+    assert_violated(check, Property::ElectionSafety, "S1 and S3 were both leader in term 11.");
 }
 
 #[test]
@@ -92,10 +92,10 @@ fn leader_append_only_a_leader_that_changes_its_log_is_found() {
     let same_again = checkers.clone().wrote_noops(S1, Some(Term(2)), Index(4), &[2]);
     assert!(same_again.is_ok(), "writing the same again changes nothing");
     let shorter = checkers.clone().wrote(NOW, S1, Index(4), &Entries::NONE);
-    let text = "S1 leads term 2 and changed its own log at index 4 or after it.";
+    let text = "S1, leader of term 2, overwrote or deleted entries of its own log, at index 4 or later.";
     assert_violated(shorter, Property::LeaderAppendOnly, text);
     let replaced = checkers.clone().wrote_noops(S1, Some(Term(2)), Index(2), &[2, 2, 2]);
-    let text = "S1 leads term 2 and changed its own log at index 2 or after it.";
+    let text = "S1, leader of term 2, overwrote or deleted entries of its own log, at index 2 or later.";
     assert_violated(replaced, Property::LeaderAppendOnly, text);
     assert!(checkers.wrote_noops(S1, None, Index(2), &[3]).is_ok(), "a follower may");
 }
@@ -106,7 +106,7 @@ fn log_matching_the_same_entry_after_different_logs_is_found() {
     checkers.wrote_noops(S1, None, Index(2), &[1, 3]).unwrap();
     checkers.wrote_noops(S2, None, Index(2), &[2]).unwrap();
     let check = checkers.wrote_noops(S2, None, Index(3), &[3]);
-    let text = "S1 and S2 both have an entry of term 3 at index 3, but their logs up to it differ.";
+    let text = "S1 and S2 both stored entry 3 of term 3, but their logs up to it differed.";
     assert_violated(check, Property::LogMatching, text);
 }
 
@@ -115,7 +115,7 @@ fn log_matching_different_commands_at_one_index_and_term_are_found() {
     let mut checkers = checkers();
     checkers.wrote(NOW, S1, Index(2), &command(1, "a")).unwrap();
     let check = checkers.wrote(NOW, S2, Index(2), &command(1, "b"));
-    let text = "S1 and S2 both have an entry of term 1 at index 2, but their logs up to it differ.";
+    let text = "S1 and S2 both stored entry 2 of term 1, but their logs up to it differed.";
     assert_violated(check, Property::LogMatching, text);
 }
 
@@ -128,7 +128,7 @@ fn leader_completeness_a_new_leader_without_a_committed_entry_is_found() {
     checkers.wrote_noops(S2, None, Index(2), &[1]).unwrap();
     assert!(checkers.clone().wins(S1, 2).is_ok());
     let check = checkers.wins(S2, 2);
-    let text = "S2 leads term 2 without the entry at index 3, committed in term 1.";
+    let text = "S2, leader of term 2, lacks entry 3, which was committed in term 1.";
     assert_violated(check, Property::LeaderCompleteness, text);
 }
 
@@ -149,7 +149,7 @@ fn leader_completeness_a_commit_that_the_leader_of_a_later_term_lacks_is_found()
     checkers.wrote_noops(S1, None, Index(2), &[1]).unwrap();
     checkers.commits(NOW, S1, Index(2)).unwrap();
     let check = checkers.committed_in(NOW, Term(3), Index(2));
-    let text = "S2 leads term 4 without the entry at index 2, committed in term 3.";
+    let text = "S2, leader of term 4, lacks entry 2, which was committed in term 3.";
     assert_violated(check, Property::LeaderCompleteness, text);
 }
 
@@ -178,7 +178,7 @@ fn state_machine_safety_two_entries_committed_at_one_index_are_found() {
     let check = checkers.clone().commits(NOW, S2, Index(3));
     assert_violated(check, Property::StateMachineSafety, "S1 and S2 committed different entries at index 3.");
     let check = checkers.commits(NOW, S3, Index(2));
-    assert_violated(check, Property::StateMachineSafety, "S3 committed index 2, which its log does not reach.");
+    assert_violated(check, Property::StateMachineSafety, "S3 committed index 2, which is beyond the end of its log.");
 }
 
 #[test]
@@ -187,12 +187,12 @@ fn state_machine_safety_an_entry_applied_out_of_turn_or_another_one_is_found() {
     checkers.wrote_noops(S1, None, Index(2), &[1]).unwrap();
     checkers.commits(NOW, S1, Index(2)).unwrap();
     let gap = checkers.clone().applies(NOW, S1, Index(2), &noop(1));
-    assert_violated(gap, Property::StateMachineSafety, "S1 applied the entry at index 2, where 1 was next.");
+    assert_violated(gap, Property::StateMachineSafety, "S1 applied entry 2, although entry 1 was next.");
     checkers.applies(NOW, S1, Index(1), &noop(1)).unwrap();
     let again = checkers.clone().applies(NOW, S1, Index(1), &noop(1));
-    assert_violated(again, Property::StateMachineSafety, "S1 applied the entry at index 1, where 2 was next.");
+    assert_violated(again, Property::StateMachineSafety, "S1 applied entry 1, although entry 2 was next.");
     let other = checkers.clone().applies(NOW, S1, Index(2), &command(1, "x"));
-    let text = "S1 applied another entry at index 2 than the committed one.";
+    let text = "S1 applied an entry at index 2 that was not committed.";
     assert_violated(other, Property::StateMachineSafety, text);
     checkers.applies(NOW, S1, Index(2), &noop(1)).unwrap();
 }
@@ -229,7 +229,7 @@ fn membership_safety_using_an_outdated_configuration_is_found() {
         checkers.check_configuration(NOW, S1, server.configuration())
     };
     counts(&checkers, &[]).unwrap();
-    let text = "S1 counts by another configuration than the latest of its log, at index 0.";
+    let text = "S1 does not use the latest configuration in its log (index 0).";
     assert_violated(counts(&checkers, &[4]), Property::MembershipSafety, text);
     let members_at = |index, count| {
         let entries = Entries::new(Term(1), [Payload::Configuration(members(count).into())]);
@@ -239,10 +239,10 @@ fn membership_safety_using_an_outdated_configuration_is_found() {
     checkers.commits(NOW, S1, Index(2)).unwrap();
     members_at(3, 5)(&mut checkers).unwrap();
     counts(&checkers, &[4, 5]).unwrap();
-    let text = "S1 counts by another configuration than the latest of its log, at index 3.";
+    let text = "S1 does not use the latest configuration in its log (index 3).";
     assert_violated(counts(&checkers, &[4]), Property::MembershipSafety, text);
     let early = members_at(4, 4)(&mut checkers.clone());
-    let text = "S1 has a configuration at index 4 before that at index 3 is committed.";
+    let text = "S1 has a new configuration at index 4, although the one at index 3 is not committed.";
     assert_violated(early, Property::MembershipSafety, text);
     checkers.wrote_noops(S1, None, Index(3), &[2]).unwrap();
     counts(&checkers, &[4]).unwrap();
@@ -279,7 +279,7 @@ fn a_snapshot_covers_the_committed_log_and_keeps_later_entries() {
     assert_eq!(checkers.prefixes(S2), whole);
     log = Log::after(EntryId::new(3, 2));
     log.extend([Entry::command(Term(2), "x")]);
-    let text = "S1 and S2 both have an entry of term 2 at index 4, but their logs up to it differ.";
+    let text = "S1 and S2 both stored entry 4 of term 2, but their logs up to it differed.";
     assert_violated(checkers.started(NOW, S2, Term(9), &log), Property::LogMatching, text);
 }
 
@@ -292,7 +292,7 @@ fn a_snapshot_gives_a_new_server_its_configuration() {
     checkers.in_term(NOW, s4, Term(9)).unwrap();
     checkers.wrote_noops(s4, None, Index(1), &[1, 1, 2]).unwrap();
     let members = Configuration::of_voters([S1, S2, S3]).unwrap();
-    let text = "S4 counts by another configuration than the latest of its log, at index 0.";
+    let text = "S4 does not use the latest configuration in its log (index 0).";
     assert_violated(checkers.check_configuration(NOW, s4, &members), Property::MembershipSafety, text);
     checkers.check_snapshot(NOW, s4, EntryId::new(2, 1), &Log::after(EntryId::new(2, 1))).unwrap();
     checkers.check_configuration(NOW, s4, &members).unwrap();
@@ -304,11 +304,11 @@ fn a_snapshot_gives_a_new_server_its_configuration() {
 fn state_machine_safety_a_snapshot_of_what_is_not_committed_is_found() {
     let mut checkers = three_committed();
     let beyond = checkers.check_snapshot(NOW, S1, EntryId::new(4, 2), &Log::after(EntryId::new(4, 2)));
-    let text = "S1 has a snapshot that ends with the entry 4.2, which is not committed.";
+    let text = "S1 has a snapshot up to entry 4 of term 2, although that entry is not committed.";
     assert_violated(beyond, Property::StateMachineSafety, text);
     checkers.wrote_noops(S3, None, Index(3), &[3]).unwrap();
     let other = checkers.check_snapshot(NOW, S3, EntryId::new(3, 3), &Log::after(EntryId::new(3, 3)));
-    let text = "S3 has a snapshot that ends with the entry 3.3, which is not committed.";
+    let text = "S3 has a snapshot up to entry 3 of term 3, although that entry is not committed.";
     assert_violated(other, Property::StateMachineSafety, text);
 }
 
@@ -321,9 +321,9 @@ fn state_machine_safety_a_rolled_back_or_different_state_is_found() {
     checkers.restores(NOW, S2, Index(2)).unwrap();
     checkers.has_state(NOW, S2, Index(2), 20).unwrap();
     let other = checkers.has_state(NOW, S2, Index(2), 30);
-    let text = "S2 has another state after index 2 than the committed log gives.";
+    let text = "After entry 2, the state machine of S2 differs from the one first seen after that entry.";
     assert_violated(other, Property::StateMachineSafety, text);
     let back = checkers.clone().restores(NOW, S2, Index(1));
-    assert_violated(back, Property::StateMachineSafety, "S2 took its state machine back from index 2 to 1.");
+    assert_violated(back, Property::StateMachineSafety, "S2 rolled its state machine back from index 2 to 1.");
     checkers.applies(NOW, S2, Index(3), &noop(2)).unwrap();
 }

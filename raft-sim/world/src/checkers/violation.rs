@@ -1,7 +1,4 @@
 //! The report of a violation.
-//!
-//! Fingerprints hash a violation's `text` and the operations that the text names, so that wording must not change.
-//! `Violation::sentence` can be improved without changing any fingerprint.
 
 use std::fmt;
 
@@ -10,7 +7,6 @@ use serde::Serialize;
 
 use super::linearizability::ClientOperation;
 use super::operation_sentences::describe;
-use super::wording::{SERVERS, listed};
 use super::{Check, Property, ViolationKind};
 
 /// A violated property, with the evidence.
@@ -23,9 +19,10 @@ pub struct Violation {
     /// The time at which the violation was detected.
     #[serde(rename = "time_us")]
     pub at: Time,
-    /// A description in the wording of the first release, which fingerprints include. Show [`sentence`](Self::sentence)
-    /// to people, and use [`kind`](Self::kind) in programs.
+    /// What happened, in plain English. The wording may change, so programs should use [`kind`](Self::kind).
     pub text: String,
+    #[serde(rename = "details")]
+    kind: ViolationKind,
     /// The servers involved.
     pub servers: Vec<ServerId>,
     /// The log indexes involved.
@@ -37,7 +34,8 @@ pub struct Violation {
 }
 
 impl Violation {
-    #[inline(always)]
+    #[cold]
+    #[inline(never)]
     #[allow(clippy::new_ret_no_self)] // Every caller returns it as the result of a check.
     #[doc(hidden)]
     pub fn new(
@@ -48,35 +46,24 @@ impl Violation {
         indexes: &[Index],
         terms: &[Term],
     ) -> Check {
-        Self::with_text(property, at, kind.released(servers), servers, indexes, terms)
-    }
-
-    #[cold]
-    #[inline(never)]
-    pub(super) fn with_text(
-        property: Property,
-        at: Time,
-        text: String,
-        servers: &[ServerId],
-        indexes: &[Index],
-        terms: &[Term],
-    ) -> Check {
-        let (section, operations) = (property.section(), Vec::new());
+        let (section, text, operations) = (property.section(), kind.sentence(servers), Vec::new());
         let (servers, indexes, terms) = (servers.into(), indexes.into(), terms.into());
-        Err(Box::new(Self { property, section, at, text, servers, indexes, terms, operations }))
+        Err(Box::new(Self { property, section, at, text, kind, servers, indexes, terms, operations }))
     }
 
-    /// What happened, as data. `None` if `text` was not written by a checker.
+    /// The violation for a read that no order of `operations` explains. That read is the last of them.
+    pub(super) fn not_linearizable(at: Time, operations: Vec<ClientOperation>) -> Check {
+        Self::new(Property::Linearizability, at, ViolationKind::NotLinearizable {}, &[], &[], &[])
+            .map_err(|bare| Box::new(Self { text: describe(&operations) + &bare.text, operations, ..*bare }))
+    }
+
+    /// What happened, as data. Every violation has a kind.
     #[must_use]
-    pub fn kind(&self) -> Option<ViolationKind> {
-        if self.operations.is_empty() {
-            ViolationKind::read(&self.text, &self.servers)
-        } else {
-            Some(ViolationKind::NotLinearizable {})
-        }
+    pub const fn kind(&self) -> Option<ViolationKind> {
+        Some(self.kind)
     }
 
-    /// What happened, in plain English.
+    /// A copy of [`text`](Self::text).
     ///
     /// ```
     /// # use raft_sim_world as raft_sim;
@@ -91,14 +78,13 @@ impl Violation {
     /// ```
     #[must_use]
     pub fn sentence(&self) -> String {
-        let Some(kind) = self.kind() else { return self.text.clone() };
-        describe(&self.operations) + &kind.plain().replace(SERVERS, &listed(&self.servers, " and "))
+        self.text.clone()
     }
 }
 
 impl fmt::Display for Violation {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{} ({}) is violated: {}", self.property, self.section, self.sentence())
+        write!(f, "{} ({}) is violated: {}", self.property, self.section, self.text)
     }
 }
 
@@ -106,26 +92,12 @@ impl fmt::Display for Violation {
 mod tests {
     use super::*;
 
-    fn violation(kind: ViolationKind) -> Violation {
-        let servers = [2, 3, 14].map(ServerId);
-        *Violation::new(Property::LogMatching, Time::ZERO, kind, &servers, &[], &[]).unwrap_err()
-    }
-
     #[test]
     fn a_lost_entry_names_the_quorum_without_it() {
-        let sentence = violation(ViolationKind::CommittedEntryLost { index: Index(7), server: ServerId(3) }).sentence();
-        assert_eq!(
-            sentence,
-            "S3 lost committed entry 7 from its disk. Now S2, S3 and S14 could elect a leader without it."
-        );
-    }
-
-    #[test]
-    fn a_text_from_elsewhere_has_no_kind_and_is_its_own_sentence() {
-        let own = violation(ViolationKind::StateDiffers { server: ServerId(1), index: Index(2) });
-        for text in ["", "Two leaders.", "S1 and S were both elected leader in term 2.", "99999999999999999999999."] {
-            let foreign = Violation { text: text.to_owned(), ..own.clone() };
-            assert_eq!((foreign.kind(), foreign.sentence()), (None, text.into()));
-        }
+        let kind = ViolationKind::CommittedEntryLost { index: Index(7), server: ServerId(3) };
+        let servers = [2, 3, 14].map(ServerId);
+        let violation = Violation::new(Property::LogMatching, Time::ZERO, kind, &servers, &[], &[]).unwrap_err();
+        let text = "S3 lost committed entry 7 from its disk. Now S2, S3 and S14 could elect a leader without it.";
+        assert_eq!((violation.text.as_str(), violation.kind()), (text, Some(kind)));
     }
 }

@@ -87,7 +87,7 @@ fn join<'a>(sentences: impl Iterator<Item = &'a Sentence>) -> String {
 }
 
 fn describe_violation(violation: &Violation) -> (Priority, Kind) {
-    let (text, details) = (violation.sentence().trim_end_matches('.').to_owned(), violation.kind());
+    let (text, details) = (violation.text.trim_end_matches('.').to_owned(), violation.kind());
     let Violation { property, servers, indexes, terms, operations, .. } = violation.clone();
     (9, Kind::Violated { property: property.name(), text, servers, indexes, terms, operations, details })
 }

@@ -6,13 +6,7 @@ use std::fmt::{self, Display};
 use raft_core::{Index, RoleName, ServerId};
 
 use super::sentence::{Consequence, EntryName, LateMessage, Opening, StoryStep, Undelivered, Variable};
-
-/// Joins items as "a", "a and b", or "a, b and c".
-fn listed<T: Display>(items: impl IntoIterator<Item = T>) -> String {
-    let mut texts: Vec<String> = items.into_iter().map(|item| item.to_string()).collect();
-    let last = texts.pop().unwrap_or_default();
-    if texts.is_empty() { last } else { format!("{} and {last}", texts.join(", ")) }
-}
+use crate::util::listed;
 
 /// Builds a phrase such as "S1's vote" or "the votes of S1 and S2".
 fn of_servers(noun: &str, servers: &[ServerId]) -> String {

@@ -260,8 +260,7 @@ impl World {
         (self.seed, &*self.options, &self.configuration, self.now, self.events_at_now, self.events).hash(&mut hasher);
         (&self.queue, &self.nodes, &self.network, &self.stage, &self.clients).hash(&mut hasher);
         (&self.reads, self.reads_asked, self.answered, self.history.counts()).hash(&mut hasher);
-        let violation = self.violation.as_ref().map(|first| self.history.for_fingerprint(first));
-        (violation, self.leader_changes, self.commits, self.checkers.committed()).hash(&mut hasher);
+        (&self.violation, self.leader_changes, self.commits, self.checkers.committed()).hash(&mut hasher);
         self.first.version.hash(&mut hasher);
         hasher.finish()
     }

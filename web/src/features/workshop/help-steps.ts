@@ -1,7 +1,7 @@
 /** The help for a failed test, in the order in which it is revealed: the failure, its cause, the rule, the paper's step. */
 
 import type { LineName } from '../../catalogue/lines';
-import type { DepartureKind, Pattern, Property, Stall, ViolationKind } from '../../engine-data';
+import type { DepartureKind, Pattern, Property, Stall } from '../../engine-data';
 import type { Failure, StallFacts, Symptom } from '../../programs/hosted/types';
 import {
   type CodeProblem,
@@ -201,10 +201,7 @@ function explainStall({ stall, pattern }: StallFacts): Explained {
   return { headline: HOSTED.stall.what(stall), detail: pattern ? HOSTED.stall.pattern(pattern) : '', line: null };
 }
 
-/** The result of a test adds `details` to its violation: see `TestRun`. */
-type TestViolation = Extract<Symptom, { kind: 'violation' }>['violation'] & { readonly details?: ViolationKind | null };
-
-function explainViolation(violation: TestViolation): Explained {
+function explainViolation(violation: Extract<Symptom, { kind: 'violation' }>['violation']): Explained {
   const [name, says] = PROPERTIES.list[violation.property];
   const reported = { ...violation, servers: [...violation.servers], operations: [...violation.operations] };
   return { headline: violationText(reported), detail: HINTS.violates(name) + WORDS.sign.gap + says, line: null };

@@ -2,8 +2,8 @@
 
 use raft_core::{Index, Payload, StartRole, Time};
 
-use super::{ClientHistory, Key, operation};
-use crate::checkers::linearizability::{Limits, OperationKind, Value};
+use super::{ClientHistory, operation};
+use crate::checkers::linearizability::{KeyHistory, Limits, OperationKind, Value};
 use crate::scenario::initial_state::Beginning;
 use crate::util::kv_store::{Operation, Store};
 
@@ -36,7 +36,7 @@ impl ClientHistory {
             }
         }
         for (key, value) in store.values().iter() {
-            *history.key(key) = Key::new(Value::Known(Some(value.clone())), limits);
+            *history.key(key) = KeyHistory::new(Value::Known(Some(value.clone())), limits);
         }
         for (index, _, payload) in durable.log.iter_from(standing.commit_index.next()) {
             if index <= committed {
@@ -76,7 +76,7 @@ impl ClientHistory {
         if write.kind == OperationKind::Read {
             return;
         }
-        let history = &mut self.key(&write.key).history;
+        let history = self.key(&write.key);
         let number = history.ask(write);
         history.apply(number);
         if is_answered {
