@@ -123,21 +123,6 @@ fn work_from_before_an_upgrade_counts_in_a_code_for_the_current_lesson() {
     assert_eq!(graded.code, Some(0), "{}", graded.out);
 }
 
-/// The released lesson `snapshot` relies on heartbeats that repeat a snapshot.
-#[test]
-fn a_typed_lesson_that_fits_only_an_earlier_raft_says_so_and_its_codes_still_grade() {
-    let released = fs::read_to_string(root().join("../raft-cli/src/teach/lesson/released.txt")).unwrap();
-    let text = released.split("\n# ").find_map(|text| text.strip_prefix("snapshot\nversion: 1\n")).unwrap();
-    let folder = crate::support::folder::Folder::new("earlier-raft");
-    folder.write("old.lesson.md", format!("# Mine\nversion: 1\n{text}"));
-    folder.write("typed.lesson.md", format!("# Mine\n{text}"));
-    folder.write("codes.txt", format!("Ada {}", code(&folder.0.join("old.lesson.md"), |_| {})));
-    folder.run(0, "lesson check old.lesson.md");
-    let report = folder.run(1, "lesson check typed.lesson.md").out;
-    assert!(report.contains("`version: 1` below the title"), "{report}");
-    folder.run(0, "lesson grade codes.txt --lesson typed.lesson.md");
-}
-
 /// Tasks name no buttons, keys or gestures: the page adds those for the user's device, and a worksheet has none. "Let"
 /// is banned because "Let S1 time out" sounds like waiting.
 #[test]

@@ -6,7 +6,8 @@ use std::path::{Path, PathBuf};
 
 use serde_json::{Value, json};
 
-use crate::support::raft_sim;
+use crate::support::folder::Folder;
+use crate::support::{assert_contains, raft_sim};
 
 fn releases() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/releases")
@@ -60,6 +61,36 @@ fn every_stored_run_gives_its_recorded_events() {
     let unknown: Vec<&String> = found.iter().filter(|row| !recorded.lines().any(|line| line == *row)).collect();
     assert!(unknown.is_empty(), "these runs have changed, or are new: {unknown:#?}");
     assert_eq!(found.len(), recorded.lines().skip(1).count(), "a recorded run is no longer stored");
+}
+
+#[test]
+#[ignore = "slow"]
+fn a_search_of_an_earlier_release_repeats_its_runs_and_continues_on_its_raft() {
+    let harm = "explore --goal harm --rules-off commit_only_what_was_verified";
+    for (name, command, range, version) in [
+        ("soak.jsonl", "soak --duration 20s", "--seeds", 1),
+        ("explore.jsonl", "explore", "--epochs", 1),
+        ("harm.jsonl", harm, "--all --epochs", 2),
+    ] {
+        let folder = Folder::new("released-searches");
+        let stored = fs::read_to_string(releases().join("150debfa/searches").join(name)).unwrap();
+        // A file that has only a result with another number makes the search repeat the first one.
+        let first = stored.lines().next().unwrap();
+        folder.write(name, first.replace(r#""seed":0"#, r#""seed":9"#).replace(r#""epoch":0"#, r#""epoch":9"#) + "\n");
+        let code = i32::from(command == harm);
+        let finished = folder.run(code, &format!("{command} {range} 0..1 --out {name}"));
+        assert_contains(&finished.err, &format!("scenario version {version}"));
+
+        let [old, new] =
+            [first, folder.read(name).lines().last().unwrap()].map(str::parse::<Value>).map(Result::unwrap);
+        for field in ["seed", "epoch", "verdict", "events", "committed", "inputs", "runs", "actions", "found"] {
+            assert_eq!(new[field], old[field], "{field} in {name}");
+        }
+        folder.write("stored", stored);
+        if command.starts_with("soak") {
+            folder.run(0, &format!("merge --seeds 0..1 stored {name}"));
+        }
+    }
 }
 
 /// With S3 and the learner S4 down, the leader can commit only if S4 does not become a voter.

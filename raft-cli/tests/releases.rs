@@ -79,8 +79,16 @@ fn released_traces_keep_their_verdicts() {
 }
 
 #[test]
-fn released_lesson_files_pass_the_check() {
-    succeed(Command::new(BINARY).args(["lesson", "check"]).args(files_in("lessons", ".lesson.md")));
+fn released_lesson_files_open_and_pass_the_check_unless_they_fit_only_their_own_raft() {
+    let (unfitting, others): (Vec<_>, Vec<_>) =
+        files_in("lessons", ".lesson.md").into_iter().partition(|file| file.ends_with("catching-up.lesson.md"));
+    succeed(Command::new(BINARY).args(["lesson", "check"]).args(others));
+
+    let output = Command::new(BINARY).args(["lesson", "check"]).args(&unfitting).output().unwrap();
+    assert_eq!(output.status.code(), Some(1));
+    assert!(String::from_utf8(output.stdout).unwrap().contains("add `version: 1` below the title"));
+    let lesson = raft_sim::lesson::Lesson::open(&crate::lessons::definition(&unfitting[0])).unwrap();
+    assert_eq!(lesson.scene(0).unwrap().version, 1);
 }
 
 /// `shipped.txt` has codes for the built-in lessons, and `files.txt` has codes for the release's lesson files.

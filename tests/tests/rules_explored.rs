@@ -68,7 +68,6 @@ const fn why_undetectable(rule: Rule) -> Option<&'static str> {
         }
         Rule::PromotedLearnerVotes => "it leaves a cluster without a leader",
         Rule::AckBoundedByLog => "servers that follow all other rules never acknowledge in advance",
-        Rule::CommitOnlyWhatWasVerified => "it needs the empty heartbeats of version 2",
         Rule::ProgressFreshOnReAdding => "it needs five voters and a leader that wins twice",
         Rule::OverwrittenWriteMarksNothing => "it needs an overwrite during a slow save, then a win",
         _ => return None,

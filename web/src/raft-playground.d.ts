@@ -304,9 +304,8 @@ export type InitialRun = number | readonly [number, ...(number | string | Initia
 /** A scenario with its expectations, as in a file (docs/scenario.md). */
 export interface Scenario {
   /**
-   * The version, 1 (the default) to 4. In version 1, heartbeats repeat unacknowledged probes and snapshot chunks.
-   * From version 2, heartbeats are empty. From version 3, a leader avoids needless snapshots. In version 4,
-   * membership changes keep the cluster available, as in raft-node.
+   * The version of Raft that the run was saved with, 1 to 4. Omit it in a new scenario, which then runs on the
+   * current Raft.
    */
   version?: 1 | 2 | 3 | 4;
   /** The name, 1 to 64 characters. */
@@ -912,7 +911,7 @@ export interface Violation {
   property: string;
   section: string;
   time_ms: number;
-  /** A description in English. Its wording does not change between releases. */
+  /** The sentence that `raft-sim` prints, in English. Its wording may change, so programs should use `details`. */
   text: string;
   /** The violation as data, such as `{ kind: 'two_leaders', first: 1, second: 3, term: 2 }`. More kinds may be added. */
   details: { kind: string; [field: string]: string | number } | null;

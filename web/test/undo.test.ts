@@ -70,6 +70,22 @@ test('a restored visit lacks an undone action, and keeps those of its moment and
   assert.ok((await downAfterRestoring([{ at_us: 1_500_000, input: crash(3) }], true)).includes(3));
 });
 
+test('a visit from an earlier release keeps its Raft only for its own actions, until Reset', async () => {
+  const [page, untouched, used] = [new Headless(), new Headless(), new Headless()];
+  assert.equal(page.ui.scenario().version, 4);
+  page.ui.open({ version: 1 });
+  page.advance(500);
+  await restoreVisit(untouched.ui, visitOf(page.ui));
+  assert.deepEqual([untouched.ui.scenario().version, untouched.ui.notice], [4, '']);
+
+  page.ui.tryDispatch(crash(5));
+  await restoreVisit(used.ui, visitOf(page.ui));
+  assert.deepEqual(used.state, page.state);
+  assert.match(used.ui.notice, /earlier release/);
+  used.ui.reset();
+  assert.equal(used.ui.scenario().version, 4);
+});
+
 test('a restored visit has the same state, and its actions can be undone and replaced', async () => {
   const [page, next] = [new Headless(), new Headless()];
   page.ui.tryDispatch(crash(5));

@@ -13,14 +13,12 @@ interface SavedRun {
   name: string;
   fragment: string;
   time_ms: number;
-  fingerprint: string;
   state: Parameters<RaftPlayground['setState']>[0];
   file: string;
 }
 
 interface Moment {
   time_ms: number;
-  fingerprint: string;
 }
 
 /** The items of `localStorage`, and what the page made of them. */
@@ -125,12 +123,13 @@ function readFixture<T>(release: string, name: string): T | undefined {
 
 for (const { name: release } of readdirSync(RELEASES, { withFileTypes: true }).filter((entry) => entry.isDirectory())) {
   for (const run of JSON.parse(readFileSync(join(RELEASES, release, 'runs.json'), 'utf8')) as SavedRun[]) {
-    test(`link, state and file of "${run.name}" from ${release} open with the same fingerprint`, async ({ page }) => {
+    // raft-cli/tests/released_runs.rs checks the events of each link.
+    test(`link, state and file of "${run.name}" from ${release} open the same run`, async ({ page }) => {
       const playground = new Playground(page);
-      const expected = { time_ms: run.time_ms, fingerprint: run.fingerprint };
       await page.goto(`./${run.fragment}`);
       await playground.ready();
-      await expect.poll(() => playground.state(), 'link').toMatchObject(expected);
+      await expect.poll(() => playground.state(), 'link').toMatchObject({ time_ms: run.time_ms });
+      const expected = { time_ms: run.time_ms, fingerprint: (await playground.state()).fingerprint };
 
       await playground.call((element) => element.reset({ seed: 99 }));
       await playground.call((element, state) => element.setState(state), run.state);
@@ -186,7 +185,14 @@ function useStorage(items: Record<string, string>): void {
 }
 
 function testStoredData(release: string, stored: StoredData): void {
-  const momentOf = ({ time_ms, fingerprint }: Moment): Record<string, unknown> => ({ time_ms, fingerprint });
+  const visited = stored.items['raft-playground.visited']?.match(/#r=([\w-]+)/)?.[1];
+  const recent = JSON.parse(stored.items['raft-playground.runs'] ?? '[]') as { run: string }[];
+
+  /** A run that is encoded again gives the stored bytes only if it has the same version, options and inputs. */
+  async function expectRun(playground: Playground, { time_ms }: Moment, encoded: string | undefined): Promise<void> {
+    await expect.poll(() => playground.state()).toMatchObject({ time_ms });
+    expect(await playground.call((element) => element.getState().link)).toContain(`#r=${encoded}&`);
+  }
 
   test.describe(`data that ${release} stored in the browser`, () => {
     useStorage(stored.items);
@@ -196,13 +202,13 @@ function testStoredData(release: string, stored: StoredData): void {
       await page.goto('./');
       await playground.ready();
       await expect(page.locator('html')).toHaveAttribute('lang', stored.language);
-      await expect.poll(() => playground.state(), 'last run').toMatchObject(momentOf(stored.last_run));
+      await expectRun(playground, stored.last_run, visited);
       expect(await playground.call((element) => element.speed)).toBe(stored.last_run.speed);
 
       await playground.press('o');
       await shareTab(playground.page, 'more');
       await playground.host.locator(`[data-run="${stored.recent_run.position}"]`).click();
-      await expect.poll(() => playground.state(), 'recent run').toMatchObject(momentOf(stored.recent_run));
+      await expectRun(playground, stored.recent_run, recent[stored.recent_run.position]?.run);
     });
 
     test('restores the progress in lessons', async ({ page, baseURL }) => {

@@ -3,6 +3,7 @@
 import { SPEED } from '../engine/player';
 import { isAfter, repeat } from '../engine/repeat-actions';
 import type { Scenario } from '../engine/types';
+import { SHARE } from '../i18n/en/share';
 import type { Link } from '../storage/format-link';
 import { lastVisit, OWN_ACTIONS, PLAYING } from '../storage/last-visit';
 import { arrive, scenarioOf } from '../storage/open-link';
@@ -54,10 +55,12 @@ export async function restoreVisit(ui: UiController, visit: string): Promise<voi
     const link = readFragment(visit.replace(/^[^#]*/, ''), Infinity);
     if (link) {
       const scenario = scenarioOf(live, link);
+      // An untouched cluster has nothing to replay, so it moves to the current Raft.
+      if (!scenario.inputs?.length && !scenario.initial) delete scenario.version;
       if (visit.includes(OWN_ACTIONS)) openAsActions(ui, scenario, link);
       else ui.open(scenario);
       const notice = await arrive(live, link, ui);
-      ui.tell(notice ?? '');
+      ui.tell(notice ?? (hasOldBugs(scenario) ? SHARE.earlierRaft : ''));
       if (notice !== null) return;
     }
     if (link || visit.endsWith(PLAYING)) resume(ui, visit);
@@ -82,6 +85,9 @@ function openAsActions(ui: UiController, { inputs = [], ...setting }: Scenario, 
     live.arrive();
   });
 }
+
+/** See "Versions" in docs/scenario.md. */
+const hasOldBugs = ({ version }: Scenario): boolean => version !== undefined && version < 4;
 
 function resume(ui: UiController, visit: string): void {
   ui.speed = parseFloat(visit);

@@ -327,7 +327,7 @@ export abstract class RunController {
     if (typeof scenario !== 'object' || scenario === null) throw refuse(TypeError, WRONG.scenario);
     if (scenario.servers !== undefined) wholeNumber('servers', scenario.servers, 1, LIMITS.servers);
     if (scenario.seed !== undefined) wholeNumber('seed', scenario.seed, 0, LIMITS.seed);
-    const { page, ...started } = this.started;
+    const { page, version, ...started } = this.started;
     const { initial, ...plain } = started;
     for (const field of ['inputs', 'title', 'text', 'expect'] as const) delete plain[field];
     const left = scenario.servers !== undefined || scenario.initial !== undefined;
@@ -336,7 +336,9 @@ export abstract class RunController {
     // In another run, what its moments were called may not be so.
     const again = Object.keys(scenario).length === 0;
     const same = kept === started && page && again;
-    const next: Scenario = { ...kept, ...(same ? { page } : {}), ...scenario };
+    // Only a scene that is played again needs the Raft that it was saved with.
+    const replayed = kept === started && again && version ? { version } : {};
+    const next: Scenario = { ...kept, ...replayed, ...(same ? { page } : {}), ...scenario };
     // A run that is only to be looked at may be looked at again.
     this.open(next, again || byAuthor);
   }

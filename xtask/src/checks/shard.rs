@@ -7,8 +7,9 @@ use std::fmt;
 
 /// Every shard runs the slow Rust tests and test files whose names have one of these prefixes. These tests cover
 /// the stored data of releases, and guards against untrusted input.
-const FIXED: [&str; 10] = [
+const FIXED: [&str; 11] = [
     "releases",
+    "released_runs",
     "test_releases.py",
     "progress-merge.slow.",
     "trace_fuzz::",

@@ -109,10 +109,7 @@ fn accepted(paths: &[PathBuf], steps: &str) -> Result<Vec<Accepted>, Error> {
                 Error::unreadable(path, format!("no such file; expected a lesson file or one of {}", names.join(", ")))
             })?
         });
-        // A lesson that no longer fits the current Raft can still have codes from an earlier release.
-        let select_in_former = || Lesson::new(accepted.definition.former()?).ok()?.select(steps).ok();
-        let selected = accepted.lesson().and_then(|lesson| lesson.select(steps));
-        selected.or_else(|error| select_in_former().ok_or(error)).map_err(invalid)?;
+        Lesson::open(&accepted.definition).and_then(|lesson| lesson.select(steps)).map_err(invalid)?;
         Ok(accepted)
     };
     paths.iter().map(load).collect()

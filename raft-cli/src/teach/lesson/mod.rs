@@ -74,7 +74,13 @@ fn check(args: &Check, out: &mut impl Write) -> Result<Verdict, Error> {
 
 fn check_lesson(definition: &Definition, with_steps: bool) -> Result<String, LessonError> {
     let (steps, seeds) = (definition.outline().steps, definition.seeds() as usize);
-    let lesson = Lesson::open(definition)?;
+    let lesson = Lesson::new(definition.clone()).map_err(|mut error| {
+        if Lesson::open(definition).is_ok() {
+            error.expected += ". The lesson fits only the Raft of releases before 0.2.0, on which students still get it. \
+                               To keep that, add `version: 1` below the title";
+        }
+        error
+    })?;
     lesson.check_seeds()?;
     let questions = steps.iter().filter(|step| step.question.is_some()).count();
     let counts = [(steps.len(), "step"), (questions, "question"), (seeds, "seed")];

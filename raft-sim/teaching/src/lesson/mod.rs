@@ -103,17 +103,14 @@ impl Lesson {
         Ok(Self { scripts: check::checked_scripts(&definition, 0, &[])?, definition })
     }
 
-    /// Like [`new`](Self::new). If the lesson fits only the Raft of an earlier release, the error also says so.
+    /// Like [`new`](Self::new), for students and graders. A lesson that was written for an earlier release may not fit
+    /// the current Raft. It then opens as its [former](Definition::former) definition.
     ///
     /// # Errors
-    /// As for [`new`](Self::new).
+    /// As for [`new`](Self::new), if neither definition fits.
     pub fn open(definition: &Definition) -> Result<Self> {
-        Self::new(definition.clone()).map_err(|mut error| {
-            if definition.former().is_some_and(|former| Self::new(former).is_ok()) {
-                error.expected += ", or `version: 1` below the title if the lesson was written before version 0.2.0";
-            }
-            error
-        })
+        let former = || Self::new(definition.former()?).ok();
+        Self::new(definition.clone()).or_else(|error| former().ok_or(error))
     }
 
     /// The parsed file.

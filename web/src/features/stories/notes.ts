@@ -53,8 +53,8 @@ export const NOTES_OF_RULES: Partial<Record<Rule, Readonly<Record<number, readon
     4: [{ kind: 'voters', leader: 2, voters: [1, 2, 4] }],
   },
   removed_leader_counts_not: {
-    2: [{ kind: 'own_copy', leader: 1, voters: [2, 3, 4] }],
-    4: [{ kind: 'voters', leader: 4, voters: [2, 3, 4] }],
+    5: [{ kind: 'own_copy', leader: 1, voters: [2, 3, 4] }],
+    6: [{ kind: 'voters', leader: 3, voters: [2, 3, 4] }],
   },
   progress_fresh_on_re_adding: {
     7: [

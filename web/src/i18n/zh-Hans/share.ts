@@ -61,6 +61,7 @@ export const share: Catalogue['share'] = {
   badLink: (why) => `无法打开这个链接：${why}。页面保持原样。`,
   badFile: (name, why) => `无法打开 ${name}：${why}。页面保持原样。`,
   arrived: (us) => `运行停在 ${timeText(us)}，与分享时一样。`,
+  earlierRaft: '上次的运行仍使用早期版本的 Raft。在“设置”中按“重置”，即可换用当前版本。',
   opened: (name, marks) => `已打开 ${name}。请按“播放”${marks > 0 ? `，或按 V 转到它的 ${marks} 个书签中的第一个` : ''}。`,
 };
 

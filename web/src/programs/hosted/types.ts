@@ -220,7 +220,7 @@ export type Failure = {
 // prettier-ignore
 /** The observation that ends a run. */
 export type Symptom =
-  | { readonly kind: 'violation'; readonly violation: { readonly property: Property; readonly section: string; readonly time_us: number; readonly text: string; readonly servers: readonly number[]; readonly indexes: readonly number[]; readonly terms: readonly number[]; readonly operations: readonly ClientOperation[] } }
+  | { readonly kind: 'violation'; readonly violation: { readonly property: Property; readonly section: string; readonly time_us: number; readonly text: string; readonly details: ViolationKind; readonly servers: readonly number[]; readonly indexes: readonly number[]; readonly terms: readonly number[]; readonly operations: readonly ClientOperation[] } }
   | { readonly kind: 'stall'; readonly stall: Stall; readonly pattern: Pattern | null; readonly waited_us: number }
   | { readonly kind: 'error'; readonly server: number; readonly text: string; readonly detail?: { readonly kind: string; readonly pattern?: Pattern } };
 

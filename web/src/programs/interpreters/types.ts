@@ -126,10 +126,7 @@ export type TestRun = {
   readonly schedule: Schedule;
   /** The election timeout of the user's code, which `WorkshopTests::new` measured by running that code. */
   readonly timeout_us: number;
-  /**
-   * The serialized `Failure`, or null if the test passed. Where they apply, two fields are added to it.
-   * `cause.text` describes the cause in English. `symptom.violation.details` holds the violation as data.
-   */
+  /** The serialized `Failure`, or null if the test passed. `cause.text` is added, and describes the cause in English. */
   readonly failure: Failure | null;
   /** The source lines to highlight for a failure: first its cause, if known, then the failure itself. */
   readonly marks: readonly Mark[];

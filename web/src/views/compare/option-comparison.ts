@@ -50,7 +50,8 @@ export class OptionComparison {
       const before = this.before ?? ui.options;
       const replay = { time_us: session.cluster.timeUs, playing: ui.playing, ...this.replay };
       const { inputs = [] } = ui.started;
-      ui.reset({ options: { ...ui.options, ...changed }, inputs: ui.scenario().inputs ?? [] });
+      const { version, inputs: applied = [] } = ui.scenario();
+      ui.reset({ ...(version && { version }), options: { ...ui.options, ...changed }, inputs: applied });
       // Reset returns to a scene's own inputs.
       ui.recordStart({ ...ui.started, inputs });
       this.before = before;
