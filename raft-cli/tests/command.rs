@@ -100,10 +100,10 @@ fn an_unreadable_input_is_named_and_has_no_verdict() {
 
 #[test]
 fn a_soak_detects_a_disabled_rule_and_exits_with_1() {
-    let soak = ["soak", "--seeds", "0..20", "--duration", "12s", "--faults", "storm"];
+    let soak = ["soak", "--seeds", "0..20", "--duration", "15s", "--faults", "storm"];
     let correct = raft_sim(&soak);
     assert_eq!(correct.status.code(), Some(0), "{}", err(&correct));
-    assert!(err(&correct).contains("20 runs, 0.06 virtual hours") && err(&correct).contains("20 holds"));
+    assert!(err(&correct).contains("20 runs, 0.08 virtual hours") && err(&correct).contains("20 holds"));
     let broken = raft_sim(&[&soak[..], &["--rules-off", "one_vote_per_term"]].concat());
     assert_eq!(broken.status.code(), Some(1), "{}", err(&broken));
     assert!(err(&broken).contains(" violated\n"), "{}", err(&broken));
@@ -119,7 +119,7 @@ fn results_of_two_scenario_versions_are_kept_apart() {
     let paths = [1, 2].map(|version| file(&format!("version-{version}.jsonl")));
     let [first, second] = [0, 1].map(|at| paths[at].to_str().unwrap());
     let soak = |version, path| {
-        raft_sim(&["soak", "--seeds", "0..2", "--duration", "2s", "--scenario-version", version, "--out", path])
+        raft_sim(&["soak", "--seeds", "0..2", "--duration", "13s", "--scenario-version", version, "--out", path])
     };
     assert_eq!([soak("1", first), soak("2", second)].map(|output| output.status.code()), [Some(0); 2]);
     assert!(fs::read_to_string(first).unwrap().contains(r#""scenario_version":1"#));
@@ -138,14 +138,6 @@ fn a_soak_runs_on_the_current_raft_unless_it_continues_an_earlier_file() {
     let continued = soak(&["--seeds", "0..2", "--out", path.to_str().unwrap()]);
     assert!(err(&continued).contains("has runs of an earlier Raft (scenario version 1)"), "{}", err(&continued));
     assert_eq!(fs::read_to_string(path).unwrap().matches(r#""scenario_version":1"#).count(), 2);
-}
-
-#[test]
-fn a_soak_says_so_if_it_is_too_short_for_faults() {
-    for (duration, has_note) in [("6s", true), ("7s", false)] {
-        let soak = raft_sim(&["soak", "--seeds", "0..1", "--faults", "hunt", "--duration", duration]);
-        assert_eq!(err(&soak).contains("No faults are injected"), has_note, "{duration}");
-    }
 }
 
 #[test]
@@ -190,7 +182,7 @@ fn merged_shards_equal_the_whole_soak_and_a_stopped_soak_resumes() {
     let merged = raft_sim(&[&["merge", "--seeds", "0..12"][..], &names].concat());
     assert_eq!((merged.status.code(), out(&merged)), (Some(0), err(&whole)));
     let short = raft_sim(&[&["merge", "--seeds", "0..12"][..], &names[1..]].concat());
-    assert!(short.status.code() == Some(1) && out(&short).ends_with("4 seeds are missing, the first is 0\n"));
+    assert!(short.status.code() == Some(2) && out(&short).ends_with("4 seeds are missing, the first is 0\n"));
 
     // Cut the file off in the middle of its third line, as if the soak had been killed.
     let stopped = fs::read_to_string(&paths[0]).unwrap();
@@ -219,7 +211,7 @@ fn merged_shards_equal_the_whole_soak_and_a_stopped_soak_resumes() {
 fn a_run_writes_its_trace_and_a_trace_is_checked() {
     let path = file("trace.jsonl");
     let name = path.to_str().unwrap();
-    let run = ["run", "-", "--until", "800ms", "--json"];
+    let run = ["run", "-", "--until", "1s", "--json"];
     let plain = raft_sim_reading(&run, CRASH);
     let traced = raft_sim_reading(&[&run[..], &["--trace", name]].concat(), CRASH);
     assert_eq!((traced.status.code(), out(&traced)), (Some(0), out(&plain)), "a trace changes nothing");
@@ -243,12 +235,12 @@ fn a_run_writes_its_trace_and_a_trace_is_checked() {
     assert_eq!(fails.status.code(), Some(1), "{}", err(&fails));
     let outcome: serde_json::Value = serde_json::from_str(out(&fails)).unwrap();
     assert_eq!(
-        (&outcome["verdict"], &outcome["evidence"]["violation"]["property"]),
+        (&outcome["conclusion"], &outcome["evidence"]["violation"]["property"]),
         (&"violated".into(), &"election_safety".into())
     );
     assert_eq!(outcome["evidence"]["line"], broken.lines().count());
     let row = &outcome["properties"].as_array().unwrap()[0];
-    assert_eq!((&row["property"], &row["verdict"]), (&"election_safety".into(), &"violated".into()));
+    assert_eq!((&row["property"], &row["conclusion"]), (&"election_safety".into(), &"violated".into()));
     assert!(out(&raft_sim_reading(&["check", "-"], &broken)).contains("were both leader in term"));
 
     // An unreadable line prevents a verdict, unless --keep-going skips the line.
@@ -262,7 +254,7 @@ fn a_run_writes_its_trace_and_a_trace_is_checked() {
         err(&refused)
     );
     let kept = raft_sim_reading(&["check", "-", "--keep-going"], &cut);
-    assert_eq!(kept.status.code(), Some(0), "{}", err(&kept));
+    assert_eq!(kept.status.code(), Some(2), "{}", err(&kept));
     assert!(
         out(&kept).contains(&format!("skipped: line {line}: "))
             && out(&kept).contains("not checked: the skipped lines")
@@ -357,12 +349,12 @@ fn exhaust_has_the_same_result_on_any_number_of_threads_and_states_its_bounds() 
     };
     assert_eq!(counts("1"), counts("2"));
     let stopped = raft_sim(&["exhaust", "--depth", "9", "--memory", "40kB", "--jobs", "2"]);
-    assert_eq!(stopped.status.code(), Some(0));
+    assert_eq!(stopped.status.code(), Some(2));
     assert!(out(&stopped).contains("Undecided: "), "{}", out(&stopped));
     assert!(err(&stopped).contains("stopped: memory limit of 40000 bytes reached"), "{}", err(&stopped));
     assert!(out(&stopped).contains("were expanded"), "{}", out(&stopped));
     let late = raft_sim(&["exhaust", "--depth", "9", "--time", "0s"]);
-    assert_eq!(late.status.code(), Some(0));
+    assert_eq!(late.status.code(), Some(2));
     assert!(err(&late).contains("stopped: time limit reached"), "{}", err(&late));
     assert!(out(&late).contains("any run of up to 0 steps"), "{}", out(&late));
     let large = raft_sim(&["exhaust", "--servers", "5"]);

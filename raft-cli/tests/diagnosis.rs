@@ -5,8 +5,12 @@ use serde_json::{Value, json};
 
 /// Runs a scenario for 5 s. Returns the result as text and as JSON.
 fn run(scenario: &str) -> (String, Value) {
+    run_with_code(scenario, 0)
+}
+
+fn run_with_code(scenario: &str, code: i32) -> (String, Value) {
     let text = raft_sim("run - --until 5s", scenario);
-    assert_eq!(text.code, Some(0), "{}{}", text.out, text.err);
+    assert_eq!(text.code, Some(code), "{}{}", text.out, text.err);
     (text.out, serde_json::from_str(&raft_sim("run - --until 5s --json", scenario).out).unwrap())
 }
 
@@ -34,7 +38,7 @@ fn a_healthy_run_has_no_findings() {
 fn refused_and_unreached_inputs_are_reported_and_refusals_are_drawn() {
     let change = json!({"kind": "set_members", "voters": [1, 2]});
     let scenario = scenario(3, &[(1, change), (2, to("restart", 2)), (9_000, to("crash", 2))]);
-    let (text, result) = run(&scenario);
+    let (text, result) = run_with_code(&scenario, 2);
     assert_contains(&text, "2 inputs refused; first: set_members at 1.000 ms: there is no leader");
     assert_contains(&text, "1 input not reached");
     assert_eq!((&result["inputs_refused"], &result["inputs_not_reached"]), (&json!(2), &json!(1)));
@@ -176,7 +180,7 @@ fn elections_that_nobody_can_win_are_explained() {
         "election_timeout_us_min": 100_000, "election_timeout_us_max": 110_000, "heartbeat_us": 50_000,
         "delay_us_min": 55_000, "delay_us_max": 60_000
     });
-    let (text, result) = run(&json!({"servers": 3, "options": options}).to_string());
+    let (text, result) = run_with_code(&json!({"servers": 3, "options": options}).to_string(), 2);
     assert_contains(&text, " terms have had no winner. By the options, a round trip takes about 115");
     assert_eq!(result["warnings"][0]["kind"], "no_progress");
 }
@@ -187,7 +191,7 @@ fn a_connected_cluster_without_a_leader_reports_the_time_and_the_slow_saves() {
         "election_timeout_us_min": 100_000, "election_timeout_us_max": 110_000, "heartbeat_us": 50_000,
         "delay_us_min": 10_000, "delay_us_max": 10_000, "disk_us_min": 120_000, "disk_us_max": 120_000
     });
-    let (text, result) = run(&json!({"servers": 3, "options": options}).to_string());
+    let (text, result) = run_with_code(&json!({"servers": 3, "options": options}).to_string(), 2);
     assert_contains(
         &text,
         "By the options, a round trip and a save take about 140.000 ms, but a server may time out after 100.000",

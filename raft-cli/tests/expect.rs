@@ -53,9 +53,9 @@ fn met_expectations_change_nothing_else_in_any_subcommand() {
 }
 
 #[test]
-fn an_expectation_after_the_end_of_the_run_is_not_met() {
+fn an_expectation_after_the_end_of_the_run_leaves_it_undecided() {
     let (code, out, _) = raft_sim("run - --until 1s", &json!({"expect": [{"at_us": 2_000_000, "holds": "S1.up"}]}));
-    assert_eq!(code, 1);
+    assert_eq!(code, 2);
     assert!(out.contains("not reached  expect[0] at 2000.000 ms: S1.up") && out.contains("increase --until"), "{out}");
 }
 

@@ -45,7 +45,7 @@ fn an_interrupted_soak_has_totals_and_no_verdict() {
     let shown =
         interrupt(&folder, 2, "soak --jobs 1 --seeds 0..1000000 --faults calm --duration 1s --out f", "(0 failed)");
     assert_contains(&shown, &format!("\n{} holds", folder.read("f").lines().count()));
-    assert_contains(&folder.run(1, "merge f").out, "seeds are missing");
+    assert_contains(&folder.run(2, "merge f").out, "seeds are missing");
 }
 
 #[test]
@@ -59,7 +59,7 @@ fn a_signal_during_a_trace_leaves_only_the_old_file() {
     use crate::support::cluster::wait_for;
 
     let folder = Folder::new("signal-during-trace");
-    folder.run(0, "run --until 200ms --trace t.jsonl");
+    folder.run(0, "run --until 300ms --trace t.jsonl");
     let (old, path) = (folder.read("t.jsonl"), folder.0.canonicalize().unwrap());
     let names = || fs::read_dir(&path).unwrap().map(|entry| entry.unwrap().file_name()).collect::<Vec<_>>();
     let before = names();

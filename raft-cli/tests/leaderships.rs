@@ -107,7 +107,7 @@ fn the_failure_records_of_moirae_and_faultline_fail_the_check() {
         assert_eq!(checked.code, Some(1), "{}", checked.err);
         assert_contains(&checked.out, &format!("the input itself records a failure:\n  -:3: {text}\n"));
         assert!(!checked.out.contains("no checked property is violated"));
-        assert_eq!(json(trace)["verdict"], "violated");
+        assert_eq!(json(trace)["conclusion"], "violated");
         assert_eq!(json(trace)["failures"], json!([{"file": 0, "line": 3, "server": null, "text": text}]));
     }
 }
@@ -121,7 +121,7 @@ fn a_message_of_moirae_has_its_own_term() {
     let converted = raft_sim("convert -", trace).out;
     let send: Value = serde_json::from_str(converted.lines().nth(2).unwrap()).unwrap();
     assert_eq!([&send["event"], &send["term"]], [&json!("send"), &json!(1)]);
-    assert_eq!(raft_sim("check -", &converted).code, Some(0));
+    assert_contains(&raft_sim("check -", &converted).out, "Terms Never Fall             holds");
 }
 
 #[test]

@@ -27,6 +27,7 @@ fn a_saved_report_is_named_and_changes_no_row() {
             (format!("$ raft-sim check .\n{report}").replace('\n', "\r\n"), "a report of"),
             (report.split_once("\nWhy\n").unwrap().1.to_owned(), "a report of"),
             (folder.run("sent --json").out, "a report of"),
+            (folder.run("sent --json").out.replacen('{', r#"{"verdict":"holds","#, 1), "a report of"),
             (format!("{expected:#}"), "a JSON document"),
         ] {
             folder.write("sent/report.txt", saved);

@@ -5,6 +5,7 @@ mod cluster;
 mod cluster_load;
 mod command;
 mod diagnosis;
+mod evidence;
 mod expect;
 mod grading;
 mod harm;

@@ -52,10 +52,10 @@ fn a_closed_pipe_exits_with_1_after_a_failure_was_found() {
 #[test]
 #[ignore = "slow"]
 fn a_closed_pipe_stops_the_work_and_exits_with_2_if_nothing_failed() {
-    save("pipe-holds.jsonl", &raft_sim("soak --seeds 0..1 --duration 3s", "").out);
+    save("pipe-holds.jsonl", &raft_sim("soak --seeds 0..1 --faults calm --duration 3s", "").out);
     let trace = raft_sim("run - --until 1s --trace -", "{}").out;
     let commands = [
-        ("soak --seeds 0..1000000 --duration 3s", ""),
+        ("soak --seeds 0..1000000 --faults calm --duration 3s", ""),
         ("merge pipe-holds.jsonl", ""),
         ("run - --until 1s", "{}"),
         ("run - --trace - --until 1000h", "{}"),

@@ -8,7 +8,7 @@ use crate::support::folder::Folder;
 use crate::support::{VIOLATING, assert_contains};
 
 const MINE: &str = r#"{"servers":3}"#;
-const TRACE: &str = "run --until 200ms --trace";
+const TRACE: &str = "run --until 300ms --trace";
 const TRACE_START: &str = "{\"raft_trace\":";
 const SOLVE: &str = "solve 1/1/1 --scenario";
 const EXPLORE: &str = "explore --rules-off one_vote_per_term --epochs 0..1 --story";
@@ -21,7 +21,7 @@ const WRITERS: [&str; 8] = [
     EXHAUST,
     "shrink figure-8-without-rule --out",
     "test my.js --trace",
-    "soak --seeds 0..1 --duration 1s --out",
+    "soak --seeds 0..1 --faults calm --duration 1s --out",
     "explore --epochs 0..1 --out",
 ];
 
@@ -122,7 +122,7 @@ fn a_dash_is_the_standard_output() {
     let folder = Folder::new("dash");
     assert!(folder.run(0, &format!("{TRACE} -")).out.starts_with(TRACE_START));
     assert_contains(&folder.run(0, &format!("{SOLVE} -")).out, "\n{\"version\":4,");
-    assert_contains(&folder.run(0, "soak --seeds 0..1 --duration 1s --out -").out, "{\"plan\":");
+    assert_contains(&folder.run(0, "soak --seeds 0..1 --faults calm --duration 1s --out -").out, "{\"plan\":");
     assert_eq!(folder.0.read_dir().unwrap().count(), 0);
 }
 
@@ -164,7 +164,10 @@ fn devices_pipes_and_descriptors_are_written() {
     assert!(folder.shell(0, &format!("exec 3> held 4< held; sim {TRACE} /dev/fd/3; cat <&4")).out.ends_with(&trace));
     folder.shell(0, &format!("mkfifo pipe; cat pipe > piped & sim {TRACE} pipe; test -p pipe; wait"));
     assert_eq!(folder.read("piped"), trace);
-    assert_contains(&folder.run(0, "soak --seeds 0..1 --duration 1s --out /dev/stdout").out, "{\"plan\":");
+    assert_contains(
+        &folder.run(0, "soak --seeds 0..1 --faults calm --duration 1s --out /dev/stdout").out,
+        "{\"plan\":",
+    );
 }
 
 /// A stand-in for the page's figure runner. Its picture shows only the number of servers.

@@ -65,6 +65,13 @@ fn raft_core_passes_with_and_without_pre_vote_and_with_long_timeouts() {
 }
 
 #[test]
+fn a_program_that_never_saves_is_undecided() {
+    let finished = test_python("--schedules 1", &[("self.save()", "pass")]);
+    assert_eq!(finished.code, Some(2), "{}{}", finished.out, finished.err);
+    assert_contains(&finished.out, "because the program reports no save.\nSave the term, the vote and the log");
+}
+
+#[test]
 fn the_python_example_passes_and_says_what_was_not_checked() {
     let finished = test_python("--seed 1 --schedules 3", &[]);
     assert_eq!(finished.code, Some(0), "{}{}", finished.out, finished.err);

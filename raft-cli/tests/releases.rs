@@ -73,7 +73,7 @@ fn released_traces_keep_their_verdicts() {
     for file in releases().flat_map(|release| entries(&release.join("traces"))) {
         let expected = file.to_str().unwrap().rsplit('.').nth(1).unwrap();
         let found = json_output(&["check"], &file);
-        assert_eq!(found["verdict"], expected, "{}", file.display());
+        assert_eq!(found["conclusion"], expected, "{}", file.display());
         assert_eq!(found["left_out_count"], 0, "{}", file.display());
     }
 }
@@ -188,9 +188,10 @@ fn search_results_that_name_a_released_version_are_resumed_and_merged() {
         for name in ["soak.jsonl", "explore.jsonl"] {
             folder.add_released(name, &format!("{release}/searches/{name}"));
         }
-        folder.run(0, "soak --scenario-version 3 --duration 5s --jobs 1 --seeds 0..3 --out soak.jsonl");
+        // The added run is undecided, because 5 s are too short for faults.
+        folder.run(2, "soak --scenario-version 3 --duration 5s --jobs 1 --seeds 0..3 --out soak.jsonl");
         assert_eq!(folder.read("soak.jsonl").lines().count(), 3);
-        folder.run(0, "merge soak.jsonl");
+        assert!(folder.run(2, "merge soak.jsonl").out.ends_with("2 holds\n1 undecided\n"));
         folder.run(0, "explore --merge explore.jsonl");
 
         folder.write("unknown.jsonl", folder.read("explore.jsonl").replace(version, "9.9.9"));

@@ -126,7 +126,7 @@ fn text_around_a_scenario_is_quoted_in_the_error() {
 
 #[test]
 fn result_files_are_merged_and_resumed_without_losing_a_line() {
-    let soak = "soak --seeds 0..2 --duration 2s --jobs 1";
+    let soak = "soak --seeds 0..2 --faults calm --duration 2s --jobs 1";
     let results = run("results", soak, "").1;
     let merge = "merge --seeds 0..2 FILE";
     assert_all_forms_agree("results", merge, &results.replace('\n', "\n\n"), 0);
@@ -160,8 +160,10 @@ fn texts_of_a_trace_put_no_control_characters_on_the_terminal() {
 
 #[test]
 fn a_file_without_results_can_be_resumed_but_not_merged() {
-    let commands =
-        [("soak --seeds 0..1 --duration 2s", "merge"), ("explore --epochs 0..1", "explore --epochs 0..1 --merge")];
+    let commands = [
+        ("soak --seeds 0..1 --faults calm --duration 2s", "merge"),
+        ("explore --epochs 0..1", "explore --epochs 0..1 --merge"),
+    ];
     let expected = format!("{}: expected at least one result to merge, found none\n", path("no-results"));
     for (command, merge) in commands {
         assert_eq!(run("no-results", &format!("{command} --out FILE"), "").0, 0, "{command}");

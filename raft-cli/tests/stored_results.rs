@@ -3,7 +3,7 @@
 use crate::support::assert_contains;
 use crate::support::folder::Folder;
 
-const SOAK: &str = "soak --duration 1s";
+const SOAK: &str = "soak --faults calm --duration 1s";
 const EXPLORE: &str = "explore --actions 5";
 const BROKEN: &str = "--rules-off one_vote_per_term";
 
@@ -76,7 +76,7 @@ fn a_resumed_search_counts_only_its_range() {
 }
 
 #[test]
-fn a_missing_shard_fails_a_merge_even_without_a_range() {
+fn a_missing_shard_leaves_a_merge_undecided_even_without_a_range() {
     for (command, merge, unit) in [(SOAK, "merge", "seeds"), (EXPLORE, "explore --actions 5 --merge", "epochs")] {
         let folder = Folder::new("missing-shard");
         folder.run(0, &format!("{command} --{unit} 0..4 --shard 0/2 --out even"));
@@ -84,7 +84,7 @@ fn a_missing_shard_fails_a_merge_even_without_a_range() {
         let as_released = |line: &str| line.split(",\"experiment\"").next().unwrap().to_owned() + "}\n";
         folder.write("old", folder.read("even").lines().map(as_released).collect::<String>());
         for (arguments, count) in [("even", 2), ("old", 1), (&format!("even --{unit} 0..1000"), 998)] {
-            let finished = folder.run(1, &format!("{merge} {arguments}"));
+            let finished = folder.run(2, &format!("{merge} {arguments}"));
             let missing = if count == 1 { format!("{} is", unit.trim_end_matches('s')) } else { format!("{unit} are") };
             assert_contains(&(finished.out + &finished.err), &format!("{count} {missing} missing, the first is 1\n"));
         }
@@ -106,9 +106,9 @@ fn the_wrong_merge_names_the_right_one() {
 #[test]
 fn each_setting_of_a_merge_must_cover_the_seeds() {
     let folder = Folder::new("two-profiles");
-    folder.run(0, &format!("{SOAK} --faults hunt --seeds 0..2 --out a"));
-    folder.run(0, &format!("{SOAK} --faults calm --seeds 2..4 --out b"));
-    let merged = folder.run(1, "merge --seeds 0..4 a b").out;
+    folder.run(0, "soak --faults hunt --duration 7s --seeds 0..2 --out a");
+    folder.run(0, &format!("{SOAK} --seeds 2..4 --out b"));
+    let merged = folder.run(2, "merge --seeds 0..4 a b").out;
     assert_contains(&merged, "--faults hunt --scenario-version 4: 2 seeds are missing, the first is 2\n");
     assert_contains(&merged, "--faults calm --scenario-version 4: 2 seeds are missing, the first is 0\n");
 }
@@ -135,6 +135,6 @@ fn a_billion_seeds_take_no_memory() {
     let folder = Folder::new("billion");
     let (limited, all) = ("ulimit -v 1500000; sim", "0..1000000000");
     folder.shell(0, &format!("{limited} {SOAK} --jobs 1 --seeds {all} | head -n 1 > first"));
-    assert_contains(&folder.shell(1, &format!("{limited} merge first --seeds {all}")).out, "999999999 seeds are");
+    assert_contains(&folder.shell(2, &format!("{limited} merge first --seeds {all}")).out, "999999999 seeds are");
     folder.shell(1, &format!("{limited} explore --jobs 1 {BROKEN} --epochs {all}"));
 }

@@ -46,7 +46,7 @@ struct TestRun<'a> {
     schedule: &'a Schedule,
     /// The election timeout of the user's code, which `WorkshopTests::new` measured by running that code.
     timeout_us: u64,
-    /// The serialized `Failure`, or null if the test passed. `cause.text` is added, and describes the cause in English.
+    /// The serialized `Failure`, or null if the test passed. It also has `cause.text`, the cause in English.
     failure: Value,
     /// The source lines to highlight for a failure: first its cause, if known, then the failure itself.
     marks: Vec<Mark>,

@@ -84,7 +84,7 @@ describe('raft-sim lab', { concurrency: 2 }, () => {
   });
 
   test('polling loops and busy clients let the clock move', async (t) => {
-    await lab(copyOf(t, 'timing-lab'), '--times 1', 'go test', 0, /tests passed/);
+    await lab(copyOf(t, 'timing-lab'), '--times 1', 'go test', 2, /tests passed[^]*no property was checked; add raft_trace.go, or pass --no-trace/);
   });
 
   test('the daemons of the 2026 tester run in the process of the tests', async (t) => {

@@ -163,8 +163,8 @@ test('the command prints the verdict, and exits with 1 for harm', async (t) => {
   };
   const unsafe = applyEdits(BASE_RAFT, caseOf('commit-on-append').edits);
   const { code, text } = await whatif(unsafe, '--json');
-  const { verdict, story } = JSON.parse(text);
-  assert.deepEqual([code, verdict, story.difference.changed.text], [1, 'unsafe', 'this.commitUpTo(this.lastIndex());']);
+  const { effect, story } = JSON.parse(text);
+  assert.deepEqual([code, effect, story.difference.changed.text], [1, 'unsafe', 'this.commitUpTo(this.lastIndex());']);
   assert.match((await whatif(unsafe)).text, /^Unsafe\.[^]*Here the change matters/);
   const fromWindows = JSON.parse((await whatif(`\uFEFF${unsafe.replaceAll('\n', '\r\n')}`, '--json')).text);
   assert.deepEqual(fromWindows.story, story);

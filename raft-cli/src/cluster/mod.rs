@@ -112,7 +112,7 @@ async fn run(
     let mut ended = std::pin::pin!(end_signal().map_err(failed("handle signals"))?);
     let cluster = tokio::select! {
         cluster = Cluster::start(folder, launcher, args.slow) => cluster.map_err(Error::Program)?,
-        () = &mut ended => return Ok(Verdict::Holds),
+        () = &mut ended => return Err(Error::Program("interrupted before the cluster had started".to_owned())),
     };
     let url = format!("http://{}/?cluster={}", front.address, front.token);
     print_instructions(&cluster, &url, out)?;

@@ -184,7 +184,7 @@ fn as_json(args: &WhatIfArgs, findings: &Findings) -> Value {
         json!({"script": it.story, "changed": side(&it.changed), "unchanged": side(&it.unchanged), "difference": it.difference})
     });
     json!({
-        "verdict": verdict, "conclusion": conclusion(findings), "doubts": doubts, "runs": runs, "seed": args.seed,
+        "conclusion": conclusion(findings), "effect": verdict, "doubts": doubts, "runs": runs, "seed": args.seed,
         "assumes_five": assumes_five, "story": story, "problem": problem,
     })
 }

@@ -2,9 +2,11 @@
 
 use std::path::{Path, PathBuf};
 
-use raft_sim::Conclusion;
+use raft_sim::World;
 use raft_sim::explore::shorten_while;
 
+use super::doubt::Doubt;
+use super::run::STEPS;
 use crate::Verdict;
 use crate::args::values::duration_us;
 use crate::search::explore::save_scenario;
@@ -19,7 +21,7 @@ use crate::shared::{interrupt, load};
 pub(crate) struct Shrink {
     #[command(flatten)]
     source: load::Source,
-    /// Virtual time within which the violation must occur. Default: 60s, or a link's moment if that is later.
+    /// Virtual time within which the violation must occur. Default: that of `run`.
     #[arg(long, value_parser = duration_us)]
     until: Option<u64>,
     /// Write the reduced scenario to this file instead of standard output.
@@ -29,35 +31,39 @@ pub(crate) struct Shrink {
 
 pub(crate) fn shrink(args: &Shrink) -> Result<Verdict, Error> {
     let loaded = args.source.load(None)?;
-    let until_us = loaded.until_us(args.until, load::MINUTE_US)?;
+    let until_us = loaded.run_until_us(args.until)?;
     let path = args.out.as_deref().unwrap_or(Path::new("-"));
     let file = OutputFile::open(path, Kind::Scenario, args.source.file().as_slice())?;
-    let scenario = loaded.file.scenario;
+    let scenario = &loaded.file.scenario;
     let before = scenario.inputs.len();
+    let invalid = |why| Error::unreadable(&loaded.name, why);
 
     interrupt::catch();
     let progress = Progress::waiting("Shrinking");
-    let mut continues = |inputs| {
-        progress.set_status(&format!("{inputs} of {before} inputs are left"));
-        !interrupt::interrupted()
-    };
-    let (shortened, conclusion) =
-        shorten_while(&scenario, until_us, &mut continues).map_err(|why| Error::Scenario(why.to_string()))?;
-    drop(progress);
-
-    let Some(property) = shortened.property else {
-        if conclusion != Conclusion::Undecided {
-            note!("nothing is violated within {} ms: nothing to shrink", until_us / 1_000);
-        } else {
-            note!("undecided: no violation was found, but the run was not fully checked");
+    let mut world = World::new(scenario.clone()).map_err(invalid)?;
+    world.observe(false);
+    while !world.is_stopped() && !interrupt::interrupted() && !world.advance(until_us - world.now().0, STEPS).reached {}
+    let Some(violation) = world.violation() else {
+        drop(progress);
+        let doubt = Doubt::of(&world, &loaded, until_us);
+        match doubt {
+            Some(doubt) => note!("{doubt}"),
+            None => note!("nothing is violated within {} ms: nothing to shrink", until_us / 1_000),
         }
         if args.out.is_some() {
             file.skip("no violation was found");
         }
-        return Ok(conclusion.into());
+        return Ok(doubt.map_or(Verdict::Holds, |_| Verdict::Undecided));
     };
+
+    let mut continues = |inputs| {
+        progress.set_status(&format!("{inputs} of {before} inputs are left"));
+        !interrupt::interrupted()
+    };
+    let (shortened, _) = shorten_while(scenario, until_us, &mut continues).map_err(invalid)?;
+    drop(progress);
     let after = shortened.scenario.inputs.len();
     let (inputs, runs) = (counted(before as u64, "input"), counted(shortened.replays, "run"));
-    note!("{property}: {inputs} before, {after} now, {runs}");
+    note!("{}: {inputs} before, {after} now, {runs}", violation.property);
     Verdict::Fails.after(save_scenario(file, &shortened.scenario))
 }

@@ -71,8 +71,7 @@ pub(crate) struct Exhaust {
 const HELP: &str = "\
 The search is breadth-first, so a counterexample has the fewest possible steps. The summary states the bounds reached \
 and the features not covered. A lost message is one that is never delivered, so a loss takes no step.
-The exit code is 0 if no violation was found, even if the time or memory limit stopped the search. The result then \
-reads \"undecided\".";
+If the time or memory limit stops the search, it is undecided and exits with 2.";
 
 /// Parses a size such as `8GB` into bytes.
 fn size(text: &str) -> Result<u64, String> {
@@ -215,12 +214,7 @@ pub(crate) fn exhaust(args: &Exhaust, out: &mut impl Write) -> Result<Verdict, E
         }
     };
     let story = write_result(args, &search, (ended, tally, found), since, out)?;
-    let verdict = match ended {
-        // Exit code 0 is documented for a search that ends at `--memory` or `--time`, and scripts rely on it.
-        Ended::Memory | Ended::Time => Verdict::Holds,
-        _ => ended.conclusion().into(),
-    };
-    verdict.after(save_story(story_file, story.as_ref().map(|story| &story.scenario), out))
+    Verdict::from(ended.conclusion()).after(save_story(story_file, story.as_ref().map(|story| &story.scenario), out))
 }
 
 /// Prints the result, and returns its counterexample.
@@ -241,8 +235,10 @@ fn write_result(
         ..Line::of(&tally, since)
     };
     match ended {
-        Ended::Memory => note!("stopped: memory limit of {} bytes reached", args.memory),
-        Ended::Time => note!("stopped: time limit reached"),
+        Ended::Memory => {
+            note!("stopped: memory limit of {} bytes reached. Raise --memory, or lower --depth", args.memory)
+        }
+        Ended::Time => note!("stopped: time limit reached. Raise --time, or lower --depth"),
         Ended::Violation | Ended::Depth | Ended::Nothing | Ended::Interrupted => {}
     }
     let repeats_last_line = !args.json && matches!(ended, Ended::Depth | Ended::Nothing);
@@ -254,11 +250,8 @@ fn write_result(
     } else {
         writeln!(out, "{says}")?;
         if ended.conclusion() == Conclusion::Undecided {
-            writeln!(
-                out,
-                "Undecided: the search stopped after {} of the {} requested steps.",
-                tally.depth, args.depth
-            )?;
+            let (done, requested) = (tally.depth, args.depth);
+            writeln!(out, "Undecided: the search stopped after {done} of the {requested} requested steps.")?;
         }
     }
     let Some(found) = found else { return Ok(None) };

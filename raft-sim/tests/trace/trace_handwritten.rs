@@ -344,7 +344,7 @@ fn committed_is_durable() {
     let text = "S2 lost committed entry 2 from its disk. Now S2 and S3 could elect a leader without it.";
     breaks(&["2 crash last=[1,1]"], text);
     breaks(&["2 crash", "2 restart term=1 last=[1,1]"], text);
-    breaks(&["3 crash", "3 restart term=1", "2 crash last=[0,0]"], &text.replace("at index 2", "at index 1"));
+    breaks(&["3 crash", "3 restart term=1", "2 crash last=[0,0]"], &text.replace("entry 2", "entry 1"));
 }
 
 #[test]

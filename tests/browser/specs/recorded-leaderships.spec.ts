@@ -30,9 +30,9 @@ function outputOfCheck(logs: readonly string[]): string {
   try {
     return raftSim('check', ...logs);
   } catch (error) {
-    // A violation or a panic in the log.
-    const { status, stdout } = error as { status: number; stdout: string };
-    if (status === 1) return stdout;
+    // A violation, a panic or an empty table. An error prints nothing here.
+    const { stdout } = error as { stdout: string };
+    if (stdout) return stdout;
     throw error;
   }
 }

@@ -99,7 +99,7 @@ test('the page opens its own trace, every view works or says why not, and the si
 });
 
 test('traces of the command, of real clusters and of planted bugs get their verdicts', async ({ playground }) => {
-  await open(playground, 'command.jsonl', raftSim('run', 'scenarios/figure-8.json', '--until', '2s', '--trace', '-'));
+  await open(playground, 'command.jsonl', raftSim('run', 'scenarios/figure-8.json', '--until', '5s', '--trace', '-'));
   await expect(bar(playground)).toContainText('No violation found');
   for (const [name, verdict] of Object.entries({
     'passes-with-save.jsonl': /No violation found/,

@@ -26,12 +26,12 @@ const GAP: &str = " ... ";
 pub(crate) struct Table<'a> {
     trace: &'a Trace,
     files: &'a [PathBuf],
-    table: LeadershipTable,
+    table: &'a LeadershipTable,
 }
 
 impl<'a> Table<'a> {
-    pub(crate) fn new(trace: &'a Trace, files: &'a [PathBuf]) -> Self {
-        Self { trace, files, table: trace.leadership_table() }
+    pub(crate) const fn new(trace: &'a Trace, files: &'a [PathBuf], table: &'a LeadershipTable) -> Self {
+        Self { trace, files, table }
     }
 
     /// Writes the table of leaderships, with a headline and the logs' warnings above it, and the reasons for leader
@@ -63,7 +63,7 @@ impl<'a> Table<'a> {
                 )?;
             }
         }
-        let LeadershipTable { warnings, about_leaders, .. } = &self.table;
+        let LeadershipTable { warnings, about_leaders, .. } = self.table;
         let (frequent, rare) = warnings.quotes.split_at(warnings.quotes.len().min(FREQUENT_MAX));
         if !frequent.is_empty() {
             writeln!(out, "\nWarnings and errors ({}, the most frequent first)", counted(warnings.count, "line"))?;

@@ -8,10 +8,10 @@ use std::path::PathBuf;
 
 use raft_core::ServerId;
 use raft_sim::trace::{
-    Content, Departure, Finding, Format, Gap, LeadershipTable, LoadOptions, PropertyVerdict, Risk, Source, Trace,
-    UnusedLines, Verdict as Known,
+    Content, Departure, Ending, Finding, Format, Gap, LeadershipTable, LoadOptions, PropertyVerdict, Risk, Source,
+    Trace, UnusedLines, Verdict as Known,
 };
-use raft_sim::{Conclusion, Harm, Linearizability, Property, Violation};
+use raft_sim::{Conclusion, Examined, Harm, Linearizability, Property, Violation};
 use serde::Serialize;
 
 use crate::logs::trace_input::{self, TraceInput, place};
@@ -53,8 +53,6 @@ const LISTED_MAX: usize = 20;
 /// The result as a line of JSON.
 #[derive(Serialize)]
 struct Outcome<'a> {
-    /// "violated" or "holds", even if nothing could be checked. Existing scripts read it; `conclusion` is more precise.
-    verdict: &'static str,
     conclusion: Conclusion,
     lines: u64,
     facts: usize,
@@ -102,9 +100,13 @@ struct LeftOut<'a> {
 #[derive(Serialize)]
 struct Row {
     property: Property,
-    #[serde(flatten)]
-    known: Known,
     conclusion: Conclusion,
+    /// The parts that were not checked.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    but: Vec<&'static str>,
+    /// Why the property was not checked at all.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    because: Option<String>,
     gaps: Vec<Gap>,
 }
 
@@ -161,40 +163,66 @@ pub(crate) fn check(args: &Check, out: &mut impl Write) -> Result<Verdict, Error
         let why = "expected terms and roles to check, found text only. View it with `raft-sim open`, or write a trace (docs/trace.md)";
         return Err(Error::unreadable(&args.input.files[0], why));
     }
+    let table = trace.leadership_table();
+    let conclusion = conclusion(&trace, &table);
+    // A log's result is its table of leaders, so the command succeeds even if no property could be checked.
+    let is_table_enough = has_table(&trace, &table) && conclusion == Conclusion::NotChecked;
+    let verdict = if is_table_enough { Verdict::Holds } else { conclusion.into() };
     if args.json {
-        write_line(out, &outcome(&trace, &trace.leadership_table(), &files))?;
+        write_line(out, &outcome(&trace, &table, &files))?;
     } else {
         if args.why || is_log(&trace) {
-            Table::new(&trace, &files).write(args.why, out)?;
+            Table::new(&trace, &files, &table).write(args.why, out)?;
         }
+        write_input(&trace, &files, out)?;
         // A log records so little that a list of properties that "hold" would say almost nothing.
         let is_plain_log = is_log(&trace) && trace.findings.is_empty() && trace.conclusion() != Conclusion::Undecided;
-        if is_plain_log && !args.properties {
-            write_input(&trace, &files, out)?;
-            write_failures(&trace, &files, out)?;
-        } else {
-            report(&trace, &files, out)?;
+        if !is_plain_log || args.properties {
+            write_properties(&trace, &files, out)?;
+            match conclusion {
+                Conclusion::Holds => writeln!(out, "no checked property is violated")?,
+                Conclusion::NotChecked if is_table_enough => writeln!(out, "no property was checked")?,
+                _ => {}
+            }
         }
+        if verdict == Verdict::Undecided {
+            writeln!(out, "{conclusion}: {}", missing_evidence(&trace))?;
+        }
+        write_failures(&trace, &files, out)?;
     }
-    Ok(match trace.conclusion() {
-        // A log's result is its table of leaders, so the command succeeds even if no property could be checked.
-        Conclusion::NotChecked if is_log(&trace) => Verdict::Holds,
-        // Existing scripts rely on exit code 0 for a trace that has server events but nothing to check.
-        Conclusion::NotChecked if has_only_unexamined_events(&trace) => Verdict::Holds,
-        // Existing scripts rely on exit code 0 when lines were skipped: by `--keep-going`, or a truncated last line.
-        Conclusion::Undecided if is_decided_without_skipped_events(&trace) => Verdict::Holds,
-        conclusion => conclusion.into(),
-    })
+    Ok(verdict)
 }
 
-fn has_only_unexamined_events(trace: &Trace) -> bool {
-    let mut gaps = trace.verdicts().into_iter().flat_map(|verdict| verdict.gaps);
-    gaps.any(|gap| matches!(gap, Gap::NothingToCheck { .. }))
+/// The verdict on the input. One that shows only a cluster's start, before any leader, is undecided.
+fn conclusion(trace: &Trace, table: &LeadershipTable) -> Conclusion {
+    let verdicts = trace.verdicts().into_iter();
+    let holding: Examined =
+        verdicts.filter(|one| one.conclusion() == Conclusion::Holds).map(|one| one.property).collect();
+    let has_leader = table.rows.iter().any(|row| row.leader.is_some());
+    let is_only_start = !has_leader && !has_table(trace, table) && !holding.shows_progress();
+    match trace.conclusion() {
+        // `holding` covers only one of the file's runs.
+        Conclusion::Holds if is_only_start && trace.runs <= 1 => Conclusion::Undecided,
+        conclusion => conclusion,
+    }
 }
 
-fn is_decided_without_skipped_events(trace: &Trace) -> bool {
-    let mut gaps = trace.verdicts().into_iter().flat_map(|verdict| verdict.gaps);
-    gaps.all(|gap| gap == Gap::SkippedEvents || !gap.is_undecided())
+/// Whether the input is a log that shows a leader or an outage.
+fn has_table(trace: &Trace, table: &LeadershipTable) -> bool {
+    is_log(trace) && table.ending != Ending::Empty
+}
+
+/// Why there is no verdict, and what would give one.
+fn missing_evidence(trace: &Trace) -> &'static str {
+    let has_skipped_events = trace.verdicts().iter().any(|verdict| verdict.gaps.contains(&Gap::SkippedEvents));
+    match trace.conclusion() {
+        Conclusion::Undecided if has_skipped_events => {
+            "a skipped event may hide a violation. Repair or remove the skipped lines"
+        }
+        Conclusion::Undecided => "no violation was found, but a check is incomplete",
+        _ if is_log(trace) => "the log shows no leader and no outage. Add lines that include an election",
+        _ => "no leader, entry or answer was examined. Record a longer run, with the events that the properties need",
+    }
 }
 
 /// Whether the input is a system's ordinary log, as opposed to a structured trace.
@@ -205,15 +233,16 @@ const fn is_log(trace: &Trace) -> bool {
 fn outcome<'a>(trace: &'a Trace, table: &'a LeadershipTable, files: &[PathBuf]) -> Outcome<'a> {
     let failures = trace.failures.iter().map(|one| Failure { source: one.source, server: one.server, text: &one.text });
     let violations = Evidence::all(trace);
-    let rows = trace.verdicts().into_iter().map(|one| Row {
-        property: one.property,
-        known: one.in_words(),
-        conclusion: one.conclusion(),
-        gaps: one.gaps,
+    let rows = trace.verdicts().into_iter().map(|one| {
+        let (but, because) = match one.in_words() {
+            Known::Holds { but } => (but, None),
+            Known::NotChecked { because } => (Vec::new(), Some(because)),
+            Known::Violated => (Vec::new(), None),
+        };
+        Row { property: one.property, conclusion: one.conclusion(), but, because, gaps: one.gaps }
     });
     Outcome {
-        verdict: if trace.conclusion() == Conclusion::Violated { "violated" } else { "holds" },
-        conclusion: trace.conclusion(),
+        conclusion: conclusion(trace, table),
         lines: trace.lines,
         facts: trace.len(),
         left_out_count: trace.skipped_count,
@@ -284,9 +313,8 @@ fn write_input(trace: &Trace, files: &[PathBuf], out: &mut impl Write) -> std::i
     describe_input(trace, files).into_iter().try_for_each(|line| writeln!(out, "{}", escape(line)))
 }
 
-/// Prints the result as text.
-pub(crate) fn report(trace: &Trace, files: &[PathBuf], out: &mut impl Write) -> Result<(), Error> {
-    write_input(trace, files, out)?;
+/// Prints the verdict on each property, and the violations.
+fn write_properties(trace: &Trace, files: &[PathBuf], out: &mut impl Write) -> Result<(), Error> {
     let verdicts = trace.verdicts();
     let is_folded = |verdict: &&PropertyVerdict| is_log(trace) && is_beyond_logs(verdict);
     for verdict in verdicts.iter().filter(|verdict| !is_folded(verdict)) {
@@ -304,6 +332,7 @@ pub(crate) fn report(trace: &Trace, files: &[PathBuf], out: &mut impl Write) -> 
                 escape(place(files, source))
             )?;
             writeln!(out, "If all servers share one clock, that is a violation: check again with --one-clock.")?;
+            writeln!(out, "Otherwise number the messages (docs/trace.md), or pass --except committed_is_durable.")?;
         }
     }
     if let Some((source, key)) = trace.first_undecided_read() {
@@ -317,17 +346,7 @@ pub(crate) fn report(trace: &Trace, files: &[PathBuf], out: &mut impl Write) -> 
     if let Some(harm) = trace.harm() {
         writeln!(out, "harm: {}", escape(harm))?;
     }
-    match trace.conclusion() {
-        Conclusion::Holds => writeln!(out, "no checked property is violated")?,
-        Conclusion::Undecided if is_decided_without_skipped_events(trace) => writeln!(
-            out,
-            "undecided: a skipped event may hide a violation. The other lines have none, so the exit code is 0"
-        )?,
-        Conclusion::Undecided => writeln!(out, "undecided: no violation was found, but a check is incomplete")?,
-        Conclusion::NotChecked => writeln!(out, "no property was checked")?,
-        Conclusion::Violated => {}
-    }
-    write_failures(trace, files, out)
+    Ok(())
 }
 
 /// The text that follows a property's verdict and says what was not checked.

@@ -42,7 +42,8 @@ const HELP: &str = "\
 The same code, command and seed give the same run. Every run is traced and checked too (docs/go-lab.md). \
 No file of the lab is changed. Ctrl+C stops and prints the summary.
 
-Exit codes: 0 all runs passed, 1 a test failed or a property is violated, 2 there is no verdict.";
+Exit codes: 0 all runs passed, 1 a test failed or a property is violated, 2 there is no verdict, \
+for example because no test could be traced.";
 
 #[derive(clap::Args, Debug)]
 #[command(after_help = HELP)]
@@ -115,7 +116,10 @@ pub(crate) fn lab(args: &Lab, out: &mut impl Write) -> Result<Verdict, Error> {
     } else if runs.iter().any(|run| matches!(run.tests, Tests::Limited(_))) {
         Err(Error::Scenario("a run reached a limit of this command; run its tests with `go test`".to_owned()))
     } else if runs.iter().any(Run::has_invalid_trace) {
-        Err(Error::Scenario("a trace is invalid; check traceRead in raft_trace.go".to_owned()))
+        Err(Error::Scenario("a trace is invalid or incomplete; check traceRead in raft_trace.go".to_owned()))
+    } else if !args.no_trace && runs.iter().all(|run| run.trace.is_none()) {
+        let why = "no property was checked; add raft_trace.go, or pass --no-trace to let the tests alone decide";
+        Err(Error::Scenario(why.to_owned()))
     } else {
         Ok(Verdict::Holds)
     }

@@ -167,6 +167,9 @@ fn copy(from: &Path, to: &Path, extension: &str) -> Result<bool, Error> {
 fn violations(path: &Path) -> Result<Option<Vec<String>>, Error> {
     let input = TraceInput { files: vec![path.to_path_buf()], ..TraceInput::default() };
     let (trace, _) = trace_input::load(&input, LoadOptions::default())?;
+    if trace.conclusion() == Conclusion::Undecided {
+        return Err(Error::Scenario("it is undecided, and `raft-sim check` shows why".to_owned()));
+    }
     let texts = trace.findings.iter().map(|finding| format!("{}: {}", trace.header.about, finding.violation));
     Ok((trace.conclusion() != Conclusion::NotChecked).then(|| texts.collect()))
 }

@@ -2,8 +2,8 @@
 
 use std::io::Write;
 
-use raft_sim::Property;
 use raft_sim::hosted::{Cluster, Coverage, Failure, MarkKind, Schedule, Search, TimedAction};
+use raft_sim::{Conclusion, Property};
 use serde::Serialize;
 use serde_json::Value;
 
@@ -29,13 +29,14 @@ pub(super) struct Finding {
 #[derive(Serialize)]
 pub(super) struct Summary {
     search: Search,
+    pub(super) conclusion: Conclusion,
     /// The number of random runs that passed. With `--keep-going`, failures of a kind already reported are ignored.
     pub(super) passed: u64,
     pub(super) coverage: Coverage,
     pub(super) findings: Vec<Finding>,
     /// Whether Ctrl+C has ended the tests early.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
-    pub(super) interrupted: bool,
+    interrupted: bool,
 }
 
 impl Finding {
@@ -88,11 +89,24 @@ impl Summary {
     pub(super) fn new(search: &Search) -> Self {
         Self {
             search: search.clone(),
+            conclusion: Conclusion::NotChecked,
             passed: 0,
             coverage: Coverage::default(),
             findings: Vec::new(),
             interrupted: false,
         }
+    }
+
+    /// Sets the verdict. Raft's safety rests on what survives a crash, so a search without crashes is undecided.
+    pub(super) fn conclude(&mut self, interrupted: bool) {
+        self.interrupted = interrupted;
+        self.conclusion = if !self.findings.is_empty() {
+            Conclusion::Violated
+        } else if interrupted || !self.search.cluster.checks_disks {
+            Conclusion::Undecided
+        } else {
+            Conclusion::Holds
+        };
     }
 
     pub(super) fn write(&self, out: &mut impl Write) -> Result<(), Error> {
@@ -110,13 +124,15 @@ impl Summary {
         let unchecked = Property::ALL.iter().filter(|&&property| !examined.contains(property));
         let names: Vec<_> = unchecked.map(|property| property.name()).collect();
         writeln!(out, "Not checked: {}.", names.join(", "))?;
-        if !checks_disks {
-            writeln!(out, "Not checked: crashes, because the program reports no save.")?;
-        }
         if snapshots == 0 {
             writeln!(out, "Not checked: snapshots, because the program took none.")?;
         }
-        Ok(writeln!(out, "No bug was found in {}.", counted(self.passed, "schedule"))?)
+        writeln!(out, "No bug was found in {}.", counted(self.passed, "schedule"))?;
+        if !checks_disks {
+            writeln!(out, "Undecided: no server was crashed, because the program reports no save.")?;
+            writeln!(out, "Save the term, the vote and the log (docs/any-language.md), or test an early --stage.")?;
+        }
+        Ok(())
     }
 }
 

@@ -49,10 +49,10 @@ pub(super) fn run(args: &Test, pool: &Pool<'_>, out: &mut impl Write) -> Result<
             break;
         }
     }
-    summary.interrupted = interrupted();
+    summary.conclude(interrupted());
     if args.json { write_line(out, &summary) } else { summary.write(out) }?;
     let first = summary.findings.into_iter().next().map(|finding| finding.failure);
-    Ok((if first.is_some() { Verdict::Fails } else { Verdict::Holds }, first))
+    Ok((summary.conclusion.into(), first))
 }
 
 /// Runs the seeds on all threads, and returns the failure with the lowest seed.

@@ -6,9 +6,9 @@ use raft_sim::{ExpectationResult, ExpectationStatus, World};
 
 use crate::scenario::run::milliseconds;
 
-/// The number of expectations that failed or were not reached.
-pub(crate) fn unmet(results: &[ExpectationResult]) -> usize {
-    results.iter().filter(|result| result.status != ExpectationStatus::Met).count()
+/// The number of expectations with this status.
+pub(crate) fn count(results: &[ExpectationResult], status: ExpectationStatus) -> usize {
+    results.iter().filter(|result| result.status == status).count()
 }
 
 /// Writes the number of met expectations, then each unmet one with its reason. Writes nothing if there are none.
@@ -16,7 +16,7 @@ pub(crate) fn write(results: &[ExpectationResult], world: &World, out: &mut dyn 
     if results.is_empty() {
         return Ok(());
     }
-    writeln!(out, "expectations {} of {} met", results.len() - unmet(results), results.len())?;
+    writeln!(out, "expectations {} of {} met", count(results, ExpectationStatus::Met), results.len())?;
     for (at, ExpectationResult { expectation, status, found, .. }) in results.iter().enumerate() {
         let (label, reasons) = match status {
             ExpectationStatus::Met => continue,

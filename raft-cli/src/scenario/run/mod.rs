@@ -8,13 +8,14 @@ use std::path::{Path, PathBuf};
 
 use raft_core::{ServerId, Term};
 use raft_sim::solve::Impossibility;
-use raft_sim::{Conclusion, ExpectationResult, Harm, Property, Violation, World};
+use raft_sim::{Conclusion, ExpectationResult, ExpectationStatus, Harm, Property, Violation, World};
 use serde::Serialize;
 
+use super::doubt::Doubt;
 use crate::args::values::duration_us;
 use crate::shared::error::Error;
 use crate::shared::interrupt::interrupted;
-use crate::shared::load::{Loaded, MINUTE_US, Source};
+use crate::shared::load::{Loaded, Source};
 use crate::shared::output;
 use crate::shared::output_file::{Kind, OutputFile};
 use crate::shared::progress::Progress;
@@ -29,7 +30,8 @@ pub(crate) struct Run {
     /// Override the seed of the scenario.
     #[arg(long, value_parser = clap::value_parser!(u64).range(..1 << 53))]
     seed: Option<u64>,
-    /// Duration in virtual time, such as `90s`, `250ms` or `10min`. Default: 60s, or a link's moment if that is later.
+    /// Duration in virtual time, such as `90s`, `250ms` or `10min`. Default: 60s, or longer to cover a link's
+    /// moment, all expectations and 10s after the last input. Inputs after the end leave the run undecided.
     #[arg(long, value_parser = duration_us)]
     until: Option<u64>,
     /// Write a trace (docs/trace.md) to this file. With `-`, the trace goes to standard output and the result to
@@ -53,6 +55,8 @@ struct Ending<'a> {
     leader: Option<(ServerId, Term)>,
     fingerprint: String,
     conclusion: Conclusion,
+    #[serde(skip)]
+    doubt: Option<Doubt>,
     violation: Option<&'a Violation>,
     #[serde(skip_serializing_if = "Option::is_none")]
     harm: Option<&'a Harm>,
@@ -65,7 +69,7 @@ struct Ending<'a> {
 
 pub(crate) fn run(args: &Run, out: &mut impl Write) -> Result<Verdict, Error> {
     let loaded = args.source.load(args.seed)?;
-    let until_us = loaded.until_us(args.until, MINUTE_US)?;
+    let until_us = loaded.run_until_us(args.until)?;
     let world = match &args.trace {
         None => simulate(args, &loaded, until_us, &mut io::sink())?,
         Some(path) if path == Path::new("-") => simulate(args, &loaded, until_us, out)?,
@@ -86,6 +90,7 @@ pub(crate) fn run(args: &Run, out: &mut impl Write) -> Result<Verdict, Error> {
     } else {
         loaded.file.judge(&world).map_err(|why| Error::unreadable(&loaded.name, why))?
     };
+    let doubt = Doubt::of(&world, &loaded, until_us);
     let ending = Ending {
         seed: loaded.file.scenario.seed,
         time_us: world.now().0,
@@ -93,7 +98,8 @@ pub(crate) fn run(args: &Run, out: &mut impl Write) -> Result<Verdict, Error> {
         committed: world.committed().0,
         leader: world.leader().map(|server| (server.id(), server.current_term())),
         fingerprint: format!("{:016x}", world.fingerprint()),
-        conclusion: if is_cut_short { world.conclusion().max(Conclusion::Undecided) } else { world.conclusion() },
+        conclusion: doubt.map_or(world.conclusion(), Doubt::conclusion),
+        doubt,
         violation: world.violation(),
         harm: world.harm(),
         impossible_start: loaded.impossible_start.as_ref(),
@@ -105,20 +111,16 @@ pub(crate) fn run(args: &Run, out: &mut impl Write) -> Result<Verdict, Error> {
     } else {
         write_for_people(args, &ending, &world, out)?;
     }
-    let verdict = if expect::unmet(&expectations) > 0 { Verdict::Fails } else { verdict(&world) };
-    verdict.after(out.flush())
+    let of_expectations = expectations.iter().filter_map(|result| match result.status {
+        ExpectationStatus::Met => None,
+        ExpectationStatus::NotReached => Some(Conclusion::Undecided),
+        _ => Some(Conclusion::Violated),
+    });
+    Verdict::from(of_expectations.fold(ending.conclusion, Conclusion::max)).after(out.flush())
 }
 
-fn verdict(world: &World) -> Verdict {
-    match world.conclusion() {
-        // Existing scripts rely on exit code 0 for a run that ends before its first election.
-        Conclusion::NotChecked => Verdict::Holds,
-        conclusion => conclusion.into(),
-    }
-}
-
-/// The number of events that are simulated between two writes of the trace.
-const STEPS: u64 = 10_000;
+/// The number of events that are simulated between two writes of the trace, or two checks for Ctrl+C.
+pub(super) const STEPS: u64 = 10_000;
 
 /// Runs the scenario and writes its trace, if one is requested. Returns the final world.
 fn simulate(args: &Run, loaded: &Loaded, until_us: u64, trace: &mut impl Write) -> Result<World, Error> {
@@ -147,7 +149,7 @@ fn simulate(args: &Run, loaded: &Loaded, until_us: u64, trace: &mut impl Write) 
             return Ok(world);
         }
         if let Err(error) = trace.flush() {
-            return verdict(&world).after(Err(error)).map(|_| world);
+            return Verdict::from(world.conclusion()).after(Err(error)).map(|_| world);
         }
     }
 }
@@ -174,21 +176,21 @@ fn write_for_people(args: &Run, ending: &Ending<'_>, world: &World, out: &mut dy
         None if args.continue_after_violation => writeln!(out, "harm         none in this run")?,
         None => {}
     }
-    match (violation, expect::unmet(expectations)) {
+    let failed = expect::count(expectations, ExpectationStatus::Failed);
+    let verdict = match (violation, ending.doubt) {
         (Some(violation), _) if ending.impossible_start.is_some() => {
-            writeln!(out, "verdict      the initial state is impossible, so Raft is not at fault: {violation}")?;
+            format!("the initial state is impossible, so Raft is not at fault: {violation}")
         }
-        (Some(violation), _) => writeln!(out, "verdict      {violation}")?,
-        (None, 0) if ending.conclusion == Conclusion::Undecided && interrupted() => {
-            writeln!(out, "verdict      undecided: no violation was found before the interruption")?;
+        (Some(violation), _) => violation.to_string(),
+        _ if failed == 1 => "1 expectation is not met; no property is violated".to_owned(),
+        _ if failed > 1 => format!("{failed} expectations are not met; no property is violated"),
+        (None, Some(doubt)) => doubt.to_string(),
+        _ if expect::count(expectations, ExpectationStatus::NotReached) > 0 => {
+            "undecided: the run ended before an expectation. Increase --until".to_owned()
         }
-        (None, 0) if ending.conclusion == Conclusion::Undecided => {
-            writeln!(out, "verdict      undecided: no violation was found, but Linearizability was not fully checked")?;
-        }
-        (None, 0) => writeln!(out, "verdict      no property is violated")?,
-        (None, 1) => writeln!(out, "verdict      1 expectation is not met; no property is violated")?,
-        (None, unmet) => writeln!(out, "verdict      {unmet} expectations are not met; no property is violated")?,
-    }
+        _ => "no property is violated".to_owned(),
+    };
+    writeln!(out, "verdict      {verdict}")?;
     Ok(())
 }
 

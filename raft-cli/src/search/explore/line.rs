@@ -27,6 +27,9 @@ pub(super) struct Line {
     /// The number of runs in which a check's limit may hide a finding.
     #[serde(default)]
     undecided: u64,
+    /// The number of runs in which the check of the goal had nothing to examine.
+    #[serde(default)]
+    unchecked: u64,
     pub(super) experiment: Option<Experiment>,
     pub(super) range: Option<[u64; 2]>,
 }
@@ -45,6 +48,7 @@ impl Line {
             runs: epoch.runs,
             actions: epoch.actions,
             states: epoch.states,
+            unchecked: epoch.unchecked,
             found,
             undecided,
             ..Self::default()
@@ -103,6 +107,7 @@ pub(super) struct Sum {
     runs: u64,
     actions: u64,
     undecided: u64,
+    unchecked: u64,
     found: BTreeMap<String, u64>,
     strategies: BTreeMap<String, StrategySum>,
     /// The lowest epoch with a finding.
@@ -121,6 +126,7 @@ impl Sum {
         self.runs += line.runs;
         self.actions += line.actions;
         self.undecided += line.undecided;
+        self.unchecked += line.unchecked;
         let strategy = self.strategies.entry(line.strategy.clone()).or_default();
         strategy.epochs += 1;
         for (property, count) in &line.found {
@@ -142,7 +148,7 @@ impl Sum {
             Conclusion::Violated
         } else if self.undecided > 0 {
             Conclusion::Undecided
-        } else if self.runs == 0 {
+        } else if self.runs == self.unchecked {
             Conclusion::NotChecked
         } else {
             Conclusion::Holds
@@ -161,8 +167,10 @@ impl Sum {
             let runs_are = if self.undecided == 1 { "run is" } else { "runs are" };
             note!("{} {runs_are} undecided: the check of Linearizability reached its limit", self.undecided);
         }
-        if self.conclusion() == Conclusion::NotChecked {
-            note!("not checked: there was no run");
+        if self.runs == 0 {
+            note!("not checked: there was no run. Choose --epochs and --shard so that an epoch is left");
+        } else if self.conclusion() == Conclusion::NotChecked {
+            note!("not checked: no run had the events that the goal needs. Try `--on all`, more --actions or --epochs");
         }
     }
 }

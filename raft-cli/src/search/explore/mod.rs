@@ -67,8 +67,7 @@ pub(crate) fn explore(args: &Explore, out: &mut impl Write) -> Result<Verdict, E
     let wants_finding = matches!(args.goal, Sought::Goal(Goal::Reach(_)));
     let verdict = match exploration.sum.conclusion() {
         Conclusion::Violated if wants_finding => Verdict::Holds,
-        _ if missing.is_some() => Verdict::Fails,
-        Conclusion::Holds if interrupted() => Verdict::Undecided,
+        Conclusion::Holds if missing.is_some() || interrupted() => Verdict::Undecided,
         Conclusion::Holds if wants_finding => Verdict::Fails,
         conclusion => conclusion.into(),
     };

@@ -96,11 +96,6 @@ pub(crate) fn soak(args: &Soak) -> Result<Verdict, Error> {
     let (mut sum, stored) = resume(path, args, &experiment)?;
     let mut file = OutputFile::open(path, Kind::Results, &[])?;
 
-    let quiet_us = args.faults.quiet_period_us();
-    if args.faults != Plan::Calm && args.duration <= quiet_us {
-        let seconds = quiet_us / 1_000_000;
-        note!("No faults are injected, because each run ends with {seconds} quiet seconds. Raise --duration.");
-    }
     let (count, seeds) = stored.remaining(&args.seeds, args.shard);
     let progress = Progress::start(count, "runs");
     let work = |seed| run_seed(args, seed, version);
@@ -211,11 +206,11 @@ pub(crate) fn merge(args: &Merge, out: &mut impl Write) -> Result<Verdict, Error
         })?;
     }
     write!(out, "{sum}")?;
-    let mut verdict = sum.conclusion().into();
+    let mut verdict = Verdict::from(sum.conclusion());
     for (faults, coverage) in &settings {
         let missing = coverage.missing::<Outcome>(args.seeds.as_ref());
-        if missing.is_some() {
-            verdict = Verdict::Fails;
+        if missing.is_some() && verdict == Verdict::Holds {
+            verdict = Verdict::Undecided;
         }
         if settings.len() > 1 {
             writeln!(out, "{}: {}", escape(faults), missing.as_deref().unwrap_or("no seed is missing"))?;

@@ -120,9 +120,7 @@ pub(crate) enum Ended {
 /// Marks a run as undecided because it is too short. Correct servers may need a long fault-free time to make progress.
 fn too_short(plan: Plan, state: impl fmt::Display) -> Ended {
     let seconds = plan.quiet_period_us() / 1_000_000;
-    Ended::Undecided {
-        why: format!("{state}, but the run is too short to judge; use a --duration of {seconds}s or more"),
-    }
+    Ended::Undecided { why: format!("{state}, but the run is too short to judge; use a --duration above {seconds}s") }
 }
 
 impl Outcome {
@@ -173,6 +171,9 @@ impl Outcome {
             (None, Some((calm, stall))) => Ended::Stalled { calm: *calm, stall: stall.clone() },
             (None, None) => match world.excess_traffic() {
                 Some(excess) => Ended::ExcessTraffic { excess },
+                None if plan != Plan::Calm && planned.until_us <= plan.quiet_period_us() => {
+                    too_short(plan, "no fault was injected")
+                }
                 None if world.conclusion() == Conclusion::Holds => Ended::Holds,
                 None if world.conclusion() == Conclusion::NotChecked => too_short(plan, "nothing was checked"),
                 None => Ended::Undecided { why: UNDECIDED.to_owned() },
@@ -285,7 +286,7 @@ impl fmt::Display for Sum {
             writeln!(f, "seed {seed}: undecided: {}", escape(why))?;
         }
         if self.conclusion() == Conclusion::NotChecked {
-            writeln!(f, "not checked: there was no run")?;
+            writeln!(f, "not checked: there was no run. Choose --seeds and --shard so that a seed is left")?;
         }
         for (kind, count) in &self.verdicts {
             writeln!(f, "{count} {}", serde_json::json!(kind).as_str().unwrap_or_default())?;

@@ -11,7 +11,7 @@ use std::path::Path;
 
 use encoding_rs::{Encoding, UTF_8};
 use raft_sim::trace::Contents;
-pub(crate) use source::{Loaded, MINUTE_US, Source};
+pub(crate) use source::{Loaded, Source};
 
 use crate::shared::error::Error;
 

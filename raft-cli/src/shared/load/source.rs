@@ -10,10 +10,12 @@ use super::{block, link, scene_names};
 use crate::shared::error::Error;
 use crate::shared::output::note;
 
-/// The default duration of `run` and `shrink`.
-pub(crate) const MINUTE_US: u64 = 60_000_000;
-/// The latest virtual time that a link to the page may request. A longer run needs `--until`.
-const LINK_MOMENT_US_MAX: u64 = 60 * MINUTE_US;
+/// The shortest default duration of `run` and `shrink`.
+const MINUTE_US: u64 = 60_000_000;
+/// By default, a run continues this long after its last input, so that the effects of that input show.
+const AFTER_INPUTS_US: u64 = 10_000_000;
+/// The latest virtual time that a link or a scenario may request. A longer run needs `--until`.
+const DEFAULT_US_MAX: u64 = 60 * MINUTE_US;
 
 #[derive(clap::Args, Debug)]
 pub(crate) struct Source {
@@ -69,11 +71,22 @@ impl Source {
 impl Loaded {
     /// The time at which to end the run: `--until` if given, otherwise `default_us`, or a link's opening time if later.
     pub(crate) fn until_us(&self, given: Option<u64>, default_us: u64) -> Result<u64, Error> {
-        if given.is_none() && self.moment_us > LINK_MOMENT_US_MAX {
+        if given.is_none() && self.moment_us > DEFAULT_US_MAX {
             let why = format!("its moment is later than 1h; pass --until {}us to run that far", self.moment_us);
             return Err(Error::unreadable(&self.name, why));
         }
         Ok(given.unwrap_or(default_us.max(self.moment_us)))
+    }
+
+    /// Like [`Self::until_us`], for a run that gets a verdict. By default it lasts for [`Self::whole_run_us`].
+    pub(crate) fn run_until_us(&self, given: Option<u64>) -> Result<u64, Error> {
+        self.until_us(given, self.whole_run_us().min(DEFAULT_US_MAX))
+    }
+
+    /// The duration of a run that covers all inputs and expectations.
+    pub(crate) fn whole_run_us(&self) -> u64 {
+        let inputs = self.file.scenario.inputs.iter().map(|timed| timed.at_us.saturating_add(AFTER_INPUTS_US));
+        inputs.chain(self.file.expect.iter().filter_map(|expectation| expectation.at_us)).fold(MINUTE_US, u64::max)
     }
 }
 

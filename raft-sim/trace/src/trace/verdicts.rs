@@ -45,7 +45,7 @@ pub enum Gap {
     SearchLimit,
     /// The client events come from several files, so their order in real time is unknown.
     ClientClocks,
-    /// A commit has an earlier timestamp than the saves that it needs. This was treated as clock skew.
+    /// A commit has an earlier timestamp than the saves that it needs. The cause is clock skew or a violation.
     CommitOrder {
         /// The input line of the first commit that precedes its saves.
         source: Source,
@@ -119,7 +119,11 @@ impl Gap {
     pub const fn is_undecided(self) -> bool {
         matches!(
             self,
-            Self::SearchLimit | Self::AfterViolation { .. } | Self::UndecidedRun { .. } | Self::SkippedEvents
+            Self::SearchLimit
+                | Self::AfterViolation { .. }
+                | Self::CommitOrder { .. }
+                | Self::UndecidedRun { .. }
+                | Self::SkippedEvents
         )
     }
 }

@@ -31,6 +31,13 @@ impl Examined {
         self.0 == 0
     }
 
+    /// Whether a check has examined a leader, an entry or an answer. Terms, votes and messages alone say little.
+    #[must_use]
+    pub fn shows_progress(self) -> bool {
+        let needs_progress = |property| !matches!(Need::of(property), Need::Term | Need::Vote | Need::Message);
+        Property::ALL.iter().any(|&property| needs_progress(property) && self.contains(property))
+    }
+
     /// The event that the check of `property` is waiting for, or `None` if the check has run.
     #[must_use]
     pub const fn lacks(self, property: Property) -> Option<Need> {

@@ -56,6 +56,8 @@ pub struct Epoch {
     pub strategy: Strategy,
     /// The number of runs.
     pub runs: u64,
+    /// The number of runs in which the check of the goal had nothing to examine.
+    pub unchecked: u64,
     /// The total number of steps.
     pub actions: u64,
     /// The number of distinct states. Only the coverage strategy counts them.
@@ -143,13 +145,18 @@ impl Search {
         let ground = self.config(number);
         let mut sim = SteppedWorld::new(ground.clone())?;
         let mut coverage = Coverage::default();
-        let mut epoch = Epoch { number, strategy, runs: 0, actions: 0, states: 0, found: Vec::new() };
+        let mut epoch = Epoch { number, strategy, runs: 0, unchecked: 0, actions: 0, states: 0, found: Vec::new() };
         for run in 0..Self::RUNS {
             sim.reset();
             let (actions, reached) = self.run(number, run, strategy, &mut sim, &mut coverage);
             epoch.runs += 1;
             epoch.actions += actions.len() as u64;
             undecided += u64::from(needs_linearizability && sim.world().conclusion() == Conclusion::Undecided);
+            epoch.unchecked += u64::from(match self.goal {
+                Goal::Violation => !sim.world().examined().shows_progress(),
+                Goal::Violates(property) => !sim.world().examined().contains(property),
+                Goal::Reach(_) => false,
+            });
             if reached {
                 let property = self.goal.property(sim.world());
                 let ground = ground.clone();

@@ -12,6 +12,7 @@ import type {
   Risk,
   Stall,
   StepClue,
+  ViolationKind,
 } from '../../engine-data';
 import type { ClientOperation } from '../../raft-playground';
 import type { Standing } from '../../engine/run';

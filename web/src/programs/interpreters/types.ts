@@ -126,7 +126,7 @@ export type TestRun = {
   readonly schedule: Schedule;
   /** The election timeout of the user's code, which `WorkshopTests::new` measured by running that code. */
   readonly timeout_us: number;
-  /** The serialized `Failure`, or null if the test passed. `cause.text` is added, and describes the cause in English. */
+  /** The serialized `Failure`, or null if the test passed. It also has `cause.text`, the cause in English. */
   readonly failure: Failure | null;
   /** The source lines to highlight for a failure: first its cause, if known, then the failure itself. */
   readonly marks: readonly Mark[];

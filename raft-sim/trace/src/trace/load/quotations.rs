@@ -53,8 +53,10 @@ pub(super) struct Quotations {
     pub(super) found: Vec<Skipped>,
 }
 
+/// Reports up to version 0.1.6 start with the field `verdict`.
 pub(super) fn is_json_report(line: &[u8]) -> bool {
-    line.starts_with(b"{\"verdict\":\"") && String::from_utf8_lossy(line).contains("\"left_out_count\":")
+    (line.starts_with(b"{\"conclusion\":\"") || line.starts_with(b"{\"verdict\":\""))
+        && String::from_utf8_lossy(line).contains("\"left_out_count\":")
 }
 
 fn has_indent(line: &str, spaces: usize) -> bool {
