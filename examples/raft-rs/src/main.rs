@@ -5,7 +5,7 @@ mod trace;
 use protobuf::Message as _;
 use raft::prelude::*;
 use raft::storage::MemStorage;
-use rand::Rng;
+use rand::random_range;
 use serde_json::json;
 use trace::Tracer;
 
@@ -193,15 +193,14 @@ fn main() -> Result {
     cluster.isolated = 0;
     cluster.act(3, ALL, &[Tick, Change(AddNode, 4), Change(RemoveNode, 1), Propose])?;
 
-    let mut random = rand::thread_rng();
     // No removals: raft-rs 0.7 panics if a leader commits after it has removed itself.
     let others = [Propose, Propose, Propose, Compact, Restart, Change(AddNode, 1)];
     for step in 0..steps {
         if step % 40 == 0 {
-            cluster.isolated = random.gen_range(0..=4);
+            cluster.isolated = random_range(0..=4);
         }
-        let action = others.get(random.gen_range(0..30)).copied().unwrap_or(Tick);
-        cluster.act(random.gen_range(1..=4), random.gen_range(0..8), &[action])?;
+        let action = others.get(random_range(0..30)).copied().unwrap_or(Tick);
+        cluster.act(random_range(1..=4), random_range(0..8), &[action])?;
     }
     Ok(())
 }
