@@ -224,11 +224,10 @@ fn a_member_is_shown_by_the_name_that_it_logs_at_its_start() {
 fn lines_from_a_web_page_are_read() {
     let folder = Folder::new("spaces");
     let log = hashicorp_election("00:03", "a:1", 2);
-    // The no-break space of Windows-1252 is invalid in UTF-8.
-    let with_stray_bytes = log.lines().flat_map(|line| [b"\xa0 ", line.as_bytes(), b" \xa0\n"].concat()).collect();
+    let in_windows_1252: Vec<u8> = log.bytes().map(|byte| if byte == b' ' { 0xa0 } else { byte }).collect();
     let indented =
         log.lines().map(|line| format!("\u{a0}\u{a0}{}\u{200b}\n", line.replace(' ', "\u{a0}"))).collect::<String>();
-    for bytes in [indented.into_bytes(), with_stray_bytes] {
+    for bytes in [indented.into_bytes(), in_windows_1252] {
         let result = folder.check_text(bytes);
         assert_eq!((leaders(&result), left_out(&result)), (vec!["a:1@2".to_owned()], vec![]));
     }

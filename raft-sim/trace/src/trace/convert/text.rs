@@ -8,19 +8,31 @@ use raft_sim_world::internal::{EXACT, invalid_field, quoted};
 use super::{Builder, Converter, time};
 use crate::trace::LoadError;
 
-/// Replaces the special spaces of web pages.
-fn with_plain_spaces(text: Cow<'_, str>) -> Cow<'_, str> {
+/// Decodes a line, and replaces the special spaces of web pages. A lone 0xA0 is the no-break space of Windows-1252.
+fn with_plain_spaces(line: &[u8]) -> Cow<'_, str> {
     let is_space = |sign: char| matches!(sign, '\u{a0}' | '\u{2002}'..='\u{200a}' | '\u{202f}');
     let is_invisible = |sign: char| matches!(sign, '\u{200b}' | '\u{2060}' | '\u{feff}');
-    if text.is_ascii() {
-        return text;
+    match std::str::from_utf8(line) {
+        Ok(text) if text.is_ascii() || !text.contains(|sign| is_space(sign) || is_invisible(sign)) => text.into(),
+        _ => {
+            let mut text = String::with_capacity(line.len());
+            for chunk in line.utf8_chunks() {
+                let visible = chunk.valid().chars().filter(|&sign| !is_invisible(sign));
+                text.extend(visible.map(|sign| if is_space(sign) { ' ' } else { sign }));
+                match chunk.invalid() {
+                    [] => {}
+                    [0xa0] => text.push(' '),
+                    _ => text.push(char::REPLACEMENT_CHARACTER),
+                }
+            }
+            text.into()
+        }
     }
-    text.chars().filter(|&sign| !is_invisible(sign)).map(|sign| if is_space(sign) { ' ' } else { sign }).collect()
 }
 
 /// A line as text, without a terminal's control sequences (ECMA-48, 5.4), such as the colours of `grep`.
 pub(crate) fn plain(line: &[u8]) -> Cow<'_, str> {
-    let text = with_plain_spaces(String::from_utf8_lossy(line));
+    let text = with_plain_spaces(line);
     if !text.contains('\x1b') {
         return text;
     }
