@@ -166,7 +166,8 @@ const PUBLIC_FIELDS: &[(&str, &str)] = &[
     // It is null in the views without logs.
     ("MessageView.fields", "Record<string, unknown> | null"),
     ("CutView.by", "'hand' | 'wall'"),
-    ("ViolationView.details", "{ kind: string; [field: string]: string | number } | null"),
+    // Optional, because earlier releases lack this field, so a `Violation` that user code builds may lack it too.
+    ("ViolationView.details", "?{ kind: string; [field: string]: string | number } | null"),
 ];
 
 const SHARED_FIELDS: &[(&str, &str)] = &[

@@ -634,7 +634,7 @@ export interface Violation {
   /** The sentence that `raft-sim` prints, in English. Its wording may change, so programs should use `details`. */
   text: string;
   /** The violation as data, such as `{ kind: 'two_leaders', first: 1, second: 3, term: 2 }`. More kinds may be added. */
-  details: { kind: string; [field: string]: string | number } | null;
+  details?: { kind: string; [field: string]: string | number } | null;
   servers: number[];
   indexes: number[];
   terms: number[];
