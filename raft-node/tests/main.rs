@@ -9,6 +9,8 @@ mod errors;
 mod forks;
 mod identity;
 mod lagging;
+#[cfg(unix)]
+mod manual;
 mod members;
 mod mistakes;
 mod recovery;

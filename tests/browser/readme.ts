@@ -9,12 +9,17 @@ export const HEAD = '<!doctype html><meta charset="utf-8"><meta name="viewport" 
 /** The files that the README asks to copy beside the notes. */
 export const CLASSIC_SCRIPTS: readonly string[] = ['raft-playground.iife.js', 'raft-playground.late.iife.js'];
 
+/** The fenced blocks of a document in this language. */
+export function blocksIn(document: string, language: string): string[] {
+  const tokens = new MarkdownIt().parse(readFileSync(join(ROOT, document), 'utf8'), {});
+  return tokens.filter(({ type, info }) => type === 'fence' && info === language).map(({ content }) => content);
+}
+
 /** The README's first fenced block in this language. */
 export function snippet(language: 'html' | 'markdown'): string {
-  const tokens = new MarkdownIt().parse(readFileSync(join(ROOT, 'README.md'), 'utf8'), {});
-  const block = tokens.find(({ type, info }) => type === 'fence' && info === language);
+  const [block] = blocksIn('README.md', language);
   if (!block) throw new Error(`README.md has no block of ${language}.`);
-  return block.content;
+  return block;
 }
 
 /** Returns a function that lists each height that the element has had since this call. */

@@ -4,6 +4,7 @@
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
 mod checks_table;
+mod core_readme;
 mod determinism;
 mod features;
 mod layout;

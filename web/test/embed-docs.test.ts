@@ -1,14 +1,22 @@
 /** What is documented for those who embed the element is so. */
 
 import assert from 'node:assert/strict';
+import { globSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { readPauses, readRange } from '../src/element/playback-attributes';
 import { customProperties, DARK, LIGHT, worn } from '../src/ui/theme';
-import { read } from './manual';
+import { matches, read } from './manual';
 
 test('every colour of the theme is documented as a custom property', () => {
   const text = read('docs/element.md');
   for (const [name] of customProperties(LIGHT).matchAll(/--[\w-]+/g)) assert.ok(text.includes(`\`${name}\``), name);
+});
+
+test('every documented CSS part is in a template', () => {
+  const [documented = ''] = /(?<=\*\*Parts:\*\*).*?\. /s.exec(read('docs/element.md')) ?? [];
+  const sources = globSync('src/**/*.ts').map((path) => readFileSync(path, 'utf8'));
+  const parts = matches(sources.join(), / part="([\w-]+)"/g);
+  for (const name of matches(documented, /`([\w-]+)`/g)) assert.ok(parts.includes(name), name);
 });
 
 test('a range has a first and a last moment, of which one may be open', () => {

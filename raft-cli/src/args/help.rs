@@ -12,7 +12,7 @@ struct Entry {
     name: &'static str,
     /// Other software that the command requires, such as Node.js.
     needs: Option<&'static str>,
-    /// Command lines without the program's name. tests/go/help-examples.slow.test.mjs runs them in this order.
+    /// Command lines without the program's name. tests/go/command-examples.slow.test.mjs runs them in order.
     examples: &'static [&'static str],
 }
 
