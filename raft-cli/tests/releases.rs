@@ -153,7 +153,6 @@ fn succeed(command: &mut Command) {
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&[output.stdout, output.stderr].concat()));
 }
 
-/// One manifest builds the programs of both protocols, so that their dependencies are compiled once.
 #[test]
 #[ignore = "slow"]
 fn released_rust_adapters_pass_all_stages() {
@@ -161,12 +160,7 @@ fn released_rust_adapters_pass_all_stages() {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("released-adapters");
     fs::create_dir_all(&folder).unwrap();
     for skeleton in files_in("programs", "handlers-rust") {
-        let (handlers, general) = (skeleton.join("src/main.rs"), skeleton.with_file_name("general-rust/main.rs"));
-        let additions = format!(
-            "[dependencies.raft-core]\nfeatures = ['rule-switches', 'serde']\npath = {:?}\n\
-             [[bin]]\nname = 'handlers'\npath = {handlers:?}\n[[bin]]\nname = 'general'\npath = {general:?}\n",
-            workspace.join("raft-core"),
-        );
+        let additions = format!("[[bin]]\nname = 'handlers'\npath = {:?}\n", skeleton.join("src/main.rs"));
         let manifest = fs::read_to_string(skeleton.join("Cargo.toml")).unwrap() + &additions;
         fs::write(folder.join("Cargo.toml"), manifest).unwrap();
         // Reuse the workspace's lock file, whose versions are already downloaded.
@@ -174,10 +168,8 @@ fn released_rust_adapters_pass_all_stages() {
         let build = "build --offline --target-dir target --config profile.dev.opt-level=0";
         let quickly = [("CARGO_INCREMENTAL", "0"), ("CARGO_PROFILE_DEV_DEBUG", "false")];
         succeed(Command::new(env!("CARGO")).args(build.split(' ')).envs(quickly).current_dir(&folder));
-        for program in ["handlers", "general"] {
-            let stages = "test --stage 12 --seed 1 --schedules 1 --";
-            succeed(Command::new(BINARY).args(stages.split(' ')).arg(folder.join("target/debug").join(program)));
-        }
+        let stages = "test --stage 12 --seed 1 --schedules 1 --";
+        succeed(Command::new(BINARY).args(stages.split(' ')).arg(folder.join("target/debug/handlers")));
     }
 }
 
@@ -188,10 +180,10 @@ fn search_results_that_name_a_released_version_are_resumed_and_merged() {
         for name in ["soak.jsonl", "explore.jsonl"] {
             folder.add_released(name, &format!("{release}/searches/{name}"));
         }
-        // The added run is undecided, because 5 s are too short for faults.
-        folder.run(2, "soak --scenario-version 3 --duration 5s --jobs 1 --seeds 0..3 --out soak.jsonl");
+        // The runs are undecided, because 5 s are too short for faults.
+        folder.run(2, "soak --duration 5s --jobs 1 --seeds 0..3 --out soak.jsonl");
         assert_eq!(folder.read("soak.jsonl").lines().count(), 3);
-        assert!(folder.run(2, "merge soak.jsonl").out.ends_with("2 holds\n1 undecided\n"));
+        assert!(folder.run(2, "merge soak.jsonl").out.ends_with("3 undecided\n"));
         folder.run(0, "explore --merge explore.jsonl");
 
         folder.write("unknown.jsonl", folder.read("explore.jsonl").replace(version, "9.9.9"));

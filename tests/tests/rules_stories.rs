@@ -181,7 +181,7 @@ fn a_found_story_continues_to_the_read() {
 fn the_search_finds_an_unverified_commit() {
     let request = SearchRequest { rules_off: vec![Rule::CommitOnlyWhatWasVerified], ..SearchRequest::default() };
     let found = request.search().unwrap().harm_epoch(0).unwrap().found;
-    assert_eq!(HarmStory::shortest(&found[..1]).unwrap().unwrap().scenario.version, 2);
+    assert_eq!(HarmStory::shortest(&found[..1]).unwrap().unwrap().scenario.version, Scenario::VERSION);
 }
 
 #[test]

@@ -208,9 +208,6 @@ fn servers_that_break_a_rule_are_found_out() {
     let mut unnoticed = Vec::new();
     for &rule in Rule::ALL {
         match rule {
-            // In these runs (scenario version 1), disabling this rule has no effect. Conflict hints take a leader
-            // straight to where the logs diverge, so the first accepted append also removes the stale entries.
-            Rule::CommitOnlyWhatWasVerified => {}
             // These rules protect liveness, so disabling them violates no safety property.
             Rule::CandidateYieldsToLeader | Rule::TimerResetOnlyByLeaderOrVote | Rule::PreVoteIsNoContact => {}
             // Random faults expose these rules too rarely. They have scripted tests in tests/core/tests/rules.rs.

@@ -106,6 +106,7 @@ impl Kind {
 }
 
 const UNDECIDED: &str = "the check of Linearizability reached its limit";
+const NO_FAULT: &str = "no fault was injected";
 
 pub(crate) enum Ended {
     Holds,
@@ -119,8 +120,17 @@ pub(crate) enum Ended {
 
 /// Marks a run as undecided because it is too short. Correct servers may need a long fault-free time to make progress.
 fn too_short(plan: Plan, state: impl fmt::Display) -> Ended {
+    Ended::Undecided { why: why_too_short(plan, state) }
+}
+
+/// Whether a run that should have faults consists only of its final quiet period.
+fn lacks_faults(plan: Plan, duration_us: u64) -> bool {
+    plan != Plan::Calm && duration_us <= plan.quiet_period_us()
+}
+
+fn why_too_short(plan: Plan, state: impl fmt::Display) -> String {
     let seconds = plan.quiet_period_us() / 1_000_000;
-    Ended::Undecided { why: format!("{state}, but the run is too short to judge; use a --duration above {seconds}s") }
+    format!("{state}, but the run is too short to judge; use a --duration above {seconds}s")
 }
 
 impl Outcome {
@@ -171,9 +181,7 @@ impl Outcome {
             (None, Some((calm, stall))) => Ended::Stalled { calm: *calm, stall: stall.clone() },
             (None, None) => match world.excess_traffic() {
                 Some(excess) => Ended::ExcessTraffic { excess },
-                None if plan != Plan::Calm && planned.until_us <= plan.quiet_period_us() => {
-                    too_short(plan, "no fault was injected")
-                }
+                None if lacks_faults(plan, planned.until_us) => too_short(plan, NO_FAULT),
                 None if world.conclusion() == Conclusion::Holds => Ended::Holds,
                 None if world.conclusion() == Conclusion::NotChecked => too_short(plan, "nothing was checked"),
                 None => Ended::Undecided { why: UNDECIDED.to_owned() },
@@ -198,9 +206,17 @@ impl Outcome {
         }
     }
 
-    /// The verdict. Versions up to 0.1.3 stored an undecided run as `holds`.
+    /// The verdict. Earlier releases stored some undecided runs as `holds`.
     pub(crate) fn kind(&self) -> Kind {
-        if self.verdict == Kind::Holds && self.undecided > 0 { Kind::Undecided } else { self.verdict }
+        if self.verdict == Kind::Holds && self.why_undecided().is_some() { Kind::Undecided } else { self.verdict }
+    }
+
+    /// Why a run in which nothing failed is no pass.
+    fn why_undecided(&self) -> Option<String> {
+        match Plan::ALL.iter().find(|&&plan| plan.name() == self.plan && lacks_faults(plan, self.duration_us)) {
+            Some(&plan) => Some(why_too_short(plan, NO_FAULT)),
+            None => (self.undecided > 0).then(|| UNDECIDED.to_owned()),
+        }
     }
 }
 
@@ -241,7 +257,8 @@ impl Sum {
             *slowest = (*slowest).max(this);
         }
         if outcome.kind() == Kind::Undecided && self.undecided_runs.len() < NAMED_MAX {
-            self.undecided_runs.push((outcome.seed, outcome.why.as_deref().unwrap_or(UNDECIDED).to_owned()));
+            let why = outcome.why.clone().or_else(|| outcome.why_undecided());
+            self.undecided_runs.push((outcome.seed, why.unwrap_or_default()));
         }
         if outcome.kind().conclusion() == Conclusion::Violated && self.bad.len() < NAMED_MAX {
             let property = outcome.property.as_ref().map(|property| format!("{property}: ")).unwrap_or_default();
