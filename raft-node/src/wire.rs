@@ -1,9 +1,9 @@
 //! The protocol between servers.
 //!
 //! A frame is a 32-bit big-endian length and that many bytes. The server that connects sends a [`Hello`] with its
-//! introduction (`handshake.rs`), and gets the other's introduction or the reason for a refusal. These are JSON, so that
-//! every version can read them. Then the connection carries [`Envelope`]s one way, in postcard. Replies are messages
-//! too, and use the other server's connection.
+//! introduction (`handshake.rs`), and gets the other's introduction or the reason for a refusal. These are JSON, so
+//! that every version can read them. Then the connection carries [`Envelope`]s one way, in postcard. Replies are
+//! messages too, and use the other server's connection.
 
 use std::time::Duration;
 
