@@ -117,9 +117,10 @@ fn each_setting_of_a_merge_must_cover_the_seeds() {
 fn an_undecided_run_does_not_hold() {
     let folder = Folder::new("undecided");
     let give_up = |file| folder.write(file, folder.read(file).replacen("\"undecided\":0", "\"undecided\":3", 1));
-    folder.add_released("old", "257bca80/searches/soak.jsonl");
+    folder.add_released("old", "150debfa/searches/soak.jsonl");
     give_up("old");
-    for totals in [folder.run(2, "merge old").out, folder.run(2, "soak --seeds 0..2 --duration 2s --out old").err] {
+    let resumed = folder.run(2, "soak --seeds 0..2 --duration 20s --out old").err;
+    for totals in [folder.run(2, "merge --seeds 0..2 old").out, resumed] {
         assert!(totals.contains("seed 0: undecided") && totals.ends_with("1 holds\n1 undecided\n"), "{totals}");
     }
     folder.add_released("violated", "257bca80/searches/soak-violated.jsonl");

@@ -28,13 +28,13 @@ if (unknown.length > 0) {
   process.exit(1);
 }
 
-/** The one file of the built site whose name matches. @param {RegExp} name */
-const built = (name) => {
-  const found = readdirSync(resolve(root, 'dist')).filter((file) => name.test(file));
+/** The one file of the built site whose name matches, and that has this text. @param {RegExp} name */
+const built = (name, text = '') => {
+  const found = readdirSync(resolve(root, 'dist')).filter((file) => name.test(file) && readFileSync(resolve(root, 'dist', file)).includes(text));
   if (found.length !== 1) throw new Error(`${found.length} files of dist match ${name}; build the site first (cargo xtask build)`);
   return found[0] ?? '';
 };
-const files = { script: built(/^worker-\w+\.js$/), wasm: built(/^raft_wasm_explore\w*-\w+\.wasm$/) };
+const files = { script: built(/^worker-\w+\.js$/, 'stride'), wasm: built(/^raft_wasm_explore\w*-\w+\.wasm$/) };
 
 /**
  * Searches for one rule's absence from one seed, in the page.

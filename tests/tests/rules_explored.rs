@@ -141,5 +141,5 @@ fn the_stored_counterexamples_violate_a_property_only_without_their_rule() {
         assert_eq!(violated(kept), None, "{rule}: its story breaks Raft itself");
         played += 1;
     }
-    assert_eq!(played, 36);
+    assert_eq!(played, 37);
 }

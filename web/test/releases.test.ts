@@ -58,10 +58,13 @@ function fixtures<T>(name: string): [release: string, content: T][] {
 const withMissedAnswer = (line: string): string =>
   line.replace('[1:x+=a 2:x+=a] | ', '[1:x+=a 2:x+=a]; acknowledged x+=a | ');
 
+/** A typed figure runs on the current Raft. In one of 3b037032, its last step ends 7 ms later, in the same state. */
+const withLaterEnd = (line: string): string => line.replace(' at 410614: ', ' at 417828: ');
+
 for (const [release, tags] of fixtures<(UsedTag & { run: string[] })[]>('figures.json')) {
   test(`the figure tags of ${release} keep their runs`, () => {
     for (const tag of tags)
-      assert.deepEqual({ ...tag, run: runOf(glue, tag) }, { ...tag, run: tag.run.map(withMissedAnswer) });
+      assert.deepEqual({ ...tag, run: runOf(glue, tag) }, { ...tag, run: tag.run.map(withMissedAnswer).map(withLaterEnd) });
   });
 }
 

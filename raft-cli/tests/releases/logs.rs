@@ -19,8 +19,9 @@ fn check(prefix: &str, code: i32) -> Value {
 
 #[test]
 fn released_logs_keep_their_formats() {
+    // The log of faultline has no leader and no entry, so it gets no verdict.
     for (format, code) in
-        [("state_lines", 0), ("etcd_tla", 0), ("etcd_log", 0), ("moirae", 0), ("faultline", 0), ("hashicorp", 1)]
+        [("state_lines", 0), ("etcd_tla", 0), ("etcd_log", 0), ("moirae", 0), ("faultline", 2), ("hashicorp", 1)]
     {
         let found = check(format, code);
         assert_eq!((found["format"].as_str(), found["left_out_count"].as_u64()), (Some(format), Some(0)));

@@ -14,18 +14,19 @@ fn folder_with(name: &str, fixture: &str) -> Folder {
 
 #[test]
 fn search_results_without_an_experiment_are_resumed_and_merged() {
-    let soak = |version| format!("soak --seeds 0..3 --duration 2s --scenario-version {version}");
-    for (fixture, resume, merge) in [
-        ("257bca80/searches/soak.jsonl", soak(1), "merge --seeds 0..3"),
-        ("b0c44a38/searches/soak.jsonl", soak(2), "merge --seeds 0..3"),
-        ("257bca80/searches/explore.jsonl", "explore --epochs 0..3".to_owned(), "explore --epochs 0..3 --merge"),
+    // The soaks are undecided, because 2 s are too short for faults.
+    let (soak, merge) = ("soak --seeds 0..3 --duration 2s", "merge --seeds 0..3");
+    for (fixture, resume, merge, code) in [
+        ("257bca80/searches/soak.jsonl", soak, merge, 2),
+        ("b0c44a38/searches/soak.jsonl", soak, merge, 2),
+        ("257bca80/searches/explore.jsonl", "explore --epochs 0..3", "explore --epochs 0..3 --merge", 0),
     ] {
         let folder = folder_with("results", fixture);
         let released = folder.read("results");
-        folder.run(0, &format!("{resume} --out results"));
+        folder.run(code, &format!("{resume} --out results"));
         let added = folder.read("results").strip_prefix(&released).map(|added| added.lines().count());
         assert_eq!(added, Some(1), "{fixture}");
-        folder.run(0, &format!("{merge} results"));
+        assert!(!folder.run(code, &format!("{merge} results")).err.contains("error"), "{fixture}");
     }
 }
 

@@ -49,8 +49,8 @@ export declare class Playground {
   simulated_until_us(): number;
   state(): data.ClusterState;
   state_without_logs(): data.ClusterState;
-  step(): number;
   step_back(): boolean;
+  step(): number;
   switch_branch(branch: number): void;
   time_us(): number;
   user_requests(): data.UserRequest[];

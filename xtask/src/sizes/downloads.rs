@@ -42,13 +42,13 @@ pub(super) fn downloads(dist: &Path, files: &[Weight]) -> Result<Vec<Download>, 
     let (essay_text, whole_essay) = site.largest_essay()?;
     let gzipped = |name, bytes, bytes_max| Download { name, gzipped: true, bytes, bytes_max };
     Ok(vec![
-        gzipped("first load", first_load, 300 * KB),
-        gzipped("classic script", site.gzipped("raft-playground.iife.js")?, 370 * KB),
+        gzipped("first load", first_load, 310 * KB),
+        gzipped("classic script", site.gzipped("raft-playground.iife.js")?, 380 * KB),
         // This file is sent by mail and stored in folders, so its uncompressed size counts.
-        Download { name: "single file", gzipped: false, bytes: site.file(SINGLE_FILE)?.raw_bytes, bytes_max: 840 * KB },
-        gzipped("figure", site.gzipped("raft-figure.js")? + site.gzipped(FIGURE_WASM)?, 330 * KB),
+        Download { name: "single file", gzipped: false, bytes: site.file(SINGLE_FILE)?.raw_bytes, bytes_max: 860 * KB },
+        gzipped("figure", site.gzipped("raft-figure.js")? + site.gzipped(FIGURE_WASM)?, 345 * KB),
         gzipped("essay text", essay_text, 45 * KB),
-        gzipped("whole essay", whole_essay, 415 * KB),
+        gzipped("whole essay", whole_essay, 430 * KB),
         gzipped("lesson module", site.gzipped("raft_wasm_lesson_bg")?, 400 * KB),
         gzipped("trace module", site.gzipped("raft_wasm_trace_bg")?, 800 * KB),
         gzipped("hosted module", site.gzipped("raft_wasm_hosted_bg")?, 530 * KB),

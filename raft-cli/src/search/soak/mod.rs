@@ -19,7 +19,7 @@ use crate::search::results::{self, Coverage, Experiment, Stored};
 use crate::search::shards::{self, Shard};
 use crate::shared::error::Error;
 use crate::shared::interrupt::until_interrupted;
-use crate::shared::output::{escape, note, stderr};
+use crate::shared::output::{escape, stderr};
 use crate::shared::output_file::{Kind, OutputFile};
 use crate::shared::parallel::in_parallel;
 use crate::shared::progress::Progress;

@@ -10,7 +10,7 @@ use super::config::SearchConfig;
 use super::goal::Goal;
 use crate::net::Fate;
 use crate::scenario::input::Input;
-use crate::scenario::{MINUTE_US, Scenario, ScenarioError};
+use crate::scenario::{MINUTE_US, ScenarioError};
 use crate::util::index_of;
 use crate::world::World;
 

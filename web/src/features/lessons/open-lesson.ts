@@ -4,7 +4,7 @@ import { type ShownAnswer, shownAnswers } from './answer-order';
 import { lessonInstance } from './engine/instance';
 import type { Lesson, LessonGlue, Outline, Step, Work } from './engine/types';
 import { type LessonProgress, NO_PROGRESS, lessonStore } from '../../storage/progress/lessons';
-import { isFormerId } from '../../storage/progress/former-ids';
+import { CURRENT_IDS } from '../../storage/progress/former-ids';
 import { markLessonAnswer } from '../../storage/progress/lines';
 import { marks } from '../../storage/progress/marks';
 import type { LessonSource } from './storage/library';
@@ -55,7 +55,7 @@ export class OpenLesson {
     this.outline = engine.outline(translation);
     this.steps = Array.from(engine.select(selection));
     this.key = progressKey(source, selection, engine, id);
-    if (isFormerId(this.progress.id, id)) lessonStore.update(this.key, { id });
+    if (CURRENT_IDS.get(this.progress.id) === id) lessonStore.update(this.key, { id });
     if (!this.fitsProgress(id)) lessonStore.update(this.key, { ...NO_PROGRESS, id });
     this.isRepeated = this.progress.done;
     this.finishedSteps = new Set(this.progress.work.map(({ step }) => step));

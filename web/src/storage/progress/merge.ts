@@ -4,7 +4,7 @@ import type { Code } from '../../programs/interpreters/types';
 import { type Parse, uniqueName } from '../code/records';
 import { isLasting, parseFlag, parsePassed, parsePlace, parseVersion, type Version } from '../code/store';
 import { type Fields, LANGUAGES, parseDraft, parseSource } from '../code/values';
-import { isFormerId } from './former-ids';
+import { currentId } from './former-ids';
 import { type LessonProgress, parseLesson } from './lessons';
 import { MARK_FIELDS, parseMark } from './marks';
 import type { ProgressRecords } from './record-kinds';
@@ -52,8 +52,6 @@ function under<Value>(records: ProgressRecords, prefix: string, parse: Parse<Val
     return value === undefined ? [] : [[key, value]];
   });
 }
-
-const haveSameSteps = (a: string, b: string): boolean => a === b || isFormerId(a, b) || isFormerId(b, a);
 
 /** Where both have a first answer or their own work for a step, that of this browser stays. */
 function mergeLesson(mine: LessonProgress, theirs: LessonProgress): LessonProgress {
@@ -107,7 +105,7 @@ class Merge {
   lessons(): void {
     for (const [key, other] of under(this.theirs, 'lesson.', parseLesson)) {
       const own = read(this.mine, key, parseLesson);
-      if (own && !haveSameSteps(own.id, other.id)) {
+      if (own && currentId(own.id) !== currentId(other.id)) {
         this.added.skippedLessons.push(key.slice('lesson.'.length));
         continue;
       }

@@ -69,7 +69,7 @@ impl Default for LoadOptions {
 /// }
 /// let trace = loader.finish()?.finish()?;
 /// assert_eq!(trace.format, Format::EtcdLog);
-/// assert_eq!(trace.findings[0].violation.text, "{first} and S2 were both leader in term 2.");
+/// assert_eq!(trace.findings[0].violation.text, "S1 and S2 were both leader in term 2.");
 /// # Ok::<(), raft_sim::trace::LoadError>(())
 /// ```
 pub struct Loader {

@@ -1,11 +1,12 @@
 /** Progress in a released version of a shipped lesson. */
 
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { test } from 'node:test';
 import { instantiate } from '../../../../test/engine-package';
-import type { LessonGlue, Work } from '../engine/types';
-import { isFormerId } from '../../../storage/progress/former-ids';
+import type { Lesson, LessonGlue, Work } from '../engine/types';
+import { CURRENT_IDS, currentId } from '../../../storage/progress/former-ids';
 
 const { glue } = await instantiate<LessonGlue>('raft_wasm_lesson');
 
@@ -25,12 +26,24 @@ const RELEASED_WORK: readonly Work[] = [
   { step: 3, inputs: [{ at_us: 210_000, input: { kind: 'restart', server: 3 } }], until_us: 247_000 },
 ];
 
+function lessonAt(path: string): Lesson {
+  const text = readFileSync(path, 'utf8');
+  const scenes = glue.Lesson.scene_files(text).map((name) => readFileSync(join(dirname(path), name), 'utf8'));
+  return new glue.Lesson(text, scenes);
+}
+
+test('each former id leads to a shipped lesson, and each of those runs on the current Raft', () => {
+  const paths = globSync('../lessons/**/*.lesson.md').filter((path) => !path.includes('.zh-Hans.'));
+  const lessons = paths.map(lessonAt);
+  const ids = lessons.map((lesson) => lesson.id());
+  for (const [former, current] of CURRENT_IDS) assert.ok(ids.includes(current), `progress under ${former} is lost`);
+  assert.deepEqual(new Set(lessons.map((lesson) => lesson.scene(0).version)), new Set([4]));
+});
+
 test('the released progress in "terms" continues, and its work reaches the goals of the current scene', () => {
-  const read = (name: string): string => readFileSync(`../lessons/terms/${name}`, 'utf8');
-  const text = read('terms.lesson.md');
-  const lesson = new glue.Lesson(text, glue.Lesson.scene_files(text).map(read));
-  assert.ok(isFormerId(RELEASED_ID, lesson.id()), `former-ids.ts lacks ${lesson.id()}`);
-  assert.ok(!isFormerId('00832318', lesson.id()) && !isFormerId(RELEASED_ID, '00832318'));
+  const lesson = lessonAt('../lessons/terms/terms.lesson.md');
+  assert.equal(currentId(RELEASED_ID), lesson.id());
+  assert.notEqual(currentId('00832318'), lesson.id());
   for (const { step, inputs = [], until_us = 0 } of RELEASED_WORK) {
     const { scenario } = lesson.plan(step);
     const run = { ...scenario, inputs: [...(scenario.inputs ?? []), ...inputs] };
