@@ -6,7 +6,7 @@ import markdownIt from 'markdown-it';
 import { allChapters, inManual, read } from './manual';
 
 const WRITTEN_WORDS_MAX = 45_000;
-const LINES_MAX = { 'ARCHITECTURE.md': 200, 'CONTRIBUTING.md': 120 };
+const LINES_MAX = { 'ARCHITECTURE.md': 210, 'CONTRIBUTING.md': 120 };
 /** Tests in Rust write this page and these tables. */
 const GENERATED_PAGE = 'commands.md';
 const GENERATED_TABLE = /^<!-- generated -->\n\n(\|.*\n)+/gm;

@@ -64,7 +64,10 @@ const withLaterEnd = (line: string): string => line.replace(' at 410614: ', ' at
 for (const [release, tags] of fixtures<(UsedTag & { run: string[] })[]>('figures.json')) {
   test(`the figure tags of ${release} keep their runs`, () => {
     for (const tag of tags)
-      assert.deepEqual({ ...tag, run: runOf(glue, tag) }, { ...tag, run: tag.run.map(withMissedAnswer).map(withLaterEnd) });
+      assert.deepEqual(
+        { ...tag, run: runOf(glue, tag) },
+        { ...tag, run: tag.run.map(withMissedAnswer).map(withLaterEnd) },
+      );
   });
 }
 
