@@ -123,6 +123,17 @@ fn work_from_before_an_upgrade_counts_in_a_code_for_the_current_lesson() {
     assert_eq!(graded.code, Some(0), "{}", graded.out);
 }
 
+/// The released question ends at 520 ms, and the current Raft replaces the entry later.
+#[test]
+fn the_check_names_a_question_whose_answer_has_changed_with_raft() {
+    let folder = crate::support::folder::Folder::new("changed-answer");
+    let text = fs::read_to_string(file("questions/cut-off-leader", "")).unwrap();
+    folder.write("now.lesson.md", &text);
+    folder.write("before.lesson.md", text.replace("to: 600 ms", "to: 520 ms"));
+    assert!(!folder.run(0, "lesson check now.lesson.md").out.contains("notice"));
+    assert!(folder.run(0, "lesson check before.lesson.md").out.contains("step 1 had another true answer"));
+}
+
 /// Tasks name no buttons, keys or gestures: the page adds those for the user's device, and a worksheet has none. "Let"
 /// is banned because "Let S1 time out" sounds like waiting.
 #[test]

@@ -191,7 +191,7 @@ fn a_soak_that_is_too_short_is_undecided() {
     for (arguments, state) in [("0s --seeds 0..1", "nothing has happened"), ("1s --seeds 8..9", "there is no leader")] {
         let soak = folder.run(2, &format!("soak --duration {arguments}"));
         assert_contains(&soak.out, r#""verdict":"undecided""#);
-        assert_contains(&soak.err, &format!("{state}, but the run is too short to judge; use a --duration above 12s"));
+        assert_contains(&soak.err, &format!("{state}. The run is too short to judge; use a --duration above 12s"));
     }
 }
 

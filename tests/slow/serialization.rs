@@ -55,6 +55,8 @@ fn every_message_save_and_disk_of_1000_random_runs_round_trips() {
                 Effect::Save(save) => {
                     round_trip(save);
                     let disk = disks.entry(*id).or_default();
+                    // This disk also gets the saves that a crash loses, so their numbers repeat.
+                    disk.resume_after(save.number.previous());
                     disk.write(save);
                     round_trip(disk);
                     snapshots += usize::from(save.snapshot.is_some());

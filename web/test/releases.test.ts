@@ -58,16 +58,17 @@ function fixtures<T>(name: string): [release: string, content: T][] {
 const withMissedAnswer = (line: string): string =>
   line.replace('[1:x+=a 2:x+=a] | ', '[1:x+=a 2:x+=a]; acknowledged x+=a | ');
 
-/** A typed figure runs on the current Raft. In one of 3b037032, its last step ends 7 ms later, in the same state. */
-const withLaterEnd = (line: string): string => line.replace(' at 410614: ', ' at 417828: ');
+/** Typed figures run on the current Raft. These scripts reach the same states on it, but at other times. */
+const RETIMED = /^elect S1; write x=1; read x$|learner S4; write y=2; members/;
+const comparable = ({ attributes }: UsedTag, run: string[]): string[] =>
+  RETIMED.test(attributes['do'] ?? '') ? run.map((line) => line.replace(/ at \d+:/, ':')) : run;
 
 for (const [release, tags] of fixtures<(UsedTag & { run: string[] })[]>('figures.json')) {
   test(`the figure tags of ${release} keep their runs`, () => {
-    for (const tag of tags)
-      assert.deepEqual(
-        { ...tag, run: runOf(glue, tag) },
-        { ...tag, run: tag.run.map(withMissedAnswer).map(withLaterEnd) },
-      );
+    for (const tag of tags) {
+      const [found, recorded] = [runOf(glue, tag), tag.run.map(withMissedAnswer)].map((run) => comparable(tag, run));
+      assert.deepEqual({ ...tag, run: found }, { ...tag, run: recorded });
+    }
   });
 }
 

@@ -48,6 +48,26 @@ fn each_command_gives_the_expected_leaders_and_logs() {
 }
 
 #[test]
+fn a_learner_becomes_a_voter_only_if_it_replies() {
+    // With S3 down, a write needs S2 and, once S4 is a voter, also S4.
+    let script = |before, after| {
+        format!("members S1 S2 S3; elect S1; write x=1; learner S4; {before}; members S1 S2 S3 S4; {after}; write x=2")
+    };
+    for (before, after, acknowledged) in
+        [("crash S4", "crash S3", 2), ("cut S4", "crash S3", 2), ("crash S3", "cut S4", 1)]
+    {
+        let picture = at_its_end(&[("servers", "4"), ("do", &script(before, after))]).moment().pictures.remove(0);
+        assert_eq!(picture.acknowledged.len(), acknowledged, "{before}");
+    }
+}
+
+#[test]
+fn a_heal_repairs_a_follower_whose_probe_was_lost() {
+    let picture = played("elect S1; cut S1, write x=1; elect S2; write x=2; write x=3; heartbeat; heal");
+    assert_eq!(lengths(&picture), [2, 2, 2]);
+}
+
+#[test]
 fn a_held_reply_and_a_learner_commit_nothing() {
     let held = "elect S1; crash S3; write x=1, hold S2 S1";
     assert_eq!((lengths(&played(held)), played(held).acknowledged.len()), (vec![1, 1, 0], 0));

@@ -130,7 +130,7 @@ fn a_trace_with_lost_lines_keeps_the_rest_and_reports_the_gap() {
 fn a_run_with_a_disabled_rule_and_its_trace_have_the_same_violation() {
     let mut found = Vec::new();
     for &rule in Rule::ALL {
-        for seed in 0..seeds(3) {
+        for seed in 0..seeds(6) {
             let planned = Plan::Swarm.run(seed, 20_000_000, &[rule]);
             let (world, text) = traced_run(planned.scenario, planned.until_us);
             let Some(violation) = world.violation() else { continue };

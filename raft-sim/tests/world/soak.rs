@@ -212,6 +212,7 @@ fn servers_that_break_a_rule_are_found_out() {
             Rule::CandidateYieldsToLeader | Rule::TimerResetOnlyByLeaderOrVote | Rule::PreVoteIsNoContact => {}
             // Random faults expose these rules too rarely. They have scripted tests in tests/core/tests/rules.rs.
             Rule::AppendReplyTermChecked
+            | Rule::OldTermAppendRefused
             | Rule::OverwrittenWriteMarksNothing
             | Rule::TermAndVoteInOneWrite
             | Rule::AckBoundedByLog => {}

@@ -68,5 +68,7 @@ test('the frame answers the messages of docs/element.md', FRESH, async ({ page }
   const logged = recordLog(page);
   await publish(page, FRAME);
   await page.addScriptTag({ content: example('js', 'postMessage') });
-  await expect.poll(() => logged.join('\n')).toMatch(/^1 null$.*^2 \[.*leaderchange, commit\]$/ms);
+  // The two answers can arrive in either order.
+  await expect.poll(() => logged.join('\n')).toMatch(/^1 null$/m);
+  await expect.poll(() => logged.join('\n')).toMatch(/^2 \[.*leaderchange, commit\]$/m);
 });

@@ -292,7 +292,7 @@ test('a commit before its saves is a violation only if the servers share a clock
     'early.jsonl',
     jsonLines({ ...HEADER, observed: ['save'] }, ...events.map((event, time_us) => ({ time_us, ...event }))),
   );
-  await expect(bar(playground)).toContainText('No violation found');
+  await expect(bar(playground)).toContainText('Committed Is Durable is undecided');
   await click(playground, 'All checks');
   await click(playground, 'Check again: all servers share one clock');
   await expect(bar(playground)).toContainText('Committed Is Durable is violated');

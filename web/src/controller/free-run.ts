@@ -3,10 +3,9 @@
 import { SPEED } from '../engine/player';
 import { isAfter, repeat } from '../engine/repeat-actions';
 import type { Scenario } from '../engine/types';
-import { SHARE } from '../i18n/en/share';
 import type { Link } from '../storage/format-link';
 import { lastVisit, OWN_ACTIONS, PLAYING } from '../storage/last-visit';
-import { arrive, scenarioOf } from '../storage/open-link';
+import { arrive, earlierRaftNotice, scenarioOf } from '../storage/open-link';
 import { readFragment } from '../storage/parse-link';
 import { isExpected } from '../ui/errors';
 import type { UiController } from './ui-controller';
@@ -60,7 +59,7 @@ export async function restoreVisit(ui: UiController, visit: string): Promise<voi
       if (visit.includes(OWN_ACTIONS)) openAsActions(ui, scenario, link);
       else ui.open(scenario);
       const notice = await arrive(live, link, ui);
-      ui.tell(notice ?? (hasOldBugs(scenario) ? SHARE.earlierRaft : ''));
+      ui.tell(notice ?? earlierRaftNotice(scenario));
       if (notice !== null) return;
     }
     if (link || visit.endsWith(PLAYING)) resume(ui, visit);
@@ -85,9 +84,6 @@ function openAsActions(ui: UiController, { inputs = [], ...setting }: Scenario, 
     live.arrive();
   });
 }
-
-/** See "Versions" in docs/scenario.md. */
-const hasOldBugs = ({ version }: Scenario): boolean => version !== undefined && version < 4;
 
 function resume(ui: UiController, visit: string): void {
   ui.speed = parseFloat(visit);

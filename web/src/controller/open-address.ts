@@ -3,7 +3,7 @@
 import { PLACES } from '../i18n/en/places';
 import { SHARE } from '../i18n/en/share';
 import type { Link } from '../storage/format-link';
-import { arrive, scenarioOf } from '../storage/open-link';
+import { arrive, earlierRaftNotice, scenarioOf } from '../storage/open-link';
 import { readFragment } from '../storage/parse-link';
 import { isRunLink } from './addresses';
 import { checkStart } from './impossible-start';
@@ -52,11 +52,13 @@ export async function openAddress(ui: UiController, address: string): Promise<vo
 export function openRun(ui: UiController, link: Link, arrived?: (us: number) => string): void {
   const { signal } = ui.activity;
   const live = ui.running();
-  ui.open(scenarioOf(live, link));
+  const scenario = scenarioOf(live, link);
+  ui.open(scenario);
   arrive(live, link, ui)
     .then((notice) => {
       if (signal.aborted) return;
-      ui.tell(notice ?? arrived?.(live.cluster.timeUs) ?? '', notice === null);
+      const news = arrived ? `${arrived(live.cluster.timeUs)} ${earlierRaftNotice(scenario)}`.trim() : '';
+      ui.tell(notice ?? news, notice === null);
       checkStart(ui);
     })
     .catch((error: unknown) => ui.showError(error, SHARE.badLink));

@@ -64,3 +64,6 @@ async function simulateTo(live: Session, { time_us, events }: Place, listener: P
   if (events !== undefined && events !== cluster.eventsOfNow) live.seek(time_us, events);
   return null;
 }
+
+/** Empty for the current Raft. See "Versions" in docs/scenario.md. */
+export const earlierRaftNotice = ({ version = 4 }: Scenario): string => (version < 4 ? OPEN_LINK.earlierRaft : '');

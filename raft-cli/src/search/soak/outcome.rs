@@ -130,7 +130,7 @@ fn lacks_faults(plan: Plan, duration_us: u64) -> bool {
 
 fn why_too_short(plan: Plan, state: impl fmt::Display) -> String {
     let seconds = plan.quiet_period_us() / 1_000_000;
-    format!("{state}, but the run is too short to judge; use a --duration above {seconds}s")
+    format!("{state}. The run is too short to judge; use a --duration above {seconds}s")
 }
 
 impl Outcome {

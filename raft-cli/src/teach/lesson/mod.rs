@@ -85,6 +85,13 @@ fn check_lesson(definition: &Definition, with_steps: bool) -> Result<String, Les
     let questions = steps.iter().filter(|step| step.question.is_some()).count();
     let counts = [(steps.len(), "step"), (questions, "question"), (seeds, "seed")];
     let mut report = counts.map(|(count, noun)| counted(count as u64, noun)).join(", ");
+    if let Some(former) = definition.former().and_then(|former| Lesson::new(former).ok()) {
+        for number in 0..steps.len() {
+            if former.plan(number)?.answer != lesson.plan(number)?.answer {
+                report += &format!("\nnotice: step {} had another true answer before version 0.2.0", number + 1);
+            }
+        }
+    }
     for (number, step) in steps.iter().enumerate().filter(|_| with_steps) {
         report += &format!("\n{:>3}. {}: {}", number + 1, step.heading, lesson.describe(number)?.join("\n     "));
     }

@@ -140,8 +140,11 @@ fn add_learners(world: &mut World, servers: &[ServerId]) -> Result<(), InputErro
     set_members(world, voters, learners)
 }
 
+/// A learner must catch up before it votes. A script can add a voter without that step, to show why it is needed.
 fn set_members(world: &mut World, voters: Vec<ServerId>, learners: Vec<ServerId>) -> Result<(), InputError> {
-    world.apply(Input::SetMembers { voters, learners, server: None, catch_up: false, stays_joint: false })
+    let catch_up =
+        world.leader().is_some_and(|leader| leader.configuration().learners().iter().any(|id| voters.contains(id)));
+    world.apply(Input::SetMembers { voters, learners, server: None, catch_up, stays_joint: false })
 }
 
 /// Erases the log, the term and the vote. The simulator has no input that erases a snapshot.

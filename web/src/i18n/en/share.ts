@@ -64,6 +64,5 @@ export const SHARE = spoken('share', {
   badLink: (why: string) => `This link cannot be opened: ${why}. Nothing has changed.`,
   badFile: (name: string, why: string) => `${name} cannot be opened: ${why}. The current run is unchanged.`,
   arrived: (us: number) => `The run is at ${timeText(us)}, as it was shared.`,
-  earlierRaft: 'Your last run keeps the Raft of an earlier release. Press Reset in Setup for the current one.',
   opened: (name: string, marks: number) => `${name} is open. Press Play${marks > 0 ? `, or V for the first of its ${plural(marks, 'bookmark', 'bookmarks')}` : ''}.`,
 });

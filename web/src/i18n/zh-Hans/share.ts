@@ -61,11 +61,11 @@ export const share: Catalogue['share'] = {
   badLink: (why) => `无法打开这个链接：${why}。页面保持原样。`,
   badFile: (name, why) => `无法打开 ${name}：${why}。页面保持原样。`,
   arrived: (us) => `运行停在 ${timeText(us)}，与分享时一样。`,
-  earlierRaft: '上次的运行仍使用早期版本的 Raft。在“设置”中按“重置”，即可换用当前版本。',
   opened: (name, marks) => `已打开 ${name}。请按“播放”${marks > 0 ? `，或按 V 转到它的 ${marks} 个书签中的第一个` : ''}。`,
 };
 
 export const openLink: Catalogue['openLink'] = {
+  earlierRaft: '这次运行仍使用早期版本的 Raft。在“设置”中按“重置”，即可换用当前版本。',
   newer: (version, known) => `它可能来自更新的 Playground；它的运行是版本 ${version}，而本页只认识版本 ${known}`,
   living: (us) => `正在重放这次运行，直到 ${timeText(us)} ……`,
   tooFar: (us, to) => `重放这次运行要很久。它现在停在 ${timeText(us)}，目标是 ${timeText(to)}：按“播放”继续。`,

@@ -27,7 +27,7 @@ export const CURRENT_IDS: ReadonlyMap<string, string> = new Map([
   ['e52ba769', '58a8a085'], // questions/candidate-meets-leader
   ['fd974290', '17823b5d'], // questions/commit-then-crash
   ['626745d0', 'efbbcce3'], // questions/configuration-at-commit
-  ['8fb03570', '316a3389'], // questions/cut-off-leader
+  ['8fb03570', 'a23ee51e'], // questions/cut-off-leader
   ['53c8c8bb', '86552e27'], // questions/empty-entry
   ['c60ef89f', 'ba3652af'], // questions/filter-duplicates
   ['b3886924', 'bcd71525'], // questions/flaky-lab
