@@ -160,7 +160,12 @@ impl Comparison {
         same!(self, run, recorded; voted_for, durable_index);
         if is_clear {
             self.servers_in_full += 1;
-            same!(self, run, recorded; role, leader);
+            same!(self, run, recorded; role);
+            // A server without a vote stops naming a silent leader, and a trace has no event for that.
+            let is_voter = node.server().is_some_and(|server| server.configuration().is_voter(node.id()));
+            if is_voter || run.leader != 0 {
+                same!(self, run, recorded; leader);
+            }
             if run.role != PRE_CANDIDATE {
                 same!(self, run, recorded; counted_lo, counted_hi, votes_counted, old_counted);
             }
