@@ -11,7 +11,7 @@ use crate::explore::{Everything, Explorer};
 use crate::tests::{get, message, number, object, text};
 
 /// The numbers of visited and distinct states at depths 6 to 8 in a native build, from docs/measurements.md.
-const STATES: [(f64, f64); 3] = [(1_902.0, 983.0), (8_822.0, 4_263.0), (40_570.0, 18_261.0)];
+const STATES: [(f64, f64); 3] = [(1_938.0, 1_009.0), (9_195.0, 4_485.0), (43_607.0, 19_852.0)];
 
 #[wasm_bindgen_test]
 fn the_exhaustive_search_has_the_native_state_counts() {
@@ -29,7 +29,7 @@ fn the_exhaustive_search_has_the_native_state_counts() {
     assert_eq!((levels.len(), &levels[5..]), (8, STATES.as_slice()));
     assert_eq!((text(&get(&last, "ended")), number(&last, "depth")), ("depth".into(), 8.0));
     assert!(get(&last, "property").is_null() && everything.story().unwrap().is_null());
-    assert!(number(&last, "bytes") > 18_261.0 * 8.0);
+    assert!(number(&last, "bytes") > 19_852.0 * 8.0);
 }
 
 #[wasm_bindgen_test]

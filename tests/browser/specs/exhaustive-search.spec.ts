@@ -63,7 +63,7 @@ test('everything of up to eight steps comes to the same as by the command, and w
   const documented = [...readFileSync(join(import.meta.dirname, '../../../docs/measurements.md'), 'utf8').replace(/^.*\n## Exhaustive search(.*?)\n## .*$/s, '$1').matchAll(/^\| (\d+) \| ([\d,]+) \| ([\d,]+) \|/gm)].map((row) => row.slice(1, 4).map((cell) => Number(cell.replaceAll(',', ''))));
   expect(documented.filter(([steps = 9]) => steps <= 8).length).toBeGreaterThan(2);
   for (const row of documented.filter(([steps = 9]) => steps <= 8)) expect(levels).toContainEqual(row);
-  expect([await panel.figure('Depth'), await panel.figure('States'), await panel.figure('Unique')]).toEqual([8, 40_570, 18_261]);
+  expect([await panel.figure('Depth'), await panel.figure('States'), await panel.figure('Unique')]).toEqual([8, 43_607, 19_852]);
 
   await expect(panel.says.first()).toHaveText('No property is violated by any run of up to 8 steps.');
   const says = (await panel.says.allTextContents()).join(' ');

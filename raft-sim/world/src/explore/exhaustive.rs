@@ -356,7 +356,7 @@ fn one_in(states: u64) -> u128 {
 }
 
 fn hasher(small: &SmallWorld) -> StateHasher {
-    StateHasher::new(small.servers as usize, small.symmetry, small.rounds_count())
+    StateHasher::new(small.servers as usize, small.symmetry)
 }
 
 impl Level {
@@ -386,5 +386,59 @@ impl Level {
     #[must_use]
     pub const fn is_violated(&self) -> bool {
         self.violation.is_some()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::collections::{BTreeMap, BTreeSet};
+
+    use super::*;
+
+    /// The states that one step leads to, by their hashes. A violation ends a run, so it has none.
+    fn successors(state: &State, small: &SmallWorld, hasher: &mut StateHasher) -> BTreeMap<u64, State> {
+        let mut moves = Vec::new();
+        state.moves(small, hasher, &mut moves);
+        // The search skips all but the oldest of the messages that it takes to be identical.
+        let is_deliverable = |message: &&HashedMessage| state.sim.world().nodes[index_of(message.to)].is_up();
+        let deliverable = hasher.in_flight(&state.sim).iter().filter(is_deliverable);
+        moves.extend(deliverable.map(|message| Move::Deliver(message.slot)));
+        let after = moves.iter().filter_map(|step| {
+            let mut next = state.clone();
+            next.take(step)?;
+            next.sim.world().violation().is_none().then(|| (hasher.of(&next.sim, next.spent()), next))
+        });
+        after.collect()
+    }
+
+    /// The search expands only the first state with a hash. That is sound only if all others have the same successors.
+    /// This walk expands every state, because a difference may show only after several steps.
+    fn assert_equal_hashes_have_equal_successors(small: &SmallWorld, depth: u32) {
+        let mut hasher = hasher(small);
+        let mut expanded: BTreeMap<u64, BTreeSet<u64>> = BTreeMap::new();
+        let mut waiting = vec![Exhaustive::new(small.clone()).unwrap().begin];
+        let mut repeats = 0;
+        while let Some(state) = waiting.pop() {
+            let next = successors(&state, small, &mut hasher);
+            let (hashes, steps) = (next.keys().copied().collect(), state.sim.taken());
+            if let Some(earlier) = expanded.insert(hasher.of(&state.sim, state.spent()), BTreeSet::clone(&hashes)) {
+                assert!(earlier == hashes, "two states after {steps} steps share a hash in {small:?}");
+                repeats += 1;
+            }
+            waiting.extend(next.into_values().filter(|_| steps < depth));
+        }
+        assert!(repeats > 100, "only {repeats} states were compared in {small:?}");
+    }
+
+    #[test]
+    fn states_with_one_hash_resend_a_probe_alike() {
+        assert_equal_hashes_have_equal_successors(&SmallWorld { terms: 1, ..SmallWorld::new(2, &[]) }, 8);
+    }
+
+    #[test]
+    #[ignore = "slow"]
+    fn states_with_one_hash_behave_alike_with_crashes_and_duplicates() {
+        let small = SmallWorld { terms: 2, crashes: 1, duplicates: 1, ..SmallWorld::new(2, &[]) };
+        assert_equal_hashes_have_equal_successors(&small, 7);
     }
 }

@@ -54,7 +54,6 @@ impl SmallWorld {
     pub(super) fn config(&self) -> Result<SearchConfig, ScenarioError> {
         check_range("servers", self.servers.into(), 1, SERVERS_MAX as u64)?;
         check_range("terms", self.terms.into(), 1, 7)?;
-        // With at most 8 entries, flow control never limits a leader, so the state hash can omit its in-flight entries.
         check_range("writes", self.writes.into(), 0, (8 - self.terms).into())?;
         check_range("crashes", self.crashes.into(), 0, 8)?;
         check_range("duplicates", self.duplicates.into(), 0, 8)?;
@@ -66,11 +65,6 @@ impl SmallWorld {
         let mut config = SearchConfig::plain(self.servers, &self.rules_off);
         config.options.noop_on_election = self.noop_on_election;
         Ok(config)
-    }
-
-    /// Whether the state hash must include heartbeat round numbers. It must if a server can lead the same term twice.
-    pub(super) fn rounds_count(&self) -> bool {
-        [Rule::TermPersisted, Rule::VotePersisted].iter().any(|rule| self.rules_off.contains(rule))
     }
 }
 

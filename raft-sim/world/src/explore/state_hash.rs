@@ -4,14 +4,12 @@
 //!
 //! - Clocks, timers and random draws: timers expire only through an explicit step, and all delays are equal.
 //! - Sequence numbers of messages, saves and restarts, and send times: they are only labels.
-//! - Heartbeat rounds: they matter for reads, and this search has none. A leader also rejects a reply from a future
-//!   round, but that needs a server to lead one term twice. So rounds are hashed if a crash can lose the term or vote.
 //! - Most of the disk: saves take no time, so the log on disk equals the log in memory.
-//! - A leader's in-flight entries per follower: flow control starts far above the log length of a small world.
 //! - Refused votes, and the votes collected by a server that is not a candidate: nothing reads them.
 //! - The clients' state: each sends one write to one leader, and no read could reveal a difference.
 //!
-//! The checkers' records are part of the state, because they decide whether a later step is a violation.
+//! The checkers' records are part of the state, because they decide whether a later step is a violation. So are
+//! heartbeat rounds: they tell a leader whether a probe, or an acknowledged entry, was lost.
 //!
 //! # Symmetry
 //!
@@ -20,7 +18,7 @@
 
 use std::hash::{Hash, Hasher};
 
-use raft_core::{Body, Flow, Role, Server, ServerId};
+use raft_core::{Progress, Role, Server, ServerId};
 
 use super::stepped_world::SteppedWorld;
 use crate::util::fingerprint::Fingerprint;
@@ -48,16 +46,15 @@ type Names = [u64; SERVERS_MAX];
 pub(super) struct StateHasher {
     /// The renumberings to try. The first is the identity.
     orders: Vec<Names>,
-    rounds_count: bool,
     in_flight: Vec<HashedMessage>,
 }
 
 impl StateHasher {
-    pub(super) fn new(servers: usize, symmetry: bool, rounds_count: bool) -> Self {
+    pub(super) fn new(servers: usize, symmetry: bool) -> Self {
         let mut orders = Vec::new();
         permute(&mut [0, 1, 2, 3], 0, servers, &mut orders);
         orders.truncate(if symmetry { orders.len() } else { 1 });
-        Self { orders, rounds_count, in_flight: Vec::new() }
+        Self { orders, in_flight: Vec::new() }
     }
 
     /// All messages in flight, in slot order.
@@ -65,8 +62,8 @@ impl StateHasher {
         let all = sim.world().network.slots_in_flight().map(|(slot, sent)| {
             let message = sent.message();
             let mut hasher = Fingerprint::new();
-            message.term.hash(&mut hasher);
-            says(&message.body, self.rounds_count, &mut hasher);
+            // The bodies in this search contain no server id.
+            (message.term, &message.body).hash(&mut hasher);
             HashedMessage { slot, id: sent.id(), from: message.from, to: message.to, says: hasher.finish() }
         });
         self.in_flight.clear();
@@ -80,7 +77,7 @@ impl StateHasher {
         let nodes = &sim.world().nodes;
         let mut alone = [0; SERVERS_MAX];
         for (alone, node) in alone.iter_mut().zip(nodes) {
-            *alone = self.alone(sim, node);
+            *alone = Self::alone(sim, node);
         }
         let named = |names: &Names| self.named(sim, &alone, names, spent);
         let [first, others @ ..] = self.orders.as_slice() else { return 0 };
@@ -96,7 +93,7 @@ impl StateHasher {
     }
 
     /// A hash of one server's state that does not depend on any server id.
-    fn alone(&self, sim: &SteppedWorld, node: &Node) -> u64 {
+    fn alone(sim: &SteppedWorld, node: &Node) -> u64 {
         let mut hasher = Fingerprint::new();
         let own = node.id();
         let relative = |other: Option<ServerId>| other.map(|other| other == own);
@@ -116,12 +113,7 @@ impl StateHasher {
             Role::Follower { leader, .. } => (0_u8, leader.is_some()).hash(&mut hasher),
             Role::PreCandidate => 1_u8.hash(&mut hasher),
             Role::Candidate { .. } => (2_u8, server.votes().granted.len()).hash(&mut hasher),
-            Role::Leader(leading) => {
-                3_u8.hash(&mut hasher);
-                if self.rounds_count {
-                    leading.round.hash(&mut hasher);
-                }
-            }
+            Role::Leader(_) => 3_u8.hash(&mut hasher),
         }
         hasher.finish()
     }
@@ -169,12 +161,7 @@ fn hash_role(server: &Server, number_of: impl Fn(ServerId) -> u64, hasher: &mut 
             let mut followers = 0_u64;
             for progress in &leading.followers {
                 let mut one = Fingerprint::new();
-                let flow = match progress.flow {
-                    Flow::Probe { asked } => u8::from(asked),
-                    Flow::Replicate => 2,
-                    Flow::Snapshot { .. } => 3,
-                };
-                (number_of(progress.id), progress.next_index, progress.match_index, flow).hash(&mut one);
+                (number_of(progress.id), leading.round, anonymous(progress)).hash(&mut one);
                 followers = followers.wrapping_add(one.finish());
             }
             followers.hash(hasher);
@@ -182,25 +169,11 @@ fn hash_role(server: &Server, number_of: impl Fn(ServerId) -> u64, hasher: &mut 
     }
 }
 
-/// Hashes a message body, with its heartbeat round only if `rounds_count`.
-fn says(body: &Body, rounds_count: bool, hasher: &mut Fingerprint) {
-    match body {
-        Body::AppendEntries { prev_log_index, prev_log_term, entries, leader_commit, round } => {
-            (0_u8, prev_log_index, prev_log_term, leader_commit, entries.term()).hash(hasher);
-            entries.payloads().hash(hasher);
-            if rounds_count {
-                round.hash(hasher);
-            }
-        }
-        Body::AppendEntriesReply { outcome, round } => {
-            (1_u8, outcome).hash(hasher);
-            if rounds_count {
-                round.hash(hasher);
-            }
-        }
-        // The other messages in this search contain no server id and no round.
-        body => (2_u8, body).hash(hasher),
-    }
+/// A follower's progress without its id, and without `heard`, which only CheckQuorum reads.
+fn anonymous(progress: &Progress) -> Progress {
+    let mut progress = progress.clone();
+    (progress.id, progress.heard) = (ServerId(0), false);
+    progress
 }
 
 /// Appends all permutations of `names[fixed..count]` to `orders`, starting with the current order.
@@ -257,7 +230,7 @@ mod tests {
     }
 
     fn of(sim: &SteppedWorld, symmetry: bool) -> u64 {
-        StateHasher::new(3, symmetry, false).of(sim, [sim.written(), 0, 0])
+        StateHasher::new(3, symmetry).of(sim, [sim.written(), 0, 0])
     }
 
     /// S1 and S2 are candidates in the same term, S3 has voted for `candidate`, and no message is in flight.
@@ -311,7 +284,7 @@ mod tests {
     }
 
     #[test]
-    fn logs_distinguish_states_and_heartbeat_rounds_only_if_hashed() {
+    fn logs_and_heartbeat_rounds_distinguish_states() {
         let leads = leading();
         let mut wrote = leads.clone();
         wrote.perform(&Action::Propose(S1)).unwrap();
@@ -325,9 +298,7 @@ mod tests {
         let mut again = sent.clone();
         again.perform(&Action::Heartbeat(S1)).unwrap();
         lose_all(&mut again);
-        assert_eq!(of(&sent, true), of(&again, true));
-        let mut strict = StateHasher::new(3, true, true);
-        assert_ne!(strict.of(&sent, [0; 3]), strict.of(&again, [0; 3]));
+        assert_ne!(of(&sent, true), of(&again, true));
     }
 
     #[test]
@@ -344,7 +315,7 @@ mod tests {
 
     #[test]
     fn the_first_permutation_is_the_identity() {
-        let identity = StateHasher::new(3, true, false);
+        let identity = StateHasher::new(3, true);
         assert_eq!((identity.orders.len(), identity.orders[0]), (6, [0, 1, 2, 3]));
         let different: std::collections::BTreeSet<_> = identity.orders.iter().collect();
         assert_eq!(different.len(), 6);
