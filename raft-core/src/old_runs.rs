@@ -19,7 +19,6 @@ pub struct OldBehavior {
     /// - CheckQuorum can count a new voter as silent before that voter has had time to reply.
     /// - A leadership transfer continues until its deadline, although its target is no longer a voter.
     /// - A learner keeps naming its last leader as the current leader, however long that leader is silent.
-    /// - A partly received snapshot stays in memory after appends have delivered all that it covers.
     /// - A follower that accepts a probe may not learn the commit index until the next heartbeat, even with
     ///   `Options::eager_commit`.
     pub has_old_bugs: bool,

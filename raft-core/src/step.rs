@@ -382,9 +382,7 @@ impl Server {
         if !self.follows(Rule::ConfigurationInForceWhenAppended) {
             self.configuration_changed(NewConfiguration::Committed, effects);
         }
-        if self.incoming_snapshot.as_ref().is_some_and(|incoming| incoming.last_included.index <= to)
-            && !self.has_old_bugs()
-        {
+        if self.incoming_snapshot.as_ref().is_some_and(|incoming| incoming.last_included.index <= to) {
             // Appends have delivered everything that the partly received snapshot covers, so discard it.
             self.incoming_snapshot = None;
         }
