@@ -1,6 +1,8 @@
 /** The saved runs and stored data of each release open whole. See tests/releases/README.md. */
-import { existsSync, readFileSync, readdirSync } from 'node:fs';
+import { existsSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { gunzipSync } from 'node:zlib';
 import { serveFolders } from '../folder';
 import { learnItem, openFromLearn, openLearn } from '../learn';
 import { LessonStrip } from '../lesson';
@@ -156,6 +158,18 @@ for (const { name: release } of readdirSync(RELEASES, { withFileTypes: true }).f
   const addresses = readFixture<Address[]>(release, 'addresses.json');
   if (addresses) testAddresses(release, addresses, readFixture<StoredProgress>(release, 'progress/storage.json'));
 
+  const notes = readFixture<Moment & { name: string }>(release, 'notes/saved.json');
+  if (notes) {
+    test(`the file that ${release} saved for notes opens at its moment`, async ({ page }, testInfo) => {
+      const path = testInfo.outputPath(notes.name);
+      writeFileSync(path, gunzipSync(readFileSync(join(RELEASES, release, 'notes/saved.html.gz'))));
+      await page.goto(pathToFileURL(path).href);
+      const playground = new Playground(page);
+      await playground.ready();
+      await expect.poll(() => playground.state()).toMatchObject({ time_ms: notes.time_ms });
+    });
+  }
+
   // tests/go/releases.test.mjs compiles the code and replays these runs.
   const [goRun] = readFixture<{ file: string; fragment: string }[]>(release, 'go/runs.json') ?? [];
   if (goRun) {
@@ -229,6 +243,21 @@ function testStoredData(release: string, stored: StoredData): void {
       await expect(playground.host.locator('[data-part="review"]'), 'missed questions').toHaveCount(1);
       await openFromLearn(playground, `lesson:${begun_lesson.name}`);
       await expect(strip.root).toHaveAttribute('data-step', String(begun_lesson.step));
+    });
+  });
+
+  test.describe(`a teacher's lesson in which ${release} stored a place but no finished step`, () => {
+    const withoutWork = Object.entries(stored.items).map(([key, value]): [string, string] => [
+      key,
+      key.startsWith('raft-playground.lesson.') ? JSON.stringify({ ...JSON.parse(value), work: [] }) : value,
+    ]);
+    useStorage(Object.fromEntries(withoutWork));
+
+    test('opens at that place', async ({ page, baseURL }) => {
+      const { path, step } = stored.lesson_file;
+      await serveFolders(page, `${baseURL}release`, { '/release/': join(RELEASES, release) });
+      await page.goto(`./?lesson-src=release/${path}`);
+      await expect(new LessonStrip(new Playground(page)).root).toHaveAttribute('data-step', String(step));
     });
   });
 }

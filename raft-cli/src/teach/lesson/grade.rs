@@ -3,6 +3,7 @@
 use std::cell::OnceCell;
 use std::io::Write;
 use std::path::PathBuf;
+use std::sync::LazyLock;
 
 use encoding_rs::Encoding;
 use raft_sim::lesson::{Code, Definition, Lesson, LessonError};
@@ -109,7 +110,12 @@ fn accepted(paths: &[PathBuf], steps: &str) -> Result<Vec<Accepted>, Error> {
                 Error::unreadable(path, format!("no such file; expected a lesson file or one of {}", names.join(", ")))
             })?
         });
-        Lesson::open(&accepted.definition).and_then(|lesson| lesson.select(steps)).map_err(invalid)?;
+        match accepted.lesson() {
+            Ok(lesson) => lesson.select(steps),
+            // It may still fit the Raft of the release for which it was written.
+            Err(_) => Lesson::open(&accepted.definition).and_then(|lesson| lesson.select(steps)),
+        }
+        .map_err(invalid)?;
         Ok(accepted)
     };
     paths.iter().map(load).collect()
@@ -128,14 +134,21 @@ fn with_earlier_versions(mut lessons: Vec<Accepted>) -> Vec<Accepted> {
     lessons
 }
 
+/// The name of the shipped lesson that has or had this id.
+fn shipped_name_of(id: u32) -> Option<&'static str> {
+    static ALL: LazyLock<Vec<(String, u32)>> = LazyLock::new(|| {
+        let all = with_earlier_versions(shipped::all().map(Accepted::new).collect());
+        all.into_iter().map(|lesson| (lesson.name, lesson.id)).collect()
+    });
+    ALL.iter().find(|(_, other)| *other == id).map(|(name, _)| name.as_str())
+}
+
 /// Replays a completion code, fills in `row`, and returns the text for the result column.
 fn replay(row: &mut Row, code: &str, lessons: &[Accepted], steps: &str) -> Result<String, LessonError> {
     let code = row.code.insert(Code::parse(code)?);
     let Some(accepted) = lessons.iter().find(|lesson| lesson.id == code.lesson) else {
-        let has_id = |definition: &Definition| definition.id() == code.lesson;
-        let is_meant = |definition: &Definition| has_id(definition) || definition.former().as_ref().is_some_and(has_id);
-        return Ok(match shipped::all().chain(shipped::earlier()).find(|(_, definition)| is_meant(definition)) {
-            Some((name, _)) => format!("for another lesson, {name}"),
+        return Ok(match shipped_name_of(code.lesson) {
+            Some(name) => format!("for another lesson, {name}"),
             None => "for another lesson or another version of it; name its file with --lesson".into(),
         });
     };

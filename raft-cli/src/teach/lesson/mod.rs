@@ -74,8 +74,9 @@ fn check(args: &Check, out: &mut impl Write) -> Result<Verdict, Error> {
 
 fn check_lesson(definition: &Definition, with_steps: bool) -> Result<String, LessonError> {
     let (steps, seeds) = (definition.outline().steps, definition.seeds() as usize);
+    let former = definition.former().and_then(|former| Lesson::new(former).ok());
     let lesson = Lesson::new(definition.clone()).map_err(|mut error| {
-        if Lesson::open(definition).is_ok() {
+        if former.is_some() {
             error.expected += ". The lesson fits only the Raft of releases before 0.2.0, on which students still get it. \
                                To keep that, add `version: 1` below the title";
         }
@@ -85,7 +86,7 @@ fn check_lesson(definition: &Definition, with_steps: bool) -> Result<String, Les
     let questions = steps.iter().filter(|step| step.question.is_some()).count();
     let counts = [(steps.len(), "step"), (questions, "question"), (seeds, "seed")];
     let mut report = counts.map(|(count, noun)| counted(count as u64, noun)).join(", ");
-    if let Some(former) = definition.former().and_then(|former| Lesson::new(former).ok()) {
+    if let Some(former) = former {
         for number in 0..steps.len() {
             if former.plan(number)?.answer != lesson.plan(number)?.answer {
                 report += &format!("\nnotice: step {} had another true answer before version 0.2.0", number + 1);

@@ -18,7 +18,8 @@ function progressKey(source: LessonSource, selection: string, engine: Lesson, id
 /** A teacher's file that the learner began in an earlier release stays on the Raft of that release, with its progress. */
 function asBegun(source: LessonSource, selection: string, engine: Lesson): Lesson {
   const id = source.kind === 'file' ? engine.former_id() : undefined;
-  const wasBegun = id !== undefined && lessonStore.get(progressKey(source, selection, engine, id)).work.length > 0;
+  const { step, answers, work } = id ? lessonStore.get(progressKey(source, selection, engine, id)) : NO_PROGRESS;
+  const wasBegun = step > 0 || work.length > 0 || Object.keys(answers).length > 0;
   const former = wasBegun ? engine.former() : undefined;
   if (former) engine.free();
   return former ?? engine;
