@@ -264,7 +264,7 @@ impl fmt::Display for Rejected {
             }
             Self::NotAVoter => f.write_str("not a voter"),
             Self::ChangeUnderWay { index } => {
-                write!(f, "the membership change at index {index} is in progress, or a learner is catching up")
+                write!(f, "a promotion waits for its learner, or the membership change at index {index} is in progress")
             }
             Self::NothingCommittedInTerm { term } => {
                 write!(f, "no entry of term {term} is committed yet; change the members after that")
