@@ -14,7 +14,7 @@ export const TEACHING = translatable({
     together: (why: string, files: string) => `${why}. Select or drop the lesson together with ${files}`,
     tooLarge: (most: number) => `the file is too large; expected at most ${most} KiB`,
     missing: 'the file was not found; expected the URL of a lesson',
-    unreachable: 'the request failed; expected a file on the same web server as the page',
+    unreachable: 'the request failed; check the connection, and that the file is on the same web server as the page',
     unreadable: 'reading stopped before the end of the file; try again',
   },
   share: {

@@ -13,7 +13,7 @@ export const TEACHING: typeof en.TEACHING = {
     together: (why, files) => `${why}。请把课程和 ${files} 一起选中或拖入`,
     tooLarge: (most) => `文件过大；最多 ${most} KiB`,
     missing: '主机上没有这个文件；应为课程文件的网址',
-    unreachable: '请求失败；文件应与页面位于同一网站',
+    unreachable: '请求失败；请检查网络连接，并确认文件与页面位于同一网站',
     unreadable: '文件没有读完；请再试一次',
   },
   share: {
