@@ -2,6 +2,7 @@
 
 import { PLACES } from '../i18n/en/places';
 import { SHARE } from '../i18n/en/share';
+import { WORDS } from '../i18n/format';
 import type { Link } from '../storage/format-link';
 import { arrive, earlierRaftNotice, scenarioOf } from '../storage/open-link';
 import { readFragment } from '../storage/parse-link';
@@ -57,7 +58,7 @@ export function openRun(ui: UiController, link: Link, arrived?: (us: number) => 
   arrive(live, link, ui)
     .then((notice) => {
       if (signal.aborted) return;
-      const news = arrived ? `${arrived(live.cluster.timeUs)} ${earlierRaftNotice(scenario)}`.trim() : '';
+      const news = arrived ? (arrived(live.cluster.timeUs) + WORDS.sign.gap + earlierRaftNotice(scenario)).trim() : '';
       ui.tell(notice ?? news, notice === null);
       checkStart(ui);
     })

@@ -11,6 +11,7 @@ import { WRONG } from '../i18n/en/argument-errors';
 import { timeText, WORDS } from '../i18n/format';
 import type { Scene } from '../stage/scene';
 import type { Stage } from '../stage/stage';
+import { leaveAddress } from '../storage/address';
 import { writeFragment } from '../storage/format-link';
 import { OWN_ACTIONS } from '../storage/last-visit';
 import { keep, type Kept } from '../storage/recent-runs';
@@ -341,6 +342,7 @@ export abstract class RunController {
     const next: Scenario = { ...kept, ...replayed, ...(same ? { page } : {}), ...scenario };
     // A run that is only to be looked at may be looked at again.
     this.open(next, again || byAuthor);
+    leaveAddress(this.ownsPage);
   }
 
   /** Starts a run that is a scenario and nothing else; the one before goes on if it is refused. */

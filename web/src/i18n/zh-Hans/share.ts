@@ -65,7 +65,7 @@ export const share: Catalogue['share'] = {
 };
 
 export const openLink: Catalogue['openLink'] = {
-  earlierRaft: '这次运行仍使用早期版本的 Raft。在“设置”中按“重置”，即可换用当前版本。',
+  earlierRaft: '这次运行仍使用早期版本的 Raft。在“设置”中按“重置”，会用当前版本开始新的运行。',
   newer: (version, known) => `它可能来自更新的 Playground；它的运行是版本 ${version}，而本页只认识版本 ${known}`,
   living: (us) => `正在重放这次运行，直到 ${timeText(us)} ……`,
   tooFar: (us, to) => `重放这次运行要很久。它现在停在 ${timeText(us)}，目标是 ${timeText(to)}：按“播放”继续。`,
