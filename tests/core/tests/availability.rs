@@ -7,7 +7,7 @@ use raft_tests_core::{Cluster, Setup, ids, led, to};
 const START: Time = Time(75_000);
 
 const CURRENT: OldBehavior = OldBehavior { heartbeats_repeat_data: false, has_old_bugs: false };
-pub(crate) const OLD_BUGS: OldBehavior = OldBehavior { has_old_bugs: true, ..CURRENT };
+const OLD_BUGS: OldBehavior = OldBehavior { has_old_bugs: true, ..CURRENT };
 
 fn promoting(voters: &[u32]) -> Change {
     Change::to_voters(ids(voters))

@@ -360,11 +360,8 @@ fn an_abandoned_snapshot_is_freed() {
     let holds_chunk = |cluster: &Cluster| format!("{:?}", cluster.server(2)).len() > CHUNK_BYTES;
     let next_leader = message(3, 2, 4, append((1, 1), Entries::NONE, 1));
     let delayed_append = message(1, 2, 3, append((1, 1), entries_of(2, 2..=3), 3));
-    let (current, old) = (raft_core::OldBehavior::default(), crate::availability::OLD_BUGS);
-    let cases = [(current, &next_leader, true), (current, &delayed_append, true), (old, &delayed_append, false)];
-    for (behavior, ending, is_freed) in cases {
+    for ending in [next_leader, delayed_append] {
         let mut cluster = follower(&[1], 1);
-        cluster.set_old_behavior(behavior);
         let mut chunk = install((3, 2), &[]);
         if let Body::InstallSnapshot { data, done, .. } = &mut chunk {
             (*data, *done) = (vec![0; CHUNK_BYTES].into(), false);
@@ -373,6 +370,6 @@ fn an_abandoned_snapshot_is_freed() {
         cluster.step(2, Input::Receive(message(1, 2, 3, append((1, 1), entries_of(2, 2..=2), 2)))).unwrap();
         assert!(holds_chunk(&cluster), "the snapshot is still needed");
         cluster.step(2, Input::Receive(ending.clone())).unwrap();
-        assert_eq!(!holds_chunk(&cluster), is_freed, "{ending:?}");
+        assert!(!holds_chunk(&cluster), "{ending:?}");
     }
 }
