@@ -74,6 +74,8 @@ export async function withListener(answer, work) {
  */
 export function withHost(folder, work) {
   return withListener((request, response) => {
+    // Chromium asks for this by itself, and reports a 404 in the console of the page.
+    if (request.url === '/favicon.ico') return void response.writeHead(204).end();
     const isPacked = /\bgzip\b/.test(String(request.headers['accept-encoding']));
     void sendFile(response, folder, request.url ?? '/', { isPacked });
   }, work);
