@@ -365,18 +365,22 @@ test('in somebody else’s page neither address nor storage is touched', async (
   await expect(sheet.getByRole('button', { name: 'Save the run as JSON' })).toBeVisible();
 });
 
-test('after Reset, a reload keeps the new run and not that of the link', async ({ page }) => {
-  const playground = new Playground(page);
-  await page.goto('./#r=AQUCCBA4DA0CEhaAurcDFQIZK3AaeT0y&t=1100000&n=0');
-  await playground.ready();
-  await expect.poll(() => playground.time()).toBe(1_100);
-  await playground.host.getByRole('button', { name: /^Setup/ }).click();
-  await playground.host.getByRole('button', { name: 'Reset' }).click();
-  await playground.call((element) => element.crash(2));
-  await page.reload();
-  await playground.ready();
-  await expect.poll(async () => (await playground.state()).servers[1]?.up).toBe(false);
-  expect(await playground.call((element) => element.scenario().version)).toBe(4);
+test.describe('with the visit stored', () => {
+  test.use({ visited: false });
+
+  test('after Reset, a reload keeps the new run and not that of the link', async ({ page }) => {
+    const playground = new Playground(page);
+    await page.goto('./#r=AQUCCBA4DA0CEhaAurcDFQIZK3AaeT0y&t=1100000&n=0');
+    await playground.ready();
+    await expect.poll(() => playground.time()).toBe(1_100);
+    await playground.host.getByRole('button', { name: /^Setup/ }).click();
+    await playground.host.getByRole('button', { name: 'Reset' }).click();
+    await playground.call((element) => element.crash(2));
+    await page.reload();
+    await playground.ready();
+    await expect.poll(async () => (await playground.state()).servers[1]?.up).toBe(false);
+    expect(await playground.call((element) => element.scenario().version)).toBe(4);
+  });
 });
 
 test('a sheet that is opened right behind another that closes stays open', async ({ playground }) => {
