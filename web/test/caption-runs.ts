@@ -68,7 +68,7 @@ export function dice(seed: number): (limit: number) => number {
   };
 }
 
-/** Every fifth run has a disabled rule. */
+/** Every fifth run has a disabled rule. About half are on the first Raft, as old links are. */
 export function randomRun(seed: number): [scenario: Scenario, endUs: number] {
   const below = dice(seed);
   const rules = Object.keys(STORIES);
@@ -82,7 +82,7 @@ export function randomRun(seed: number): [scenario: Scenario, endUs: number] {
     ...(below(6) === 0 && { clients: 1, client_pause_us: 300_000 }),
     ...(seed % 5 === 0 && { rules_off: rules.splice(below(rules.length), 1) }),
   };
-  const simulation = start({ version: below(2) ? 1 : 2, seed, servers: 3 + (seed % 7), options });
+  const simulation = start({ ...(below(2) === 1 && { version: 1 }), seed, servers: 3 + (seed % 7), options });
   for (let number = 1; number <= 30; number += 1) {
     for (const input of randomInputs(simulation.state(), below, number, seed % 2 === 0)) {
       try {

@@ -19,9 +19,9 @@ import { LABEL_CONDITIONS, tallyCondition } from './truth/labels';
 import { type History, Moment } from './truth/moment';
 
 const ROUNDS = Number(process.env['RAFT_TRUTH_ROUNDS'] ?? 1);
-/** This one has rivals with different voters. */
-const RARE_SEED = 52;
-const SEEDS = [RARE_SEED, ...Array.from({ length: 14 * ROUNDS }, (_, at) => at + 1)];
+/** The first has rivals with different voters. In the second, a refusal counts as a vote. */
+const RARE_SEEDS = [52, 105];
+const SEEDS = [...RARE_SEEDS, ...Array.from({ length: 14 * ROUNDS }, (_, at) => at + 1)];
 const SPEEDS = [0.02, 0.05, 0.2, 1, 5, 0.1];
 /** More changes of the caption in a second are flicker, unless each follows an action. */
 const CHANGES_A_SECOND_MAX = 5;
@@ -239,7 +239,7 @@ test('captions are true under random faults', () => {
 });
 
 test('captions are true when two old leaders lose their writes', () => {
-  const simulation = start({ version: 1, seed: 1, servers: 5 });
+  const simulation = start({ seed: 1, servers: 5 });
   for (const key of ['a', 'b', 'c']) {
     simulation.pass(1_000_000);
     const leaders = simulation.state().servers.filter(({ role }) => role === 'leader');
@@ -253,7 +253,7 @@ test('captions are true when two old leaders lose their writes', () => {
 });
 
 test('captions are true during joint consensus', () => {
-  const simulation = start({ version: 1, seed: 1, servers: 5 });
+  const simulation = start({ seed: 1, servers: 5 });
   simulation.pass(400_000);
   simulation.apply({ kind: 'set_members', voters: [1, 2, 4], learners: [], stays_joint: true });
   simulation.pass(200_000);
@@ -269,7 +269,7 @@ test('captions are true when one majority of a joint configuration is missing, a
     [3, 4, 5],
   ])
     for (const isCopied of [false, true]) {
-      const simulation = start({ version: 1, seed: 1, servers: 5 });
+      const simulation = start({ seed: 1, servers: 5 });
       simulation.pass(400_000);
       simulation.apply({ kind: 'set_members', voters: [1, 2, 4], learners: [], stays_joint: true });
       if (isCopied) simulation.pass(100_000);
@@ -282,7 +282,7 @@ test('captions are true when one majority of a joint configuration is missing, a
 
 test('captions are true when a new server gets a snapshot, or cannot catch up', () => {
   for (const isDown of [false, true]) {
-    const simulation = start({ version: 1, seed: 1, servers: 5 });
+    const simulation = start({ seed: 1, servers: 5 });
     simulation.pass(400_000);
     simulation.apply({ kind: 'compact', server: 4 });
     simulation.apply({ kind: 'new_server' });
@@ -293,8 +293,23 @@ test('captions are true when a new server gets a snapshot, or cannot catch up', 
   }
 });
 
+test('captions are true when a cut-off learner is to be promoted', () => {
+  for (const ending of [undefined, { kind: 'heal' }, { kind: 'crash', server: 4 }] as const) {
+    const simulation = start({ seed: 1, servers: 5 });
+    simulation.pass(400_000);
+    simulation.apply({ kind: 'set_members', voters: [1, 2, 3, 4], learners: [5] });
+    simulation.pass(200_000);
+    simulation.apply({ kind: 'partition', groups: [[5]] });
+    simulation.pass(200_000);
+    simulation.apply({ kind: 'set_members', voters: [1, 2, 3, 4, 5], catch_up: true });
+    simulation.pass(300_000);
+    if (ending) simulation.apply(ending);
+    assertNone(complaints('cut-off learner', simulation.scenario(), ending ? 2_000_000 : 4_500_000, 1));
+  }
+});
+
 test('captions do not flicker while leaders come and go', () => {
-  const scenario: Scenario = { version: 1, seed: 1, servers: 5, options: { loss_ppm: 500_000, check_quorum: true } };
+  const scenario: Scenario = { seed: 1, servers: 5, options: { loss_ppm: 500_000, check_quorum: true } };
   assertNone(complaints('heavy loss', scenario, 20_000_000, SPEEDS.indexOf(5)));
 });
 

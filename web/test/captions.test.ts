@@ -25,7 +25,6 @@ class Watched {
 
   constructor(scenario: Scenario = {}) {
     this.simulation = Simulation.start(() => ({ glue, memory, said: [] }), {
-      version: 1,
       seed: 1,
       servers: 5,
       ...scenario,
@@ -93,6 +92,30 @@ test('a snapshot is named at once, and so is each step of adding a server', () =
     run.play(600),
     /S6 installed a snapshot from S4[^]*members are committed: 6 voters\. S1, S2, S3, S4, S5 and S6 vote now\. A majority is 4\.$/,
   );
+});
+
+test('a promotion says why it waits, until the learner replies or the leader gives up', () => {
+  const waits = /S5 stays a learner until it has caught up\. S4 cannot exchange messages with it now\.$/;
+  const promoted = (): Watched => {
+    const run = withLeader();
+    run.play(200, { kind: 'set_members', voters: [1, 2, 3, 4], learners: [5] });
+    run.play(200, { kind: 'partition', groups: [[5]] });
+    assert.match(run.play(2, { kind: 'set_members', voters: [1, 2, 3, 4, 5], catch_up: true }), waits);
+    return run;
+  };
+  assert.match(promoted().play(3_200), /S5 did not catch up in time, so it stays a learner\. $/);
+  assert.match(promoted().play(600, { kind: 'heal' }), /members are committed: 5 voters/);
+
+  const unread = promoted();
+  for (let ms = 0; ms < 3_200; ms += 20) {
+    unread.simulation.pass(20_000);
+    unread.caption(0.02);
+  }
+  assert.doesNotMatch(unread.caption(0.02), waits, 'the caption ends with the wait, also within its reading time');
+
+  const healthy = withLeader();
+  healthy.play(200, { kind: 'set_members', voters: [1, 2, 3, 4], learners: [5] });
+  assert.doesNotMatch(healthy.play(200, { kind: 'set_members', voters: [1, 2, 3, 4, 5], catch_up: true }), /until/);
 });
 
 test('a new leader does not announce the change that its predecessor has committed', () => {

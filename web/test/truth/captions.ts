@@ -384,6 +384,12 @@ export const CONDITIONS: Conditions<typeof CAPTIONS> = {
     },
     joint: ({ now }) => !!membersAt(now).old_voters,
     learns: isLearner,
+    waits: (it, id) => {
+      const count = (kind: 'catch_up_started' | 'catch_up_abandoned'): number => it.now.decided(kind).length;
+      return isLearner(it, id) && count('catch_up_started') > count('catch_up_abandoned');
+    },
+    unreachable: ({ now, subject }, leader) =>
+      now.leads(leader) && !now.answering(leader).some(({ id }) => id === subject),
     abandoned: (it, id) =>
       isLearner(it, id) && it.now.decided('catch_up_abandoned').some(({ learner }) => learner === id),
     voters: (it, count, needed) => plainVoters(it).length === count && needed === majorityOf(plainVoters(it)),

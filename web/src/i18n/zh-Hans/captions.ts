@@ -123,6 +123,8 @@ export const captions: Catalogue['captions'] = {
     changed: (count) => `成员变更已提交：${count} 个投票成员。`,
     joint: '联合共识：新旧两组投票成员共同决定。',
     learns: (id) => `S${id} 是学习者：接收日志，但没有投票权。`,
+    waits: (id) => `S${id} 赶上之前，仍是学习者。`,
+    unreachable: (leader) => `S${leader} 现在无法与它互通消息。`,
     abandoned: (id) => `S${id} 没能及时赶上，仍是学习者。`,
     voters: (count, needed) => `共有 ${count} 个投票成员，多数派需要 ${needed} 个。`,
     named: (names, _count, needed) => `现在的投票成员是 ${names}，多数派需要 ${needed} 个。`,

@@ -28,7 +28,7 @@ const URGENT_KINDS = new Set(['network', 'crashed', 'restarted', 'entries_remove
 
 /** The result of a write to a leader, a change of members or a snapshot that the user asked for, and expects to read of at once. */
 const answersUser = (event: KeyEvent, now: Situation): boolean =>
-  (event.kind === 'entries_appended' || event.kind === 'log_compacted') && now.isRequested(event);
+  ['entries_appended', 'catch_up_started', 'log_compacted'].includes(event.kind) && now.isRequested(event);
 
 /** The shown caption then stays true, and need not change with each server that joins the election. */
 const onlyAddsCandidates = (shown: Caption, current: Caption): boolean =>

@@ -14,6 +14,8 @@ import type { Situation } from './situation';
 /** A change is out of date once the log has grown by this many entries. */
 const LATER_ENTRIES_MAX = 16;
 const NAMED_VOTERS_MAX = 7;
+/** After one of these events, a leader no longer waits for the learners of an earlier change. */
+const ENDS_OF_CATCH_UP = new Set(['catch_up_abandoned', 'became_leader', 'set_members']);
 
 /** Names the voters, or counts them if they are many. */
 export function votersText(voters: readonly number[]): string {
@@ -75,6 +77,19 @@ export function serverAppeared(event: KeyEvent, now: Situation, { id, membership
   const mayHaveJoined = now.events.some(({ kind, number }) => kind === 'set_members' && number > event.number);
   if (mayHaveJoined || membership !== 'none') return undefined;
   return { text: CAPTIONS.members.outside(id), detail: CAPTIONS.members.outsideDetail, why: CAPTIONS.members.why };
+}
+
+/** A promotion of a learner that the leader cannot reach. Others usually end within one round trip. */
+export function promotionWaits(event: KeyEvent, now: Situation, leader: ServerItem): Caption | undefined {
+  const hasEnded = now.events.some(({ kind, number }) => ENDS_OF_CATCH_UP.has(kind) && number > event.number);
+  if (hasEnded || now.leaders[0] !== leader) return undefined;
+  const voters = (now.before(event, ({ kind }) => kind === 'set_members')?.fields['voters'] ?? []) as number[];
+  const peers = now.peers(leader);
+  const learner = now.servers.find(
+    (server) => server.membership === 'learner' && voters.includes(server.id) && !peers.includes(server),
+  );
+  const words = CAPTIONS.members;
+  return learner && { text: words.waits(learner.id), detail: words.unreachable(leader.id), why: words.why };
 }
 
 export function catchUpAbandoned({ fields }: KeyEvent, now: Situation, leader: ServerItem): Caption | undefined {

@@ -28,6 +28,7 @@ const KINDS = new Set([
   'log_compacted',
   'snapshot_installed',
   'server_appeared',
+  'catch_up_started',
   'catch_up_abandoned',
   'crashed',
   'restarted',

@@ -9,7 +9,7 @@ import { harmText } from '../../i18n/harm-text';
 import type { ServerItem } from '../../stage/scene';
 import { cutLinksText, cutOffText, leaderLinksText, lossyWallText, tooFewVotersText } from './connectivity';
 import { removed } from './losses';
-import { catchUpAbandoned, membersAppended, membersCommitted, serverAppeared, votersText } from './members';
+import { catchUpAbandoned, membersAppended, membersCommitted, promotionWaits, serverAppeared, votersText } from './members';
 import { type KeyEvent, sameOperation, USER_CLIENT } from './recent-events';
 import type { Situation } from './situation';
 import { snapshotInstalled, snapshotTaken } from './snapshots';
@@ -88,7 +88,9 @@ function isVoting(now: Situation, term: number): boolean {
   const { items, count } = now.scene.messages;
   return items.slice(0, count).some((message) => {
     const inFlight = message.state === 0 && !message.held && now.scene.server(message.to)?.up;
-    return inFlight && message.kind === 'vote' && message.term === term && (!message.reply || message.verdict === 1);
+    // With a rule disabled, even a refusal may count as a vote.
+    const mayGiveVote = !message.reply || message.verdict === 1 || !now.sound;
+    return inFlight && message.kind === 'vote' && message.term === term && mayGiveVote;
   });
 }
 
@@ -364,6 +366,7 @@ const OF_SERVER: Readonly<Record<string, typeof candidate>> = {
   client_retries: retried,
   committed: (...args) => membersCommitted(...args) ?? committed(...args),
   server_appeared: serverAppeared,
+  catch_up_started: promotionWaits,
   catch_up_abandoned: catchUpAbandoned,
   log_compacted: snapshotTaken,
   snapshot_installed: snapshotInstalled,
