@@ -95,7 +95,7 @@ test('a snapshot is named at once, and so is each step of adding a server', () =
 });
 
 test('a promotion says why it waits, until the learner replies or the leader gives up', () => {
-  const waits = /S5 stays a learner until it has caught up\. S4 cannot exchange messages with it now\.$/;
+  const waits = /S5 stays a learner while it does not reply\. S4 cannot exchange messages with it now\.$/;
   const promoted = (): Watched => {
     const run = withLeader();
     run.play(200, { kind: 'set_members', voters: [1, 2, 3, 4], learners: [5] });
@@ -103,7 +103,7 @@ test('a promotion says why it waits, until the learner replies or the leader giv
     assert.match(run.play(2, { kind: 'set_members', voters: [1, 2, 3, 4, 5], catch_up: true }), waits);
     return run;
   };
-  assert.match(promoted().play(3_200), /S5 did not catch up in time, so it stays a learner\. $/);
+  assert.match(promoted().play(3_200), /S5 stays a learner: it was silent or too slow\. $/);
   assert.match(promoted().play(600, { kind: 'heal' }), /members are committed: 5 voters/);
 
   const unread = promoted();
@@ -115,7 +115,18 @@ test('a promotion says why it waits, until the learner replies or the leader giv
 
   const healthy = withLeader();
   healthy.play(200, { kind: 'set_members', voters: [1, 2, 3, 4], learners: [5] });
-  assert.doesNotMatch(healthy.play(200, { kind: 'set_members', voters: [1, 2, 3, 4, 5], catch_up: true }), /until/);
+  assert.doesNotMatch(
+    healthy.play(200, { kind: 'set_members', voters: [1, 2, 3, 4, 5], catch_up: true }),
+    /does not reply/,
+  );
+});
+
+test('a new server that is cut off is not said to get the log', () => {
+  const run = withLeader();
+  run.play(2, { kind: 'new_server' }, { kind: 'set_members', voters: [1, 2, 3, 4, 5, 6], catch_up: true });
+  const text = run.play(400, { kind: 'partition', groups: [[6]] });
+  assert.match(text, /S6 stays a learner while it does not reply\. S4 cannot exchange messages with it now\.$/);
+  assert.doesNotMatch(text, /gets the log/);
 });
 
 test('a new leader does not announce the change that its predecessor has committed', () => {

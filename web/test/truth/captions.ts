@@ -384,10 +384,9 @@ export const CONDITIONS: Conditions<typeof CAPTIONS> = {
     },
     joint: ({ now }) => !!membersAt(now).old_voters,
     learns: isLearner,
-    waits: (it, id) => {
-      const count = (kind: 'catch_up_started' | 'catch_up_abandoned'): number => it.now.decided(kind).length;
-      return isLearner(it, id) && count('catch_up_started') > count('catch_up_abandoned');
-    },
+    waits: (it, id) =>
+      isLearner(it, id) && !it.now.answering(newestLeader(it.now)?.id ?? id).some((other) => other.id === id),
+    promotionWhy: GENERAL,
     unreachable: ({ now, subject }, leader) =>
       now.leads(leader) && !now.answering(leader).some(({ id }) => id === subject),
     abandoned: (it, id) =>

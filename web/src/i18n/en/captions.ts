@@ -137,9 +137,11 @@ export const CAPTIONS = spoken('captions', {
     changed: (count: number) => `The new members are committed: ${plural(count, 'voter', 'voters')}.`,
     joint: 'Joint consensus: old and new voters decide together.',
     learns: (id: number) => `S${id} is a learner: it gets the log, but has no vote.`,
-    waits: (id: number) => `S${id} stays a learner until it has caught up.`,
+    waits: (id: number) => `S${id} stays a learner while it does not reply.`,
     unreachable: (leader: number) => `S${leader} cannot exchange messages with it now.`,
-    abandoned: (id: number) => `S${id} did not catch up in time, so it stays a learner.`,
+    abandoned: (id: number) => `S${id} stays a learner: it was silent or too slow.`,
+    promotionWhy:
+      'A silent or slow voter could stop all commits. So only a learner that replies and keeps up gets a vote.',
     voters: (count: number, needed: number) => `With ${plural(count, 'voter', 'voters')}, a majority is ${needed}.`,
     named: (names: string, count: number, needed: number) =>
       `${names} ${count === 1 ? 'votes' : 'vote'} now. A majority is ${needed}.`,

@@ -36,6 +36,19 @@ function membersSetIn(first: number, last: number, now: Situation, leader: Serve
   return used && JSON.stringify(used) === JSON.stringify(latest.configuration) ? used : undefined;
 }
 
+const newestServer = (now: Situation): number =>
+  now.events.filter(({ kind }) => kind === 'server_appeared').pop()?.server ?? 0;
+
+/** Names one of these servers that is a learner, and that the leader cannot reach. */
+function silentLearner(ids: readonly number[], now: Situation, leader: ServerItem): Caption | undefined {
+  const peers = now.peers(leader);
+  const learner = now.servers.find(
+    (server) => server.membership === 'learner' && ids.includes(server.id) && !peers.includes(server),
+  );
+  const words = CAPTIONS.members;
+  return learner && { text: words.waits(learner.id), detail: words.unreachable(leader.id), why: words.promotionWhy };
+}
+
 /** Joint consensus and a new server that only learns matter more than the `usual` text. */
 function membersCaption({ voters, old_voters, learners }: Members, usual: string, now: Situation): Caption {
   const words = CAPTIONS.members;
@@ -46,7 +59,7 @@ function membersCaption({ voters, old_voters, learners }: Members, usual: string
       detail: words.bothMajorities(majorityOf(old_voters.length), majorityOf(voters.length)),
       why,
     };
-  const newcomer = now.events.filter(({ kind }) => kind === 'server_appeared').pop()?.server ?? 0;
+  const newcomer = newestServer(now);
   const text = learners.includes(newcomer) ? words.learns(newcomer) : usual;
   return { text, detail: words.voters(voters.length, majorityOf(voters.length)), why };
 }
@@ -55,6 +68,8 @@ export function membersAppended({ fields }: KeyEvent, now: Situation, leader: Se
   const { index, term } = fields['first'] as EntryId;
   const members = leader.term === term && leader.commitIndex < index && membersSetIn(index, index, now, leader);
   if (!members) return undefined;
+  const silent = !members.old_voters && silentLearner([newestServer(now)], now, leader);
+  if (silent) return silent;
   const caption = membersCaption(members, CAPTIONS.members.changing(leader.id, members.voters.length), now);
   return now.isCutOff(leader) ? { ...caption, detail: cutOffText(now, leader) } : { ...caption, opening: true };
 }
@@ -69,6 +84,8 @@ export function membersCommitted(
   const first = Math.max(n(fields['from']), ...earlier.map((event) => n(event.fields['to']))) + 1;
   const members = membersSetIn(first, Math.min(n(fields['to']), leader.commitIndex), now, leader);
   if (!members) return undefined;
+  const silent = !members.old_voters && silentLearner([newestServer(now)], now, leader);
+  if (silent) return silent;
   const caption = membersCaption(members, CAPTIONS.members.changed(members.voters.length), now);
   return members.old_voters ? caption : { ...caption, detail: votersText(members.voters) };
 }
@@ -84,16 +101,11 @@ export function promotionWaits(event: KeyEvent, now: Situation, leader: ServerIt
   const hasEnded = now.events.some(({ kind, number }) => ENDS_OF_CATCH_UP.has(kind) && number > event.number);
   if (hasEnded || now.leaders[0] !== leader) return undefined;
   const voters = (now.before(event, ({ kind }) => kind === 'set_members')?.fields['voters'] ?? []) as number[];
-  const peers = now.peers(leader);
-  const learner = now.servers.find(
-    (server) => server.membership === 'learner' && voters.includes(server.id) && !peers.includes(server),
-  );
-  const words = CAPTIONS.members;
-  return learner && { text: words.waits(learner.id), detail: words.unreachable(leader.id), why: words.why };
+  return silentLearner(voters, now, leader);
 }
 
 export function catchUpAbandoned({ fields }: KeyEvent, now: Situation, leader: ServerItem): Caption | undefined {
   const learner = n(fields['learner']);
   if (now.leaders[0] !== leader || now.scene.server(learner)?.membership !== 'learner') return undefined;
-  return { text: CAPTIONS.members.abandoned(learner), why: CAPTIONS.members.why };
+  return { text: CAPTIONS.members.abandoned(learner), why: CAPTIONS.members.promotionWhy };
 }

@@ -9,7 +9,14 @@ import { harmText } from '../../i18n/harm-text';
 import type { ServerItem } from '../../stage/scene';
 import { cutLinksText, cutOffText, leaderLinksText, lossyWallText, tooFewVotersText } from './connectivity';
 import { removed } from './losses';
-import { catchUpAbandoned, membersAppended, membersCommitted, promotionWaits, serverAppeared, votersText } from './members';
+import {
+  catchUpAbandoned,
+  membersAppended,
+  membersCommitted,
+  promotionWaits,
+  serverAppeared,
+  votersText,
+} from './members';
 import { type KeyEvent, sameOperation, USER_CLIENT } from './recent-events';
 import type { Situation } from './situation';
 import { snapshotInstalled, snapshotTaken } from './snapshots';
