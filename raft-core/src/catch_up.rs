@@ -19,6 +19,12 @@ const ROUNDS_MAX: u32 = 10;
 const STALL_TIMEOUTS_MAX: u64 = 10;
 
 impl Server {
+    /// The learners that this leader waits for before it makes them voters. Empty if no membership change waits.
+    pub fn awaited_learners(&self) -> impl Iterator<Item = ServerId> {
+        let catching_up = self.leading().and_then(|leading| leading.catching_up.as_ref());
+        catching_up.into_iter().flat_map(|change| &change.learners).map(|it| it.learner)
+    }
+
     /// Abandons the membership change that waits for learners to catch up, so that another change can start at once.
     ///
     /// The learners stay learners, and no [`Effect::ChangeAbandoned`] follows. Returns `false` if no such change was

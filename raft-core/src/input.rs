@@ -115,6 +115,8 @@ pub enum Rejected {
     ChangeUnderWay {
         /// The index of the latest configuration.
         index: Index,
+        /// A learner that the change waits for, if any.
+        learner: Option<ServerId>,
     },
     /// The leader has not yet committed an entry of its own term. If it changed the members now, two leaders could end
     /// up with majorities that do not overlap (a bug in D§4.1, found in 2015).
@@ -263,8 +265,11 @@ impl fmt::Display for Rejected {
                 write!(f, "a lease from {us_ago} µs ago may be valid; wait for the election timeout")
             }
             Self::NotAVoter => f.write_str("not a voter"),
-            Self::ChangeUnderWay { index } => {
-                write!(f, "a promotion waits for its learner, or the membership change at index {index} is in progress")
+            Self::ChangeUnderWay { learner: Some(learner), .. } => {
+                write!(f, "the promotion of {learner} is waiting; try again once it catches up or the leader gives up")
+            }
+            Self::ChangeUnderWay { index, learner: None } => {
+                write!(f, "the membership change at index {index} is in progress")
             }
             Self::NothingCommittedInTerm { term } => {
                 write!(f, "no entry of term {term} is committed yet; change the members after that")

@@ -31,7 +31,7 @@ impl Server {
         let index = self.configurations.latest().0;
         let is_changing = index > self.commit_index || self.configuration.is_joint() || leading.catching_up.is_some();
         if is_changing && self.follows(Rule::OneChangeAtATime) {
-            return Err(Rejected::ChangeUnderWay { index });
+            return Err(Rejected::ChangeUnderWay { index, learner: self.awaited_learners().next() });
         }
         let term = self.current_term;
         if self.log.term_at(self.commit_index) != Some(term) && self.follows(Rule::OwnTermCommitBeforeChange) {
@@ -62,7 +62,7 @@ impl Server {
         }
         let (index, _) = self.configurations.latest();
         if index > self.commit_index {
-            return Err(Rejected::ChangeUnderWay { index });
+            return Err(Rejected::ChangeUnderWay { index, learner: None });
         }
         let term = self.current_term;
         if self.log.term_at(self.commit_index) != Some(term) && self.follows(Rule::OwnTermCommitBeforeChange) {

@@ -65,6 +65,8 @@ pub(crate) struct ServerView<'a> {
     flow: Option<ByServer<&'static str>>,
     /// The active configuration; `None` for a crashed server.
     configuration: Option<MembersView>,
+    /// The learners that a leader waits for, before it makes them voters.
+    awaited_learners: Vec<ServerId>,
     /// The snapshot, which covers the log up to `index`.
     snapshot: Option<SnapshotView>,
     store: &'a SortedMap<String, String>,
@@ -359,6 +361,7 @@ impl<'a> ServerView<'a> {
             match_index: progress(node, |follower| follower.match_index),
             flow: progress(node, flow_name),
             configuration: server.map(|server| MembersView::of(server.configuration())),
+            awaited_learners: server.into_iter().flat_map(Server::awaited_learners).collect(),
             snapshot: SnapshotView::of(node),
             store: node.store().values(),
             x,

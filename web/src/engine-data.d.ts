@@ -91,7 +91,7 @@ export type Rejected =
   | { readonly kind: 'leader_has_no_election_timer' }
   | { readonly kind: 'lease_may_run'; readonly us_ago: number }
   | { readonly kind: 'not_a_voter' }
-  | { readonly kind: 'change_under_way'; readonly index: number }
+  | { readonly kind: 'change_under_way'; readonly index: number; readonly learner: number | null }
   | { readonly kind: 'nothing_committed_in_term'; readonly term: number }
   | { readonly kind: 'nothing_to_change' }
   | { readonly kind: 'not_joint' }

@@ -861,6 +861,8 @@ export interface ServerState {
   flow: Record<string, 'probe' | 'replicate' | 'snapshot'> | null;
   /** The active configuration; null for a crashed server. */
   configuration: Members | null;
+  /** The learners that a leader waits for, before it makes them voters. */
+  awaited_learners: number[];
   /** The snapshot, which covers the log up to `index`. */
   snapshot: { index: number; term: number; bytes: number } | null;
   store: Record<string, string>;

@@ -134,11 +134,10 @@ impl<O: Observer> Node<O> {
         let is_settled = self.server.is_leader() && self.server.configuration_index() <= self.server.commit_index();
         if self.server.is_leader() && !configuration.is_member(server) {
             // Answer "not a member" only once the configuration is committed: an uncommitted removal can be undone.
-            let under_way = Rejected::ChangeUnderWay { index: self.server.configuration_index() };
             return if is_settled {
                 answer(reply, Err(Failure::NotAMember(server)))
             } else {
-                self.reject(reply, under_way)
+                self.reject(reply, self.change_under_way())
             };
         }
         let voters: Vec<_> = configuration.voters().iter().copied().filter(|&voter| voter != server).collect();
@@ -159,7 +158,7 @@ impl<O: Observer> Node<O> {
             return Err(Rejected::NotLeader { leader: self.server.leader() });
         }
         let timeout_us = self.server.options().election_timeout_us_min;
-        let superseded = self.awaited_learner().filter(|&learner| {
+        let superseded = self.server.awaited_learners().next().filter(|&learner| {
             (learner == server && !voters.contains(&server)) || self.membership.silence_us(learner, now) >= timeout_us
         });
         // Try the change on a clone of the server. The clone shares the entries, and its effects are discarded.
@@ -173,15 +172,14 @@ impl<O: Observer> Node<O> {
             self.membership.fail(Failure::Superseded(learner));
         }
         match self.membership.request {
-            Some(_) => Err(Rejected::ChangeUnderWay { index: self.server.configuration_index() }),
+            Some(_) => Err(self.change_under_way()),
             None => Ok(()),
         }
     }
 
-    /// The new member that raft-core waits for, before it makes that server a voter.
-    fn awaited_learner(&self) -> Option<ServerId> {
-        let Role::Leader(leading) = self.server.role() else { return None };
-        Some(leading.catching_up.as_ref()?.learners.first()?.learner)
+    fn change_under_way(&self) -> Rejected {
+        let learner = self.server.awaited_learners().next();
+        Rejected::ChangeUnderWay { index: self.server.configuration_index(), learner }
     }
 
     /// Passes the requested change to raft-core once the wait of its [`Stage`] is over, or fails it after its deadline.
@@ -248,7 +246,7 @@ impl<O: Observer> Node<O> {
             bail!(mismatch);
         }
         self.check_for_fork(&mismatch)?;
-        if self.awaited_learner() == Some(mismatch.peer)
+        if self.server.awaited_learners().next() == Some(mismatch.peer)
             && let Some(request) = &mut self.membership.request
         {
             self.server.abandon_catch_up();

@@ -92,6 +92,7 @@ pub(crate) fn server(recording: &Recording, id: ServerId, log: bool) -> Result<V
         match_index: progress(|&(follower, matched, _)| (follower, matched)),
         flow: None,
         configuration: server.configuration.map(MembersView::of),
+        awaited_learners: Vec::new(),
         snapshot: (snapshot.index > Index::ZERO).then_some(SnapshotView {
             index: snapshot.index,
             term: snapshot.term,

@@ -90,7 +90,7 @@ fn members_change_only_once_the_change_before_is_committed() {
     let mut cluster = led(3, 2, &Setup::default());
     cluster.change_voters(1, &[1, 2, 3, 4]).unwrap();
     let before = cluster.server(1).clone();
-    let refused = Err(Rejected::ChangeUnderWay { index: Index(2) });
+    let refused = Err(Rejected::ChangeUnderWay { index: Index(2), learner: None });
     assert_eq!(cluster.change_voters(1, &[1, 2, 3, 4, 5]), refused);
     assert_eq!(cluster.change(1, to(&[1, 2, 3, 4], &[5])), refused, "learners too: the log has one order of changes");
     assert_eq!(*cluster.server(1), before);
@@ -104,14 +104,16 @@ fn a_joint_configuration_and_learners_catching_up_are_changes_under_way() {
     cluster.change(1, staying_joint(&[1, 4, 5])).unwrap();
     cluster.deliver(|_| true);
     assert_eq!(cluster.server(1).commit_index(), Index(2));
-    assert_eq!(cluster.change_voters(1, &[1, 2, 3]), Err(Rejected::ChangeUnderWay { index: Index(2) }));
+    assert_eq!(cluster.change_voters(1, &[1, 2, 3]), Err(Rejected::ChangeUnderWay { index: Index(2), learner: None }));
 
     let mut cluster = led(3, 2, &Setup::default());
     cluster.crash(4);
     cluster.change(1, Change::to_voters(ids(&[1, 2, 3, 4]))).unwrap();
     cluster.deliver(|_| true);
     assert_eq!((cluster.server(1).commit_index(), cluster.configuration(1)), (Index(2), "1 2 3 + 4".to_owned()));
-    assert_eq!(cluster.change_voters(1, &[1, 2]), Err(Rejected::ChangeUnderWay { index: Index(2) }));
+    let waiting = Rejected::ChangeUnderWay { index: Index(2), learner: Some(ServerId(4)) };
+    assert_eq!(cluster.change_voters(1, &[1, 2]), Err(waiting));
+    assert!(waiting.to_string().starts_with("the promotion of S4 is waiting"));
 }
 
 #[test]

@@ -77,7 +77,7 @@ fn with_stays_joint_the_joint_configuration_is_left_only_on_request() {
     let mut cluster = led(3, 2, &Setup::default());
     assert_eq!(cluster.step(1, Input::LeaveJoint), Err(Rejected::NotJoint));
     cluster.change(1, staying_joint(&[1, 4, 5])).unwrap();
-    assert_eq!(cluster.step(1, Input::LeaveJoint), Err(Rejected::ChangeUnderWay { index: Index(2) }));
+    assert_eq!(cluster.step(1, Input::LeaveJoint), Err(Rejected::ChangeUnderWay { index: Index(2), learner: None }));
     cluster.deliver(|_| true);
     cluster.beat(1);
     assert_eq!((cluster.configuration(1).as_str(), cluster.server(1).commit_index()), ("1 2 3 > 1 4 5", Index(2)));
@@ -156,7 +156,7 @@ fn figure_10_two_disjoint_majorities_elect_two_leaders_of_one_term() {
         let second = cluster.change_voters(1, &[1, 2, 3, 4, 5]);
         (second, two_majorities_in_one_term(cluster))
     };
-    let refused = Err(Rejected::ChangeUnderWay { index: Index(2) });
+    let refused = Err(Rejected::ChangeUnderWay { index: Index(2), learner: None });
     assert_eq!(in_two_steps(&Setup::default()), (refused, Vec::new()));
     let (second, violations) = in_two_steps(&without(Rule::OneChangeAtATime, Setup::default()));
     assert_eq!(second, Ok(Some(EntryId::new(3, 1))));

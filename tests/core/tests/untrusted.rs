@@ -212,7 +212,7 @@ fn invalid_inputs_are_rejected_and_change_nothing() {
     for (to, input, expected) in calm {
         assert_refused(cluster(), to, input, expected);
     }
-    let under_way = Rejected::ChangeUnderWay { index: Index(4) };
+    let under_way = Rejected::ChangeUnderWay { index: Index(4), learner: None };
     let busy = [
         (1, Input::Reconfigure(to(&[1, 2])), under_way),
         (1, Input::LeaveJoint, under_way),

@@ -11,7 +11,8 @@ const rejections: TextTable<Rejections> = {
   leader_has_no_election_timer: () => 'a leader has no election timer',
   lease_may_run: ({ us_ago }) => `a lease from ${us_ago} µs ago may be valid; wait for the election timeout`,
   not_a_voter: () => 'not a voter',
-  change_under_way: ({ index }) => `a promotion waits for its learner, or the membership change at index ${index} is in progress`,
+  change_under_way: ({ index, learner }) =>
+    learner === null ? `the membership change at index ${index} is in progress` : `the promotion of S${learner} is waiting; try again once it catches up or the leader gives up`,
   nothing_committed_in_term: ({ term }) => `no entry of term ${term} is committed yet; change the members after that`,
   nothing_to_change: () => 'the configuration already has these members',
   not_joint: () => 'the configuration is not joint',
