@@ -294,7 +294,12 @@ test('captions are true when a new server gets a snapshot, or cannot catch up', 
 });
 
 test('captions are true when a cut-off learner is to be promoted', () => {
-  for (const ending of [undefined, { kind: 'heal' }, { kind: 'crash', server: 4 }] as const) {
+  for (const ending of [
+    undefined,
+    { kind: 'heal' },
+    { kind: 'crash', server: 4 },
+    { kind: 'crash', server: 5 },
+  ] as const) {
     const simulation = start({ seed: 1, servers: 5 });
     simulation.pass(400_000);
     simulation.apply({ kind: 'set_members', voters: [1, 2, 3, 4], learners: [5] });

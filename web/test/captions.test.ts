@@ -106,6 +106,20 @@ test('a promotion says why it waits, until the learner replies or the leader giv
   assert.match(promoted().play(3_200), /S5 stays a learner: it was silent or too slow\. $/);
   assert.match(promoted().play(600, { kind: 'heal' }), /members are committed: 5 voters/);
 
+  assert.match(
+    promoted().play(600, { kind: 'propose', server: 4, value: 'x=1' }),
+    /x=1 is committed.*\nS5 stays a learner while/,
+  );
+  assert.match(promoted().play(2, { kind: 'crash', server: 5 }), /^S5 has crashed\. S5 stays a learner while/);
+  assert.match(
+    promoted().play(900, { kind: 'crash', server: 4 }),
+    /new leader.*\nS5 stays a learner: a new term began first/,
+  );
+
+  const reloaded = new Watched(promoted().simulation.scenario());
+  reloaded.simulation.pass(3_500_000);
+  assert.match(reloaded.caption(0.02), waits, 'the request need not be among the recent events');
+
   const unread = promoted();
   for (let ms = 0; ms < 3_200; ms += 20) {
     unread.simulation.pass(20_000);

@@ -386,6 +386,15 @@ export const CONDITIONS: Conditions<typeof CAPTIONS> = {
     learns: isLearner,
     waits: (it, id) =>
       isLearner(it, id) && !it.now.answering(newestLeader(it.now)?.id ?? id).some((other) => other.id === id),
+    dropped: (it, id) => {
+      const leader = newestLeader(it.now);
+      const last = (kind: 'catch_up_started' | 'became_leader'): number =>
+        it.now.past.findLastIndex((record) => (record['event'] as { kind?: string } | undefined)?.kind === kind);
+      const wasAskedBefore = last('catch_up_started') >= 0 && last('catch_up_started') < last('became_leader');
+      return isLearner(it, id) && wasAskedBefore && leader?.awaited_learners.length === 0;
+    },
+    askAgain: GENERAL,
+    droppedWhy: GENERAL,
     promotionWhy: GENERAL,
     unreachable: ({ now, subject }, leader) =>
       now.leads(leader) && !now.answering(leader).some(({ id }) => id === subject),

@@ -7,6 +7,7 @@ import type { Simulation } from '../../engine/simulation';
 import { CAPTIONS } from '../../i18n/en/captions';
 import type { Scene } from '../../stage/scene';
 import { FlickerGuard } from './flicker-guard';
+import { promotionWaits } from './members';
 import { type KeyEvent, RecentEvents } from './recent-events';
 import { blockingCaption, type Caption, eventCaption, stateCaption } from './sentences';
 import { Situation } from './situation';
@@ -109,7 +110,9 @@ export class CaptionPicker {
     if (current && !awaitsCommit && nowMs - this.shownAtMs < READING_MS[current.opening ? 'opening' : 'other'])
       return onlyAddsCandidates(shown, current) ? shown : current;
     const waiting = this.waiting(now, captionOf, WAITING_MAX);
-    return waiting.find(({ opening }) => !opening) ?? waiting.pop() ?? current;
+    const next = waiting.find(({ opening }) => !opening) ?? waiting.pop();
+    // A promotion waits for long, so it returns once the news has been read.
+    return next ?? (current && !current.opening && promotionWaits(now) ? undefined : current);
   }
 
   /** The latest captions that have not had their turn, oldest first. One per kind, so that commits cannot crowd out an election. */

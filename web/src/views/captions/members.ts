@@ -14,8 +14,8 @@ import type { Situation } from './situation';
 /** A change is out of date once the log has grown by this many entries. */
 const LATER_ENTRIES_MAX = 16;
 const NAMED_VOTERS_MAX = 7;
-/** After one of these events, a leader no longer waits for the learners of an earlier change. */
-const ENDS_OF_CATCH_UP = new Set(['catch_up_abandoned', 'became_leader', 'set_members']);
+/** After one of these events, an earlier promotion has failed or is replaced. */
+const ENDS_OF_CATCH_UP = new Set(['catch_up_abandoned', 'set_members']);
 
 /** Names the voters, or counts them if they are many. */
 export function votersText(voters: readonly number[]): string {
@@ -45,8 +45,9 @@ function silentLearner(ids: readonly number[], now: Situation, leader: ServerIte
   const learner = now.servers.find(
     (server) => server.membership === 'learner' && ids.includes(server.id) && !peers.includes(server),
   );
-  const words = CAPTIONS.members;
-  return learner && { text: words.waits(learner.id), detail: words.unreachable(leader.id), why: words.promotionWhy };
+  if (!learner) return undefined;
+  const { waits, unreachable, promotionWhy } = CAPTIONS.members;
+  return { text: waits(learner.id), detail: unreachable(leader.id), why: promotionWhy, learner: learner.id };
 }
 
 /** Joint consensus and a new server that only learns matter more than the `usual` text. */
@@ -96,12 +97,25 @@ export function serverAppeared(event: KeyEvent, now: Situation, { id, membership
   return { text: CAPTIONS.members.outside(id), detail: CAPTIONS.members.outsideDetail, why: CAPTIONS.members.why };
 }
 
-/** A promotion of a learner that the leader cannot reach. Others usually end within one round trip. */
-export function promotionWaits(event: KeyEvent, now: Situation, leader: ServerItem): Caption | undefined {
-  const hasEnded = now.events.some(({ kind, number }) => ENDS_OF_CATCH_UP.has(kind) && number > event.number);
-  if (hasEnded || now.leaders[0] !== leader) return undefined;
-  const voters = (now.before(event, ({ kind }) => kind === 'set_members')?.fields['voters'] ?? []) as number[];
-  return silentLearner(voters, now, leader);
+/** A promotion of a learner that the newest leader cannot reach. Others usually end within one round trip. */
+export function promotionWaits(now: Situation): Caption | undefined {
+  const [leader] = now.leaders;
+  if (!leader || now.allVote) return undefined;
+  return silentLearner(now.simulation.server(leader.id)?.awaited_learners ?? [], now, leader);
+}
+
+/** At a new leader's first commit: a promotion that was still waiting when its predecessor's term ended. */
+export function promotionDropped(commit: KeyEvent, now: Situation, leader: ServerItem): Caption | undefined {
+  if (now.leaders[0] !== leader || now.allVote) return undefined;
+  const election = now.before(commit, ({ kind }) => kind === 'became_leader' || kind === 'committed');
+  if (election?.kind !== 'became_leader') return undefined;
+  const started = now.before(election, ({ kind }) => kind === 'catch_up_started' || kind === 'became_leader');
+  if (started?.kind !== 'catch_up_started') return undefined;
+  if (now.events.some(({ kind, number }) => ENDS_OF_CATCH_UP.has(kind) && number > started.number)) return undefined;
+  const voters = (now.before(started, ({ kind }) => kind === 'set_members')?.fields['voters'] ?? []) as number[];
+  const learner = voters.find((id) => now.scene.server(id)?.membership === 'learner');
+  const words = CAPTIONS.members;
+  return learner ? { text: words.dropped(learner), detail: words.askAgain, why: words.droppedWhy } : undefined;
 }
 
 export function catchUpAbandoned({ fields }: KeyEvent, now: Situation, leader: ServerItem): Caption | undefined {

@@ -13,6 +13,7 @@ import {
   catchUpAbandoned,
   membersAppended,
   membersCommitted,
+  promotionDropped,
   promotionWaits,
   serverAppeared,
   votersText,
@@ -31,6 +32,8 @@ export interface Caption {
   readonly opening?: boolean;
   /** The candidates that it names. */
   readonly candidates?: readonly number[];
+  /** The silent learner that it names. */
+  readonly learner?: number;
 }
 
 const NAMED_SERVERS_MAX = 4;
@@ -74,6 +77,8 @@ export function stateCaption(now: Situation): Caption {
       detail: guarantee(now, CAPTIONS.network.detail),
       why: CAPTIONS.noMajority.why,
     };
+  const waits = promotionWaits(now);
+  if (waits) return waits;
   return {
     text: CAPTIONS.leads.text(leader.id, leader.term),
     detail: leader.paused ? '' : CAPTIONS.leads.detail,
@@ -326,6 +331,8 @@ function crashed(event: KeyEvent, now: Situation, { id, up }: ServerItem): Capti
     const detail = rivals.length > 1 ? CAPTIONS.rivals.text(namesOf(rivals)) : words.noHeartbeats;
     return { text: words.leader(id), detail, why: CAPTIONS.noLeader.why };
   }
+  const waits = promotionWaits(now);
+  if (waits?.learner === id) return { ...waits, text: words.text(id), detail: waits.text };
   // With cut links, a running majority can still be stuck behind a leader that it hears but cannot answer.
   const detail = now.cuts().length > 0 ? leaderLinksText(now) : words.detail;
   return { text: words.text(id), detail, why: CAPTIONS.noMajority.why };
@@ -371,9 +378,9 @@ const OF_SERVER: Readonly<Record<string, typeof candidate>> = {
   entries_removed: removed,
   commit_withheld: withheld,
   client_retries: retried,
-  committed: (...args) => membersCommitted(...args) ?? committed(...args),
+  committed: (...args) => membersCommitted(...args) ?? promotionDropped(...args) ?? committed(...args),
   server_appeared: serverAppeared,
-  catch_up_started: promotionWaits,
+  catch_up_started: (_event, now) => promotionWaits(now),
   catch_up_abandoned: catchUpAbandoned,
   log_compacted: snapshotTaken,
   snapshot_installed: snapshotInstalled,
