@@ -124,7 +124,7 @@ test('a change of members that would change nothing, or cannot begin, says why',
   assert.equal(refusal('learn', [server(2, { membership: 'learner' })], [leader]), 'S2 is already a learner.');
   assert.equal(refusal('leave', [server(2, { membership: 'none' }), server(3, { membership: 'none' })], [leader]), 'S2 and S3 are already outside the cluster.');
   const crashedLearner = server(2, { membership: 'learner', up: false });
-  assert.equal(refusal('join', [crashedLearner], [leader]), 'A crashed learner cannot catch up. Restart S2 first.');
+  assert.equal(refusal('join', [crashedLearner], [leader]), null);
   const joinLabel = (target: ServerItem) => action('join').label?.(ui({ everyServer: [leader, target], targets: [target] }));
   assert.deepEqual([crashedLearner, server(2, { membership: 'none' })].map(joinLabel), ['Make it a voter', 'Add to the cluster']);
   assert.equal(refusal('leave', [crashedLearner], [leader]), null);

@@ -49,6 +49,16 @@ test('a server is added by mouse: it learns, becomes a voter and has the log', (
 
 test('a server is added by its key: it learns, becomes a voter and has the log', ({ playground }) => joins(playground, () => playground.press('a')));
 
+test('no notice covers the explanation of a new server, and Setup still shows what Reset gives', async ({ playground }) => {
+  await steady(playground);
+  await playground.server(1).click();
+  await (await playground.moreItem('add-server', 'members')).click();
+  await expect(playground.host.locator('.caption-text')).toContainText('S6 is a learner');
+  await expect(playground.host.locator('.caption-detail')).toBeVisible();
+  await playground.host.locator('[data-part="rules"]').click();
+  await expect(playground.host.locator('input[name="servers"]')).toHaveValue('5');
+});
+
 test('a leader that is removed leads until that is committed, then another is elected without it', async ({ playground }) => {
   const leader = await steady(playground);
   await playground.press(String(leader));

@@ -104,12 +104,6 @@ function membersWith(ui: UiController, membership: Membership): { voters: number
   return { voters: all('voter'), learners: all('learner') };
 }
 
-/** The page's runs have scenario version 1, in which a crashed learner with the whole log counts as caught up. */
-function promotionRefusal(ui: UiController): string | null {
-  const crashed = ui.targets.filter((server) => isLearner(server) && isDown(server));
-  return crashed.length > 0 ? REFUSALS.learnerDown(serverNames(crashed.map((server) => server.id))) : null;
-}
-
 /** An action that makes the chosen servers something else to the cluster. */
 function memberAction(id: 'join' | 'learn' | 'leave', membership: Membership, key: string): Defined {
   return {
@@ -121,7 +115,6 @@ function memberAction(id: 'join' | 'learn' | 'leave', membership: Membership, ke
     refusal: (ui) =>
       forTargets((server) => server.membership !== membership, (names, many) => REFUSALS.memberAlready[id](names, many))(ui) ??
       changeRefusal(ui) ??
-      (id === 'join' ? promotionRefusal(ui) : null) ??
       (membersWith(ui, membership).voters.length === 0 ? REFUSALS.noVoterLeft : null),
     run: (ui) => {
       const { voters, learners } = membersWith(ui, membership);

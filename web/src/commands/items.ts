@@ -48,7 +48,9 @@ export interface Page {
 /** An action of the one list, as it stands there. */
 export function fromAction(ui: UiController, it: Action, more: Partial<Item> = {}): Item {
   const key = it.keys[0];
-  return { id: it.id, label: it.label(ui), refusal: it.refusal(ui), ...(key === undefined ? {} : { key: keyText(key) }), run: () => it.run(ui), ...more };
+  // The caption explains each change of members, and a notice would cover that.
+  const shows = it.group === 'members';
+  return { id: it.id, label: it.label(ui), refusal: it.refusal(ui), shows, ...(key === undefined ? {} : { key: keyText(key) }), run: () => it.run(ui), ...more };
 }
 
 /** Something that is an input, or several; refused when it would change nothing. */

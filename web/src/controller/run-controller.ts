@@ -267,9 +267,14 @@ export abstract class RunController {
     return session.guarded(() => call(session.cluster));
   }
 
+  /** How many servers the run began with. A reset returns to this number. */
+  get serversAtStart(): number {
+    return this.started.servers ?? 5;
+  }
+
   /** How many there are now: more than the run began with once some have joined. */
   get serverCount(): number {
-    return this.live ? this.scene.servers.count : (this.started.servers ?? 5);
+    return this.live ? this.scene.servers.count : this.serversAtStart;
   }
 
   get options(): Partial<WorldOptions> {

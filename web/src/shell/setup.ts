@@ -26,7 +26,7 @@ export class Setup {
 
   render(): unknown {
     const { ui } = this;
-    const state = [spokenVersion(), ui.live?.runs, ui.serverCount];
+    const state = [spokenVersion(), ui.live?.runs, ui.serversAtStart];
     return guard(state, () => this.content());
   }
 
@@ -55,7 +55,7 @@ export class Setup {
         <button type="button" data-part="setup-close" @click=${this.close}>${WORDS.notLoaded.close}</button>
       </div>
       <h3 class="head">${SWITCHES.newRun}</h3>
-      <div class="setup-row">${this.runField('servers', ui.serverCount, 1)} ${USUAL_SERVERS.map(this.serversButton)}
+      <div class="setup-row">${this.runField('servers', ui.serversAtStart, 1)} ${USUAL_SERVERS.map(this.serversButton)}
         ${this.runField('seed', ui.seed, 0)} ${actionButton(ui, 'fresh-seed')}
         <span @click=${this.close}>${actionButton(ui, 'reset')}</span></div>
       <div class="setup-compare">
@@ -72,7 +72,7 @@ export class Setup {
       this.close();
       if (ui.attempt(() => ui.reset({ servers })) && playing) ui.play();
     };
-    return html`<button type="button" data-part="servers" value=${servers} aria-label=${WORDS.deck.servers(servers)} aria-pressed=${servers === ui.serverCount} @click=${choose}>${servers}</button>`;
+    return html`<button type="button" data-part="servers" value=${servers} aria-label=${WORDS.deck.servers(servers)} aria-pressed=${servers === ui.serversAtStart} @click=${choose}>${servers}</button>`;
   };
 
   /** A number that starts a new run. The field returns to the current value if the number is refused. */

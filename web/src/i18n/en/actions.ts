@@ -85,7 +85,6 @@ export const REFUSALS = spoken('refusals', {
   nobodyLeads: 'There is no leader: only a leader changes the members.',
   changing: 'Another membership change is in progress.',
   noVoterLeft: 'No voter would be left.',
-  learnerDown: (names: string) => `A crashed learner cannot catch up. Restart ${names} first.`,
   memberAlready: {
     join: (names: string, many: boolean) => `${names} ${many ? 'are' : 'is'} already in the cluster.`,
     learn: (names: string, many: boolean) => `${names} ${many ? 'are already learners' : 'is already a learner'}.`,

@@ -81,7 +81,6 @@ export const refusals: Catalogue['refusals'] = {
   nobodyLeads: '没有领导者：只有领导者才能变更成员。',
   changing: '成员变更正在进行：一次只能做一个。',
   noVoterLeft: '这样就没有投票成员了。',
-  learnerDown: (names) => `崩溃的学习者无法赶上进度。请先重启 ${names}。`,
   memberAlready: {
     join: (names) => `${names} 已经在集群中了。`,
     learn: (names) => `${names} 已经是学习者了。`,
