@@ -51,6 +51,23 @@ fn latest(history: &mut History, server: u32, is: impl Fn(&Event) -> bool) -> u6
 }
 
 #[test]
+fn a_promotion_that_is_given_up_is_traced_to_its_request() {
+    let mut history = History::new(Scenario { servers: 3, ..Scenario::default() }).unwrap();
+    for input in [
+        r#"{"kind": "time_out", "server": 1}"#,
+        r#"{"kind": "set_members", "voters": [1, 2], "learners": [3]}"#,
+        r#"{"kind": "crash", "server": 3}"#,
+        r#"{"kind": "set_members", "voters": [1, 2, 3], "catch_up": true}"#,
+    ] {
+        history.apply(serde_json::from_str(input).unwrap()).unwrap();
+        history.advance(1_000_000, u64::MAX);
+    }
+    history.advance(3_000_000, u64::MAX);
+    let abandoned = latest(&mut history, 1, |event| matches!(event, Event::CatchUpAbandoned { .. }));
+    assert_eq!(outline(&history.why(abandoned).unwrap()), ["S1 catch_up_abandoned", "S1 catch_up_started", "input"]);
+}
+
+#[test]
 fn a_leader_leads_because_of_each_vote_counted_and_the_timer_that_ran_out() {
     let mut history = calm();
     history.apply(Input::TimeOut { server: ServerId(1) }).unwrap();

@@ -256,6 +256,12 @@ impl Search<'_> {
                 let came = self.written(server, first.index, number);
                 self.add(came, Some(at), false);
             }
+            Event::CatchUpAbandoned { .. } => {
+                // The leader notices a stall when it wakes for a heartbeat, but that timer explains nothing.
+                let started =
+                    self.latest(server, number, &|event| matches!(event, Event::CatchUpStarted { .. }), &|_| false);
+                self.add(started, Some(at), true);
+            }
             _ => self.add(record.cause, Some(at), true),
         }
     }
