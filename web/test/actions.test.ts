@@ -37,6 +37,7 @@ function ui(more: Partial<UiController> = {}): UiController & { calls: string[] 
     present: note('present'),
     hasAddress: true,
     toggle: note('toggle'),
+    withEngine: (call) => call({ server: () => undefined } as never),
     dispatch: (...inputs) => void calls.push(inputs.flatMap((input) => Object.values(input)).join(' ')),
     ...more,
   };

@@ -103,7 +103,7 @@ test('a promotion says why it waits, until the learner replies or the leader giv
     assert.match(run.play(2, { kind: 'set_members', voters: [1, 2, 3, 4, 5], catch_up: true }), waits);
     return run;
   };
-  assert.match(promoted().play(3_200), /S5 stays a learner: it was silent or too slow\. $/);
+  assert.match(promoted().play(3_200), /S5 stays a learner: it was silent or too slow\. S4 has given up waiting/);
   assert.match(promoted().play(600, { kind: 'heal' }), /members are committed: 5 voters/);
 
   assert.match(
@@ -115,6 +115,13 @@ test('a promotion says why it waits, until the learner replies or the leader giv
     promoted().play(900, { kind: 'crash', server: 4 }),
     /new leader.*\nS5 stays a learner: a new term began first/,
   );
+
+  const stepped = promoted();
+  stepped.simulation.apply({ kind: 'propose', server: 4, value: 'x=1' });
+  stepped.simulation.pass(100_000);
+  assert.match(stepped.caption(), /^x=1 is committed/);
+  stepped.simulation.pass(400_000);
+  assert.match(stepped.caption(), waits, 'it also returns while paused');
 
   const reloaded = new Watched(promoted().simulation.scenario());
   reloaded.simulation.pass(3_500_000);

@@ -12,7 +12,7 @@ import { frameOf } from './frames';
 const MORE: ServerState = {
   id: 1, up: true, paused: false, step_ms: 0, backlog: 0, clock: { rate_ppm: 1_000_000, shows_ms: 12.5 }, disk: { ms_min: 2, ms_max: 6, lies: false },
   role: 'follower', current_term: 3, voted_for: 2, leader: 2, commit_index: 4, last_applied: 3, durable_index: 5, election_timer: null,
-  votes: { granted: [], refused: [], needed: 0 }, log: [], next_index: null, match_index: null, flow: null, configuration: null, snapshot: null, store: { x: '1' }, x: 0, y: 0,
+  votes: { granted: [], refused: [], needed: 0 }, log: [], next_index: null, match_index: null, flow: null, configuration: null, awaited_learners: [], snapshot: null, store: { x: '1' }, x: 0, y: 0,
 };
 
 function view(server: Partial<ServerItem>, more: Partial<StateView> = {}): StateView {

@@ -59,6 +59,20 @@ test('no notice covers the explanation of a new server, and Setup still shows wh
   await expect(playground.host.locator('input[name="servers"]')).toHaveValue('5');
 });
 
+test('no server is started while a promotion waits', async ({ playground }) => {
+  const learner = ((await steady(playground)) % 5) + 1;
+  await playground.press(String(learner));
+  for (const item of ['learn', 'join']) {
+    await (await playground.moreItem(item, 'members')).click();
+    if (item === 'learn') await playground.call((element, id) => element.crash(id), learner);
+    await playground.advance(200);
+    await playground.settled();
+  }
+  await playground.press('a');
+  await expect(playground.notice).toContainText(`The promotion of S${learner} is waiting.`);
+  expect((await playground.state()).servers).toHaveLength(5);
+});
+
 test('a leader that is removed leads until that is committed, then another is elected without it', async ({ playground }) => {
   const leader = await steady(playground);
   await playground.press(String(leader));

@@ -93,6 +93,8 @@ function changeRefusal(ui: UiController): string | null {
   if (ui.ended) return ended(ui);
   const leader = leaderOf(ui);
   if (!leader) return REFUSALS.nobodyLeads;
+  const awaited = ui.everyServer.some(isLearner) && ui.withEngine((run) => run.server(leader.id))?.awaited_learners[0];
+  if (awaited) return REFUSALS.awaitsLearner(awaited);
   return leader.changing ? REFUSALS.changing : null;
 }
 

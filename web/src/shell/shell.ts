@@ -315,7 +315,7 @@ export class Shell {
           ${ui.failed && !fullPage ? failure(ui.failed, ui.failureReport ? () => this.copy(() => ui.failureReport) : undefined, ui.failedDownload, ui.runBehindFailure && { run: ui.runBehindFailure, close: this.closeFailure }) : nothing}
         </div>
         ${card}
-        ${full && !onlyWatches && !ui.recording && !ui.lesson?.actions?.() ? setupButton(ui.options, ui.serverCount) : nothing}
+        ${full && !onlyWatches && !ui.recording && !ui.lesson?.actions?.() ? setupButton(ui.options, ui.serversAtStart) : nothing}
         ${(full || ui.lesson || ui.presenting) && !onlyWatches && !ui.recording?.refusal('propose') ? selectionBar(ui) : nothing}
         ${hasSide ? this.side.render(this.timeline.number, guide ? nothing : this.scenes.library.part?.guide.steps(), logsAreInColumn ? (ui.recording?.tab('logs') ?? logs) : nothing) : nothing}
         ${full ? controlBar(ui, line, [jumpButtons(ui), ui.recording?.barEnd?.() ?? details.button(), compact]) : ui.presenting ? this.parts.unasked(this.presenter)?.bar(line) : compact}

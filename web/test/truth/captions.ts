@@ -388,11 +388,11 @@ export const CONDITIONS: Conditions<typeof CAPTIONS> = {
       isLearner(it, id) && !it.now.answering(newestLeader(it.now)?.id ?? id).some((other) => other.id === id),
     dropped: (it, id) => {
       const leader = newestLeader(it.now);
-      const last = (kind: 'catch_up_started' | 'became_leader'): number =>
-        it.now.past.findLastIndex((record) => (record['event'] as { kind?: string } | undefined)?.kind === kind);
-      const wasAskedBefore = last('catch_up_started') >= 0 && last('catch_up_started') < last('became_leader');
+      const elected = it.now.decided('became_leader').at(-1)?.number ?? 0;
+      const wasAskedBefore = (it.now.decided('catch_up_started').at(-1)?.number ?? Infinity) < elected;
       return isLearner(it, id) && wasAskedBefore && leader?.awaited_learners.length === 0;
     },
+    gaveUp: ({ now }, leader) => now.leads(leader) && now.server(leader).awaited_learners.length === 0,
     askAgain: GENERAL,
     droppedWhy: GENERAL,
     promotionWhy: GENERAL,

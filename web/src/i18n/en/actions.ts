@@ -84,6 +84,7 @@ export const REFUSALS = spoken('refusals', {
   noLeader: 'There is no leader now.',
   nobodyLeads: 'There is no leader: only a leader changes the members.',
   changing: 'Another membership change is in progress.',
+  awaitsLearner: (id: number) => `The promotion of S${id} is waiting. Try again once it catches up or the leader gives up.`,
   noVoterLeft: 'No voter would be left.',
   memberAlready: {
     join: (names: string, many: boolean) => `${names} ${many ? 'are' : 'is'} already in the cluster.`,

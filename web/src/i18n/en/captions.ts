@@ -140,6 +140,7 @@ export const CAPTIONS = spoken('captions', {
     waits: (id: number) => `S${id} stays a learner while it does not reply.`,
     unreachable: (leader: number) => `S${leader} cannot exchange messages with it now.`,
     abandoned: (id: number) => `S${id} stays a learner: it was silent or too slow.`,
+    gaveUp: (leader: number) => `S${leader} has given up waiting. Ask for the promotion again.`,
     dropped: (id: number) => `S${id} stays a learner: a new term began first.`,
     askAgain: 'A new leader does not take over a waiting promotion. Ask for it again.',
     droppedWhy: "A waiting promotion is only in the leader's memory. It enters the log once the learner has caught up.",

@@ -7,7 +7,7 @@ export const PARTITION = spoken('partition', {
   count: (have: number, of: number) => `${have} of ${of}`,
   joint: (oldHave: number, oldOf: number, have: number, of: number) =>
     `${oldHave} of ${oldOf} old, ${have} of ${of} new`,
-  noVoters: 'No voter is running',
+  noVoters: 'No running voter here',
   outlooks: {
     commits: (count: string) => `${count}: commits`,
     can_elect: (count: string) => `${count}: can elect`,

@@ -80,6 +80,7 @@ export const refusals: Catalogue['refusals'] = {
   noLeader: '现在没有领导者。',
   nobodyLeads: '没有领导者：只有领导者才能变更成员。',
   changing: '成员变更正在进行：一次只能做一个。',
+  awaitsLearner: (id) => `S${id} 的提升仍在等待。请在它追上或领导者放弃后重试。`,
   noVoterLeft: '这样就没有投票成员了。',
   memberAlready: {
     join: (names) => `${names} 已经在集群中了。`,

@@ -126,6 +126,7 @@ export const captions: Catalogue['captions'] = {
     waits: (id) => `S${id} 只要不回复，就仍是学习者。`,
     unreachable: (leader) => `S${leader} 现在无法与它互通消息。`,
     abandoned: (id) => `S${id} 没有回复或太慢，仍是学习者。`,
+    gaveUp: (leader) => `S${leader} 已放弃等待，请重新发起提升。`,
     dropped: (id) => `新任期已开始，S${id} 仍是学习者。`,
     askAgain: '新领导者不会接手等待中的提升，请重新发起。',
     droppedWhy: '等待中的提升只存在于领导者的内存里，学习者追上后才写入日志。',

@@ -4,7 +4,7 @@ export const partition: Catalogue['partition'] = {
   servers: (count) => `${count} 台服务器`,
   count: (have, of) => `${have}/${of} 台`,
   joint: (oldHave, oldOf, have, of) => `旧配置 ${oldHave}/${oldOf}，新配置 ${have}/${of}`,
-  noVoters: '没有投票成员在运行',
+  noVoters: '这里没有运行中的投票成员',
   outlooks: {
     commits: (count) => `${count}：可以提交`,
     can_elect: (count) => `${count}：可以选举`,

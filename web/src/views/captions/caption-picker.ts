@@ -18,6 +18,8 @@ export const READING_MS = { opening: 2_000, other: 3_000 } as const;
 const OPENING_SPEED_MAX = 0.05;
 /** Without a new event no claim can end, and only the reading time has to be checked, this often. */
 const IDLE_MS = 100;
+/** While paused, an event is news for this much simulated time. */
+const NEWS_US = 200_000;
 /** Records that one update may read. Above real time there are too many, and captions describe only the state. */
 const RECORDS_MAX = { paused: 2_000, playing: 200, fast: 0 } as const;
 /** Captions that may wait for their turn, and events that are tried to find them. */
@@ -87,7 +89,7 @@ export class CaptionPicker {
     const blocking = blockingCaption(now);
     const next =
       blocking ??
-      (continues ? this.nextInTurn(now, captionOf, nowMs) : this.waiting(now, captionOf, 1)[0]) ??
+      (continues ? this.nextInTurn(now, captionOf, nowMs) : this.latest(now, captionOf)) ??
       stateCaption(now);
     if (next.text !== this.shown?.text) this.shownAtMs = nowMs;
     this.passed = blocking ? eventCount : (next.event?.number ?? this.passed);
@@ -95,6 +97,13 @@ export class CaptionPicker {
     this.pickedAtMs = nowMs;
     this.shown = next;
     return next;
+  }
+
+  /** The latest news, unless it is old and a promotion still waits. */
+  private latest(now: Situation, captionOf: CaptionOf): Caption | undefined {
+    const [caption] = this.waiting(now, captionOf, 1);
+    const isOld = caption?.event && !caption.opening && now.simulation.timeUs - caption.event.timeUs > NEWS_US;
+    return isOld && promotionWaits(now) ? undefined : caption;
   }
 
   private nextInTurn(now: Situation, captionOf: CaptionOf, nowMs: number): Caption | undefined {

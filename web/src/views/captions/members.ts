@@ -121,5 +121,7 @@ export function promotionDropped(commit: KeyEvent, now: Situation, leader: Serve
 export function catchUpAbandoned({ fields }: KeyEvent, now: Situation, leader: ServerItem): Caption | undefined {
   const learner = n(fields['learner']);
   if (now.leaders[0] !== leader || now.scene.server(learner)?.membership !== 'learner') return undefined;
-  return { text: CAPTIONS.members.abandoned(learner), why: CAPTIONS.members.promotionWhy };
+  if (now.simulation.server(leader.id)?.awaited_learners.length) return undefined;
+  const words = CAPTIONS.members;
+  return { text: words.abandoned(learner), detail: words.gaveUp(leader.id), why: words.promotionWhy };
 }
