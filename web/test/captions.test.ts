@@ -122,6 +122,7 @@ test('a promotion says why it waits, until the learner replies or the leader giv
   assert.match(stepped.caption(), /^x=1 is committed/);
   stepped.simulation.pass(400_000);
   assert.match(stepped.caption(), waits, 'it also returns while paused');
+  assert.doesNotMatch(stepped.play(200), /x=1/, 'playing on does not repeat old news');
 
   const reloaded = new Watched(promoted().simulation.scenario());
   reloaded.simulation.pass(3_500_000);

@@ -12,7 +12,7 @@ const rejections: TextTable<Rejections> = {
   lease_may_run: ({ us_ago }) => `a lease from ${us_ago} µs ago may be valid; wait for the election timeout`,
   not_a_voter: () => 'not a voter',
   change_under_way: ({ index, learner }) =>
-    learner === null ? `the membership change at index ${index} is in progress` : `the promotion of S${learner} is waiting; try again once it catches up or the leader gives up`,
+    learner ? `the promotion of S${learner} is waiting; try again once it catches up or the leader gives up` : `the membership change at index ${index} is in progress`,
   nothing_committed_in_term: ({ term }) => `no entry of term ${term} is committed yet; change the members after that`,
   nothing_to_change: () => 'the configuration already has these members',
   not_joint: () => 'the configuration is not joint',

@@ -10,7 +10,7 @@ const rejections: Catalogue['engine']['rejections'] = {
   leader_has_no_election_timer: () => '领导者没有选举定时器',
   lease_may_run: ({ us_ago }) => `${us_ago} 微秒前的租约可能仍然有效；请等待选举超时`,
   not_a_voter: () => '它不是投票成员',
-  change_under_way: ({ index, learner }) => (learner === null ? `索引 ${index} 处的成员变更尚未完成` : `S${learner} 的提升仍在等待；请在它追上或领导者放弃后重试`),
+  change_under_way: ({ index, learner }) => (learner ? `S${learner} 的提升仍在等待；请在它追上或领导者放弃后重试` : `索引 ${index} 处的成员变更尚未完成`),
   nothing_committed_in_term: ({ term }) => `任期 ${term} 还没有已提交的条目`,
   nothing_to_change: () => '配置中已是这些成员',
   not_joint: () => '当前配置不是联合配置',

@@ -102,8 +102,10 @@ export class CaptionPicker {
   /** The latest news, unless it is old and a promotion still waits. */
   private latest(now: Situation, captionOf: CaptionOf): Caption | undefined {
     const [caption] = this.waiting(now, captionOf, 1);
-    const isOld = caption?.event && !caption.opening && now.simulation.timeUs - caption.event.timeUs > NEWS_US;
-    return isOld && promotionWaits(now) ? undefined : caption;
+    if (!caption?.event || caption.opening) return caption;
+    if (now.simulation.timeUs - caption.event.timeUs <= NEWS_US || !promotionWaits(now)) return caption;
+    this.passed = caption.event.number;
+    return undefined;
   }
 
   private nextInTurn(now: Situation, captionOf: CaptionOf, nowMs: number): Caption | undefined {
