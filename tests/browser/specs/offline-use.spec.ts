@@ -121,7 +121,7 @@ const USES: Readonly<Record<string, Step>> = {
     await expectSearchToAnswer(page);
   },
   'the gallery': (page, site) => expectRunningFigure(page, `${site}figures.html`),
-  async 'all lessons'(page, site) {
+  async 'all shipped lessons'(page, site) {
     await page.goto(`${site}?lesson=partition&lang=zh-Hans`);
     await expect(page.locator('.lesson-title')).toContainText(/\p{Script=Han}/u);
   },
