@@ -13,6 +13,7 @@ use std::path::PathBuf;
 use std::process::{Command, Stdio};
 use std::sync::Arc;
 
+use ctutils::CtEq;
 use files::{Request, Response};
 use http_body_util::Full;
 use hyper::StatusCode;
@@ -48,8 +49,7 @@ impl Answer for Site {
 
 /// Compares in constant time, so that timing does not reveal how many characters match.
 pub(crate) fn is_same_secret(found: &str, own: &str) -> bool {
-    let difference = found.bytes().zip(own.bytes()).fold(0, |bits, (found, own)| bits | (found ^ own));
-    difference == 0 && found.len() == own.len()
+    found.as_bytes().ct_eq(own.as_bytes()).into()
 }
 
 /// Serves until the process is stopped.
