@@ -15,11 +15,8 @@ export function command(args: string[]): [string, string[]] {
 export const raftSim = (...args: string[]): string =>
   execFileSync(...command(args), { cwd, encoding: 'utf8', stdio: 'pipe', maxBuffer: 64 << 20 });
 
-/** Starts a command that runs until it is killed. */
-export const startRaftSim = (...args: string[]): ChildProcessWithoutNullStreams => spawn(...command(args), { cwd });
-
-/** Like `startRaftSim`, for an account with this home folder. Cargo keeps its own folders. */
-export function startRaftSimAt(home: string, ...args: string[]): ChildProcessWithoutNullStreams {
+/** Starts a command that runs until it is killed, for an account with this home folder. Cargo keeps its own folders. */
+export function startRaftSim(args: string[], home = homedir()): ChildProcessWithoutNullStreams {
   const tools = { CARGO_HOME: join(homedir(), '.cargo'), RUSTUP_HOME: join(homedir(), '.rustup') };
   return spawn(...command(args), { cwd, env: { ...tools, ...process.env, HOME: home } });
 }

@@ -11,7 +11,7 @@ import { promisify } from 'node:util';
 import type { Locator } from '@playwright/test';
 import type { ServerState } from '../../../web/src/raft-playground';
 import { axeViolations } from '../axe';
-import { startRaftSimAt } from '../cli';
+import { startRaftSim } from '../cli';
 import { expect, FRESH, leaderOf, Playground, test as base } from '../page';
 import { DIST } from '../dist';
 
@@ -32,7 +32,7 @@ const test = base.extend<{ cluster: Cluster }>({
     const dir = mkdtempSync(join(tmpdir(), 'raft-cluster-'));
     const options = { servers: 3, dir, port: 0, page: DIST, slow: SLOWDOWN };
     const flags = Object.entries(options).flatMap(([name, value]) => [`--${name}`, String(value)]);
-    const command = startRaftSimAt(dir, 'cluster', '--no-open', ...flags);
+    const command = startRaftSim(['cluster', '--no-open', ...flags], dir);
     const closed = once(command, 'close');
     const stop = async (): Promise<void> => {
       command.kill('SIGINT');

@@ -242,15 +242,8 @@ test('raft-sim open serves a trace that can be exported and printed, and its pag
   page,
   baseURL,
 }) => {
-  const server = startRaftSim(
-    'open',
-    'raft-sim/tests/fixtures/traces/own-term-commit.jsonl',
-    '--page',
-    DIST,
-    '--port',
-    '0',
-    '--no-open',
-  );
+  const trace = 'raft-sim/tests/fixtures/traces/own-term-commit.jsonl';
+  const server = startRaftSim(['open', trace, '--page', DIST, '--port', '0', '--no-open']);
   try {
     const [address = ''] = /http:\S+/.exec(String(await once(server.stdout, 'data'))) ?? [];
     await page.goto(address);

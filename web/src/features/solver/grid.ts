@@ -6,7 +6,7 @@ import { WORDS } from '../../i18n/format';
 import type { Badge, EntryCell, LogCell, Pressable } from '../../views/parts/log-cell';
 import { logLegend, type LogRow, logTable } from '../../views/parts/log-table';
 import { logCells } from './log-cells';
-import { withLabels } from './rows';
+import { statesCommit, withLabels } from './rows';
 import { fateOf } from './sentences';
 import { SOLVER } from './texts/en';
 
@@ -69,11 +69,11 @@ function entryCell(view: Grid, row: TypedRow, server: number, { entry }: EntryCe
   };
 }
 
-function notes({ log, leader, term, commit, is_commit_exact }: TypedRow): string {
+function notes(row: TypedRow): string {
+  const { log, leader, term, commit } = row;
   const words = SOLVER.notes;
   const role = term !== null && (leader ? words.leader(term) : words.term(term));
-  const statesCommit = commit > 0 || (is_commit_exact && log !== null);
-  return [!log && words.unknown, role, statesCommit && words.commit(commit)].filter(Boolean).join(' · ');
+  return [!log && words.unknown, role, statesCommit(row) && words.commit(commit)].filter(Boolean).join(' · ');
 }
 
 function gridRow(view: Grid, row: TypedRow, server: number): LogRow {

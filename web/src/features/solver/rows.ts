@@ -33,11 +33,15 @@ export const withBothNames = (rows: readonly TypedRow[], text: string): string =
     return label && !/\d$/.test(label) ? `${name} (${label})` : name;
   });
 
-function rowText({ label, log, term, leader, commit, is_commit_exact, down }: TypedRow, at: number): string {
+export const statesCommit = ({ log, commit, is_commit_exact }: TypedRow): boolean =>
+  commit > 0 || (is_commit_exact && log !== null);
+
+function rowText(row: TypedRow, at: number): string {
+  const { label, log, term, leader, commit, down } = row;
   const notes = [
     leader && ['leader'],
     term !== null && ['term', term],
-    (commit > 0 || (is_commit_exact && log !== null)) && ['commit', commit],
+    statesCommit(row) && ['commit', commit],
     down && ['down'],
   ];
   const name = `${label ?? `S${at + 1}`}:`.padEnd(3);
