@@ -7,6 +7,9 @@ import type { Input } from '../../../engine/types';
 /** The pause after each step of a drag. */
 const DRAG_GAP_MS = 50;
 
+/** The view lags, so a second click can ask for a state that the cluster has reached. These refusals say so. */
+const REACHED: Partial<Record<Input['kind'], string>> = { crash: 'server_is_down', restart: 'server_is_up' };
+
 const isDrag = ({ kind }: Input): boolean => kind === 'move' || kind === 'wall';
 
 function supersedes(later: Input, earlier: Input | undefined): boolean {
@@ -59,7 +62,8 @@ export class Outbox {
   private refused(input: Input): (error: unknown) => void {
     return (error) => {
       this.sent = this.sent.filter((other) => other !== input);
-      if (error instanceof Refusal && error.refusal['kind'] === 'nothing_to_change') return this.withdrawn();
+      const changesNothing = REACHED[input.kind] ?? 'nothing_to_change';
+      if (error instanceof Refusal && error.refusal['kind'] === changesNothing) return this.withdrawn();
       // Later inputs may rely on this one.
       this.waiting = [];
       this.withdrawn(error);

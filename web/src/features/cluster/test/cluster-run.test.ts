@@ -193,6 +193,22 @@ test('a refused input is taken back, together with those that wait behind it', a
   assert.deepEqual([page.wallY, page.errors, page.requests.length], [3_000, [error], 1]);
 });
 
+test('a second crash or restart of one server is no error', async () => {
+  const page = new Page();
+  for (const [kind, refused] of [
+    ['crash', 'server_is_down'],
+    ['restart', 'server_is_up'],
+    ['pause', 'server_is_down'],
+  ] as const) {
+    page.run.apply({ kind, server: 2 });
+    const error = refuse(RangeError, kind);
+    Object.assign(error.refusal, { kind: refused });
+    page.requests.at(-1)?.reject(error);
+    await nextTurn();
+  }
+  assert.deepEqual(page.errors.filter(Boolean).map(String), ['RangeError: pause']);
+});
+
 test('cuts stay on their links while a server joins', () => {
   const page = new Page([{ kind: 'cut', from: 3, to: 2 }]);
   const { run, stream } = page;

@@ -6,7 +6,7 @@ import type { Status, StreamLine } from '../engine/protocol';
 export const STATUS: Status = {
   slowdown: 1,
   dir: 'data',
-  inputs: ['crash', 'wall', 'move', 'heal', 'new_server', 'set_members', 'hold'],
+  inputs: ['crash', 'restart', 'pause', 'wall', 'move', 'heal', 'new_server', 'set_members', 'hold'],
   link: { delay_us_min: 1_000, delay_us_max: 2_000, delay_tail_us: 0, loss_ppm: 0, duplicate_ppm: 0, in_order: true },
   contradictions: [],
   violations: [],
