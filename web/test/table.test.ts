@@ -380,6 +380,7 @@ test('the note on an entry says who holds it, and who knows that it is committed
   run.apply({ kind: 'propose', server: 3, value: 'y=1' });
   assert.match(report(5, 2).text, /Not on the disk of S3 yet/);
   assert.match(report(9, 3).text, /no log holds it/);
+  assert.equal(report(9, 0).text, '');
 });
 
 test('a part without a majority shows the dots with which a disabled rule commits', () => {

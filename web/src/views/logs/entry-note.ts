@@ -7,9 +7,10 @@ import { LOGS } from '../../i18n/en/logs';
 import { Logs } from './logs';
 import { entryReport } from './spoken';
 
-export function entryNote(ui: UiController, entry: EntryChosen): TemplateResult {
+export function entryNote(ui: UiController, entry: EntryChosen): TemplateResult | undefined {
   const { server, index } = entry;
   const { text, isCommitted } = ui.withEngine((run) => entryReport(new Logs(run, ui.scene), entry));
+  if (!text) return undefined;
   const isHeld = (ui.scene.server(server)?.lastIndex ?? 0) >= index;
   // The answers appear in Details.
   const canAsk = ui.hasControls;

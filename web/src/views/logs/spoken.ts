@@ -83,6 +83,8 @@ export function entryReport(logs: Logs, name: EntryName & { server: number }): {
   const holding = servers.filter((server) => shown && logs.entryAt(server, index)?.state.term === shown.state.term);
   // A snapshot holds only committed entries.
   const within = shown?.isCommitted === false ? [] : servers.filter(({ snapshotIndex }) => snapshotIndex >= index);
+  // A replay selects an index before any entry is there.
+  if (!shown && within.length === 0 && name.term === 0) return { text: '', isCommitted: false };
   const knowing = holding.filter(({ up, commitIndex }) => up && commitIndex >= index);
   const unsaved = holding.filter(({ durableIndex }) => durableIndex < index);
   const about = (list: readonly ServerItem[], sentence: (names: string) => string): string =>
