@@ -116,6 +116,18 @@ test('a vote that is saved but never restored is found, shortened and repeated',
   assert.equal(firstFinding(without(compiled, ['saves']), 2), null, 'the search can pass over it');
 });
 
+test('durability holds in a run without restarts only if a restart would restore the saves', async () => {
+  const durability = async (compiled) => {
+    const run = await openRun(compiled, { ...scheduleOf([1500, propose('x=1')]), time_us: 2e6 });
+    const [verdicts, trace] = [run.verdicts().filter(({ id }) => id.includes('durable')), run.trace()];
+    run.dispose();
+    return [...verdicts.map(({ conclusion, gaps }) => gaps[0]?.kind ?? conclusion), trace.includes('"assumed":true')];
+  };
+  assert.deepEqual(await durability(correct), ['holds', 'holds', false]);
+  const savesNoEntries = await compileNatively(editedRaftFiles([['rf.lastIncludedIndex, rf.log}', 'rf.lastIncludedIndex, rf.log[:1]}']]));
+  assert.deepEqual(await durability(savesNoEntries), ['assumed_saves', 'assumed_saves', true]);
+});
+
 test('a Raft with relative imports, its own package, go-deadlock, no-ops and no saves runs and is not accused', async () => {
   const files = editedRaftFiles([
     ['\trf.persister.Save(buffer.Bytes(), rf.snapshot)\n', ''],

@@ -49,6 +49,8 @@ export interface RunSource extends RunDriver {
   readonly knowsLogs: boolean;
   /** Whether the trace leaves out that a commit index falls. */
   readonly hidesFalls?: boolean;
+  /** Adapts the header of the trace to the source's lines. */
+  header?(json: string): string;
   /** How far the source computes ahead of the page. */
   readonly aheadUs: number;
   /** The longest time that it computes in one request. */
@@ -82,6 +84,7 @@ export class StreamedRun extends RecordedRun {
   private traced: number[] = [];
   private inputLines: number[] = [];
   private problemLines: number[] = [];
+  private readonly header: string;
   private fetching = false;
   private stopped = false;
   /** A stall among the lines that are not shown yet, and the time from which it counts as the run's problem. */
@@ -97,8 +100,10 @@ export class StreamedRun extends RecordedRun {
   ) {
     const wiring = new glue.HostedWiring(JSON.stringify(cluster), initial);
     const engine = new glue.Recording({ mode: 'growing' });
-    push(engine, wiring.header());
+    const header = driver.header?.(wiring.header()) ?? wiring.header();
+    push(engine, header);
     super(engine, memory);
+    this.header = header;
     const inputs = (): WiredInputs => [this.current.inputs, this.inputCount];
     this.wired = new WiredFaults(wiring, inputs, () => this.changing());
     this.all = [
@@ -198,7 +203,7 @@ export class StreamedRun extends RecordedRun {
   trace(): string {
     const { timeUs } = this;
     const events = this.current.lines.filter(({ us, event, server }) => us <= timeUs && event && server);
-    return [this.wired.wiring.header(), ...events.map(({ trace }) => trace), ''].join('\n');
+    return [this.header, ...events.map(({ trace }) => trace), ''].join('\n');
   }
 
   override get capabilities(): Capabilities {

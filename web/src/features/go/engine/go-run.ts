@@ -5,8 +5,8 @@
  * behind.
  */
 
-import { type RunDriver, StreamedRun } from '../../../programs/hosted/streamed-run';
-import type { Cluster, Schedule } from '../../../programs/hosted/types';
+import { type RunDriver, type RunSource, StreamedRun } from '../../../programs/hosted/streamed-run';
+import type { Cluster, Line, Schedule } from '../../../programs/hosted/types';
 import type { Capabilities } from '../../../engine/recording/capabilities';
 import { HOSTED } from '../../../i18n/en/hosted';
 import { OWN } from '../texts/en';
@@ -28,6 +28,17 @@ function capabilitiesOf({ abilities: { saves, snapshots }, layout, course }: Bui
   };
 }
 
+/** A save's event has the state in memory. If that is only assumed, it proves no durability. This needs version 2. */
+function assumingSaves(driver: RunDriver): Pick<RunSource, 'header' | 'lines'> {
+  const extended = (json: string, fields: object): string => JSON.stringify({ ...JSON.parse(json), ...fields });
+  const marked = (line: Line): Line =>
+    line.event === 'save' && line.trace ? { ...line, trace: extended(line.trace, { assumed: true }) } : line;
+  return {
+    header: (json) => extended(json, { raft_trace: 2 }),
+    lines: async (schedule, known) => (await driver.lines(schedule, known)).map(marked),
+  };
+}
+
 export function newGoRun(
   instance: ConstructorParameters<typeof StreamedRun>[0],
   { build, cluster }: { build: Build; cluster: Cluster },
@@ -36,6 +47,7 @@ export function newGoRun(
 ): StreamedRun {
   return new StreamedRun(instance, cluster, scheduleOf(given), {
     ...driver,
+    ...(build.abilities.restoresLess && assumingSaves(driver)),
     capabilities: () => capabilitiesOf(build),
     knowsLogs: build.layout !== undefined,
     hidesFalls: true,

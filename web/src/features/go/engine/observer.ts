@@ -8,7 +8,7 @@
  *   Entries that the next leader has overwritten are rebuilt from the results of Start. A commit index that rises and
  *   falls within one step is not seen.
  * - A save is taken to hold the state in memory. If that changes later in the step, a second process starts from the
- *   disk to see what it holds.
+ *   disk to see what it holds. If the trial run's restart restores less, go-run.ts marks all saves as assumed.
  * - A leader may adopt a follower's commit index, which is harmless.
  */
 

@@ -100,6 +100,8 @@ export const textOf = ({ data }: GoReport): string => decoder.decode(data);
 export interface Abilities {
   readonly saves: boolean;
   readonly snapshots: boolean;
+  /** Whether a restart has lost a part of the state that was in memory at the last save. */
+  readonly restoresLess?: boolean;
   /** Set if a restart has lost a vote. */
   readonly voteReset?: VoteReset | undefined;
 }

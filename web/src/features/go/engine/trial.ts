@@ -105,12 +105,14 @@ function validate(
 }
 
 /** A leader has saved its latest entry after its own vote, so that vote is on its disk unless votes are never restored. */
-function restartLeader(run: TrialRun, commits: boolean): Pick<Abilities, 'voteReset'> {
+function restartLeader(run: TrialRun, commits: boolean): Pick<Abilities, 'restoresLess' | 'voteReset'> {
   const [leader = 1] = run.leaders;
-  const { term, vote } = run.server(leader);
+  const { term, vote, savedTerm, savedLog } = run.server(leader);
   run.restart(leader);
-  const losesVote = commits && vote === leader && run.server(leader).term === term && run.server(leader).vote === 0;
-  return losesVote ? { voteReset: { places: lastVotePlaces(run.build, run.lastStart) } } : {};
+  const restored = run.server(leader);
+  if (commits && vote === leader && restored.term === term && restored.vote === 0)
+    return { restoresLess: true, voteReset: { places: lastVotePlaces(run.build, run.lastStart) } };
+  return restored.term < savedTerm || restored.log.length < savedLog.length ? { restoresLess: true } : {};
 }
 
 const plainSettings = (saves: boolean): SearchSettings => ({
