@@ -59,3 +59,14 @@ test('a long jump forward leaves no hole in the list', () => {
   panel.render(new Set(), (rows) => (listed = rows.map((row) => row.told.number)));
   assert.deepEqual(listed, [700, 50]);
 });
+
+test('a hole is filled once events arrive slowly again, and no event is heard twice', () => {
+  const heard: number[] = [];
+  const panel = new EventsPanel(() => undefined, ({ number }) => heard.push(number));
+  const loud = new Set([50, 700, 1_950]);
+  const events = (after: number, max: number): EventRecord[] => [...numbers(after + 1, after + max + 1)].filter((at) => loud.has(at)).map(record);
+  for (const eventCount of [100, 2_000, 2_003]) panel.catchUp({ eventCount, events, notableEvents: events }, false, told(loud));
+  let listed: number[] = [];
+  panel.render(new Set(), (rows) => (listed = rows.map((row) => row.told.number)));
+  assert.deepEqual([listed, heard], [[1_950, 700, 50], [50, 1_950]]);
+});

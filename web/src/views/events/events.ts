@@ -87,9 +87,12 @@ export class EventsPanel {
     const fetch = (after: number, upTo: number): EventRecord[] => (this.all ? run.events(after, upTo - after) : run.notableEvents(after, upTo - after));
     const place = (record: EventRecord): Told => placed(record, tell);
     if (count < this.upTo) this.goBack(count);
-    const max = paused ? FETCH_PAUSED_MAX : FETCH_MAX;
+    const heardUpTo = this.upTo;
+    // The end of a burst counts as a pause, because a real cluster never stops.
+    const isCalm = paused || (this.skipped && count > this.upTo && count - this.upTo <= FETCH_MAX / 4);
+    const max = isCalm ? FETCH_PAUSED_MAX : FETCH_MAX;
     // After a long jump the list starts anew, because only its beginning can be extended.
-    if (paused && (this.skipped || count - this.upTo > max)) {
+    if (isCalm && (this.skipped || count - this.upTo > max)) {
       this.told = [];
       this.from = this.upTo = Math.max(0, count - max);
       this.skipped = this.hole = false;
@@ -101,8 +104,8 @@ export class EventsPanel {
       this.version += 1;
     }
     this.hasAll = this.all;
-    if (count === this.upTo && !(paused && this.lacks())) return;
-    this.rushing = !paused && count - this.upTo > (this.rushing && this.skipped ? max / 4 : max);
+    if (count === this.upTo && !(isCalm && this.lacks())) return;
+    this.rushing = !isCalm && count - this.upTo > (this.rushing && this.skipped ? max / 4 : max);
     if (count - this.upTo > max) {
       this.skipped = true;
       this.upTo = count - max;
@@ -110,12 +113,12 @@ export class EventsPanel {
       else this.hole = true;
     }
     const records = fetch(this.upTo, count);
-    if (paused || records.length > 0) this.version += 1;
+    if (isCalm || records.length > 0) this.version += 1;
     this.upTo = count;
     this.told.push(...records.map(place));
-    for (const record of records) this.heard(record);
+    for (const record of records) if (record.number > heardUpTo) this.heard(record);
     this.from = this.told.splice(0, this.told.length - KEPT_MAX).pop()?.number ?? this.from;
-    while (paused && this.lacks()) {
+    while (isCalm && this.lacks()) {
       const before = this.from;
       this.from = Math.max(0, before - max);
       this.told.unshift(...fetch(this.from, before).map(place));
