@@ -320,13 +320,14 @@ impl Tail {
     }
 
     fn append(&mut self, saves: &[Save]) -> Result<(), Error> {
-        let record = records::encode_saves(self.salt, saves)?;
+        let mut record = records::encode_saves(self.salt, saves)?;
         let record_end = self.records_end + record.len() as u64;
-        // Sync new filler first. Otherwise a crash could leave a file that looks damaged.
+        // Grow the file before the header is written. Otherwise a crash could leave a file that looks cut off.
         if record_end + RECORD_HEADER_BYTES as u64 > self.file_end {
-            let file_end = record_end + FILLER_BYTES as u64;
-            self.write_and_sync(self.file_end, &vec![FILLER; usize::try_from(file_end - self.file_end)?])?;
-            self.file_end = file_end;
+            record.resize(record.len() + FILLER_BYTES, FILLER);
+            self.write_and_sync(self.records_end + RECORD_HEADER_BYTES as u64, &record[RECORD_HEADER_BYTES..])?;
+            self.file_end = record_end + FILLER_BYTES as u64;
+            record.truncate(RECORD_HEADER_BYTES);
         }
         self.write_and_sync(self.records_end, &record)?;
         self.records_end = record_end;

@@ -8,8 +8,8 @@
 //! Numbers are 32 bits, little-endian. Payloads are postcard. All saves of one sync share a record, so a crash can
 //! tear only the last record, in whichever order the disk writes its sectors. The unwritten part is still filler.
 //!
-//! The filler is synced before a record overwrites it, and room for one more header always remains. So a crash cannot
-//! leave a file that ends earlier, or that has zeros in place of a record. Such a file is damaged.
+//! Room for one more header always remains. If a record does not fit, its payload and new filler are synced before its
+//! header. So no crash leaves a header in a file that ends earlier, or zeros in place of a record. Such a file is damaged.
 //!
 //! Two kinds of damage are mistaken for a torn record. One is a disk that returns the filler of the last records again.
 //! The other is damage to a last record whose value happens to contain a sector of filler.
@@ -132,11 +132,12 @@ fn torn_record(file: &[u8], start: usize, salt: Salt, filler: u8, room_min: usiz
         Some(_) => end > record_end,
         None => (start..end).any(|later| record_at(file, later, salt).is_some()),
     };
-    let has_room = room_min == 0 || file.len().saturating_sub(end.max(record_end)) >= room_min;
+    let was_growing = file.get(start..start + RECORD_HEADER_BYTES) == Some(&[filler; RECORD_HEADER_BYTES]);
+    let has_room = was_growing || file.len().saturating_sub(end.max(record_end)) >= room_min;
     // In a torn record, the damaged part (the header, or else the payload) lacks its end or has a sector of filler.
     let is_blank = |sector: usize| {
         let (from, to) = (sector * SECTOR_BYTES, (sector + 1) * SECTOR_BYTES);
-        file[from.max(start)..to.min(end)].iter().all(|&byte| byte == filler)
+        file[from.max(start)..to.min(record_end)].iter().all(|&byte| byte == filler)
     };
     let mut sectors = start / SECTOR_BYTES..record_end.div_ceil(SECTOR_BYTES);
     (has_room && !is_followed && (end < record_end || sectors.any(is_blank))).then_some(start..end)

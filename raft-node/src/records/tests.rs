@@ -145,6 +145,27 @@ fn a_crash_while_the_file_grows_loses_nothing() {
 }
 
 #[test]
+fn a_payload_whose_header_is_not_or_partly_written_is_torn() {
+    for bytes_in_first_sector in 1..=RECORD_HEADER_BYTES {
+        let (bytes, start, expected) = file_with_long_record(bytes_in_first_sector);
+        let (boundary, payload) = (start + bytes_in_first_sector, start + RECORD_HEADER_BYTES);
+        let assert_torn = |mut file: Vec<u8>, blank: Range<usize>| {
+            file[blank.clone()].fill(FILLER);
+            let (content, end) = decode_file(&file).unwrap();
+            assert!(matches!(end, End::Torn(torn) if torn.start == start), "{blank:?} of {} bytes", file.len());
+            assert_eq!(content, expected);
+        };
+        for end in [payload + 1, payload + SECTOR_BYTES, bytes.len()] {
+            assert_torn(bytes[..end].to_vec(), start..payload);
+            assert_torn([&bytes[..end], &[0; 200]].concat(), start..payload);
+        }
+        for blank in [start..boundary, boundary..payload].into_iter().filter(|blank| !blank.is_empty()) {
+            assert_torn([bytes.as_slice(), &[FILLER; 200]].concat(), blank);
+        }
+    }
+}
+
+#[test]
 fn any_changed_bit_is_refused_with_its_offset() {
     let (bytes, syncs) = file();
     for (at, bit) in (12..bytes.len()).flat_map(|at| (0..8).map(move |bit| (at, bit))) {
