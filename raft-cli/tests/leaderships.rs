@@ -45,6 +45,26 @@ fn no_length_spans_two_unrelated_clocks() {
 }
 
 #[test]
+fn a_log_that_is_left_out_for_its_clock_is_read_with_one_clock() {
+    let win = |server, second| {
+        format!(
+            "{server}  | [1] 2026/03/04 00:00:{second}.000000 [INF] Self is new JetStream cluster metadata leader\n"
+        )
+    };
+    let log = win("nats-1", 10) + &win("nats-2", 30);
+    assert_contains(&raft_sim("check -", &log).out, "is left out, because no lines show how its clock compares.");
+    assert_eq!(json(&log)["leaderships"].as_array().unwrap().len(), 2);
+}
+
+#[test]
+fn a_numeric_id_is_marked_and_a_quote_starts_after_the_zone() {
+    let log = FAILOVER.replace('T', " ").replace("Z INFO:", " UTC").replace("a1", "4");
+    let out = raft_sim("check - --one-clock", &log).out;
+    assert_contains(&out, " S1 (id 4)\n");
+    assert_contains(&out, "-:2: 4 stepped down");
+}
+
+#[test]
 fn json_has_the_leaderships_with_clock_times() {
     let result = json(FAILOVER);
     let (row, outage) = (&result["leaderships"][1], &result["leaderships"][1]["before"]);

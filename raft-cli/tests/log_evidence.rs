@@ -328,7 +328,7 @@ fn the_old_state_of_a_transition_shows_the_first_leader() {
         assert!(table[0] == "12|S1" && table[1].contains("|higher term|"), "{table:?}");
     }
     assert_eq!(rows(&kraft("5 1 Leader:12 > Resigned:12"))[0], "12|S1");
-    assert_eq!(rows(&kraft("5 1 Follower:12:3 > Candidate:13; 5.1 1 Candidate:13 > Leader:13"))[0], "12|S2 3 *");
+    assert_eq!(rows(&kraft("5 1 Follower:12:3 > Candidate:13; 5.1 1 Candidate:13 > Leader:13"))[0], "12|S2 (id 3) *");
 }
 
 #[test]

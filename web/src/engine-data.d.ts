@@ -772,18 +772,12 @@ export type LeadershipTable = {
   readonly has_times: boolean;
   /** The lines in this table that have no timestamp, sorted by file and line. Show their line numbers instead. */
   readonly untimed: readonly Source[];
-  /**
-   * The servers whose log lines the table ignores, because missing timestamps or a doubtful clock leave their order
-   * among the other servers' lines unknown.
-   */
+  /** The servers whose log lines the table ignores, because their order among the other servers' lines is unknown. */
   readonly unordered: readonly number[];
+  /** The servers in `unordered` whose clock no line relates to the others'. The rest of them lack timestamps. */
+  readonly unordered_by_clock: readonly number[];
   /** The only server with lines, if they show an outage. If it was cut off, the others may have had a leader. */
   readonly only_witness: number | null;
-  /**
-   * Whether an outage may have been measured between two "No cluster leader" errors in a log without role changes.
-   * Such a log would not show a restart in between, or a leader before that restart.
-   */
-  readonly joins_errors: boolean;
   /** Whether no lines tie some servers' clocks together. No length is then measured between those servers' lines. */
   readonly has_unrelated_clocks: boolean;
   /** All warnings and errors, grouped by wording: at most 1,000 groups, the most frequent first. */
@@ -822,9 +816,9 @@ export type LeadershipRow = {
    * affected the whole cluster, or if the input has only one server's log.
    */
   readonly seen_by: number | null;
-  /** The outage's rounded length if the bounds are equal, or else the lower bound. */
+  /** The outage's rounded length if the bounds agree in all shown digits, or else the lower bound. */
   readonly length: RoundedDuration | null;
-  /** The rounded upper bound, unless the bounds are equal. */
+  /** The rounded upper bound, unless the bounds agree. */
   readonly length_max: RoundedDuration | null;
 };
 

@@ -54,7 +54,7 @@ fn a_timeout_after_a_servers_own_step_down_is_no_cause() {
 fn whole_seconds_stay_whole_without_a_line_about_a_role() {
     let trace = case("whole-seconds");
     assert_eq!(rows(&trace), ["none, Unknown*"]);
-    assert_eq!(trace.clock.text(trace.leadership_table().rows[0].place.at_us), "2026-03-04 10:20:07");
+    assert_eq!(trace.clock.text(trace.leadership_table().rows[0].place.at_us), "2026-03-04 10:20:08");
 }
 
 #[test]

@@ -82,6 +82,17 @@ fn the_only_voters_outage_begins_at_its_stated_exit() {
 }
 
 #[test]
+fn bounds_that_agree_in_all_shown_digits_are_one_length() {
+    let lengths = |stopping: &str| {
+        let [win, _, stopped, start] = ONLY_VOTERS[0];
+        let row = restarted([win, stopping, stopped, start]).leadership_table().rows.pop().unwrap();
+        [row.length, row.length_max].map(|length| length.map_or_else(String::new, |it| it.text))
+    };
+    assert_eq!(lengths(ONLY_VOTERS[0][1]), ["2 h 0 min", ""]);
+    assert_eq!(lengths("INFO [RaftManager id=4] A line that proves no leader"), ["2 h 0 min", "2 h 10 min"]);
+}
+
+#[test]
 fn one_of_several_voters_is_only_a_witness() {
     let lines = ONLY_VOTERS[0].map(|line| line.replace("[4]", "[4, 5, 6]"));
     assert_eq!(restarted(lines.each_ref().map(String::as_str)).leadership_table().only_witness, Some(ServerId(1)));

@@ -87,15 +87,18 @@ fn a_servers_outage_counts_from_its_first_error_about_the_leader() {
     // The errors at seconds 20 and 100 are separate outages. In one outage, Consul would have repeated the error
     // between them.
     assert_eq!(elected(&[10, 20, 100]), ["none, Unknown*, AtLeast 10.0 s", "S1, term 5, Unknown*, AtLeast 20.0 s"]);
-    let only_errors = after_errors(OWN_ERROR, &[10, 45], &[]);
-    assert_eq!(rows(&only_errors), ["none, Unknown*, AtLeast 35.0 s"]);
-    assert_eq!(only_errors.leadership_table().ending, Ending::NoLeader);
 }
 
 #[test]
-fn joins_errors_is_set_only_if_a_restart_between_the_errors_would_be_hidden() {
-    let joins = |seconds, others| after_errors(OWN_ERROR, seconds, others).leadership_table().joins_errors;
-    assert_eq!([joins(&[10, 45], &[]), joins(&[10], &[]), joins(&[10, 45], &ELECTION)], [true, false, false]);
+fn errors_give_no_length_if_the_log_could_hide_a_leader_between_them() {
+    let only_errors = after_errors(OWN_ERROR, &[10, 45], &[]).leadership_table();
+    assert_eq!((only_errors.ending, only_errors.rows[0].length.as_ref()), (Ending::NoLeader, None));
+
+    let warning = r#"[WRN] Healthcheck failed: "JetStream has not established contact with a meta leader""#;
+    let filtered = format!("[1] 2026/01/01 00:00:10.000000 {warning}\n[1] 2026/01/01 00:00:45.000000 {warning}\n");
+    let whole = "[2] 2026/01/01 00:00:01.000000 [INF] JetStream cluster no metadata leader\n".to_owned();
+    let trace = try_load(&[("a.log".to_owned(), filtered), ("b.log".to_owned(), whole)], None).unwrap();
+    assert!(trace.leadership_table().rows.iter().all(|row| row.length.is_none()), "{:?}", rows(&trace));
 }
 
 #[test]
@@ -110,9 +113,12 @@ fn a_log_is_left_out_if_nothing_orders_its_win_among_the_others() {
         let first =
             "2026-01-01T00:00:01.000Z [INFO]  raft: entering follower state: follower=\"Node at b:1 [Follower]\"\n";
         let files = [("a.log".to_owned(), own.to_owned()), ("b.log".to_owned(), first.to_owned() + &other)];
-        try_load(&files, None).unwrap().leadership_table().unordered
+        let table = try_load(&files, None).unwrap().leadership_table();
+        (table.unordered, table.unordered_by_clock)
     };
-    assert_eq!([left_out("30.000"), left_out("50.000")], [vec![ServerId(1)], vec![]]);
+    assert_eq!(left_out("30.000"), (vec![ServerId(1)], vec![]));
+    // The timestamps order these wins, but no line relates the two clocks.
+    assert_eq!(left_out("50.000"), (vec![ServerId(1)], vec![ServerId(1)]));
 }
 
 #[test]

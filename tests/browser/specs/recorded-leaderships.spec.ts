@@ -1,5 +1,5 @@
 /** The page and the command show the same table of leaderships for every log fixture. */
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { raftSim } from '../cli';
 import { expect, type Playground, test } from '../page';
@@ -129,14 +129,15 @@ test('a log that ends without a leader opens without a crown', async ({ playgrou
   expect((await playground.state()).servers.map(({ role }) => role)).not.toContain('leader');
 });
 
-test('the page and the command say when they count repeated errors as one outage', async ({ playground }, info) => {
-  const error = (at: string): string =>
-    `2026-03-04T00:00:${at}Z [ERROR] agent: sync failed: error="No cluster leader"\n`;
-  const log = info.outputPath('a.log');
-  writeFileSync(log, error('03.827') + error('31.722'));
-  const note = 'Errors up to 40 s apart count as one outage. Without INFO lines, a leader between them may not show.';
-  expect(tableOfCommand([log]).summary).toContain(note);
-  expect((await tableOfPage(playground, [log])).summary).toContain(note);
+test('the page reads a log with an unrelated clock if the reader asks for it', async ({ playground }) => {
+  const win = (at: string): string => `[1] 2026/03/04 00:00:${at} [INF] Self is new JetStream cluster metadata leader\n`;
+  await drop(playground, [
+    ['a.log', win('03.827000')],
+    ['b.log', win('31.722000')],
+  ]);
+  await expect(playground.host.locator('.leaderships-head')).toContainText('no lines show how its clock compares');
+  await playground.host.getByRole('button', { name: 'all servers share one clock' }).click();
+  await expect(playground.host.locator('tr.leadership')).toHaveCount(2);
 });
 
 test('on a phone, the clock covers no name of the timeline', async ({ playground, page }) => {

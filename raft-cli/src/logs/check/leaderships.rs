@@ -39,11 +39,12 @@ impl<'a> Table<'a> {
     pub(crate) fn write(&self, all_reasons: bool, out: &mut impl Write) -> io::Result<()> {
         writeln!(out, "{}", self.headline())?;
         for &server in &self.table.unordered {
-            writeln!(
-                out,
-                "The log of {} is left out, because it lacks the times to order it. Check it alone.",
-                self.name(server)
-            )?;
+            let why = if self.table.unordered_by_clock.contains(&server) {
+                "no lines show how its clock compares. If the clocks agree, pass --one-clock."
+            } else {
+                "it lacks the times to order it. Check it alone."
+            };
+            writeln!(out, "The log of {} is left out, because {why}", self.name(server))?;
         }
         if !self.table.rows.is_empty() {
             self.write_totals(out)?;
@@ -60,12 +61,6 @@ impl<'a> Table<'a> {
                 writeln!(
                     out,
                     "No lines show how all clocks compare, so some lengths are left out. If they agree, pass --one-clock."
-                )?;
-            }
-            if self.table.joins_errors {
-                writeln!(
-                    out,
-                    "Errors up to 40 s apart count as one outage. Without INFO lines, a leader between them may not show."
                 )?;
             }
         }
@@ -173,8 +168,11 @@ impl<'a> Table<'a> {
 
     fn name(&self, server: ServerId) -> String {
         let name = self.trace.names.get(server.0 as usize - 1).filter(|name| **name != server.0.to_string());
-        let name = self.trace.familiar_name(server).or(name);
-        name.map_or_else(|| server.to_string(), |name| format!("{server} {}", escape(name)))
+        match self.trace.familiar_name(server).or(name) {
+            Some(id) if id.bytes().all(|sign| sign.is_ascii_digit()) => format!("{server} (id {id})"),
+            Some(name) => format!("{server} {}", escape(name)),
+            None => server.to_string(),
+        }
     }
 
     /// One sentence on who leads at the end of the log.
@@ -342,7 +340,11 @@ fn message_of_json(line: &str) -> Option<String> {
 /// Removes the timestamp and the level from the start of a log line.
 fn message(line: &str) -> &str {
     let is_time = |word: &str| word.contains([':', '/', '-']) && !word.contains(|it: char| it.is_lowercase());
-    let is_prefix = |word: &str| is_time(word) || word.starts_with('[') && word.ends_with(']') || word.len() == 1;
+    let is_mark = |word: &str| word.len() == 1 && word.parse::<u8>().is_err();
+    let is_prefix = |word: &str| {
+        let is_in_brackets = word.starts_with('[') && word.ends_with(']');
+        is_time(word) || is_in_brackets || is_mark(word) || ["UTC", "GMT"].contains(&word)
+    };
     let mut rest = line.trim_start();
     while let Some((_, after)) = rest.split_once(char::is_whitespace).filter(|(word, _)| is_prefix(word)) {
         rest = after.trim_start();

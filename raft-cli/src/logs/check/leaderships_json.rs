@@ -17,7 +17,6 @@ pub(crate) struct Fields<'a> {
     ending: Ending,
     unordered_servers: &'a [ServerId],
     only_witness: Option<ServerId>,
-    joins_errors: bool,
     has_unrelated_clocks: bool,
     clock: ZonedClock,
 }
@@ -118,7 +117,6 @@ impl<'a> Fields<'a> {
             ending: table.ending,
             unordered_servers: &table.unordered,
             only_witness: table.only_witness,
-            joins_errors: table.joins_errors,
             has_unrelated_clocks: table.has_unrelated_clocks,
             clock: ZonedClock { clock: trace.clock, zone: trace.clock.zone(), has_times: table.has_times },
         }

@@ -10,7 +10,6 @@
 //! - Times and lengths may differ by the resolution of the log's timestamps.
 //! - A time is that of its line's clock. If a clock is wrong, it may differ by a correction that the report states.
 //! - A report of one server's view is judged by that view. Files that it lists as left out do not count.
-//! - A report with `joins_errors` may measure an outage across a restart of the errors' writer.
 //! - A row with "stop or restart" and no length states that a shutdown has begun. The leader may still work.
 //! - A leader without a term is matched with its latest election. In a replayed list, an earlier one counts too.
 //!
@@ -235,9 +234,7 @@ impl Judge<'_> {
         let Some((length, bound)) = row.length.as_ref().zip(row.bounds.at_least) else { return };
         let (from, to) = (self.at(bound.from), self.at(bound.to));
         let longest = self.gaps(from.min(to), to.max(from)).iter().map(|gap| gap.end - gap.start).max().unwrap_or(0);
-        let writer = self.excerpt.line(bound.to.source).server;
-        let hides_restart = self.table.joins_errors && !self.truth.runs(writer, from..to);
-        self.require(self.least_us(length) <= longest || hides_restart, "length: the lower bound is too high");
+        self.require(self.least_us(length) <= longest, "length: the lower bound is too high");
         let is_timed = self.trace.has_time(bound.from.source) && self.trace.has_time(bound.to.source);
         self.require(is_timed, "length: from a line without a time");
         self.verdict.lower_bounds += 1;

@@ -67,6 +67,8 @@ pub struct Trace {
     pub(super) untimed: Vec<Untimed>,
     /// Empty if all servers share a clock, or if the input is not an ordinary log.
     pub(super) server_clocks: BTreeMap<ServerId, ServerClock>,
+    /// By position, how much later than its line a log's event is, because it waited for a cause on another clock.
+    pub(super) waits_us: BTreeMap<usize, u64>,
     /// The position of the first client answer that the linearizability check could not decide.
     pub(super) first_undecided: Option<usize>,
     pub(super) full_header: FullHeader,
@@ -103,6 +105,19 @@ impl Trace {
     pub fn familiar_name(&self, server: ServerId) -> Option<&String> {
         let of_file = self.server_files.get(server.0.checked_sub(1)? as usize).and_then(Option::as_ref);
         of_file.or_else(|| self.member_name(server))
+    }
+
+    /// The [corrections](Self::clock_corrections_us) as they are shown, such as `S2 -8.0 s`.
+    #[must_use]
+    pub fn clock_corrections(&self) -> Vec<String> {
+        let text = |(server, &us): (u32, &i64)| {
+            let size = match us.unsigned_abs() {
+                us @ ..1_000 => format!("{us} µs"),
+                us => Clock::default().measured(us).text,
+            };
+            format!("S{server} {}{size}", if us < 0 { '-' } else { '+' })
+        };
+        (1..).zip(&self.clock_corrections_us).filter(|&(_, &us)| us != 0).map(text).collect()
     }
 
     /// The event at a position of the causal order, from 0.

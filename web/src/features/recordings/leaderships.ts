@@ -8,6 +8,7 @@ import type { Bound, ChangeReason, LeadershipRow as Row, LeadershipTable, Outage
 import { messageIn } from '../../engine/recording/log-message';
 import type { RecordedRun } from '../../engine/recording/recorded-run';
 import type { RecordingInfo, RecordingOptions } from '../../engine/recording/types';
+import { RECORDING } from '../../i18n/en/recording';
 import { WORDS } from '../../i18n/format';
 import { durationText } from '../../i18n/log-clock';
 import { statedText } from '../../i18n/logged-event-text';
@@ -98,19 +99,21 @@ export class LeadershipsView {
 
   private summary(): TemplateResult {
     const words = LOG_TABLE.leaderships;
-    const { totals, ending, has_times, unordered, only_witness, joins_errors, has_unrelated_clocks } = this.leaderships;
+    const { totals, ending, has_times, unordered, only_witness, has_unrelated_clocks } = this.leaderships;
+    const byClock = this.leaderships.unordered_by_clock;
     // A violation or a panic takes the headline.
     const hasHeadline = this.run.violations().length === 0 && this.info.failures.length === 0;
     const limits = [
       ...(has_times ? [] : [words.noTimes]),
-      ...unordered.map(words.unordered),
+      ...unordered.map((server) => (byClock.includes(server) ? words.unorderedByClock : words.unordered)(server)),
       ...(only_witness ? [words.onlyWitness(only_witness)] : []),
       ...(has_unrelated_clocks ? [words.unrelatedClocks] : []),
-      ...(joins_errors ? [words.joinsErrors] : []),
       ...(this.rows.slice(0, -1).some((row) => row.kind === 'unnamed_leader') ? [words.mayBeOne] : []),
     ];
+    const onOneClock = (): void => this.readAgain?.({ one_clock: true });
     const notes = html`${ending === 'no_leader' && !hasHeadline ? html`<b class="bad">${this.endingText()}</b>` : nothing}
-      ${limits.map((note) => html`<span>${note}</span>`)}`;
+      ${limits.map((note) => html`<span>${note}</span>`)}
+      ${has_unrelated_clocks || byClock.length > 0 ? button({ look: 'link', label: RECORDING.verdict.oneClock, press: onOneClock }) : nothing}`;
     const longest = totals && this.rows[totals.longest_row];
     if (!totals || !longest) return notes;
     const name = totals.is_longest_certain ? words.longest : words.maybeLongest;
@@ -185,7 +188,8 @@ export class LeadershipsView {
   private leader(server: number, isInferred: boolean): TemplateResult {
     const id = this.info.names[server - 1];
     const name = this.info.member_names[server - 1] ?? (id === String(server) ? '' : id);
-    return html`<b>S${server}</b> <span class="name quiet" title=${id ?? nothing}>${name}</span>${isInferred ? inferredMark(LOG_TABLE.leaderships.inferredLeader) : nothing}`;
+    const shown = name && /^\d+$/.test(name) ? LOG_TABLE.leaderships.id(name) : name;
+    return html`<b>S${server}</b> <span class="name quiet" title=${id ?? nothing}>${shown}</span>${isInferred ? inferredMark(LOG_TABLE.leaderships.inferredLeader) : nothing}`;
   }
 
   /** The time of a line, or its number if it has none. */

@@ -2,12 +2,12 @@
 
 use std::collections::BTreeMap;
 
-use raft_core::ServerId;
+use raft_core::{ServerId, Time};
 use serde::Serialize;
 
 use super::Place;
 use crate::trace::statement::Untimed;
-use crate::trace::{Source, Trace};
+use crate::trace::{Event, Source, Trace};
 
 /// A bound of a duration, with the lines that give it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
@@ -56,6 +56,12 @@ impl Trace {
         self.untimed(line).is_none()
     }
 
+    /// The place of an event. Its time leaves out any wait for a cause on another clock.
+    pub(super) fn place(&self, position: usize, event: &Event) -> Place {
+        let waited_us = self.waits_us.get(&position).copied().unwrap_or(0);
+        Place { position, at_us: Time(event.at.0 - waited_us), source: event.source }
+    }
+
     /// Gives `line` the timestamp that it has in the log. Its event was moved to a later time if an earlier line,
     /// written by another thread, has a later timestamp.
     pub(super) fn with_own_time(&self, mut line: Place) -> Place {
@@ -84,7 +90,7 @@ impl<'a> Times<'a> {
         // Skip inferred events, whose time can differ from their line's.
         for (position, event) in trace.events().enumerate().filter(|(_, event)| !event.assumed) {
             if let Some(place) = neighbours.get_mut(&event.source) {
-                place.get_or_insert(Place { position, at_us: event.at, source: event.source });
+                place.get_or_insert(trace.place(position, event));
             }
         }
         Self { trace, neighbours }
@@ -106,11 +112,6 @@ impl<'a> Times<'a> {
     /// A value that servers share if their clocks agree. `None` without timestamps, or if all servers share a clock.
     pub(super) fn clock(&self, server: ServerId) -> Option<(usize, i64)> {
         self.trace.server_clocks.get(&server).map(|clock| (clock.scale, clock.correction_us))
-    }
-
-    pub(super) fn has_several_scales(&self) -> bool {
-        let mut scales = self.trace.server_clocks.values().map(|clock| clock.scale);
-        scales.next().is_some_and(|first| scales.any(|other| other != first))
     }
 
     /// How far the clocks of two lines may differ. `None` if no lines tie them together.

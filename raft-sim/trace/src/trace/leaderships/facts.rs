@@ -1,12 +1,12 @@
 //! The facts that the lines of all servers prove. The table of leaderships is derived only from these facts.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use raft_core::ServerId;
 
 use super::Place;
 use super::bounds::Times;
-use super::history::{History, LeaderlessPeriod, Line};
+use super::history::{History, Line};
 use super::members::Majorities;
 use super::reasons::Hints;
 use super::signs;
@@ -25,8 +25,8 @@ pub(super) struct Logging {
     pub(super) logs_requests: bool,
     /// Whether restarts are logged. Old versions and filtered logs omit them.
     pub(super) logs_starts: bool,
-    /// Whether role changes are logged. A log that is filtered to warnings omits them.
-    pub(super) logs_roles: bool,
+    /// The servers that log roles or leaders. A log that is filtered to warnings or errors omits those.
+    pub(super) unfiltered: BTreeSet<ServerId>,
     /// The maximum error of the time between two lines.
     pub(super) error_us: u64,
 }
@@ -43,6 +43,10 @@ impl Logging {
             }
             _ => false,
         };
+        let is_info = |stated: &&Stated| {
+            use Statement::{Became, LeaderIs, LeaderLost};
+            matches!(stated.statement, Became(..) | LeaderIs(..) | LeaderLost(..) | Statement::Clue(Clue::NewLeader, _))
+        };
         Self {
             format,
             is_log: format.is_log() || (trace.content != Content::Full && trace.header.observed.len() <= 1),
@@ -52,7 +56,7 @@ impl Logging {
             logs_requests: matches!(format, Format::EtcdLog | Format::Nats) || trace.content == Content::Full,
             logs_starts: !format.is_log()
                 || trace.statements.iter().any(|it| matches!(it.statement, Statement::Started(_))),
-            logs_roles: trace.statements.iter().any(|it| matches!(it.statement, Statement::Became(..))),
+            unfiltered: trace.statements.iter().filter(is_info).map(|stated| stated.writer).collect(),
             error_us: if trace.untimed.is_empty() { trace.clock.error_us(1) } else { u64::MAX },
         }
     }
@@ -93,11 +97,29 @@ impl<'a> Facts<'a> {
         self.only_writer().filter(|server| self.servers[server].offices.is_empty() || !self.majorities.is_always_one())
     }
 
-    /// Whether a leaderless period rests only on repeated hashicorp/raft errors, from a server that logs no roles.
-    pub(super) fn joins_errors(&self) -> bool {
-        let is_joined = |period: &LeaderlessPeriod| period.last_report.is_some_and(|latest| latest != period.first);
-        let mut without_roles = self.servers.values().filter(|history| history.first_role.is_none());
-        self.logging.format == Format::Hashicorp && without_roles.any(|history| history.periods.iter().any(is_joined))
+    /// The servers that have timestamps, each with its time scale.
+    fn scales(&self) -> impl Iterator<Item = (ServerId, usize)> {
+        self.servers.keys().filter_map(|&server| Some((server, self.trace.server_clocks.get(&server)?.scale)))
+    }
+
+    pub(super) fn has_several_scales(&self) -> bool {
+        self.scales().next().is_some_and(|(_, first)| self.scales().any(|(_, other)| other != first))
+    }
+
+    /// The servers outside the time scale with the most wins, if only unrelated clocks order a win without a term.
+    pub(super) fn with_unrelated_clock(&self) -> Vec<ServerId> {
+        let (mut wins, mut lacks_term) = (BTreeMap::<usize, usize>::new(), false);
+        for (server, scale) in self.scales() {
+            for office in self.servers[&server].offices.iter().filter(|office| office.is_won) {
+                *wins.entry(scale).or_default() += 1;
+                lacks_term |= office.term.is_none();
+            }
+        }
+        if wins.len() < 2 || !lacks_term {
+            return Vec::new();
+        }
+        let kept = wins.keys().copied().max_by_key(|scale| wins[scale]);
+        self.scales().filter(|&(_, scale)| Some(scale) != kept).map(|(server, _)| server).collect()
     }
 
     /// Whether every server with lines has begun an orderly shutdown.

@@ -160,7 +160,7 @@ impl Gap<'_> {
             };
             let periods = history.periods[history.periods.partition_point(is_over)..].iter();
             let periods = periods.take_while(|period| period.first.position < self.to.position || self.new.is_none());
-            let periods = periods.filter(|period| self.fits_terms(history, period.last));
+            let periods = periods.filter(|period| self.fits_terms(history, period));
             views.extend(
                 periods.filter_map(|&period| Some(Span { period: self.cut(history, period)?, seen_by: Some(server) })),
             );
@@ -168,14 +168,22 @@ impl Gap<'_> {
         views
     }
 
-    /// Whether a server's line can lie between the two leaders. On another time scale, only the terms can show that.
-    fn fits_terms(&self, history: &History, line: Place) -> bool {
-        let term = history.term_before(line);
-        let compare = |leader: Option<Leader<'_>>| {
-            let leader = leader?.line;
+    /// Whether a server's period can lie between the two leaders. On another time scale, only the terms can show that.
+    fn fits_terms(&self, history: &History, period: &LeaderlessPeriod) -> bool {
+        let compare = |line, leader: Option<Leader<'_>>| {
+            let (term, leader) = (history.term_before(line), leader?.line);
             (!self.facts.times.share_scale(line, leader.place)).then_some(term?.cmp(&leader.term?))
         };
-        compare(self.old) != Some(Ordering::Less) && compare(self.new) != Some(Ordering::Greater)
+        let may_precede_old = match compare(period.last, self.old) {
+            // The server's log may end during the election that the old leader won, unless it has campaigned since.
+            Some(Ordering::Equal) => {
+                let rounds = history.rounds_in(period.first, period.last);
+                let latest = rounds.last().map_or(period.first, |round| round.line);
+                period.holds && compare(latest, self.old) == Some(Ordering::Less)
+            }
+            order => order == Some(Ordering::Less),
+        };
+        !may_precede_old && compare(period.last, self.new) != Some(Ordering::Greater)
     }
 
     /// Clips a server's leaderless period to the interval from `self.from` to `self.to`.

@@ -170,7 +170,10 @@ struct List<'a> {
 impl<'a> List<'a> {
     fn push(&mut self, leader: Leader<'a>) {
         self.numbers.entry(leader.line.leader).or_default().push(self.leaders.len());
-        self.reached.insert(leader.line.witness, self.leaders.len());
+        // Such a leader is listed before its witness's line, so the witness may still name earlier leaders.
+        if !leader.has_line_of_successor {
+            self.reached.insert(leader.line.witness, self.leaders.len());
+        }
         self.leaders.push(leader);
     }
 
@@ -186,7 +189,9 @@ impl<'a> List<'a> {
     fn matches_listed(&mut self, Leader { line, office, .. }: Leader<'a>) -> bool {
         if office.is_some() {
             let same = self.leaders.last_mut().filter(|it| it.line.leader == line.leader && it.office.is_none());
-            return same.map(|same| same.office = office).is_some();
+            // On another time scale, the listed line may mean another leadership of the same server.
+            let shares_scale = |same: &Leader<'_>| self.facts.times.share_scale(same.line.place, line.place);
+            return same.map(|same| same.office = office.filter(|_| shares_scale(same))).is_some();
         }
         let (reached, least_term) = (self.reached.get(&line.witness).copied(), self.least_term(line));
         let is_over = |&number: &usize| {
@@ -208,7 +213,9 @@ impl<'a> List<'a> {
         let Some(last) = self.leaders.last().map(|last| last.line) else { return true };
         let rounds = self.facts.servers[&line.witness].rounds_in(last.place, line.place);
         let has_campaigned = rounds.last().is_some_and(|round| self.facts.times.are_in_order(last.place, round.line));
-        self.reached.get(&line.witness) == Some(&(self.leaders.len() - 1))
+        // On another time scale, the witness's earlier lines may have meant an earlier leadership of the same server.
+        let has_reached = self.reached.get(&line.witness) == Some(&(self.leaders.len() - 1));
+        (has_reached && self.facts.times.share_scale(last.place, line.place))
             || (last.term.is_some() && last.term <= self.least_term(line))
             || (office.is_some() && has_campaigned)
     }

@@ -41,8 +41,7 @@ impl Group {
 
 pub(super) fn find(facts: &Facts<'_>) -> Vec<TableRow> {
     let (Some(event), Some(end)) = (facts.trace.event(0), facts.last_line()) else { return Vec::new() };
-    let (mut rows, mut old, mut from) =
-        (Vec::new(), None, Place { position: 0, at_us: event.at, source: event.source });
+    let (mut rows, mut old, mut from) = (Vec::new(), None, facts.trace.place(0, event));
     let (leaders, overtaken) = leaders::list(facts);
     for new in leaders.into_iter().map(Some).chain([None]) {
         let to = new.map_or(end, |new| new.line.place);

@@ -7,7 +7,6 @@ use raft_core::{ServerId, Term};
 use super::Place;
 use super::bounds::Times;
 use crate::trace::convert::details;
-use crate::trace::duration::SECOND_US;
 use crate::trace::{Clue, Content, Event, Format, Proof, ServerRole, Stated, Statement, Trace, TraceEvent};
 
 /// The meaning of a line for the leadership. "The server" is the writer of the line.
@@ -74,41 +73,8 @@ impl Sign {
     }
 }
 
-/// The servers whose lines cannot be ordered among the others' lines.
-pub(super) fn unordered(trace: &Trace) -> Vec<ServerId> {
-    let servers: BTreeSet<ServerId> = without_times(trace).into_iter().chain(with_doubtful_clock(trace)).collect();
-    servers.into_iter().collect()
-}
-
-/// The servers outside the largest time scale, if only clocks could order the wins, and one seems wrong: a leader is
-/// named on another scale well before its first win.
-fn with_doubtful_clock(trace: &Trace) -> Vec<ServerId> {
-    let scale = |server| trace.server_clocks.get(&server).map(|clock| clock.scale);
-    let (mut first_wins_us, mut mentions) = (BTreeMap::new(), Vec::new());
-    for stated in &trace.statements {
-        let Some(event) = trace.event(stated.position).filter(|event| trace.has_time(event.source)) else { continue };
-        match (stated.statement, &event.fact) {
-            (Statement::Became(ServerRole::Leader, _), Some(TraceEvent::Leader(_, Term::ZERO))) => {
-                first_wins_us.entry(stated.writer).or_insert(event.at.0);
-            }
-            (Statement::LeaderIs(leader, None), _) => mentions.push((stated.writer, leader, event.at.0)),
-            _ => {}
-        }
-    }
-    let winning: BTreeSet<Option<usize>> = first_wins_us.keys().map(|&winner| scale(winner)).collect();
-    let is_early = |&(witness, leader, at_us): &(ServerId, ServerId, u64)| {
-        scale(witness) != scale(leader) && first_wins_us.get(&leader).is_some_and(|&us| at_us + SECOND_US < us)
-    };
-    if winning.len() < 2 || !mentions.iter().any(is_early) {
-        return Vec::new();
-    }
-    let servers = || trace.server_clocks.keys().copied();
-    let kept = winning.into_iter().max_by_key(|&it| servers().filter(|&server| scale(server) == it).count());
-    servers().filter(|&server| Some(scale(server)) != kept).collect()
-}
-
 /// The servers that lack timestamps, or whose wins do.
-fn without_times(trace: &Trace) -> Vec<ServerId> {
+pub(super) fn without_times(trace: &Trace) -> Vec<ServerId> {
     if trace.untimed.is_empty() {
         return Vec::new();
     }
@@ -137,9 +103,7 @@ fn without_times(trace: &Trace) -> Vec<ServerId> {
 /// it and all those wins need a term.
 fn winners_without_place(trace: &Trace) -> Vec<ServerId> {
     let win = |(position, event): (usize, &Event)| match event.fact {
-        Some(TraceEvent::Leader(winner, term)) if !event.assumed => {
-            Some((Place { position, at_us: event.at, source: event.source }, winner, term))
-        }
+        Some(TraceEvent::Leader(winner, term)) if !event.assumed => Some((trace.place(position, event), winner, term)),
         _ => None,
     };
     let wins = || trace.events().enumerate().filter_map(win);
@@ -164,7 +128,7 @@ pub(super) fn for_each(trace: &Trace, left_out: &[ServerId], mut take: impl FnMu
     let is_log = !trace.statements.is_empty();
     let mut statements = trace.statements.iter().peekable();
     for (position, event) in trace.events().enumerate() {
-        let place = Place { position, at_us: event.at, source: event.source };
+        let place = trace.place(position, event);
         let Some(server) = event.server else { continue };
         if position == 0 && !is_log && starts_empty(trace) {
             take(place, server, Sign::Started(None));

@@ -27,14 +27,12 @@ pub struct LeadershipTable {
     pub has_times: bool,
     /// The lines in this table that have no timestamp, sorted by file and line. Show their line numbers instead.
     pub untimed: Vec<Source>,
-    /// The servers whose log lines the table ignores, because missing timestamps or a doubtful clock leave their order
-    /// among the other servers' lines unknown.
+    /// The servers whose log lines the table ignores, because their order among the other servers' lines is unknown.
     pub unordered: Vec<ServerId>,
+    /// The servers in `unordered` whose clock no line relates to the others'. The rest of them lack timestamps.
+    pub unordered_by_clock: Vec<ServerId>,
     /// The only server with lines, if they show an outage. If it was cut off, the others may have had a leader.
     pub only_witness: Option<ServerId>,
-    /// Whether an outage may have been measured between two "No cluster leader" errors in a log without role changes.
-    /// Such a log would not show a restart in between, or a leader before that restart.
-    pub joins_errors: bool,
     /// Whether no lines tie some servers' clocks together. No length is then measured between those servers' lines.
     pub has_unrelated_clocks: bool,
     /// All warnings and errors, grouped by wording: at most 1,000 groups, the most frequent first.
@@ -88,9 +86,9 @@ pub struct TableRow {
     /// The one server that is known to have had no leader, while the others may have had one. `None` if the outage
     /// affected the whole cluster, or if the input has only one server's log.
     pub seen_by: Option<ServerId>,
-    /// The outage's rounded length if the bounds are equal, or else the lower bound.
+    /// The outage's rounded length if the bounds agree in all shown digits, or else the lower bound.
     pub length: Option<RoundedDuration>,
-    /// The rounded upper bound, unless the bounds are equal.
+    /// The rounded upper bound, unless the bounds agree.
     pub length_max: Option<RoundedDuration>,
 }
 
@@ -132,8 +130,13 @@ impl Trace {
     /// The leaderships and the outages, with the lines that show them.
     #[must_use]
     pub fn leadership_table(&self) -> LeadershipTable {
-        let unordered = signs::unordered(self);
-        let facts = Facts::of(self, &unordered);
+        let mut unordered = signs::without_times(self);
+        let mut facts = Facts::of(self, &unordered);
+        let unordered_by_clock = facts.with_unrelated_clock();
+        if !unordered_by_clock.is_empty() {
+            unordered.extend(&unordered_by_clock);
+            facts = Facts::of(self, &unordered);
+        }
         let rows = rows::find(&facts);
         let unused::Lists { warnings, about_leaders, not_recognised, other_errors } = unused::find(self, &rows);
         let mut table = LeadershipTable {
@@ -147,9 +150,9 @@ impl Trace {
             has_times: self.has_times(),
             untimed: Vec::new(),
             unordered,
+            unordered_by_clock,
             only_witness: facts.only_witness().filter(|_| rows.iter().any(|row| row.outage.is_some())),
-            joins_errors: facts.joins_errors() && rows.iter().any(|row| row.length.is_some()),
-            has_unrelated_clocks: facts.times.has_several_scales() && rows.iter().any(|row| row.outage.is_some()),
+            has_unrelated_clocks: facts.has_several_scales() && rows.iter().any(|row| row.outage.is_some()),
             rows,
         };
         let mut untimed = Vec::new();
@@ -265,10 +268,14 @@ fn rounded(all: &[Bounds], clock: Clock) -> (Option<RoundedDuration>, Option<Rou
     let upper_us = all.iter().try_fold(0, |sum, bounds| Some(bounds.at_most?.us.saturating_add(sum)));
     // `at_least` subtracts the clock's error once per bound. So skip smaller bounds, which would only reduce the sum.
     let proved = || lower().filter(|bound| bound.us > clock.error_us(1));
-    (
-        clock.at_least(proved().fold(0, |sum, bound| bound.us.saturating_add(sum)), proved().count() as u64),
-        upper_us.map(|us| clock.at_most(us, all.len() as u64)),
-    )
+    let spans = all.len() as u64;
+    let least = clock.at_least(proved().fold(0, |sum, bound| bound.us.saturating_add(sum)), proved().count() as u64);
+    // Bounds that differ only in digits that are not shown are as good as a measurement.
+    let measured = upper_us.map(|us| clock.measured(us.saturating_add(clock.error_us(spans))));
+    if least.as_ref().zip(measured.as_ref()).is_some_and(|(least, most)| least.text == most.text) {
+        return (measured, None);
+    }
+    (least, upper_us.map(|us| clock.at_most(us, spans)))
 }
 
 impl Totals {

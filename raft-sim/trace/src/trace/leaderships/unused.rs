@@ -96,7 +96,7 @@ fn groups<'a>(trace: &'a Trace, rows: &[TableRow]) -> Vec<(WordingId, Group<'a>)
         let Some(&Some(wording)) = trace.notable.of_events.get(id as usize) else { continue };
         let group = placed.entry(wording).or_default();
         group.add(trace, event.source);
-        let place = trace.with_own_time(Place { position, at_us: event.at, source: event.source });
+        let place = trace.with_own_time(trace.place(position, event));
         group.first = group.first.filter(|first| first.at_us <= place.at_us).or(Some(place));
         group.last = group.last.filter(|last| last.at_us > place.at_us).or(Some(place));
         group.servers.extend(event.server);

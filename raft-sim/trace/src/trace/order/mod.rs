@@ -11,6 +11,8 @@ mod clocks;
 mod lanes;
 mod waits;
 
+use std::collections::BTreeMap;
+
 use raft_core::{ServerId, Time};
 use raft_sim_world::Property;
 use raft_sim_world::internal::EXACT;
@@ -50,6 +52,7 @@ pub struct TraceCheck {
     reordered: bool,
     /// The first commit that had to wait for its saves.
     early_commit: Option<Source>,
+    waits_us: BTreeMap<usize, u64>,
 }
 
 impl TraceCheck {
@@ -79,6 +82,7 @@ impl TraceCheck {
             order,
             reordered: false,
             early_commit: None,
+            waits_us: BTreeMap::new(),
         };
         new.exclude_properties();
         new.estimate_clocks();
@@ -145,6 +149,12 @@ impl TraceCheck {
         self.input.builder.untimed.binary_search_by_key(&line, |untimed| untimed.source).is_err()
     }
 
+    /// Whether the servers of an ordinary log have corrected or unrelated clocks.
+    fn has_several_clocks(&self) -> bool {
+        let mut clocks = self.input.builder.server_clocks.values();
+        clocks.next().is_some_and(|first| clocks.any(|other| first.error_to_us(other) != Some(0)))
+    }
+
     const fn has_several_files(&self) -> bool {
         self.input.lines_used.len() > 1
     }
@@ -179,7 +189,8 @@ impl TraceCheck {
             all.add(from, to, delay_us);
         }
         let round_trips = requests && acknowledgements;
-        let offsets = match (self.check.header.one_clock, round_trips) {
+        // Further offsets would separate the clocks that the converter of logs has tied together.
+        let offsets = match (self.check.header.one_clock || self.has_several_clocks(), round_trips) {
             (true, _) => Vec::new(),
             (false, true) => messages.offsets_us(true),
             (false, false) => all.offsets_us(false),
@@ -257,7 +268,13 @@ impl TraceCheck {
         event.at = time;
         self.reordered |= self.order.last().is_some_and(|&previous| previous > id);
         match self.check.take(event) {
-            Ok(()) => self.order.push(id),
+            Ok(()) => {
+                let waited_us = event.at.0 - time.0;
+                if waited_us > 0 && self.has_several_clocks() {
+                    self.waits_us.insert(self.order.len(), waited_us);
+                }
+                self.order.push(id);
+            }
             Err(error) => self.input.problems.add(LoadError::from(error).at(event.source), self.input.options.on_error),
         }
         for new in known..self.check.findings.len() {
@@ -359,6 +376,7 @@ impl TraceCheck {
             } else {
                 self.check.header.server_clocks()
             },
+            waits_us: self.waits_us,
             run_names,
             untimed: self.input.builder.untimed,
             full_header: self.check.header,

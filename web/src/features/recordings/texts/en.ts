@@ -82,10 +82,11 @@ export const LOG_TABLE = translatable({
     noTimes: 'The lines have no times, so no length is known.',
     unordered: (server: number) =>
       `The table leaves out the log of S${server}, because it lacks the times to order it.`,
+    unorderedByClock: (server: number) =>
+      `The table leaves out the log of S${server}, because no lines show how its clock compares.`,
     unrelatedClocks: 'No lines show how all clocks compare, so some lengths are left out.',
     onlyWitness: (server: number) =>
       `This is only the view of S${server}. If it was cut off, others may have had a leader.`,
-    joinsErrors: 'Errors up to 40 s apart count as one outage. Without INFO lines, a leader between them may not show.',
     mayBeOne: 'A row with “after” and the next row may be one outage.',
     withoutEnd: 'These figures leave out the outage at the end.',
     withoutViews: 'Without the start and “seen by” rows.',
@@ -94,6 +95,7 @@ export const LOG_TABLE = translatable({
     endsWithout: (server: number) => `At the end of its log, S${server} has no leader`,
     line: 'Line',
     again: 'again',
+    id: (id: string) => `(id ${id})`,
     before: (time: string) => `before ${time}`,
     after: (time: string) => `after ${time}`,
     longest: (time: string) => `Longest: ${time}`,

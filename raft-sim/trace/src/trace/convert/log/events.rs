@@ -112,7 +112,7 @@ pub(super) fn convert(
     names: &mut Names,
     out: &mut Builder,
 ) -> Result<FullHeader, LoadError> {
-    let clocks = if out.one_clock { BTreeMap::new() } else { clocks::correct(&mut lines, format, names) };
+    let clocks = if out.one_clock { BTreeMap::new() } else { clocks::correct(&mut lines, peers, format, names) };
     out.untimed = untimed::place(&mut lines);
     let mut nodes = BTreeSet::new();
     if format == Format::Hashicorp {

@@ -141,9 +141,13 @@ impl Boundaries {
             if !(has_other_voters || term_falls) || !new_servers(&processes, &begun, first).is_some_and(shows_cluster) {
                 continue;
             }
-            let had_voters = |line: &Line| line.time_us < first.start_us && line.voters() == first.first_voters;
-            let may_be_member = !has_other_voters || lines.iter().any(had_voters);
-            if is_only_clock_ahead(&servers, &begun, first.start_us, may_be_member, format) {
+            let has_voters_of_other_side = |line: &Line| {
+                let is_late = line.time_us >= first.start_us;
+                let others = if is_late { past.voters.map(|(_, voters)| voters) } else { first.first_voters };
+                others.is_some() && line.voters() == others
+            };
+            let may_be_member = !has_other_voters || lines.iter().any(has_voters_of_other_side);
+            if is_only_clock_ahead(&servers, &processes, &begun, first.start_us, may_be_member, format) {
                 continue;
             }
             for (server, own) in servers.iter().enumerate() {
@@ -171,6 +175,7 @@ impl Boundaries {
 /// If the voters speak against it, which `may_be_member` tells, both sides must name the same leader of some term.
 fn is_only_clock_ahead(
     servers: &[&[Line]],
+    processes: &[Vec<Process>],
     begun: &[usize],
     start_us: u64,
     may_be_member: bool,
@@ -178,8 +183,8 @@ fn is_only_clock_ahead(
 ) -> bool {
     let first_term = details::first_term(format);
     let (mut terms, mut leaders) = ([BTreeSet::new(), BTreeSet::new()], BTreeMap::new());
-    let (mut shares_leader, mut starts_empty) = (false, false);
-    for (own, &begun) in servers.iter().zip(begun) {
+    let (mut shares_leader, mut misses_terms) = (false, false);
+    for ((own, processes), &begun) in servers.iter().zip(processes).zip(begun) {
         let lines = own[begun..].iter().filter_map(|line| Some((line, line.term().filter(|&term| term > first_term)?)));
         let is_late = own.get(begun).is_some_and(|line| line.time_us >= start_us);
         for (line, term) in lines {
@@ -196,17 +201,20 @@ fn is_only_clock_ahead(
             }
             shares_leader |= is_known_late != is_late;
         }
-        // A server that starts empty may have missed any term before its first.
-        starts_empty |= !is_late && own[begun..].iter().any(|line| is_empty_start(line, first_term));
-        if !is_late && own[begun..].iter().any(|line| line.begins_process && line.time_us >= start_us) {
+        // A server that starts empty may have missed any term before its first, and a removed one misses all later terms.
+        let is_removed = |line: &Line| line.statement() == Some(Statement::Clue(Clue::Removed, None));
+        let explains_gap = |line| if is_late { is_removed(line) } else { is_empty_start(line, first_term) };
+        misses_terms |= own[begun..].iter().any(explains_gap);
+        if !is_late && next_process(processes, begun, start_us).is_some_and(|next| next.is_new == Some(true)) {
             return false;
         }
     }
     let is_late = |own: &[Line]| own[0].time_us >= start_us;
-    let late: BTreeSet<NameId> = servers.iter().filter(|own| is_late(own)).filter_map(|own| own[0].writer).collect();
-    let mut early_lines = servers.iter().filter(|own| !is_late(own)).copied().flatten();
-    let names_late = early_lines.any(|line| line.peer().is_some_and(|it| late.contains(&it)));
-    shares_leader || (may_be_member && (starts_empty || names_late || terms[1].last() >= terms[0].first()))
+    let sides: BTreeMap<NameId, bool> = servers.iter().filter_map(|own| Some((own[0].writer?, is_late(own)))).collect();
+    let names_other_side =
+        |own: &&[Line]| own.iter().filter_map(|line| sides.get(&line.peer()?)).any(|&side| side != is_late(own));
+    let terms_meet = terms[1].last().map(|last| Term(last.0.saturating_add(1))) >= terms[0].first().copied();
+    shares_leader || (may_be_member && (misses_terms || terms_meet || servers.iter().any(names_other_side)))
 }
 
 fn is_empty_start(line: &Line, first_term: Term) -> bool {

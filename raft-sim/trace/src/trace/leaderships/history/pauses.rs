@@ -11,8 +11,7 @@ use crate::trace::leaderships::bounds::since_us;
 use crate::trace::leaderships::signs::Sign;
 use crate::trace::{Clue, Format, Proof};
 
-/// Consul repeats `No cluster leader` within this time: it asks every 15 to 30 s, and a request waits for 7 s. The text
-/// that users see for `LeadershipTable::joins_errors` states this value too.
+/// Consul repeats `No cluster leader` within this time: it asks every 15 to 30 s, and a request waits for 7 s.
 const REPEAT_US: u64 = 40 * SECOND_US;
 /// The maximum delay of a line that another thread writes.
 const THREAD_DELAY_US: u64 = SECOND_US;
@@ -34,20 +33,19 @@ pub(super) const fn interrupts(sign: Sign) -> bool {
 
 impl History {
     /// Handles a line that reports having no leader without changing the role.
-    pub(super) fn on_no_leader_report(&mut self, Line { place, logging, .. }: Line<'_>) {
+    pub(super) fn on_no_leader_report(&mut self, Line { place, writer, logging }: Line<'_>) {
         let is_late = |(line, sign)| matches!(sign, Sign::Names(..)) && since_us(place, line) < THREAD_DELAY_US;
-        // A log filtered to warnings hides restarts. In such a log, a "No cluster leader" error extends a leaderless
-        // period only if that period's last line is such an error too.
-        let may_continue = |period: &LeaderlessPeriod| logging.logs_roles || period.last_report == Some(period.last);
+        // A filtered log can hide a leader between two such lines, so each then stands alone.
+        let is_whole = logging.unfiltered.contains(&writer);
         match logging.format {
             // A server that is shutting down logs this error for every request.
             Format::Hashicorp if self.is_stopping => return,
             // The log omits role changes, so this candidate may have won unseen. Do not extend its leaderless period.
             Format::Hashicorp if self.first_role.is_none() && self.period().is_some() => return,
-            Format::Hashicorp
-                if self.periods.last().is_some_and(|period| may_continue(period) && self.reaches(period, place)) => {}
+            Format::Hashicorp if is_whole && self.periods.last().is_some_and(|it| self.reaches(it, place)) => {}
             Format::Hashicorp => self.record_no_leader(place, false),
             Format::Nats if self.is_stopping || self.latest[0].is_some_and(is_late) => return,
+            Format::Nats => self.record_no_leader(place, logging.names_leaders && is_whole),
             _ => self.record_no_leader(place, logging.names_leaders),
         }
         self.extend_period(place);
@@ -69,9 +67,9 @@ impl History {
     /// Handles an election by a server that already had no leader: extends the leaderless period of its last error or
     /// step-down to that election. The log must have role changes. A log filtered to warnings could hide a leader and
     /// then a restart, after which the server also has no leader.
-    pub(super) fn join_election_to_period(&mut self, Line { place, logging, .. }: Line<'_>) {
+    pub(super) fn join_election_to_period(&mut self, Line { place, writer, logging }: Line<'_>) {
         if let [.., before, latest] = self.periods[..]
-            && logging.logs_roles
+            && logging.unfiltered.contains(&writer)
             && latest.first == place
             && [before.last_report, self.step_down()].contains(&Some(before.last))
             && self.reaches(&before, place)

@@ -10,6 +10,7 @@ use std::collections::BTreeMap;
 use super::line::{Line, NameId, Timed};
 use super::names::Names;
 use super::order::by_server;
+use super::peers::Peers;
 use crate::trace::Format;
 use crate::trace::clock::ServerClock;
 use crate::trace::order::median;
@@ -17,10 +18,20 @@ use moments::Moments;
 use pair::{Difference, Pair};
 
 /// Corrects the times of `lines`, which must be grouped by server. Returns the clock of each writer that has times.
-pub(super) fn correct(lines: &mut [Line], format: Format, names: &mut Names) -> BTreeMap<NameId, ServerClock> {
+pub(super) fn correct(
+    lines: &mut [Line],
+    peers: &Peers,
+    format: Format,
+    names: &mut Names,
+) -> BTreeMap<NameId, ServerClock> {
+    let writers: Vec<NameId> = by_server(lines).filter_map(|own| own[0].writer).collect();
+    let possible_writers = |name| {
+        let is_unknown = !writers.contains(&name);
+        writers.iter().copied().filter(|&writer| is_unknown && peers.may_be(writer, name)).collect()
+    };
     let mut servers: Vec<&mut [Line]> =
         by_server(lines).filter(|own| own.iter().any(|line| line.timed != Timed::Not)).collect();
-    let moments: Vec<_> = servers.iter().map(|own| moments::find(own, format, names)).collect();
+    let moments: Vec<_> = servers.iter().map(|own| moments::find(own, format, names, possible_writers)).collect();
     let clocks = solve(&moments);
     for (own, clock) in servers.iter_mut().zip(&clocks) {
         own.iter_mut().for_each(|line| line.time_us = line.time_us.saturating_add_signed(clock.correction_us));
@@ -36,6 +47,7 @@ fn solve(moments: &[Moments]) -> Vec<ServerClock> {
     let pairs = loop {
         let pairs = compare_scales(moments, &clocks);
         has_wrong_clock |= pairs.iter().any(|(_, pair)| !pair.allows(0));
+        has_wrong_clock |= clocks.iter().any(|clock| clock.correction_us != 0);
         let known = pairs.iter().filter_map(|(scales, pair)| Some((*scales, pair.difference(has_wrong_clock)?)));
         match known.max_by_key(|(_, difference)| (difference.elections, difference.us == 0)) {
             Some((scales, difference)) => join(&mut clocks, scales, difference),

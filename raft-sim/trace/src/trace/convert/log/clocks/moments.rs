@@ -13,6 +13,8 @@ use crate::trace::{Clue, Format, ServerRole, Statement};
 pub(super) const PROMPT_US: i64 = 100_000;
 /// The same for Consul's gossip, which is sent every 200 ms.
 const GOSSIP_US: i64 = 300_000;
+/// For this time after a restart, a server learns of the wins that it has missed.
+const CATCH_UP_US: i64 = 2_000_000;
 /// Stands for a missing bound. Sums of it do not overflow.
 const FAR_US: i64 = i64::MAX / 8;
 /// The part of an election, before its win, in which the other servers step down.
@@ -84,13 +86,21 @@ fn intervals(own: &[Line]) -> Vec<(i64, i64, Precision)> {
     all
 }
 
-/// The moments in one server's ordered lines.
-pub(super) fn find(own: &[Line], format: Format, names: &mut Names) -> Moments {
+/// The moments in one server's ordered lines. `possible_writers` lists the writers to which an unknown name may belong.
+pub(super) fn find(
+    own: &[Line],
+    format: Format,
+    names: &mut Names,
+    possible_writers: impl Fn(NameId) -> Vec<NameId>,
+) -> Moments {
     let (mut moments, mut role, mut term, mut candidacy_us) = (Moments::new(), ServerRole::Follower, None, 0);
-    let mut highest = Term(1);
+    let (mut highest, mut caught_up_us) = (Term(1), -FAR_US);
     for (line, (at_us, to_us, precision)) in own.iter().zip(intervals(own)) {
         let statement = line.statement().and_then(|statement| statement.rename(|name| Some(names.server(name))));
         let (Some(writer), Some(statement)) = (line.writer, statement) else { continue };
+        if line.is_start() && !moments.is_empty() {
+            caught_up_us = to_us + CATCH_UP_US;
+        }
         let mut add = |step, earlier_us, is_own| {
             moments.entry(step).or_default().push(Moment { from_us: at_us - earlier_us, to_us, is_own, precision });
         };
@@ -127,7 +137,12 @@ pub(super) fn find(own: &[Line], format: Format, names: &mut Names) -> Moments {
                 add(Step::Vote(writer, term), 0, true);
             }
             Statement::VoteFrom(voter, Some(term)) if voter != writer => add(Step::Vote(voter, term), PROMPT_US, false),
-            Statement::LeaderIs(leader, term) => add(Step::Win(leader, term), PROMPT_US, false),
+            Statement::LeaderIs(_, None) | Statement::Clue(Clue::NewLeader, _) if at_us < caught_up_us => {}
+            Statement::LeaderIs(leader, term) => {
+                for winner in possible_writers(leader).into_iter().chain([leader]) {
+                    add(Step::Win(winner, term), PROMPT_US, false);
+                }
+            }
             Statement::Clue(Clue::NewLeader, Some(node)) => {
                 add(Step::Announcement(node), GOSSIP_US, role == ServerRole::Leader)
             }
@@ -144,7 +159,9 @@ pub(super) fn find(own: &[Line], format: Format, names: &mut Names) -> Moments {
                 ServerRole::Leader => term.map(|term| Term(term.0 + 1)),
                 _ => None,
             };
-            if let Some(term) = ended_by.filter(|_| format == Format::Hashicorp) {
+            // A line that names a leader reacts to that leader, who may have won an earlier term.
+            let is_unexplained = format == Format::Hashicorp && !matches!(statement, Statement::LeaderIs(..));
+            if let Some(term) = ended_by.filter(|_| is_unexplained) {
                 add(Step::Election(term), PROMPT_US, false);
             }
         }

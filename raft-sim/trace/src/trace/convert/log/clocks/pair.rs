@@ -48,6 +48,8 @@ pub(super) struct Pair {
     disagreements: Vec<Window>,
     /// Whether there are timestamps in whole seconds, with which moments often meet by chance.
     is_coarse: bool,
+    /// Whether a step that both log at once states its term in both lines.
+    agrees_in_term: bool,
 }
 
 /// How much later `other`'s times must be, so that its leaders follow the lower terms that `one` has won.
@@ -81,7 +83,7 @@ fn count_elections(times_us: impl Iterator<Item = i64>) -> usize {
 impl Pair {
     pub(super) fn of(first: &Moments, second: &Moments) -> Self {
         let (mut least_us, mut most_us) = (least_by_terms_us(first, second), -least_by_terms_us(second, first));
-        let (mut agreements_us, mut disagreements) = (Vec::new(), Vec::new());
+        let (mut agreements_us, mut disagreements, mut agrees_in_term) = (Vec::new(), Vec::new(), false);
         for (step, ones) in first {
             let Some(others) = second.get(step) else { continue };
             if step.precedes_reactions() {
@@ -97,6 +99,8 @@ impl Pair {
             };
             let (ones, others) = (&timed(ones), &timed(others));
             agreements_us.extend(ones.iter().filter(|one| meets(one, others)).map(|one| one.to_us));
+            let states_term = step.precedes_reactions() || matches!(step, Step::Term(_));
+            agrees_in_term |= states_term && ones.iter().any(|one| meets(one, others));
             // A server can enter a term long after its beginning, so that only confirms clocks.
             if matches!(step, Step::Term(_)) {
                 continue;
@@ -113,13 +117,13 @@ impl Pair {
         }
         disagreements.truncate(WINDOWS_MAX);
         let is_coarse = first.values().chain(second.values()).flatten().any(|it| it.precision == Precision::Seconds);
-        Self { possible_us: least_us..=most_us, agreements_us, disagreements, is_coarse }
+        Self { possible_us: least_us..=most_us, agreements_us, disagreements, is_coarse, agrees_in_term }
     }
 
-    /// The possible difference that is nearest to `us`, or `us` itself if none is possible.
+    /// The possible difference that is nearest to `us`. If the bounds contradict each other, one between them.
     pub(super) fn nearest_possible_us(&self, us: i64) -> i64 {
         let (&least_us, &most_us) = (self.possible_us.start(), self.possible_us.end());
-        if self.allows(us) || least_us > most_us { us } else { us.clamp(least_us, most_us) }
+        if self.allows(us) { us } else { us.clamp(least_us.min(most_us), least_us.max(most_us)) }
     }
 
     pub(super) fn allows(&self, us: i64) -> bool {
@@ -128,15 +132,17 @@ impl Pair {
 
     /// The difference of the clocks, if the lines show it.
     ///
-    /// One step that both log at once confirms the clocks. In whole seconds it takes two, if some clock is known to be
-    /// wrong.
+    /// The steps that both log at once confirm the clocks, if no other difference fits as many elections. One election
+    /// is not enough if there are several reasons to suspect chance.
     pub(super) fn difference(&self, has_wrong_clock: bool) -> Option<Difference> {
         let agreeing = if self.allows(0) { count_elections(self.agreements_us.iter().copied()) } else { 0 };
-        let needed = if has_wrong_clock && self.is_coarse { 2 } else { 1 };
+        let doubts = [self.is_coarse, has_wrong_clock, !self.agrees_in_term].into_iter().filter(|&it| it).count();
+        let needed = if doubts > 1 { 2 } else { 1 };
         match self.of_round_trip().map(|it| (it, true)).or_else(|| self.most_frequent()) {
             Some((other, true)) if agreeing == 0 => Some(other),
             // Both differences have evidence, so one is chance, or a clock was set in between.
-            Some((other, is_shown)) if other.elections > if is_shown { agreeing / 2 } else { agreeing } => None,
+            Some((other, true)) if other.elections > agreeing / 2 => None,
+            Some((other, false)) if other.elections >= agreeing => None,
             _ => (agreeing >= needed).then_some(Difference { us: 0, error_us: 0, elections: agreeing }),
         }
     }
