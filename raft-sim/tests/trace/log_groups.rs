@@ -36,6 +36,12 @@ fn groups_are_runs_under_any_label() {
 }
 
 #[test]
+fn the_group_that_begins_first_is_the_first_run() {
+    let lines = ["omega 1 became leader at term 2", "beta 1 became leader at term 2"];
+    assert_eq!(load("TIME % ledger=#", &lines).run_names, ["ledger=omega", "ledger=beta"]);
+}
+
+#[test]
 fn two_winners_under_different_labels_are_not_accused() {
     let trace = load("TIME % ledger=#", &["a 1 became leader at term 2", "b 2 became leader at term 2"]);
     assert_eq!((trace.runs, trace.findings.len()), (2, 0));

@@ -12,6 +12,7 @@ use super::names::Names;
 use super::origins::Places;
 use crate::trace::convert::Builder;
 use crate::trace::convert::dialect::{self, META_GROUP};
+use crate::trace::convert::time::SECOND_US;
 use crate::trace::version_2::FullHeader;
 use crate::trace::{Clue, Format, Gap, LoadError, LoadErrorKind, OrderedCheck, Statement};
 
@@ -73,8 +74,14 @@ pub(super) fn list_runs(
             .for_each(|own| own.push(line));
     }
     let mut groups: Vec<Option<NameId>> = of_groups.keys().copied().map(Some).collect();
+    let mut starts_s = BTreeMap::new();
+    for line in lines {
+        let second = line.time_us / SECOND_US;
+        starts_s.entry(line.group()).and_modify(|first| *first = second.min(*first)).or_insert(second);
+    }
     groups.sort_by_key(|group| {
-        group.map(|id| (names.text(id) != META_GROUP, names.text(id).len(), names.text(id).to_owned()))
+        let name = group.map_or("", |id| names.text(id));
+        (name != META_GROUP, starts_s[group], name.len(), name.to_owned())
     });
     let (has_several, mut runs) = (groups.len() > 1, Vec::new());
     for group in if has_several { groups } else { vec![None] } {
