@@ -4,7 +4,7 @@ import type { Clue, ReasonKind } from '../engine-data';
 import type { EventRecord } from '../raft-playground';
 import { LOG } from './en/log-recording';
 
-type States = Clue | ReasonKind | 'started_empty' | 'follower' | 'vote_from' | 'leader_is' | 'leader_lost';
+type States = Clue | ReasonKind | 'started_empty' | 'exited' | 'follower' | 'vote_from' | 'leader_is' | 'leader_lost';
 
 /** What a line of `server` states about `other`, which may be 0. */
 export function statedText(states: States, server: number, other: number): string {

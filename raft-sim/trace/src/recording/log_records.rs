@@ -35,7 +35,8 @@ fn stated(fields: Fields, statement: Statement) -> Fields {
     let (states, other) = match statement {
         Statement::Clue(clue, other) => return fields.data("states", &clue).data("other", &other),
         Statement::Started(Some(Term::ZERO)) => ("started_empty", None),
-        Statement::Stopping | Statement::Stopped => ("stopped", None),
+        Statement::Stopping => ("stopped", None),
+        Statement::Stopped => ("exited", None),
         Statement::Panicked => ("panicked", None),
         Statement::Became(ServerRole::Follower, _) => ("follower", None),
         Statement::VoteFrom(voter, _) => ("vote_from", Some(voter)),

@@ -6,7 +6,7 @@ const MESSAGE_FIELDS = ['msg', '@message', 'message', 'MESSAGE', 'log', 'line', 
 /** Log collectors write these. Their other fields describe the host. */
 const WRAPPER_FIELDS = ['MESSAGE', 'log', 'line', 'textPayload'];
 const ROUTINE_FIELD = /^@?(ts|time|timestamp|level|caller|logger|module|stacktrace|local-member-id)$/;
-const TIME = /\d\d:\d\d:\d\d(?:[.,]\d+)?(?:Z|[+-]\d\d:?\d\d)?\]?\s+/g;
+const TIME = /\d\d:\d\d:\d\d(?:[.,]\d+)?(?:Z|[+-]\d\d:?\d\d| UTC| GMT)?\]?\s+/g;
 /** A time further to the right is part of the message. */
 const PREFIX_CHARACTERS_MAX = 100;
 const LEVEL = /^(?:\[?(?:TRACE|DEBUG|INFO|WARN|DBG|INF|WRN)\]?:?|[DINW] \|)\s+/i;

@@ -44,6 +44,7 @@ export const LOG = spoken('logRecording', {
     not_voter: (server: number) => `S${server} is not a voter, and starts no election.`,
     error: (server: number) => `S${server} logs an unusual error.`,
     stopped: (server: number) => `S${server} shuts down.`,
+    exited: (server: number) => `S${server} has finished its shutdown.`,
     started_empty: (server: number) => `S${server} starts without a saved term.`,
     panicked: (server: number) => `S${server} ends with a fatal error.`,
     restarted: (server: number) => `S${server} starts again.`,

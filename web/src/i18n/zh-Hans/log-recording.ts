@@ -40,6 +40,7 @@ export const logRecording: Catalogue['logRecording'] = {
     not_voter: (server) => `S${server} 没有投票权，不发起选举。`,
     error: (server) => `S${server} 记录了一条不常见的错误。`,
     stopped: (server) => `S${server} 正在关闭。`,
+    exited: (server) => `S${server} 已完成关闭。`,
     started_empty: (server) => `S${server} 启动时没有已落盘的任期。`,
     panicked: (server) => `S${server} 因致命错误退出。`,
     restarted: (server) => `S${server} 重启。`,

@@ -29,6 +29,7 @@ test('a line shows its message without time, colours and JSON', () => {
       '2025-06-10T02:14:00.100Z [ERROR] raft: failed: since="02:13:00 UTC"',
       '[ERROR] raft: failed: since="02:13:00 UTC"',
     ],
+    ['2026-03-02 09:00:01.200 UTC INFO 1 became leader', '1 became leader'],
     ['panic: tocommit(5) is out of range {lastIndex', 'panic: tocommit(5) is out of range {lastIndex'],
   ] as const)
     assert.equal(messageIn(line), message);
