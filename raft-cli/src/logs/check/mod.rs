@@ -5,7 +5,6 @@ mod leaderships_json;
 
 use std::io::Write;
 use std::path::PathBuf;
-use std::time::Duration;
 
 use raft_core::ServerId;
 use raft_sim::trace::{
@@ -289,11 +288,9 @@ pub(crate) fn describe_input(trace: &Trace, files: &[PathBuf]) -> Vec<String> {
         lines.push(format!("run {} of {}{colon}{}{others}", trace.run, trace.runs, trace.header.about));
     }
     let names = (1..).map(ServerId).zip(&trace.names).filter_map(|(server, id)| describe_server(trace, server, id));
-    let clocks = (1..).zip(&trace.clock_corrections_us).filter(|&(_, &us)| us != 0);
-    let shift = |us: i64| format!("{}{:.1?}", if us < 0 { '-' } else { '+' }, Duration::from_micros(us.unsigned_abs()));
     let lists: [(&str, Vec<String>); 3] = [
         ("servers", names.collect()),
-        ("clocks corrected", clocks.map(|(server, &us)| format!("S{server} by {}", shift(us))).collect()),
+        ("clocks corrected", trace.clock_corrections()),
         ("servers without a line", trace.silent.iter().map(ToString::to_string).collect()),
     ];
     lines.extend(

@@ -36,7 +36,7 @@ pub(super) struct Info<'a> {
     pub(super) origin_us: Time,
     /// The median delay of messages.
     pub(super) message_us: Option<u64>,
-    pub(super) clock_shifts_us: &'a [i64],
+    pub(super) clock_corrections: &'a [String],
     pub(super) skipped: Vec<SkippedLine<'a>>,
     pub(super) skipped_count: u64,
 }

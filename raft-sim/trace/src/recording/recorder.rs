@@ -43,7 +43,7 @@ struct Summary {
     lines_used: u64,
     skipped: Vec<Skipped>,
     skipped_count: u64,
-    clock_shifts_us: Vec<i64>,
+    clock_corrections: Vec<String>,
     verdicts: Vec<PropertyVerdict>,
     linearizability: Linearizability,
     harm: Option<raft_sim_world::Harm>,
@@ -275,6 +275,7 @@ impl Recorder {
         self.summary = Summary {
             verdicts: trace.verdicts(),
             harm: trace.harm(),
+            clock_corrections: trace.clock_corrections(),
             format: Some(trace.format),
             content: Some(trace.content),
             header: Some(trace.header),
@@ -289,7 +290,6 @@ impl Recorder {
             lines_used: trace.lines_used,
             skipped: trace.skipped,
             skipped_count: trace.skipped_count,
-            clock_shifts_us: trace.clock_corrections_us,
             linearizability: trace.linearizability,
         };
     }
@@ -356,7 +356,7 @@ impl Recorder {
             start_us: recording.start,
             origin_us: recording.origin.unwrap_or_default(),
             message_us: recording.message_us(),
-            clock_shifts_us: &summary.clock_shifts_us,
+            clock_corrections: &summary.clock_corrections,
             skipped: skipped.collect(),
             skipped_count: summary.skipped_count,
         };

@@ -149,7 +149,7 @@ export type RecordingInfo = {
   readonly origin_us: number;
   /** The median delay of messages. */
   readonly message_us: number | null;
-  readonly clock_shifts_us: readonly number[];
+  readonly clock_corrections: readonly string[];
   readonly skipped: readonly ({ readonly file: number; readonly line: number; readonly why: string })[];
   readonly skipped_count: number;
 };

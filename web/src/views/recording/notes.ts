@@ -6,7 +6,6 @@ import { LOG } from '../../i18n/en/log-recording';
 import { PROPERTIES } from '../../i18n/en/properties';
 import { RECORDING } from '../../i18n/en/recording';
 import { WORDS } from '../../i18n/format';
-import { secondsText } from '../../i18n/numbers';
 
 export function gapText(gap: Gap): string {
   const text = RECORDING.gaps[gap.kind] as string | ((value: unknown) => string);
@@ -18,13 +17,9 @@ export function gapText(gap: Gap): string {
   return text('server' in gap ? gap.server : 'source' in gap ? gap.source.line : undefined);
 }
 
-const shiftText = (ms: number): string => (ms < 1_000 ? `${ms} ms` : `${secondsText(ms)} s`);
-
 /** Describes clock corrections and a shortened view; empty if there are none. */
 export function adjustments(info: RecordingInfo): string[] {
-  const shifts = info.clock_shifts_us.flatMap((us, at) =>
-    us === 0 ? [] : `S${at + 1} ${us > 0 ? '+' : '−'}${shiftText(Math.abs(us) / 1_000)}`.replaceAll(' ', '\u00a0'),
-  );
+  const shifts = info.clock_corrections.map((text) => text.replaceAll(' ', '\u00a0'));
   const notes = shifts.length > 0 ? [RECORDING.file.clocks(shifts.join(WORDS.sign.list))] : [];
   if (info.first_event > 1 || info.last_event < info.events)
     notes.push(RECORDING.file.stretch(info.first_event, info.last_event));
