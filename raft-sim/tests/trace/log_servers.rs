@@ -66,6 +66,10 @@ fn restarted([win, stopping, stopped, start]: [&str; 4]) -> Trace {
         ("11:09:59", start),
         ("11:10:00", &second),
     ];
+    load(&steps)
+}
+
+fn load(steps: &[(&str, &str)]) -> Trace {
     let lines = steps
         .iter()
         .flat_map(|(time, lines)| lines.lines().map(move |line| format!("2026-03-02T{time}.000Z {line}\n")));
@@ -79,6 +83,15 @@ fn the_only_voters_outage_begins_at_its_stated_exit() {
         let length = table.rows.last().and_then(|row| Some(&*row.length.as_ref()?.text));
         assert_eq!((length, table.only_witness), (Some("2 h 0 min"), None), "{lines:?}");
     }
+}
+
+#[test]
+fn the_only_voters_exit_begins_an_outage_even_if_terms_are_missing() {
+    let [win, stopping, stopped, start] = ONLY_VOTERS[1];
+    let first = "raft.node: a1 elected leader a1 at term 1";
+    let steps = [("09:00:00", first), ("09:09:59", stopping), ("09:10:00", stopped), ("11:09:59", start)];
+    let table = load(&[&steps[..], &[("11:10:00", &win.replace('#', "3"))]].concat()).leadership_table();
+    assert_eq!(table.rows.last().and_then(|row| Some(&*row.length.as_ref()?.text)), Some("2 h 0 min"));
 }
 
 #[test]

@@ -95,7 +95,9 @@ fn errors_give_no_length_if_the_log_could_hide_a_leader_between_them() {
     assert_eq!((only_errors.ending, only_errors.rows[0].length.as_ref()), (Ending::NoLeader, None));
 
     let warning = r#"[WRN] Healthcheck failed: "JetStream has not established contact with a meta leader""#;
-    let filtered = format!("[1] 2026/01/01 00:00:10.000000 {warning}\n[1] 2026/01/01 00:00:45.000000 {warning}\n");
+    let lost_peer = "[INF] 192.0.2.1:1 - rid:7 - Router connection closed: Client Closed";
+    let lines = [("05", lost_peer), ("10", warning), ("45", warning)];
+    let filtered = lines.map(|(second, line)| format!("[1] 2026/01/01 00:00:{second}.000000 {line}\n")).concat();
     let whole = "[2] 2026/01/01 00:00:01.000000 [INF] JetStream cluster no metadata leader\n".to_owned();
     let trace = try_load(&[("a.log".to_owned(), filtered), ("b.log".to_owned(), whole)], None).unwrap();
     assert!(trace.leadership_table().rows.iter().all(|row| row.length.is_none()), "{:?}", rows(&trace));
