@@ -11,7 +11,7 @@
 //!
 //! This counts the false statements by kind, and prints the seeds of the shortest excerpts that have them.
 //!
-//! To measure accuracy, use seeds from 15,000,000 on, because the reader was tuned on the lower ones. Twenty excerpts
+//! To measure accuracy, use seeds from 17,000,000 on, because the reader was tuned on the lower ones. Twenty excerpts
 //! share one run, so counts vary between ranges.
 //!
 //! All wordings run on raft-core, which only approximates each system's algorithm. Clocks keep their error, each
@@ -229,6 +229,10 @@ fn misleading_clocks_and_groups_give_no_false_statement() {
         (15_463_324, "an agreement by chance with a clock that was corrected"),
         (15_489_254, "a step-down, and a later leadership that an unrelated clock names earlier"),
         (15_568_166, "logs on an unrelated clock, which end with their votes for the last leader"),
+        (16_004_191, "whole seconds, and a server that joins as late as its clock is wrong"),
+        (16_029_323, "whole seconds, and an old leader that follows as late as the clock is wrong"),
+        (16_019_298, "a start by a clock that is ahead, and logs that end before the first election"),
+        (16_013_893, "two groups have the same winner of one term, in lines without times"),
         (14_010_576, "two groups' winners of one term have no names"),
         (14_008_348, "two groups' terms fall within one second"),
     ] {

@@ -156,7 +156,7 @@ fn is_of_single_lines(lines: &[Labelled<'_>]) -> bool {
 /// Whether lines with different values report the same election at the same time.
 fn share_election(lines: &[Labelled<'_>]) -> bool {
     let mut firsts = BTreeMap::new();
-    lines.iter().any(|&Labelled { line, value, .. }| {
+    lines.iter().filter(|it| it.line.timed != Timed::Not).any(|&Labelled { line, value, .. }| {
         let election = match line.statement() {
             Some(Statement::Became(ServerRole::Leader, Some(term))) if line.writer.is_some() => (line.writer, term),
             Some(Statement::LeaderIs(leader, Some(term)) | Statement::Voted(leader, term)) => (Some(leader), term),

@@ -213,7 +213,7 @@ fn is_only_clock_ahead(
     let sides: BTreeMap<NameId, bool> = servers.iter().filter_map(|own| Some((own[0].writer?, is_late(own)))).collect();
     let names_other_side =
         |own: &&[Line]| own.iter().filter_map(|line| sides.get(&line.peer()?)).any(|&side| side != is_late(own));
-    let terms_meet = terms[1].last().map(|last| Term(last.0.saturating_add(1))) >= terms[0].first().copied();
+    let terms_meet = terms[0].first().is_none_or(|first| first.0 - 1 <= terms[1].last().unwrap_or(&first_term).0);
     shares_leader || (may_be_member && (misses_terms || terms_meet || servers.iter().any(names_other_side)))
 }
 

@@ -48,8 +48,8 @@ pub(super) struct Pair {
     disagreements: Vec<Window>,
     /// Whether there are timestamps in whole seconds, with which moments often meet by chance.
     is_coarse: bool,
-    /// Whether a step that both log at once states its term in both lines.
-    agrees_in_term: bool,
+    /// Whether both log a step of a vote at once. A server can learn of a term or a win much later.
+    agrees_in_vote: bool,
 }
 
 /// How much later `other`'s times must be, so that its leaders follow the lower terms that `one` has won.
@@ -83,7 +83,7 @@ fn count_elections(times_us: impl Iterator<Item = i64>) -> usize {
 impl Pair {
     pub(super) fn of(first: &Moments, second: &Moments) -> Self {
         let (mut least_us, mut most_us) = (least_by_terms_us(first, second), -least_by_terms_us(second, first));
-        let (mut agreements_us, mut disagreements, mut agrees_in_term) = (Vec::new(), Vec::new(), false);
+        let (mut agreements_us, mut disagreements, mut agrees_in_vote) = (Vec::new(), Vec::new(), false);
         for (step, ones) in first {
             let Some(others) = second.get(step) else { continue };
             if step.precedes_reactions() {
@@ -99,8 +99,8 @@ impl Pair {
             };
             let (ones, others) = (&timed(ones), &timed(others));
             agreements_us.extend(ones.iter().filter(|one| meets(one, others)).map(|one| one.to_us));
-            let states_term = step.precedes_reactions() || matches!(step, Step::Term(_));
-            agrees_in_term |= states_term && ones.iter().any(|one| meets(one, others));
+            let is_of_vote = matches!(step, Step::Candidacy(..) | Step::Vote(..));
+            agrees_in_vote |= is_of_vote && ones.iter().any(|one| meets(one, others));
             // A server can enter a term long after its beginning, so that only confirms clocks.
             if matches!(step, Step::Term(_)) {
                 continue;
@@ -117,7 +117,7 @@ impl Pair {
         }
         disagreements.truncate(WINDOWS_MAX);
         let is_coarse = first.values().chain(second.values()).flatten().any(|it| it.precision == Precision::Seconds);
-        Self { possible_us: least_us..=most_us, agreements_us, disagreements, is_coarse, agrees_in_term }
+        Self { possible_us: least_us..=most_us, agreements_us, disagreements, is_coarse, agrees_in_vote }
     }
 
     /// The possible difference that is nearest to `us`. If the bounds contradict each other, one between them.
@@ -136,7 +136,7 @@ impl Pair {
     /// is not enough if there are several reasons to suspect chance.
     pub(super) fn difference(&self, has_wrong_clock: bool) -> Option<Difference> {
         let agreeing = if self.allows(0) { count_elections(self.agreements_us.iter().copied()) } else { 0 };
-        let doubts = [self.is_coarse, has_wrong_clock, !self.agrees_in_term].into_iter().filter(|&it| it).count();
+        let doubts = [self.is_coarse, has_wrong_clock, !self.agrees_in_vote].into_iter().filter(|&it| it).count();
         let needed = if doubts > 1 { 2 } else { 1 };
         match self.of_round_trip().map(|it| (it, true)).or_else(|| self.most_frequent()) {
             Some((other, true)) if agreeing == 0 => Some(other),
