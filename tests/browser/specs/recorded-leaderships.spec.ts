@@ -130,7 +130,8 @@ test('a log that ends without a leader opens without a crown', async ({ playgrou
 });
 
 test('the page reads a log with an unrelated clock if the reader asks for it', async ({ playground }) => {
-  const win = (at: string): string => `[1] 2026/03/04 00:00:${at} [INF] Self is new JetStream cluster metadata leader\n`;
+  const win = (at: string): string =>
+    `[1] 2026/03/04 00:00:${at} [INF] Self is new JetStream cluster metadata leader\n`;
   await drop(playground, [
     ['a.log', win('03.827000')],
     ['b.log', win('31.722000')],

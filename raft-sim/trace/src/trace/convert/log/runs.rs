@@ -201,7 +201,7 @@ fn is_only_clock_ahead(
             }
             shares_leader |= is_known_late != is_late;
         }
-        // A server that starts empty may have missed any term before its first, and a removed one misses all later terms.
+        // A server that starts empty may have missed the terms before its first. A removed one misses the later ones.
         let is_removed = |line: &Line| line.statement() == Some(Statement::Clue(Clue::Removed, None));
         let explains_gap = |line| if is_late { is_removed(line) } else { is_empty_start(line, first_term) };
         misses_terms |= own[begun..].iter().any(explains_gap);
