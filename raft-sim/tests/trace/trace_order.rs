@@ -201,6 +201,11 @@ fn a_second_vote_is_explained_by_the_vote_that_was_cleared_in_its_term() {
         1 vote "term":11,"for":3"#;
     let cleared = DepartureKind::VoteChanged { term: Term(11), voted_for: ServerId(2) };
     assert_eq!(first_cause(r#""vote","save""#, events), Some((6, cleared)));
+
+    // An assumed save has the state in memory, so it shows the cleared vote too.
+    let version_2 = handwritten(r#""vote","save""#, events).replace(r#""raft_trace":1"#, r#""raft_trace":2"#);
+    let assumed = version_2.replace(r#""event":"save""#, r#""event":"save","assumed":true"#);
+    assert_eq!(load(&[assumed]).likely_causes()[0].map(|cause| (cause.position, cause.kind)), Some((6, cleared)));
 }
 
 #[test]

@@ -235,6 +235,7 @@ fn misleading_clocks_and_groups_give_no_false_statement() {
         (16_013_893, "two groups have the same winner of one term, in lines without times"),
         (14_010_576, "two groups' winners of one term have no names"),
         (14_008_348, "two groups' terms fall within one second"),
+        (17_019_802, "another group's candidacy follows a win of the same term"),
     ] {
         for_each(&[seed], |_, _, _, _, verdict| {
             assert!(verdict.false_statements.is_empty(), "seed {seed}, {case}: {:?}", verdict.false_statements);

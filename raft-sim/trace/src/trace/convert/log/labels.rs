@@ -142,13 +142,14 @@ fn is_of_single_lines(lines: &[Labelled<'_>]) -> bool {
         let has_role = move |it: &&Labelled<'_>| it.line.statement() == Some(Statement::Became(role, it.line.term()));
         lines.iter().filter(has_role).filter(|it| it.line.term().is_some())
     };
-    let mut candidacies = BTreeMap::<_, BTreeSet<_>>::new();
+    let mut candidacies = BTreeMap::<_, Vec<_>>::new();
     for it in with_role(ServerRole::Candidate) {
-        candidacies.entry((it.writer, it.line.term())).or_default().insert(it.value);
+        candidacies.entry((it.writer, it.line.term())).or_default().push(it);
     }
     let values: BTreeSet<&str> = lines.iter().map(|it| it.value).collect();
     let changes = |win: &Labelled<'_>| {
-        candidacies.get(&(win.writer, win.line.term())).is_some_and(|values| !values.contains(win.value))
+        let Some(all) = candidacies.get(&(win.writer, win.line.term())) else { return false };
+        all[0].line.time_us <= win.line.time_us && all.iter().all(|it| it.value != win.value)
     };
     2 * values.len() > lines.len() && with_role(ServerRole::Leader).any(changes)
 }
