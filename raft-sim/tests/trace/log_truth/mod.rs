@@ -11,8 +11,8 @@
 //!
 //! This counts the false statements by kind, and prints the seeds of the shortest excerpts that have them.
 //!
-//! To measure accuracy, use seeds from 17,000,000 on, because the reader was tuned on the lower ones. Twenty excerpts
-//! share one run, so counts vary between ranges. The last fresh range, `16000000..16030000`, had 5 false excerpts.
+//! To measure accuracy, use seeds from 18,000,000 on, because the reader was tuned on the lower ones. Twenty excerpts
+//! share one run, so counts vary between ranges.
 //!
 //! All wordings run on raft-core, which only approximates each system's algorithm. Clocks keep their error, each
 //! server has one file, and no line is lost within an excerpt. `log_clusters.rs` and `log_forms.rs` test real logs.
