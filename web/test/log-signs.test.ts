@@ -73,6 +73,16 @@ function inSolver(text: string): string {
   return tableSigns(gridRows({ rows, hasSingleCommit, answer, isPressed: () => false, press: () => undefined }));
 }
 
+test('the solver tells a commit index of 0 from one that is not stated', () => {
+  const remarks = (text: string) => {
+    const { rows, answer } = solved(text);
+    const view = { rows, hasSingleCommit: answer.has_single_commit, isPressed: () => false, press: () => undefined };
+    return gridRows(view).map(({ remark }) => remark);
+  };
+  assert.deepEqual(remarks('1 1 commit 2\n1 1\n1 commit 0'), ['commit 2', 'commit not stated', 'commit 0']);
+  assert.deepEqual(remarks('1 1 commit 2\n1 1\n1'), ['commit 2', '', '']);
+});
+
 function inFigure(logs: string): string {
   const playback = new Playback(figures, { logs });
   const { servers } = playback.moment.pictures[0];

@@ -69,11 +69,14 @@ function entryCell(view: Grid, row: TypedRow, server: number, { entry }: EntryCe
   };
 }
 
-function notes(row: TypedRow): string {
+function notes(view: Grid, row: TypedRow): string {
   const { log, leader, term, commit } = row;
   const words = SOLVER.notes;
   const role = term !== null && (leader ? words.leader(term) : words.term(term));
-  return [!log && words.unknown, role, statesCommit(row) && words.commit(commit)].filter(Boolean).join(' · ');
+  // Beside stated commit indexes, the row's entries would read as `commit 0`.
+  const isAmongStated = log && !row.down && !view.hasSingleCommit && view.rows.some(statesCommit);
+  const commitNote = statesCommit(row) ? words.commit(commit) : isAmongStated && words.anyCommit;
+  return [!log && words.unknown, role, commitNote].filter(Boolean).join(' · ');
 }
 
 function gridRow(view: Grid, row: TypedRow, server: number): LogRow {
@@ -95,7 +98,7 @@ function gridRow(view: Grid, row: TypedRow, server: number): LogRow {
     isBlamed: isAmong(view.blamed, { server, index: 0 }),
     button: pressable(view, { server, index: 0 }),
     cells,
-    remark: notes(row),
+    remark: notes(view, row),
     below: note && html`<div class="solver-note">${note}</div>`,
   };
 }

@@ -29,6 +29,7 @@ export const SOLVER = translatable({
     term: (term: number) => `in term ${term}`,
     leader: (term: number) => `leads term ${term}`,
     commit: (index: number) => `commit ${index}`,
+    anyCommit: 'commit not stated',
   },
   legend: {
     certain: 'certain to survive',
@@ -91,7 +92,7 @@ export const SOLVER = translatable({
     head: 'The next election',
     wins: (server: number, voters: string) => `S${server} can win with the votes of ${voters}.`,
     loses: (server: number, voters: string, need: number) =>
-      `S${server} needs ${need} votes, but gets only those of ${voters}.`,
+      `S${server} needs ${need} votes, but only ${voters} would vote for it.`,
     laterTerm: (servers: string, count: number) =>
       count === 1 ? `${servers} refuses: its last term is higher.` : `${servers} refuse: their last terms are higher.`,
     longerLog: (servers: string, count: number) =>

@@ -28,6 +28,7 @@ export const SOLVER: typeof en.SOLVER = {
     term: (term) => `处于任期 ${term}`,
     leader: (term) => `任期 ${term} 的领导者`,
     commit: (index) => `已提交到 ${index}`,
+    anyCommit: '未给出提交索引',
   },
   legend: { certain: '必定保留', open: '未定：可能保留', doomed: '必定丢失', wins: '下次可能当选' },
   edit: {
