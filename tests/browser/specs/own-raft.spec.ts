@@ -180,6 +180,9 @@ test('"Find a bug" names the property and its line, its link shows it again, and
   await expect(part(playground, 'own-rerun')).toBeHidden();
   await replaceCode(code, mended);
   await expect(host.locator('.recording-verdict')).toContainText('Your edits are not tested yet');
+  await host.locator('#tab-checks').click();
+  await expect(host.getByText('Your edits are not tested yet')).toHaveCount(2);
+  await expect(host.locator('.properties')).toBeHidden();
   // The edit outlasts a reload.
   await page.reload();
   await host.locator('.own-opening, #tab-file').first().waitFor();

@@ -110,8 +110,8 @@ export async function showRun(
     name,
     label: () => OWN.label,
     tab,
+    withdrawal: () => (surroundings.source.differsFrom(compiled.sources) ? withdrawn() : undefined),
     summary: (verdicts) => {
-      if (surroundings.source.differsFrom(compiled.sources)) return withdrawn();
       const status = surroundings.searchStatus();
       return html`${summary(shown, verdicts, surroundings, status !== undefined)}${status}`;
     },

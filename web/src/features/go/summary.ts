@@ -30,11 +30,12 @@ export function summary(shown: Shown, verdicts: Verdicts, further: Further, isSe
   const { ui, run, compiled } = shown;
   const hasFailed = verdicts.violations.length > 0 || run.problem !== undefined;
   if (!hasFailed && run.hasProblem) return advised(OWN.verdict.failsLater, OWN.verdict.failsLaterAdvice, 'bad');
-  if (!hasFailed) return html`${noFailure(compiled, isSearching)}${gaps(ui, compiled)}${shiftNote(shown)}`;
+  if (!hasFailed)
+    return html`${noFailure(compiled, isSearching)}${gaps(ui, compiled)}${savesNote(compiled)}${shiftNote(shown)}`;
   // The finding stays on the stage after a search that has found nothing more, and after an edit that has not helped.
   const { passed, stillFails } = compiled;
   const since = passed ? passedText(compiled, passed) : stillFails && OWN.verdict.stillFails;
-  return html`${finding(shown, verdicts, further)}${unreadNote(compiled)}${shiftNote(shown)}${since ? html`<p class="quiet" role="status">${since}</p>` : nothing}`;
+  return html`${finding(shown, verdicts, further)}${unreadNote(compiled)}${savesNote(compiled)}${shiftNote(shown)}${since ? html`<p class="quiet" role="status">${since}</p>` : nothing}`;
 }
 
 /** What the page cannot read of the state, so that its picture lacks it too. */
@@ -47,6 +48,12 @@ function unreadNote(compiled: Compiled): TemplateResult | undefined {
   // Code that accepts no commands yet has no log to read.
   const text = compiled.trial.accepts ? unreadText(compiled) : undefined;
   return text ? html`<p class="own-gaps">${text}</p>` : undefined;
+}
+
+/** A lost vote has a finding of its own. */
+function savesNote({ trial: { abilities } }: Compiled): TemplateResult | undefined {
+  const isNeeded = abilities.restoresLess && !abilities.voteReset;
+  return isNeeded ? html`<p class="own-gaps">${OWN.notes.restoresLess}</p>` : undefined;
 }
 
 function shiftNote({ compiled, saved }: Shown): TemplateResult | undefined {

@@ -9,7 +9,7 @@ function predicate(it: Departure): string {
     case 'not_saved':
       return `更改了自己的${PARTS[it.part]}，尚未保存就使用了它`;
     case 'restored_differently':
-      return `重启后的${PARTS[it.part]}与保存的不同`;
+      return `重启后的${PARTS[it.part]}与上次保存时的不同`;
     case 'disk_lost':
       return '重启后的任期比已保存的更早。请检查它的磁盘和读盘的代码';
     case 'vote_changed':

@@ -44,6 +44,8 @@ export interface ShowOptions {
   /** These replace the word "Recording" and the verdict in the bar. */
   readonly label?: () => string;
   readonly summary?: (verdicts: Verdicts) => TemplateResult;
+  /** Replaces the verdict and the checks while they are not about the code on the screen. */
+  readonly withdrawal?: () => TemplateResult | undefined;
   /** The tab with the user's lines. */
   readonly tab?: { readonly name: string; readonly fillsColumn?: boolean; render(): TemplateResult; dispose?(): void };
   /** Stands below the verdict, and chooses the first moment if there is no violation. */
@@ -165,7 +167,7 @@ class RecordingView implements ShownRecording {
       : button({ part: 'close-recording', look: 'plain', label: RECORDING.close, press: () => returnToPlay(this.ui) });
     return html`<section class="recording-bar" aria-label=${label}>
       <div class="recording-row"><p class="recording-name" title=${this.title}><span class="quiet">${label}</span> <b>${this.title}</b></p>${this.runChoice()}${this.shown.extra?.()}${back}</div>
-      ${this.shown.summary?.(this.verdicts) ?? this.verdicts.summary(this.shown.overview?.headline())}
+      ${this.shown.withdrawal?.() ?? this.shown.summary?.(this.verdicts) ?? this.verdicts.summary(this.shown.overview?.headline())}
       ${this.shown.overview?.render()}
     </section>`;
   }
@@ -175,7 +177,7 @@ class RecordingView implements ShownRecording {
   }
 
   tab(name: string): TemplateResult | undefined {
-    if (name === 'checks') return this.verdicts.list();
+    if (name === 'checks') return this.shown.withdrawal?.() ?? this.verdicts.list();
     if (name === 'file') return this.shown.tab?.render();
     const refusal = this.emptyTab(name);
     return refusal === null

@@ -4,9 +4,9 @@ import { compileErrors } from '../compile-errors';
 import { summary } from '../summary';
 
 /** The verdict on a run without a failure, with its classes, after a search that has found nothing. */
-function verdictAfterPass(earlier: object): string {
+function verdictAfterPass(earlier: object, abilities = {}): string {
   const settings = {};
-  const trial = { settings, elects: true, accepts: true, commits: true, layout: 'method', abilities: {} };
+  const trial = { settings, elects: true, accepts: true, commits: true, layout: 'method', abilities };
   const passed = { schedules: 9, cutShort: 0, coverage: { elections: 1, committed: 1, restarts: 0, snapshots: 0 } };
   const compiled = { trial, settings, passed, doubted: [], standIns: [], binary: { course: {} }, ...earlier };
   const shown = { run: {}, compiled, saved: () => ({}) };
@@ -17,6 +17,11 @@ test('code that has failed gets no green verdict from a later search', () => {
   assert.match(verdictAfterPass({}), /"good"/);
   assert.doesNotMatch(verdictAfterPass({ hasFinding: true }), /"good"/);
   assert.doesNotMatch(verdictAfterPass({ stillFails: true }), /"good"/);
+});
+
+test('a verdict says if a restart loses state', () => {
+  assert.match(verdictAfterPass({}, { saves: true, restoresLess: true }), /a restart lost state/);
+  assert.doesNotMatch(verdictAfterPass({}, { saves: true }), /a restart lost state/);
 });
 
 test('only an error in a file of the editor has a place', () => {

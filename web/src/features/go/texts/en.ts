@@ -138,7 +138,8 @@ export const OWN = translatable({
   },
   verdict: {
     edited: 'Your edits are not tested yet',
-    editedAdvice: 'The servers below run the code from before your edits. Press “Find a bug” to test the new code.',
+    editedAdvice:
+      'The servers on the stage run the code from before your edits. Press “Find a bug” to test the new code.',
     untested: 'Not tested yet',
     untestedAdvice: 'Press “Find a bug” to test your code with random faults.',
     found: 'The search has found a failure',
@@ -185,6 +186,8 @@ export const OWN = translatable({
     shiftedIndexes: (shift: number) =>
       `Your log starts at ${shift}, as in the raftstore. Add ${shift} to each index that the page shows.`,
     noSaves: 'Your code saves no state yet, so restarts and durability are not tested.',
+    restoresLess:
+      'In a trial run, a restart lost state. Check both what your code saves and what it restores. The disks may hold less than the page says.',
   },
   blocked: 'blocked',
   refusals: {
