@@ -58,13 +58,13 @@ export const LOG = spoken('logRecording', {
   },
   events: {
     term: (server: number, number: number) => `S${server} is in ${term(number)}.`,
-    candidate: (server: number) => `S${server} starts an election; the line has no term.`,
+    candidate: (server: number) => `S${server} starts an election.`,
     leader: (server: number) => `S${server} becomes leader of an unknown term.`,
     inferredLeader: (server: number, number: number) => `S${server} leads ${term(number)}; this is inferred.`,
     step_down: (server: number) => `S${server} steps down.`,
     start: (server: number, number: number) => `S${server} starts in ${term(number)}.`,
     crash: (server: number) => `The process of S${server} ends.`,
-    gap: (server: number) => `No recognised line shows what S${server} did next.`,
+    gap: (server: number) => `No recognised line shows what S${server} does at this time.`,
     gapToRestart: (server: number) => `No recognised line shows what S${server} did from here to its restart.`,
   },
 });

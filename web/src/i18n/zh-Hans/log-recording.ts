@@ -53,13 +53,13 @@ export const logRecording: Catalogue['logRecording'] = {
   },
   events: {
     term: (server, number) => (number > 0 ? `S${server} 处于任期 ${number}。` : `S${server} 的任期未知。`),
-    candidate: (server) => `S${server} 发起选举；这一行没有写任期。`,
+    candidate: (server) => `S${server} 发起选举。`,
     leader: (server) => `S${server} 成为领导者，任期未知。`,
     inferredLeader: (server, number) => `据推断，S${server} 是领导者（${term(number)}）。`,
     step_down: (server) => `S${server} 下台。`,
     start: (server, number) => `S${server} 启动（${term(number)}）。`,
     crash: (server) => `S${server} 的进程结束。`,
-    gap: (server) => `已识别的行都没有显示 S${server} 接下来做了什么。`,
+    gap: (server) => `已识别的行都没有显示 S${server} 此时在做什么。`,
     gapToRestart: (server) => `已识别的行都没有显示 S${server} 从此时到重启之间做了什么。`,
   },
 };
