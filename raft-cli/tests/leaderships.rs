@@ -40,8 +40,23 @@ Why
 #[test]
 fn no_length_spans_two_unrelated_clocks() {
     let out = raft_sim("check -", FAILOVER).out;
-    assert_contains(&out, "some lengths are left out. If they agree, pass --one-clock.");
-    assert_contains(&out, "lost quorum  at least 100 ms, seen by S2");
+    assert_contains(&out, "some lengths are left out. If the clocks agree, pass --one-clock.");
+    assert_contains(&out, "lost quorum *  at least 100 ms, seen by S2");
+}
+
+#[test]
+fn clocks_that_the_terms_contradict_keep_their_times_and_are_not_one() {
+    let log = "\
+2026-05-04T10:00:06.000Z INFO: b2 became candidate at term 3
+2026-05-04T10:00:06.100Z INFO: b2 became leader at term 3
+2026-05-04T10:00:30.000Z INFO: a1 became candidate at term 2
+2026-05-04T10:00:30.100Z INFO: a1 became leader at term 2
+";
+    let out = raft_sim("check - --one-clock", log).out;
+    for expected in ["--one-clock is ignored", "the clocks differ.", "10:00:30.100     2", "10:00:06.100     3"] {
+        assert_contains(&out, expected);
+    }
+    assert!(!out.contains("clocks corrected"), "{out}");
 }
 
 #[test]

@@ -689,7 +689,7 @@ export type Outage = {
   readonly failed_elections: number;
   /** The reason that the old leader logged, or else the trigger of the election. */
   readonly cause: ChangeCause;
-  /** Whether no line states the cause. It is then either unknown or inferred. */
+  /** Whether no line states the cause, or only unrelated clocks order it. It is then either unknown or inferred. */
   readonly cause_inferred: boolean;
   /** The lines that state or explain the cause, the most direct first. */
   readonly reasons: readonly ChangeReason[];
@@ -702,6 +702,8 @@ export type Place = {
   readonly position: number;
   /** The event's time, which `Trace::clock` formats. */
   readonly at_us: number;
+  /** The part of `at_us` that only puts the event after its causes on other clocks. Subtract it for display. */
+  readonly shift_us: number;
   /** The event's input line. */
   readonly source: Source;
 };
@@ -780,6 +782,10 @@ export type LeadershipTable = {
   readonly only_witness: number | null;
   /** Whether no lines tie some servers' clocks together. No length is then measured between those servers' lines. */
   readonly has_unrelated_clocks: boolean;
+  /** Whether one clock is assumed for all servers, and whether the terms allow that. */
+  readonly one_clock: 'possible' | 'assumed' | 'contradicted' | 'ignored';
+  /** The servers whose events are shifted in time, only so that they follow their causes. */
+  readonly shifted: readonly number[];
   /** All warnings and errors, grouped by wording: at most 1,000 groups, the most frequent first. */
   readonly warnings: UnusedLines;
   /** The lines of `not_recognised` that are not in `warnings`. */

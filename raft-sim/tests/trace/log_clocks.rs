@@ -1,6 +1,6 @@
 //! Tests that a wrong clock in a real cluster's logs gives no false length, no outage and no second run.
 
-use raft_sim::trace::{Ending, LoadOptions, Loader, TableRow, Trace};
+use raft_sim::trace::{ChangeCause, Ending, LoadOptions, Loader, OneClock, ReasonKind, TableRow, Trace};
 
 use crate::log_cases::{File, file, try_load};
 
@@ -80,4 +80,95 @@ fn unrelated_clocks_give_a_length_only_if_they_are_declared_to_be_one() {
             assert_eq!((longest_us, table.has_unrelated_clocks), (length_us, !one_clock), "{:?}", trace.format);
         }
     }
+}
+
+/// A Consul server's start at the first time, and its win of `term` at the second. Times are minutes and seconds.
+fn consul_win(server: u32, [start, win]: [&str; 2], term: u32) -> String {
+    let node = format!("Node at 10.0.0.{server}:8300");
+    [
+        consul_line(start, &format!("entering follower state: follower=\"{node} [Follower]\" leader=")),
+        consul_line(win, "heartbeat timeout reached, starting election: last-leader="),
+        consul_line(win, &format!("entering candidate state: node=\"{node} [Candidate]\" term={term}")),
+        consul_line(win, &format!("entering leader state: leader=\"{node} [Leader]\"")),
+    ]
+    .concat()
+}
+
+fn consul_line(time: &str, message: &str) -> String {
+    format!("2026-05-04T10:{time}.000Z [INFO]  agent.server.raft: {message}\n")
+}
+
+fn load_texts(texts: &[String], one_clock: bool) -> Trace {
+    let mut loader = Loader::new(LoadOptions { one_clock, ..LoadOptions::default() });
+    for text in texts {
+        loader.start_file().unwrap();
+        loader.push(text.as_bytes()).unwrap();
+    }
+    loader.finish().unwrap().finish().unwrap()
+}
+
+/// S1 leads term 3 for a minute and loses its quorum. S2 wins term 4 five seconds later. No line ties their clocks.
+fn lost_quorum(first_ahead_s: u32, one_clock: bool) -> Trace {
+    let old = consul_win(1, ["00:00", "01:00"], 3)
+        + &consul_line("02:00", "failed to contact quorum of nodes, stepping down");
+    let (_, old) = with_clock_ahead((String::new(), old), first_ahead_s);
+    load_texts(&[old, consul_win(2, ["00:00", "02:05"], 4)], one_clock)
+}
+
+#[test]
+fn a_shift_that_only_orders_lines_is_no_correction() {
+    let trace = lost_quorum(90, false);
+    assert_eq!(trace.clock_corrections_us, [0, 0]);
+    let times: Vec<_> = wins(&trace).iter().map(|row| trace.clock.text(row.place.line_time())).collect();
+    assert_eq!(times, ["2026-05-04 10:02:30.000", "2026-05-04 10:02:05.000"]);
+    assert_eq!(trace.leadership_table().shifted.len(), 1);
+}
+
+#[test]
+fn unrelated_clocks_do_not_decide_between_two_causes() {
+    for (ahead_s, one_clock, expected) in [
+        (8, false, (ChangeCause::Timeout, true)),
+        (0, false, (ChangeCause::LostQuorum, true)),
+        (0, true, (ChangeCause::LostQuorum, false)),
+        (90, false, (ChangeCause::Unknown, true)),
+    ] {
+        let outage = wins(&lost_quorum(ahead_s, one_clock)).pop().unwrap().outage.unwrap();
+        assert_eq!((outage.cause, outage.cause_inferred), expected, "{ahead_s} s, {one_clock}");
+        let kinds: Vec<_> = outage.reasons.iter().map(|reason| reason.kind).collect();
+        assert!(kinds.contains(&ReasonKind::LostQuorum) && !kinds.contains(&ReasonKind::LastLine), "{kinds:?}");
+    }
+}
+
+#[test]
+fn one_clock_is_ignored_if_the_terms_contradict_it() {
+    let trace = lost_quorum(90, true);
+    assert_eq!(wins(&trace).iter().map(|row| row.term.unwrap().0).collect::<Vec<_>>(), [3, 4]);
+    let status = |ahead_s, one_clock| lost_quorum(ahead_s, one_clock).leadership_table().one_clock;
+    assert_eq!([status(90, true), status(90, false)], [OneClock::Ignored, OneClock::Contradicted]);
+    assert_eq!([status(8, true), status(8, false)], [OneClock::Assumed, OneClock::Possible]);
+}
+
+#[test]
+fn only_the_wrong_clock_is_corrected_and_its_correction_is_rounded() {
+    let line = |time: &str, message: &str| format!("2026-05-04T10:{time}Z INFO: {message}\n");
+    let vote = |time, voter, candidate, term| {
+        line(
+            time,
+            &format!(
+                "{voter} [logterm: 1, index: 3, vote: 0] cast MsgVote for {candidate} [logterm: 1, index: 3] at term {term}"
+            ),
+        )
+    };
+    let win = |[from, to]: [&str; 2], winner, voter, term| {
+        line(from, &format!("{winner} became candidate at term {term}"))
+            + &line(to, &format!("{winner} received MsgVoteResp from {voter} at term {term}"))
+            + &line(to, &format!("{winner} became leader at term {term}"))
+    };
+    // The clock of b2 is 90 s behind. Only its votes tie the other two clocks together.
+    let texts = [
+        win(["02:00.000", "02:00.010"], "a1", "b2", 2),
+        vote("00:30.006", "b2", "a1", 2) + &vote("01:30.007", "b2", "c3", 3),
+        win(["03:00.000", "03:00.010"], "c3", "b2", 3),
+    ];
+    assert_eq!(load_texts(&texts, false).clock_corrections(), ["S2 +1 min 30 s"]);
 }

@@ -6,8 +6,8 @@ use std::path::PathBuf;
 
 use raft_core::ServerId;
 use raft_sim::trace::{
-    ChangeCause, Ending, LeadershipTable, Outage, Place, Quote, Reason, Relation, RoundedDuration, RowKind, Source,
-    TableRow, Totals, Trace,
+    ChangeCause, Ending, LeadershipTable, OneClock, Outage, Place, Quote, Reason, Relation, RoundedDuration, RowKind,
+    Source, TableRow, Totals, Trace,
 };
 use serde_json::{Map, Value};
 
@@ -38,9 +38,17 @@ impl<'a> Table<'a> {
     /// changes below. Without `all_reasons`, only the changes with the longest outages are explained.
     pub(crate) fn write(&self, all_reasons: bool, out: &mut impl Write) -> io::Result<()> {
         writeln!(out, "{}", self.headline())?;
+        if self.table.one_clock == OneClock::Ignored {
+            writeln!(out, "--one-clock is ignored, because a lower term would be won after a higher one.")?;
+        }
+        let advice = if self.table.one_clock.is_contradicted() {
+            "The terms show that the clocks differ."
+        } else {
+            "If the clocks agree, pass --one-clock."
+        };
         for &server in &self.table.unordered {
             let why = if self.table.unordered_by_clock.contains(&server) {
-                "no lines show how its clock compares. If the clocks agree, pass --one-clock."
+                &format!("no lines show how its clock compares. {advice}")
             } else {
                 "it lacks the times to order it. Check it alone."
             };
@@ -58,10 +66,7 @@ impl<'a> Table<'a> {
                 )?;
             }
             if self.table.has_unrelated_clocks {
-                writeln!(
-                    out,
-                    "No lines show how all clocks compare, so some lengths are left out. If they agree, pass --one-clock."
-                )?;
+                writeln!(out, "No lines show how all clocks compare, so some lengths are left out. {advice}")?;
             }
         }
         let LeadershipTable { warnings, about_leaders, .. } = self.table;
@@ -115,9 +120,9 @@ impl<'a> Table<'a> {
     }
 
     /// The timestamp of a log line, or its line number if it has no timestamp.
-    fn time(&self, Place { at_us, source, .. }: Place) -> String {
+    fn time(&self, place @ Place { source, .. }: Place) -> String {
         match self.files {
-            _ if self.trace.has_time(source) => self.trace.clock.text(at_us),
+            _ if self.trace.has_time(source) => self.trace.clock.text(place.line_time()),
             [_] => format!("line {}", source.line),
             files => quote(files, source, "", true),
         }
@@ -138,7 +143,7 @@ impl<'a> Table<'a> {
         if lines.iter().any(|[_, _, leader, cause, _]| leader.ends_with(" *") || cause.ends_with(" *")) {
             writeln!(
                 out,
-                "* inferred: no line states this cause, but it follows from the lines; or only other servers name this leader"
+                "* inferred: no line states this cause, or it rests on unconfirmed clocks; or only other servers name this leader"
             )?;
         }
         if self.table.rows.iter().any(|row| row.seen_by.is_some()) {
@@ -244,7 +249,9 @@ impl<'a> Table<'a> {
             let title =
                 if row.kind == RowKind::End { "no leader".to_owned() } else { format!("term {term}, {leader}") };
             writeln!(out, "{time}, {title}: {cause}")?;
-            for reason in row.outage.iter().flat_map(|outage| &outage.reasons) {
+            let mut reasons: Vec<&Reason> = row.outage.iter().flat_map(|outage| &outage.reasons).collect();
+            reasons.sort_by_key(|reason| (reason.place.line_time(), reason.place.position));
+            for reason in reasons {
                 writeln!(out, "  {}", self.describe(reason))?;
                 writeln!(out, "      {}", quote(self.files, reason.place.source, &reason.text, all))?;
             }

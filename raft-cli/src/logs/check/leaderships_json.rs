@@ -126,7 +126,7 @@ impl<'a> Fields<'a> {
 impl Moment {
     fn new(trace: &Trace, place: Place) -> Self {
         let has_time = trace.has_time(place.source);
-        let time = if has_time { trace.clock.text(place.at_us) } else { format!("line {}", place.source.line) };
+        let time = if has_time { trace.clock.text(place.line_time()) } else { format!("line {}", place.source.line) };
         Self { place, time, has_time }
     }
 }

@@ -162,7 +162,7 @@ impl Judge<'_> {
 
     fn table_row(&mut self, row: &TableRow) {
         if self.trace.has_time(row.place.source) {
-            let error = row.place.at_us.0.abs_diff(MIDNIGHT + self.excerpt.line(row.place.source).stamp());
+            let error = row.place.line_time().0.abs_diff(MIDNIGHT + self.excerpt.line(row.place.source).stamp());
             let corrections = self.trace.clock_corrections_us.iter().map(|us| us.unsigned_abs());
             let has_wrong_clock = self.excerpt.lines().any(|line| line.ahead_us > 0);
             let corrected = corrections.max().filter(|_| has_wrong_clock).unwrap_or(0);

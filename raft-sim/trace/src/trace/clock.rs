@@ -35,12 +35,38 @@ pub struct Clock {
     pub resolution_us: u64,
 }
 
+/// The status of the assumption that all servers share one clock.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum OneClock {
+    /// It was not declared, and the terms allow it.
+    #[default]
+    Possible,
+    /// It was declared, and is used.
+    Assumed,
+    /// It was not declared, and the terms contradict it: a lower term's election follows a higher term's leader.
+    Contradicted,
+    /// It was declared, but the terms contradict it.
+    Ignored,
+}
+
+impl OneClock {
+    /// Whether the terms show that the clocks differ.
+    #[must_use]
+    pub const fn is_contradicted(self) -> bool {
+        matches!(self, Self::Contradicted | Self::Ignored)
+    }
+}
+
 /// How one server's clock relates to those of the others, by the lines of an ordinary log.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, Default)]
 pub(super) struct ServerClock {
     /// The same for all servers whose clocks the lines tie together.
     pub(super) scale: usize,
-    pub(super) correction_us: i64,
+    /// The time that is added to the server's lines.
+    pub(super) offset_us: i64,
+    /// The part of `offset_us` that only keeps lines after their causes. The rest is a measured correction.
+    pub(super) shift_us: i64,
     /// How far the clocks of this scale may still differ after different corrections.
     pub(super) error_us: u64,
 }
@@ -48,7 +74,7 @@ pub(super) struct ServerClock {
 impl ServerClock {
     /// How far two corrected clocks may differ. `None` if no lines tie them together.
     pub(super) fn error_to_us(&self, other: &Self) -> Option<u64> {
-        (self.scale == other.scale).then_some(if self.correction_us == other.correction_us { 0 } else { self.error_us })
+        (self.scale == other.scale).then_some(if self.offset_us == other.offset_us { 0 } else { self.error_us })
     }
 }
 

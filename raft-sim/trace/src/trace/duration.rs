@@ -46,6 +46,11 @@ impl Clock {
         RoundedDuration { relation, us, text: self.duration_text(shown_us) }
     }
 
+    /// Rounds an estimate to the nearest value that can be displayed.
+    pub(super) fn nearest_text(self, us: u64) -> String {
+        self.measured(us.saturating_add(self.step_us(us) / 2)).text
+    }
+
     /// Rounds a lower bound down for display, or returns `None` if that gives 0. `us` is the sum of `spans` measured
     /// intervals, and the clock's error is subtracted once for each.
     pub(super) fn at_least(self, us: u64, spans: u64) -> Option<RoundedDuration> {

@@ -6,7 +6,7 @@ use raft_core::ServerId;
 use raft_sim_world::internal::ConfigurationFrom;
 use raft_sim_world::{Conclusion, Linearizability};
 
-use super::clock::ServerClock;
+use super::clock::{OneClock, ServerClock};
 use super::convert::notable::Notable;
 use super::events::{EventId, Events};
 use super::statement::Untimed;
@@ -47,6 +47,7 @@ pub struct Trace {
     /// The number of invalid lines.
     pub skipped_count: u64,
     /// For each server, how far its clock was moved forward. In a trace, that is relative to the median server.
+    /// In a log, only measured differences count. See also [`Place::shift_us`](super::Place::shift_us).
     pub clock_corrections_us: Vec<i64>,
     /// The servers without any line.
     pub silent: Vec<ServerId>,
@@ -67,6 +68,7 @@ pub struct Trace {
     pub(super) untimed: Vec<Untimed>,
     /// Empty if all servers share a clock, or if the input is not an ordinary log.
     pub(super) server_clocks: BTreeMap<ServerId, ServerClock>,
+    pub(super) one_clock: OneClock,
     /// By position, how much later than its line a log's event is, because it waited for a cause on another clock.
     pub(super) waits_us: BTreeMap<usize, u64>,
     /// The position of the first client answer that the linearizability check could not decide.
@@ -113,7 +115,7 @@ impl Trace {
         let text = |(server, &us): (u32, &i64)| {
             let size = match us.unsigned_abs() {
                 us @ ..1_000 => format!("{us} µs"),
-                us => Clock::default().measured(us).text,
+                us => Clock::default().nearest_text(us),
             };
             format!("S{server} {}{size}", if us < 0 { '-' } else { '+' })
         };

@@ -58,7 +58,7 @@ mod unpack;
 mod verdicts;
 mod version_2;
 
-pub use clock::{Clock, ClockKind};
+pub use clock::{Clock, ClockKind, OneClock};
 pub use convert::Format;
 pub(crate) use departures::{Aside, WrongSteps};
 pub use departures::{Departure, DepartureKind, Saved, likely_cause};

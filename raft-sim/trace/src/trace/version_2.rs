@@ -154,7 +154,7 @@ impl FullHeader {
         let named = (1..=self.base.servers).zip(&self.clocks).filter(|(_, name)| !name.is_empty() && !self.one_clock);
         let clock = |(server, name)| {
             let scale = self.clocks.iter().position(|other| other == name)?;
-            Some((ServerId(server), ServerClock { scale, correction_us: 0, error_us: 0 }))
+            Some((ServerId(server), ServerClock { scale, ..ServerClock::default() }))
         };
         named.filter_map(clock).collect()
     }

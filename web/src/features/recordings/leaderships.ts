@@ -23,6 +23,8 @@ import { UnusedLinesView } from './unused-lines';
 
 const ROWS_A_PAGE = 50;
 
+const lineTimeUs = ({ at_us, shift_us }: Place): number => at_us - shift_us;
+
 const inferredMark = (about: string): TemplateResult =>
   html` <span class="inferred" title=${about}>${WORDS.inferred}</span>`;
 
@@ -100,7 +102,8 @@ export class LeadershipsView {
   private summary(): TemplateResult {
     const words = LOG_TABLE.leaderships;
     const { totals, ending, has_times, unordered, only_witness, has_unrelated_clocks } = this.leaderships;
-    const byClock = this.leaderships.unordered_by_clock;
+    const { unordered_by_clock: byClock, one_clock, shifted } = this.leaderships;
+    const lacksClock = has_unrelated_clocks || byClock.length > 0;
     // A violation or a panic takes the headline.
     const hasHeadline = this.run.violations().length === 0 && this.info.failures.length === 0;
     const limits = [
@@ -108,12 +111,15 @@ export class LeadershipsView {
       ...unordered.map((server) => (byClock.includes(server) ? words.unorderedByClock : words.unordered)(server)),
       ...(only_witness ? [words.onlyWitness(only_witness)] : []),
       ...(has_unrelated_clocks ? [words.unrelatedClocks] : []),
+      ...(one_clock === 'assumed' || one_clock === 'ignored' ? [words.oneClock[one_clock]] : []),
+      ...(one_clock === 'contradicted' && lacksClock ? [words.oneClock.contradicted] : []),
+      ...(shifted.length > 0 ? [words.shifted(shifted.map((server) => `S${server}`).join(WORDS.sign.list))] : []),
       ...(this.rows.slice(0, -1).some((row) => row.kind === 'unnamed_leader') ? [words.mayBeOne] : []),
     ];
     const onOneClock = (): void => this.readAgain?.({ one_clock: true });
     const notes = html`${ending === 'no_leader' && !hasHeadline ? html`<b class="bad">${this.endingText()}</b>` : nothing}
       ${limits.map((note) => html`<span>${note}</span>`)}
-      ${has_unrelated_clocks || byClock.length > 0 ? button({ look: 'link', label: RECORDING.verdict.oneClock, press: onOneClock }) : nothing}`;
+      ${lacksClock && one_clock === 'possible' ? button({ look: 'link', label: RECORDING.verdict.oneClock, press: onOneClock }) : nothing}`;
     const longest = totals && this.rows[totals.longest_row];
     if (!totals || !longest) return notes;
     const name = totals.is_longest_certain ? words.longest : words.maybeLongest;
@@ -169,7 +175,7 @@ export class LeadershipsView {
     };
     const cause = outage
       ? html`${LOG_TABLE.causes[outage.cause]}${outage.cause_inferred && outage.cause !== 'unknown' ? inferredMark(words.inferredCause) : nothing}`
-      : html`<span class="quiet">${kind === 'elected_earlier' ? words.earlier : LOG_TABLE.causes.unknown}</span>`;
+      : html`<span class="quiet">${kind === 'elected_earlier' ? words.earlier : nothing}</span>`;
     return html`<tr class="leadership" aria-current=${isCurrent ? 'true' : nothing} @click=${() => this.goTo(place)}>
         <td><button type="button" class="link time" title=${words.goTo}>${kind === 'elected_earlier' ? words.before(time) : kind === 'unnamed_leader' ? words.after(time) : time}</button></td>
         <td>${kind === 'end' ? nothing : this.term(row.term)}</td>
@@ -193,8 +199,10 @@ export class LeadershipsView {
   }
 
   /** The time of a line, or its number if it has none. */
-  private when({ at_us, source }: Place): string {
-    return this.untimed.has(`${source.file}:${source.line}`) ? this.run.sourceLabel(source) : this.run.timeText(at_us);
+  private when(place: Place): string {
+    const { source } = place;
+    const isUntimed = this.untimed.has(`${source.file}:${source.line}`);
+    return isUntimed ? this.run.sourceLabel(source) : this.run.timeText(lineTimeUs(place));
   }
 
   private bound(bound: Bound | null, length: Row['length']): string | null {
@@ -212,7 +220,10 @@ export class LeadershipsView {
       this.bound(row.bounds.at_least, row.length),
       this.bound(row.bounds.at_most, row.length_max),
     ].filter(Boolean);
-    return html`<ol>${reasons.map((reason) => this.reason(reason))}</ol>
+    const byTime = [...reasons].sort(
+      ({ place: a }, { place: b }) => lineTimeUs(a) - lineTimeUs(b) || a.position - b.position,
+    );
+    return html`<ol>${byTime.map((reason) => this.reason(reason))}</ol>
       ${notes.length > 0 ? html`<p class="quiet">${notes.join(WORDS.sign.gap)}</p>` : nothing}`;
   }
 

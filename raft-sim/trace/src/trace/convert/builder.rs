@@ -8,7 +8,7 @@ use raft_sim_world::internal::{ConfigurationFrom, EXACT, SERVERS_MAX, index_of};
 
 use super::notable::{Notable, WordingId};
 use super::time::DAY_US;
-use crate::trace::clock::ServerClock;
+use crate::trace::clock::{OneClock, ServerClock};
 use crate::trace::events::{EventId, Events};
 use crate::trace::statement::Untimed;
 use crate::trace::version_2::{Annotation, FullHeader};
@@ -52,6 +52,7 @@ pub(crate) struct Builder {
     pub(crate) member_names: Vec<Option<String>>,
     pub(crate) server_files: Vec<Option<String>>,
     pub(in crate::trace) server_clocks: BTreeMap<ServerId, ServerClock>,
+    pub(in crate::trace) one_clock_of_log: OneClock,
     /// Set to the header of the finished run if the current line starts another run.
     pub(in crate::trace) ended_run: Option<FullHeader>,
     /// Whether the current line lacks its line ending.

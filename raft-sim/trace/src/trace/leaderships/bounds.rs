@@ -59,7 +59,8 @@ impl Trace {
     /// The place of an event. Its time leaves out any wait for a cause on another clock.
     pub(super) fn place(&self, position: usize, event: &Event) -> Place {
         let waited_us = self.waits_us.get(&position).copied().unwrap_or(0);
-        Place { position, at_us: Time(event.at.0 - waited_us), source: event.source }
+        let shift_us = event.server.and_then(|server| self.server_clocks.get(&server)).map_or(0, |it| it.shift_us);
+        Place { position, at_us: Time(event.at.0 - waited_us), shift_us, source: event.source }
     }
 
     /// Gives `line` the timestamp that it has in the log. Its event was moved to a later time if an earlier line,
@@ -111,7 +112,7 @@ impl<'a> Times<'a> {
 
     /// A value that servers share if their clocks agree. `None` without timestamps, or if all servers share a clock.
     pub(super) fn clock(&self, server: ServerId) -> Option<(usize, i64)> {
-        self.trace.server_clocks.get(&server).map(|clock| (clock.scale, clock.correction_us))
+        self.trace.server_clocks.get(&server).map(|clock| (clock.scale, clock.offset_us))
     }
 
     /// How far the clocks of two lines may differ. `None` if no lines tie them together.

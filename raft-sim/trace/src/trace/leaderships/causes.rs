@@ -13,7 +13,7 @@ use crate::trace::Format;
 pub(super) struct Cause {
     pub(super) kind: ChangeCause,
     pub(super) line: Place,
-    /// Whether `line` states the cause. Otherwise the cause is inferred from `line` and the absence of another line.
+    /// Whether `line` states the cause. Otherwise it is inferred, from a missing line or from unrelated clocks.
     pub(super) is_stated: bool,
 }
 
@@ -36,13 +36,36 @@ impl Gap<'_> {
         }
         let election = if is_won { self.won_election(first) } else { self.first_election(first, last, seen_by) };
         let election = election.filter(|cause| cause.kind != ChangeCause::Unknown && !self.may_be_resignation());
-        let Some(own) = self.logged_cause(election).filter(|_| ends_office) else { return election };
+        if !ends_office {
+            return election;
+        }
+        let cause = self.earlier_cause(election)?;
+        if cause.kind == ChangeCause::Transfer || self.unordered_end(election.map_or(last, |it| it.line)).is_none() {
+            return Some(cause);
+        }
+        // Only unrelated clocks have chosen this cause. They are no evidence at all if they are known to differ.
+        (!self.facts.trace.one_clock.is_contradicted()).then_some(Cause { is_stated: false, ..cause })
+    }
+
+    /// Chooses between the trigger of the election and the reason that the old leader logged.
+    fn earlier_cause(&self, election: Option<Cause>) -> Option<Cause> {
+        let Some(own) = self.logged_cause(election) else { return election };
         let is_effect = |election: &Cause| match (election.kind, own.kind) {
             (_, ChangeCause::Transfer | ChangeCause::Removed) => false,
             (ChangeCause::Transfer, _) => self.hides_no_leader() || own.kind == ChangeCause::Unknown,
             _ => election.line.position < own.line.position,
         };
         election.filter(is_effect).or(Some(own)).filter(|cause| cause.kind != ChangeCause::Unknown)
+    }
+
+    /// The old leader's logged end, if it could be a cause, but no line shows whether it precedes `line`.
+    ///
+    /// A higher term is left out, because the terms show that it follows an election.
+    pub(super) fn unordered_end(&self, line: Place) -> Option<(ChangeCause, Place)> {
+        let office = self.office()?;
+        let (kind, end) = office.notice.or(office.end)?;
+        let is_cause = !matches!(kind, ChangeCause::HigherTerm | ChangeCause::Unknown);
+        (is_cause && !self.facts.times.share_scale(end, line)).then_some((kind, end))
     }
 
     fn logged_cause(&self, election: Option<Cause>) -> Option<Cause> {

@@ -43,8 +43,18 @@ pub struct Place {
     pub position: usize,
     /// The event's time, which [`Trace::clock`] formats.
     pub at_us: Time,
+    /// The part of `at_us` that only puts the event after its causes on other clocks. Subtract it for display.
+    pub shift_us: i64,
     /// The event's input line.
     pub source: Source,
+}
+
+impl Place {
+    /// The time to display: that of the line, with any measured correction of its clock.
+    #[must_use]
+    pub const fn line_time(self) -> Time {
+        Time(self.at_us.0.saturating_add_signed(-self.shift_us))
+    }
 }
 
 /// The time in which one server leads one term.
@@ -79,7 +89,7 @@ pub struct Outage {
     pub failed_elections: u32,
     /// The reason that the old leader logged, or else the trigger of the election.
     pub cause: ChangeCause,
-    /// Whether no line states the cause. It is then either unknown or inferred.
+    /// Whether no line states the cause, or only unrelated clocks order it. It is then either unknown or inferred.
     pub cause_inferred: bool,
     /// The lines that state or explain the cause, the most direct first.
     pub reasons: Vec<Reason>,

@@ -79,8 +79,11 @@ pub(super) fn find(gap: &Gap<'_>, row: &TableRow, outage: &Outage, [since, first
 
     let direct = row.cause_line.and_then(|line| of_cause(gap, outage.cause, line)).map(|hint| (0, hint));
     let silence = of_silence(gap, first).filter(|_| outage.cause != ChangeCause::Transfer).map(|hint| (3, hint));
+    let unordered = gap.unordered_end(gap.to).filter(|_| row.kind == RowKind::Elected);
+    let unordered = unordered.and_then(|(cause, line)| of_cause(gap, cause, line)).map(|hint| (3, hint));
     let mut reasons = Vec::<(u8, Reason)>::new();
-    for (rank, Hint { place, server, kind, other }) in direct.into_iter().chain(silence).chain(ranked) {
+    for (rank, Hint { place, server, kind, other }) in direct.into_iter().chain(silence).chain(ranked).chain(unordered)
+    {
         let is_same = |known: &&mut Reason| (known.server, known.kind, known.other) == (server, kind, other);
         if let Some(known) = reasons.iter_mut().map(|(_, reason)| reason).find(is_same) {
             known.count += u32::from(known.place.position < place.position);
@@ -114,7 +117,8 @@ fn of_cause(gap: &Gap<'_>, cause: ChangeCause, place: Place) -> Option<Hint> {
 /// The old leader's last line, if it fell silent without logging the end of its leadership.
 fn of_silence(gap: &Gap<'_>, first: Place) -> Option<Hint> {
     let (office, server) = (gap.office()?, gap.old?.line.leader);
-    let has_logged_end = office.notice.is_some() || (gap.own_end().is_some() && office.has_stepped_down);
+    let may_have_ended = gap.own_end().is_some() || gap.unordered_end(gap.to).is_some();
+    let has_logged_end = office.notice.is_some() || (may_have_ended && office.has_stepped_down);
     let hint = Hint { place: office.last_line, server, kind: ReasonKind::LastLine, other: None };
     // If a line of this file was skipped, it may be a later line of the leader, so the silence is not proven.
     let is_whole = gap.facts.trace.skipped.iter().all(|line| line.source.file != hint.place.source.file);

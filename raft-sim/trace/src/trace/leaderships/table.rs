@@ -9,7 +9,7 @@ use super::history::Mention;
 use super::unused::{self, UnusedLines};
 use super::{ChangeCause, Leadership, Leaderships, Outage, Place, rows, signs};
 use crate::trace::duration::SECOND_US;
-use crate::trace::{Clock, RoundedDuration, Source, Trace};
+use crate::trace::{Clock, OneClock, RoundedDuration, Source, Trace};
 
 /// The leaderships and the times without a leader, as they are shown.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
@@ -35,6 +35,10 @@ pub struct LeadershipTable {
     pub only_witness: Option<ServerId>,
     /// Whether no lines tie some servers' clocks together. No length is then measured between those servers' lines.
     pub has_unrelated_clocks: bool,
+    /// Whether one clock is assumed for all servers, and whether the terms allow that.
+    pub one_clock: OneClock,
+    /// The servers whose events are shifted in time, only so that they follow their causes.
+    pub shifted: Vec<ServerId>,
     /// All warnings and errors, grouped by wording: at most 1,000 groups, the most frequent first.
     pub warnings: UnusedLines,
     /// The lines of `not_recognised` that are not in `warnings`.
@@ -153,6 +157,8 @@ impl Trace {
             unordered_by_clock,
             only_witness: facts.only_witness().filter(|_| rows.iter().any(|row| row.outage.is_some())),
             has_unrelated_clocks: facts.has_several_scales() && rows.iter().any(|row| row.outage.is_some()),
+            one_clock: self.one_clock,
+            shifted: self.server_clocks.iter().filter(|(_, it)| it.shift_us != 0).map(|(&server, _)| server).collect(),
             rows,
         };
         let mut untimed = Vec::new();

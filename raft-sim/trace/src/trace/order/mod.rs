@@ -26,8 +26,8 @@ use waits::Wait;
 use super::events::{EventId, Events};
 use super::version_2::FullHeader;
 use super::{
-    Finding, Format, Gap, LoadError, Loader, OrderedCheck, Outcome, ServerRole, Source, Stated, Statement, Trace,
-    TraceEvent,
+    Finding, Format, Gap, LoadError, Loader, OneClock, OrderedCheck, Outcome, ServerRole, Source, Stated, Statement,
+    Trace, TraceEvent,
 };
 
 /// The properties that can appear violated merely because another server's events are missing.
@@ -57,7 +57,7 @@ pub struct TraceCheck {
 
 impl TraceCheck {
     pub(super) fn new(mut input: Loader, format: Format, mut header: FullHeader) -> Result<Self, LoadError> {
-        header.one_clock |= input.options.one_clock;
+        header.one_clock |= input.options.one_clock && !input.builder.one_clock_of_log.is_contradicted();
         let events = std::mem::take(&mut input.builder.events);
         let (mut lanes, clients) = lanes::split(&events, header.base.servers);
         // The converter of logs has already sorted each server's files.
@@ -340,11 +340,11 @@ impl TraceCheck {
         }
         let lanes = &self.lanes[..self.check.checker.servers()];
         let offset = |lane: &Lane| (!lane.events.is_empty()).then_some(lane.offset_us);
-        // A log's reader compares the shown times with its lines, so report the whole shift there.
+        // A log's reader compares the shown times with its lines, so report the whole correction there.
         let middle =
             if self.format.is_log() { 0 } else { median(&lanes.iter().filter_map(offset).collect::<Vec<_>>()) };
         let of_converter =
-            |server| self.input.builder.server_clocks.get(&ServerId(server)).map_or(0, |it| it.correction_us);
+            |server| self.input.builder.server_clocks.get(&ServerId(server)).map_or(0, |it| it.offset_us - it.shift_us);
         let correction = |(server, lane)| of_converter(server) + offset(lane).map_or(0, |offset| offset - middle);
         let clock_corrections_us = (1..).zip(lanes).map(correction).collect();
         let statements = self.place_statements();
@@ -375,6 +375,11 @@ impl TraceCheck {
                 self.input.builder.server_clocks
             } else {
                 self.check.header.server_clocks()
+            },
+            one_clock: if self.check.header.one_clock {
+                OneClock::Assumed
+            } else {
+                self.input.builder.one_clock_of_log
             },
             waits_us: self.waits_us,
             run_names,

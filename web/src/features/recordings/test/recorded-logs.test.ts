@@ -99,6 +99,7 @@ test('the strip of thousands of leaderships has few marks, and keeps the longest
   const place = (at: number, earlierUs = 0): Place => ({
     position: 10 * at - Math.sign(earlierUs),
     at_us: (at * WEEK_US) / (count + 1) - earlierUs,
+    shift_us: 0,
     source: { file: 0, line: at },
   });
   const outage = (at: number, duration_us: number): Outage => ({

@@ -85,6 +85,13 @@ export const LOG_TABLE = translatable({
     unorderedByClock: (server: number) =>
       `The table leaves out the log of S${server}, because no lines show how its clock compares.`,
     unrelatedClocks: 'No lines show how all clocks compare, so some lengths are left out.',
+    oneClock: {
+      assumed: 'All servers are assumed to share one clock.',
+      contradicted: 'The terms show that the clocks differ.',
+      ignored: 'One clock cannot be assumed, because a lower term would be won after a higher one.',
+    },
+    shifted: (servers: string) =>
+      `Events and the timeline shift the times of ${servers}, so that causes come first. The table does not.`,
     onlyWitness: (server: number) =>
       `This is only the view of S${server}. If it was cut off, others may have had a leader.`,
     mayBeOne: 'A row with “after” and the next row may be one outage.',
@@ -109,7 +116,7 @@ export const LOG_TABLE = translatable({
     unnamed: 'not identified',
     earlier: 'elected earlier',
     inferredLeader: 'Only other servers’ lines show this leader.',
-    inferredCause: 'No line states the cause. It follows from how the election began.',
+    inferredCause: 'The cause follows from how the election began, or from unconfirmed clocks.',
     bound: (time: string, from: string, to: string) => `From ${from} to ${to}: ${time}.`,
     failedElections: (count: number) => `Elections without a winner: ${count}.`,
     noReasons: 'No recognised line explains this change.',

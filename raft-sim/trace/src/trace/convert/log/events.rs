@@ -112,7 +112,8 @@ pub(super) fn convert(
     names: &mut Names,
     out: &mut Builder,
 ) -> Result<FullHeader, LoadError> {
-    let clocks = if out.one_clock { BTreeMap::new() } else { clocks::correct(&mut lines, peers, format, names) };
+    let (one_clock, clocks) = clocks::correct(&mut lines, peers, format, names, out.one_clock);
+    out.one_clock_of_log = one_clock;
     out.untimed = untimed::place(&mut lines);
     let mut nodes = BTreeSet::new();
     if format == Format::Hashicorp {

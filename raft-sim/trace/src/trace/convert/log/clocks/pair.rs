@@ -7,7 +7,7 @@ use super::moments::{Moment, Moments, PROMPT_US, Precision, Step};
 use crate::trace::convert::time::SECOND_US;
 
 /// Threads and collectors can log a step this much out of order. Clocks that differ by less count as equal.
-const JITTER_US: i64 = 50_000;
+pub(super) const JITTER_US: i64 = 50_000;
 /// How late a reaction may be even if it is equally late in many elections, as with a slow disk.
 const SLOW_US: i64 = 500_000;
 /// The numbers of unmatched moments of one step, and of their pairs, that are searched for a common difference.
@@ -65,6 +65,15 @@ fn least_by_terms_us(one: &Moments, other: &Moments) -> i64 {
         Some(moments.first()?.from_us - higher_us)
     };
     one.iter().filter_map(needed_us).max().unwrap_or(-i64::MAX)
+}
+
+/// Whether, by the servers' own times, a term is won only after a higher term has a leader.
+pub(super) fn terms_contradict_one_clock(all: &[Moments]) -> bool {
+    // One server's own terms fall only if it has lost its disk.
+    let others = |number| all.iter().enumerate().filter(move |&(other, _)| other != number);
+    all.iter()
+        .enumerate()
+        .any(|(number, one)| others(number).any(|(_, other)| least_by_terms_us(one, other) > JITTER_US))
 }
 
 /// Whether one of `others`, which are in order, is at the same time as `moment`.
