@@ -172,3 +172,12 @@ fn only_the_wrong_clock_is_corrected_and_its_correction_is_rounded() {
     ];
     assert_eq!(load_texts(&texts, false).clock_corrections(), ["S2 +1 min 30 s"]);
 }
+
+#[test]
+fn a_third_server_with_an_unrelated_wrong_clock_gives_no_reason() {
+    let first =
+        consul_win(1, ["00:00", "00:01"], 2) + &consul_line("01:20", "initial configuration: index=1 servers=[]");
+    let texts = [first, consul_win(2, ["01:30", "02:31"], 3), consul_win(3, ["00:00", "02:05"], 4)];
+    let outage = wins(&load_texts(&texts, false)).remove(1).outage.unwrap();
+    assert!(outage.reasons.iter().all(|reason| reason.server.0 != 3), "{:?}", outage.reasons);
+}

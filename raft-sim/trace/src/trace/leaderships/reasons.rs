@@ -74,6 +74,10 @@ pub(super) fn find(gap: &Gap<'_>, row: &TableRow, outage: &Outage, [since, first
     let restart = late.clone().find(|hint| hint.kind == ReasonKind::Restarted).filter(|_| gap.own_end().is_none());
     let late = late.take_while(|hint| hint.kind != ReasonKind::Restarted);
     let is_stuck = outage.failed_elections > 0 || row.kind == RowKind::End;
+    // If the clocks are known to differ, a third server's line on an unrelated clock may belong to another outage.
+    let near = near.filter(|hint| {
+        !trace.one_clock.is_contradicted() || Some(hint.server) == old || gap.facts.times.share_scale(hint.place, end)
+    });
     let ranked = near.chain(late.filter(|hint| is_delay(hint.kind))).chain(restart);
     let ranked = ranked.filter_map(|hint| Some((rank(hint, old, outage, is_stuck)?, *hint)));
 
