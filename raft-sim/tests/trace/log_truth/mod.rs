@@ -11,7 +11,7 @@
 //!
 //! This counts the false statements by kind, and prints the seeds of the shortest excerpts that have them.
 //!
-//! To measure accuracy, use seeds from 18,000,000 on, because the reader was tuned on the lower ones. Twenty excerpts
+//! To measure accuracy, use seeds from 19,000,000 on, because the reader was tuned on the lower ones. Twenty excerpts
 //! share one run, so counts vary between ranges.
 //!
 //! All wordings run on raft-core, which only approximates each system's algorithm. Clocks keep their error, each
