@@ -85,15 +85,20 @@ fn a_failed_sync_stops_the_server_without_an_acknowledgement() {
 }
 
 #[test]
-fn a_record_is_written_only_into_space_that_was_synced() {
+fn a_crash_while_the_log_grows_does_not_look_like_a_cut() {
     let mut cluster = Cluster::prepare("reserved", 1);
     start(&mut cluster, 1);
     cluster.put("x", "1");
     fs::write(disk(&cluster, 1).join("broken"), "").unwrap();
-    // This value exceeds the reserved space. If a crash kept only its first part, the log would look cut off.
+    // This value exceeds the reserved space. The crash keeps only its first part.
     assert_ne!(cluster.call(1, "PUT /kv/x", &[], &"v".repeat(256 << 10)).status, 200);
     cluster.wait_for_failure(1);
-    assert!(!fs::read(cluster.log_path(1)).unwrap().windows(9).any(|bytes| bytes == b"vvvvvvvvv"));
+    let log = fs::read(cluster.log_path(1)).unwrap();
+    let value_end = log.iter().rposition(|&byte| byte == b'v').unwrap();
+    fs::write(cluster.log_path(1), &log[..value_end - 10]).unwrap();
+    fs::remove_file(disk(&cluster, 1).join("broken")).unwrap();
+    start(&mut cluster, 1);
+    assert_eq!(cluster.get(1, "x").as_deref(), Some("1"));
 }
 
 #[test]
