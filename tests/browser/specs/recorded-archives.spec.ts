@@ -81,10 +81,11 @@ test('a dropped folder opens with its subfolders, and its other files are named'
   const data = { items: [], files: [folder], dragOperationsMask: 1 };
   for (const type of ['dragEnter', 'dragOver', 'drop'] as const)
     await session.send('Input.dispatchDragEvent', { type, x: x + 200, y: y + 200, data });
-  await expect(host.locator('tr.leadership')).toHaveText(LEADERS, { timeout: 60_000 });
+  // Each server is named after its folder.
+  await expect(host.locator('tr.leadership')).toHaveText([/2\s*S1\s*n1/, /3\s*S2\s*n2/], { timeout: 60_000 });
   await host.getByRole('tab', { name: 'File' }).click();
   await expect(host.locator('.recording-file')).toContainText(/sent\/core:1\W+the file is not text/);
-  await expect(host.locator('.recording-file')).toContainText('S1 = oslo (a1)');
+  await expect(host.locator('.recording-file')).toContainText('S1 = n1 (a1)');
 });
 
 test('JSON with a time in it is a scenario if the scenario’s reader takes it, and else a log or a broken scenario', async ({
