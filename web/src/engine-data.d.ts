@@ -784,8 +784,8 @@ export type LeadershipTable = {
   readonly has_unrelated_clocks: boolean;
   /** Whether one clock is assumed for all servers, and whether the terms allow that. */
   readonly one_clock: 'possible' | 'assumed' | 'contradicted' | 'ignored';
-  /** The servers whose events are shifted in time, only so that they follow their causes. */
-  readonly shifted: readonly number[];
+  /** How far each server's events are shifted in time, only so that they follow their causes. S1 comes first. */
+  readonly shifts_us: readonly number[];
   /** All warnings and errors, grouped by wording: at most 1,000 groups, the most frequent first. */
   readonly warnings: UnusedLines;
   /** The lines of `not_recognised` that are not in `warnings`. */

@@ -121,7 +121,9 @@ fn a_shift_that_only_orders_lines_is_no_correction() {
     assert_eq!(trace.clock_corrections_us, [0, 0]);
     let times: Vec<_> = wins(&trace).iter().map(|row| trace.clock.text(row.place.line_time())).collect();
     assert_eq!(times, ["2026-05-04 10:02:30.000", "2026-05-04 10:02:05.000"]);
-    assert_eq!(trace.leadership_table().shifted.len(), 1);
+    // The win of term 4 is 25 s before that of term 3.
+    let shifts_us = trace.leadership_table().shifts_us;
+    assert_eq!(shifts_us[1] - shifts_us[0], 25_000_000);
 }
 
 #[test]

@@ -36,7 +36,11 @@ test('a log opens on its leaderships, which lead to their moments and to the lin
   });
   await expect.poll(() => leaders(playground)).toEqual([2]);
 
+  // No line ties the two clocks together, so the strip has no lengths to draw until the user does.
   const strip = host.getByRole('slider', { name: 'Leaders over time' });
+  await expect(strip).toBeHidden();
+  await host.getByRole('button', { name: /share one clock/ }).click();
+  await expect(host.locator('.leaderships')).toContainText('assumed to share one clock', { timeout: 60_000 });
   await strip.press('ArrowLeft');
   await expect.poll(() => leaders(playground)).toEqual([1]);
   await strip.press('ArrowRight');
@@ -51,6 +55,16 @@ test('a log opens on its leaderships, which lead to their moments and to the lin
 
   await rows.first().click();
   await expect(host.locator('.controls .time')).toContainText('2025-06-10 02:00:06.500');
+});
+
+test('events keep the times of their lines, although the terms put them into another order', async ({ playground }) => {
+  const { host } = playground;
+  await drop(playground, { 'a.log': election('10T02:10', 1, 4), 'b.log': election('10T02:03', 2, 5) });
+  await expect(host.locator('.leaderships')).toContainText(/clocks differ.*shift the times of S/s, { timeout: 60_000 });
+  const elections = host.locator('li.clocked', { hasText: 'starts an election' });
+  await expect(elections.filter({ hasText: 'S1' })).toHaveText(/^02:10:05\.001/);
+  await expect(elections.filter({ hasText: 'S2' })).toHaveText(/^02:03:05\.001/);
+  await expect(host.locator('.strip')).toBeHidden();
 });
 
 test('a panic stands in place of the verdict, as text', async ({ playground }) => {

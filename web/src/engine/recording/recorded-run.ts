@@ -74,6 +74,16 @@ export class RecordedRun extends Run {
     return this.clock?.text(us) ?? this.elapsedText(us);
   }
 
+  /** The time of a server's line. It differs from the moment if the server's events are shifted. */
+  lineTimeText(us: number, server: number): string {
+    return this.timeText(us - (this.leaderships?.shifts_us[server - 1] ?? 0));
+  }
+
+  /** The servers whose events are shifted in time, so that they follow their causes on other clocks. */
+  get shifted(): number[] {
+    return this.leaderships?.shifts_us.flatMap((us, at) => (us === 0 ? [] : at + 1)) ?? [];
+  }
+
   /** A span of time, in the units of the files' clock if they have one. */
   durationText(us: number): string {
     return this.clock ? this.engine.duration_text(us) : this.elapsedText(us);

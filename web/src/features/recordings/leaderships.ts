@@ -9,7 +9,7 @@ import { messageIn } from '../../engine/recording/log-message';
 import type { RecordedRun } from '../../engine/recording/recorded-run';
 import type { RecordingInfo, RecordingOptions } from '../../engine/recording/types';
 import { RECORDING } from '../../i18n/en/recording';
-import { WORDS } from '../../i18n/format';
+import { serverNames, WORDS } from '../../i18n/format';
 import { durationText } from '../../i18n/log-clock';
 import { statedText } from '../../i18n/logged-event-text';
 import { spokenVersion } from '../../i18n/registry';
@@ -30,7 +30,9 @@ const inferredMark = (about: string): TemplateResult =>
 
 export class LeadershipsView {
   private readonly rows: readonly Row[];
-  private readonly strip: LeadershipStrip;
+  /** Its widths are lengths, so it needs clocks that can be compared. */
+  private readonly strip: LeadershipStrip | undefined;
+  private readonly lacksClock: boolean;
   private readonly unused: UnusedLinesView;
   private readonly info: RecordingInfo;
   private readonly untimed: ReadonlySet<string>;
@@ -50,7 +52,9 @@ export class LeadershipsView {
     this.rows = leaderships.rows;
     this.info = run.info();
     this.untimed = new Set(leaderships.untimed.map(({ file, line }) => `${file}:${line}`));
-    this.strip = new LeadershipStrip(ui, run, this.rows, (row) => this.goTo(row.place));
+    this.lacksClock = leaderships.has_unrelated_clocks || leaderships.unordered_by_clock.length > 0;
+    if (!this.lacksClock && run.shifted.length === 0)
+      this.strip = new LeadershipStrip(ui, run, this.rows, (row) => this.goTo(row.place));
     this.unused = new UnusedLinesView(ui, run, leaderships, {
       when: (place) => this.when(place),
       showInFile: (place) => this.showInFile(place),
@@ -82,9 +86,9 @@ export class LeadershipsView {
       ${above}
       <div class="leaderships-head">
         <button type="button" class="link fold" aria-expanded=${this.isOpen ? 'true' : 'false'} @click=${toggle}>${words.count(count)}</button>
-        ${guard([this, spokenVersion()], () => this.summary())} ${this.strip.legend()}
+        ${guard([this, spokenVersion()], () => this.summary())} ${this.strip?.legend()}
       </div>
-      ${this.strip.render()}
+      ${this.strip?.render()}
       ${this.isOpen ? guard([this, this.page, this.current, this.asked, spokenVersion()], () => this.table()) : nothing}
       ${below}
     </div>`;
@@ -102,8 +106,9 @@ export class LeadershipsView {
   private summary(): TemplateResult {
     const words = LOG_TABLE.leaderships;
     const { totals, ending, has_times, unordered, only_witness, has_unrelated_clocks } = this.leaderships;
-    const { unordered_by_clock: byClock, one_clock, shifted } = this.leaderships;
-    const lacksClock = has_unrelated_clocks || byClock.length > 0;
+    const { unordered_by_clock: byClock, one_clock } = this.leaderships;
+    const { lacksClock } = this;
+    const { shifted } = this.run;
     // A violation or a panic takes the headline.
     const hasHeadline = this.run.violations().length === 0 && this.info.failures.length === 0;
     const limits = [
@@ -113,7 +118,7 @@ export class LeadershipsView {
       ...(has_unrelated_clocks ? [words.unrelatedClocks] : []),
       ...(one_clock === 'assumed' || one_clock === 'ignored' ? [words.oneClock[one_clock]] : []),
       ...(one_clock === 'contradicted' && lacksClock ? [words.oneClock.contradicted] : []),
-      ...(shifted.length > 0 ? [words.shifted(shifted.map((server) => `S${server}`).join(WORDS.sign.list))] : []),
+      ...(shifted.length > 0 ? [words.shifted(serverNames(shifted))] : []),
       ...(this.rows.slice(0, -1).some((row) => row.kind === 'unnamed_leader') ? [words.mayBeOne] : []),
     ];
     const onOneClock = (): void => this.readAgain?.({ one_clock: true });

@@ -4,11 +4,10 @@ import type { RecordedRun } from '../../engine/recording/recorded-run';
 import type { EventRecord } from '../../engine/types';
 
 export function finishLine(run: RecordedRun, record: EventRecord, item: HTMLLIElement): void {
-  const { clock } = run;
   const when = item.querySelector('.when');
-  if (clock && when) {
+  if (run.clock && when) {
     item.classList.add('clocked');
-    when.textContent = record['untimed'] ? '?' : clock.text(record.time_us);
+    when.textContent = record['untimed'] ? '?' : run.lineTimeText(record.time_us, Number(record['server']));
   }
   const source = { file: Number(record['file']), line: Number(record['line']) };
   const line = run.sources?.line(source);

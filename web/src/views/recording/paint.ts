@@ -157,7 +157,7 @@ function stateText(run: RecordedRun, { id, up }: ServerItem, unknown: number): s
   const sinceMs = run.recordedServer(id).silent_since_ms;
   return sinceMs === null
     ? RECORDING.stage.silent
-    : RECORDING.stage.silentSince(run.timeText(Math.round(sinceMs * 1_000)));
+    : RECORDING.stage.silentSince(run.lineTimeText(Math.round(sinceMs * 1_000), id));
 }
 
 /** Hatches a server of unknown role, greys a silent one, and gives an inferred one a dashed ring. */

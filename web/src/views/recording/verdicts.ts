@@ -217,7 +217,10 @@ export class Verdicts {
   }
 
   private where(timeUs: number, source: Source | null): string {
-    return this.run.timeText(timeUs) + (source && this.run.sources ? ` · ${this.run.sourceLabel(source)}` : '');
+    const { run } = this;
+    if (!source || !run.sources) return run.timeText(timeUs);
+    // A shifted moment is not the time of its line.
+    return run.shifted.length > 0 ? run.sourceLabel(source) : `${run.timeText(timeUs)} · ${run.sourceLabel(source)}`;
   }
 
   /** Read once for a file, and after each change of a recording that grows. */

@@ -56,10 +56,14 @@ impl Trace {
         self.untimed(line).is_none()
     }
 
+    pub(super) fn shift_us(&self, server: ServerId) -> i64 {
+        self.server_clocks.get(&server).map_or(0, |clock| clock.shift_us)
+    }
+
     /// The place of an event. Its time leaves out any wait for a cause on another clock.
     pub(super) fn place(&self, position: usize, event: &Event) -> Place {
         let waited_us = self.waits_us.get(&position).copied().unwrap_or(0);
-        let shift_us = event.server.and_then(|server| self.server_clocks.get(&server)).map_or(0, |it| it.shift_us);
+        let shift_us = event.server.map_or(0, |server| self.shift_us(server));
         Place { position, at_us: Time(event.at.0 - waited_us), shift_us, source: event.source }
     }
 

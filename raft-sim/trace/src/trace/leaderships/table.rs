@@ -37,8 +37,8 @@ pub struct LeadershipTable {
     pub has_unrelated_clocks: bool,
     /// Whether one clock is assumed for all servers, and whether the terms allow that.
     pub one_clock: OneClock,
-    /// The servers whose events are shifted in time, only so that they follow their causes.
-    pub shifted: Vec<ServerId>,
+    /// How far each server's events are shifted in time, only so that they follow their causes. S1 comes first.
+    pub shifts_us: Vec<i64>,
     /// All warnings and errors, grouped by wording: at most 1,000 groups, the most frequent first.
     pub warnings: UnusedLines,
     /// The lines of `not_recognised` that are not in `warnings`.
@@ -158,7 +158,7 @@ impl Trace {
             only_witness: facts.only_witness().filter(|_| rows.iter().any(|row| row.outage.is_some())),
             has_unrelated_clocks: facts.has_several_scales() && rows.iter().any(|row| row.outage.is_some()),
             one_clock: self.one_clock,
-            shifted: self.server_clocks.iter().filter(|(_, it)| it.shift_us != 0).map(|(&server, _)| server).collect(),
+            shifts_us: (1..=self.header.servers).map(|server| self.shift_us(ServerId(server))).collect(),
             rows,
         };
         let mut untimed = Vec::new();

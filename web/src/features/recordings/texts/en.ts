@@ -91,7 +91,7 @@ export const LOG_TABLE = translatable({
       ignored: 'One clock cannot be assumed, because a lower term would be won after a higher one.',
     },
     shifted: (servers: string) =>
-      `Events and the timeline shift the times of ${servers}, so that causes come first. The table does not.`,
+      `The timeline and the diagram shift the times of ${servers}, so that causes come first.`,
     onlyWitness: (server: number) =>
       `This is only the view of S${server}. If it was cut off, others may have had a leader.`,
     mayBeOne: 'A row with “after” and the next row may be one outage.',

@@ -80,7 +80,7 @@ export const LOG_TABLE: typeof en.LOG_TABLE = {
       contradicted: '任期的顺序表明各时钟不一致。',
       ignored: '不能假定共用一个时钟，否则较低任期的当选会晚于较高任期。',
     },
-    shifted: (servers) => `为使原因先于结果，事件列表和时间轴平移了 ${servers} 的时间；表格没有平移。`,
+    shifted: (servers) => `为使原因先于结果，时间轴和时空图平移了 ${servers} 的时间。`,
     onlyWitness: (server) => `这只是 S${server} 的视角。如果它当时被隔离，其他服务器可能一直有领导者。`,
     line: '行',
     mayBeOne: '标有“晚于”的行与下一行可能是同一次中断。',
