@@ -127,6 +127,21 @@ fn missing_values_are_unknown_and_missing_messages_are_marked_as_inferred() {
 }
 
 #[test]
+fn the_disk_is_unknown_if_the_content_of_a_save_is_assumed() {
+    let text = r#"{"raft_trace":2,"servers":1,"observed":["save"]}
+{"time_us":1,"server":1,"event":"term","term":1}
+{"time_us":2,"server":1,"event":"save","term":1,"last":[0,0],"assumed":true}
+"#;
+    for mode in [Options::default().mode, Mode::Growing] {
+        let lacks_disk = |text: &str| {
+            let recorder = open(text, options(mode));
+            recorder.recording().server(ServerId(1)).unwrap().unknown & unknown::DISK != 0
+        };
+        assert!(lacks_disk(text) && !lacks_disk(&text.replace("true", "false")), "{mode:?}");
+    }
+}
+
+#[test]
 fn a_separate_heartbeat_is_not_called_append_entries() {
     let shown = |kind: &str| {
         let mut recorder =

@@ -319,7 +319,7 @@ fn durable_before_sent() {
     breaks(
         sends,
         &["3 term term=2", "3 send to=1 term=2"],
-        "S3 sent a message of term 2 without saving that term. Its disk has term 1.",
+        "S3 sent a message of term 2 without saving that term. Its disk has no term above 1.",
     );
     let notes = ["3 send to=1 term=1", "3 send to=1 term=1 vote=1"];
     breaks(sends, &notes, "S3 sent its vote for S1 in term 1 without saving it.");
@@ -327,8 +327,7 @@ fn durable_before_sent() {
     breaks(
         sends,
         &notes,
-        "S3 acknowledged entry 1, which it never appended or has not saved. The log on its disk \
-                           ends at index 0.",
+        "S3 acknowledged entry 1, which it never appended or has not saved. Its disk has no entry after index 0.",
     );
     let notes = ["2 vote term=1 for=1", "3 vote term=1 for=1"];
     breaks("\"save\",\"vote\"", &notes, "S3 sent its vote for S1 in term 1 without saving it.");
@@ -339,9 +338,10 @@ fn committed_is_durable() {
     let breaks = |notes: &[&str], text| breaks(Property::CommittedIsDurable, "\"save\"", TWO_SAVED, notes, text);
     let notes =
         ["1 append from=3 entries=[[1]]", "2 append from=3 entries=[[1]]", "1 save last=[3,1]", "1 commit index=3"];
-    let text = "S1, leader of term 1, committed entry 3, which no quorum had on disk. Copies on disk: 1, needed: 2.";
+    let text =
+        "S1, leader of term 1, committed entry 3, which no quorum had on disk. Copies on disk: at most 1, needed: 2.";
     breaks(&notes, text);
-    let text = "S2 lost committed entry 2 from its disk. Now S2 and S3 could elect a leader without it.";
+    let text = "S2 lost committed entry 2. Now S2 and S3 could elect a leader without it.";
     breaks(&["2 crash last=[1,1]"], text);
     breaks(&["2 crash", "2 restart term=1 last=[1,1]"], text);
     breaks(&["3 crash", "3 restart term=1", "2 crash last=[0,0]"], &text.replace("entry 2", "entry 1"));
@@ -355,8 +355,7 @@ fn acknowledged_writes_survive() {
     let notes = ["1 append from=3 entries=[[1]]", "1 acknowledge index=3 term=1"];
     let text = "S1 acknowledged a client's write at index 3, although that entry is not committed.";
     breaks("\"save\",\"acknowledge\"", &notes, text);
-    let text = "S2 lost entry 2 from its disk, after it was acknowledged to a client. Now S2 and S3 could elect a \
-                leader without it.";
+    let text = "S2 lost entry 2 after it was acknowledged to a client. Now S2 and S3 could elect a leader without it.";
     let notes = ["1 acknowledge index=2 term=1", "2 crash last=[1,1]"];
     breaks("\"save\",\"acknowledge\"", &notes, text);
 }

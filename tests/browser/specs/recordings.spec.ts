@@ -119,7 +119,7 @@ test('traces of the command, of real clusters and of planted bugs get their verd
     'commit-by-counting':
       'S1, leader of term 2, committed entry 1 of term 1 without committing an entry of its own term.',
     'no-up-to-date-check': 'S3, leader of term 2, lacks entry 1',
-    'truncation-without-conflict': 'S2 lost committed entry 2 from its disk. Now S2 and S3 could elect a leader',
+    'truncation-without-conflict': 'S2 lost committed entry 2. Now S2 and S3 could elect a leader',
     'stale-reply-accepted': 'S2 and S1 were both leader in term 2.',
   })) {
     await open(playground, name, read(`tests/go/traces/${name}.jsonl`));

@@ -143,7 +143,7 @@ impl fmt::Display for Impossibility {
             }
             Self::Uncommitted { server, index } => write!(
                 f,
-                "The logs are possible, but entry {index} of {server} cannot be committed. In no history does a \
+                "These logs can arise, but not with entry {index} of {server} committed. In no history does a \
                  majority store it together with an entry of the leader's own term."
             ),
             Self::CommitTooLow { server, index, leads, others } => {

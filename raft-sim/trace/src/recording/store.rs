@@ -11,7 +11,7 @@ use super::cluster::Cluster;
 use super::event::{Event, Kind, NO_SERVER, Number};
 use super::messages::Message;
 use super::sight::Logged;
-use super::{RecordedViolation, Recording};
+use super::{RecordedViolation, Recording, unknown};
 use crate::trace::{self, Departure, Finding, Source, Statement};
 
 /// The number of events between two checkpoints.
@@ -85,6 +85,9 @@ impl Recording {
         let (at, server) = (self.local_time(event.at), event.server.unwrap_or(NO_SERVER));
         if let Some(departures) = &mut self.departures {
             departures.take(self.total as usize + 1, event);
+        }
+        if event.is_assumed_save() {
+            self.setup.unknown |= unknown::DISK;
         }
         if self.is_full() {
             return self.count(at, server);

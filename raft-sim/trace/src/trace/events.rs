@@ -43,6 +43,11 @@ impl Event {
         self.assumed
             && matches!(self.fact, Some(TraceEvent::Append(..) | TraceEvent::Begin(..) | TraceEvent::Configuration(..)))
     }
+
+    /// Whether this is a save whose content is not known. The disk may hold less than it says.
+    pub(crate) const fn is_assumed_save(&self) -> bool {
+        self.assumed && matches!(self.fact, Some(TraceEvent::Save(..)))
+    }
 }
 
 /// The position of an event in [`Events`].

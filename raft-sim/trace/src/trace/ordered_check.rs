@@ -109,7 +109,7 @@ impl OrderedCheck {
         let line = self.accepted as u64 + FIRST_LINE;
         event.at = event.at.max(self.now);
         self.assumed |= event.assumes_entries();
-        self.has_assumed_saves |= event.assumed && matches!(event.fact, Some(TraceEvent::Save(..)));
+        self.has_assumed_saves |= event.is_assumed_save();
         let examined = self.checker.examined();
         match event.fact.clone() {
             Some(TraceEvent::Begin(server, begin)) if self.begins.len() == self.accepted => {

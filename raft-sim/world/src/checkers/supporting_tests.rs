@@ -149,10 +149,10 @@ fn durable_before_sent_a_promise_of_unsaved_state_is_found() {
     nothing(first(&asks(9), &disk(9, None, &[1])), "S1 sent its vote for S1 in term 9 without saving it.");
     nothing(
         first(&grants(S2, 9), &disk(8, Some(S2), &[1])),
-        "S1 sent a message of term 9 without saving that term. Its disk has term 8.",
+        "S1 sent a message of term 9 without saving that term. Its disk has no term above 8.",
     );
-    let text = "S1 acknowledged entry 2, which it never appended or has not saved. The log on its disk ends \
-                at index 1.";
+    let text = "S1 acknowledged entry 2, which it never appended or has not saved. Its disk has no entry \
+                after index 1.";
     nothing(first(&acknowledges(2, 9), &disk(9, None, &[1])), text);
     let installed = |index| {
         let (last_included_index, outcome) = (Index(index), SnapshotOutcome::Installed);
@@ -171,7 +171,8 @@ fn durable_before_sent_a_promise_of_unsaved_state_is_found() {
 fn committed_is_durable_a_leader_that_commits_what_no_quorum_has_on_disk_is_found() {
     let mut checkers = checkers();
     checkers.wrote_noops(S1, Some(Term(4)), Index(2), &[4]).unwrap();
-    let text = "S1, leader of term 4, committed entry 2, which no quorum had on disk. Copies on disk: 1, needed: 2.";
+    let text =
+        "S1, leader of term 4, committed entry 2, which no quorum had on disk. Copies on disk: at most 1, needed: 2.";
     let early = checkers.clone().leader_commits(NOW, S1, Term(4), Index(2), &Upto([2, 1, 1]));
     assert_violated(early, Property::CommittedIsDurable, text);
     checkers.leader_commits(NOW, S1, Term(4), Index(2), &Upto([1, 2, 2])).unwrap();
@@ -183,11 +184,10 @@ fn a_loss_on_a_quorum_of_disks_names_the_first_entry_and_whether_it_was_acknowle
     checkers.leader_commits(NOW, S1, Term(2), Index(3), &Upto([3, 3, 3])).unwrap();
     checkers.acknowledged(NOW, S1, EntryId::new(2, 1)).unwrap();
     checkers.stopped(NOW, S2, &Upto([3, 0, 3])).unwrap();
-    let text = "S3 lost committed entry 3 from its disk. Now S2 and S3 could elect a leader without it.";
+    let text = "S3 lost committed entry 3. Now S2 and S3 could elect a leader without it.";
     let lost = checkers.clone().stopped(NOW, S3, &Upto([3, 2, 2]));
     assert_violated(lost, Property::CommittedIsDurable, text);
-    let text = "S3 lost entry 2 from its disk, after it was acknowledged to a client. Now S2 and S3 could elect a \
-                leader without it.";
+    let text = "S3 lost entry 2 after it was acknowledged to a client. Now S2 and S3 could elect a leader without it.";
     let lost = checkers.clone().stopped(NOW, S3, &Upto([3, 1, 0]));
     assert_violated(lost, Property::AcknowledgedWritesSurvive, text);
     // A save that replaces entries is checked. A save that only appends is not.

@@ -97,7 +97,7 @@ mod tests {
         let kind = ViolationKind::CommittedEntryLost { index: Index(7), server: ServerId(3) };
         let servers = [2, 3, 14].map(ServerId);
         let violation = Violation::new(Property::LogMatching, Time::ZERO, kind, &servers, &[], &[]).unwrap_err();
-        let text = "S3 lost committed entry 7 from its disk. Now S2, S3 and S14 could elect a leader without it.";
+        let text = "S3 lost committed entry 7. Now S2, S3 and S14 could elect a leader without it.";
         assert_eq!((violation.text.as_str(), violation.kind()), (text, Some(kind)));
     }
 }

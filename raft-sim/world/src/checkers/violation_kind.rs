@@ -69,28 +69,28 @@ kinds! {
             "{server} has entry {index} of term {term}, although {leader} wrote no entry after index {last} while it \
              led that term.",
         TermNotSaved { server: ServerId, term: Term, saved_term: Term } =
-            "{server} sent a message of term {term} without saving that term. Its disk has term {saved_term}.",
+            "{server} sent a message of term {term} without saving that term. Its disk has no term above {saved_term}.",
         VoteNotSaved { server: ServerId, candidate: ServerId, term: Term } =
             "{server} sent its vote for {candidate} in term {term} without saving it.",
         EntriesNotSaved { server: ServerId, index: Index, saved: Index } =
-            "{server} acknowledged entry {index}, which it never appended or has not saved. The log on its disk ends at \
+            "{server} acknowledged entry {index}, which it never appended or has not saved. Its disk has no entry after \
              index {saved}.",
         OldTermCommitted { leader: ServerId, term: Term, index: Index, entry_term: Term } =
             "{leader}, leader of term {term}, committed entry {index} of term {entry_term} without committing an \
              entry of its own term.",
         CommittedWithoutQuorum { leader: ServerId, term: Term, index: Index, copies: usize, needed: usize } =
             "{leader}, leader of term {term}, committed entry {index}, which no quorum had on disk. Copies on disk: \
-             {copies}, needed: {needed}.",
+             at most {copies}, needed: {needed}.",
         CommittedWithoutJointQuorum {
             leader: ServerId, term: Term, index: Index, copies: usize, needed: usize, old_copies: usize, old_needed: usize
         } =
             "{leader}, leader of term {term}, committed entry {index}, which no quorum had on disk. Copies on disk: \
-             {copies}, needed: {needed}. Among the old voters: {old_copies}, needed: {old_needed}.",
+             at most {copies}, needed: {needed}. Among the old voters: at most {old_copies}, needed: {old_needed}.",
         CommittedEntryLost { index: Index, server: ServerId } =
-            "{server} lost committed entry {index} from its disk. Now $servers could elect a leader without it.",
+            "{server} lost committed entry {index}. Now $servers could elect a leader without it.",
         AcknowledgedEntryLost { index: Index, server: ServerId } =
-            "{server} lost entry {index} from its disk, after it was acknowledged to a client. Now $servers could \
-             elect a leader without it.",
+            "{server} lost entry {index} after it was acknowledged to a client. Now $servers could elect \
+             a leader without it.",
         CommittedEntryMissing { server: ServerId, index: Index } =
             "{server} committed entry {index}, but the disks of $servers lack it. They could elect a leader without it.",
         AcknowledgedUncommitted { server: ServerId, index: Index } =

@@ -32,7 +32,7 @@ export function finding(shown: Shown, verdicts: Verdicts, further: Further): Tem
   </details>`;
   return html`<div class="own-finding">
     ${violation?.statement}${problemText(shown, violation !== undefined)}
-    <div class="recording-row">${lineButton(shown)}${about || onward ? more : nothing}</div>
+    <div class="recording-row">${lineButtons(shown)}${about || onward ? more : nothing}</div>
   </div>`;
 }
 
@@ -43,14 +43,18 @@ function problemText({ ui, run, compiled }: Shown, followsViolation: boolean): T
   return problem && problemCard(ui, explain(problem, compiled.binary.course.names));
 }
 
-function lineButton({ moments, goTo }: Shown): TemplateResult | undefined {
-  const place = moments()[0]?.lines[0]?.places[0];
-  return (
-    place &&
-    button({
-      part: 'own-line',
-      label: OWN.lines.open(`${place.file}:${place.line}`, place.function),
-      press: () => goTo(place),
-    })
-  );
+/** Leads to the first line. State that a restart has lost was either not saved or not restored, so both lines count. */
+function lineButtons({ moments, goTo }: Shown): TemplateResult[] {
+  const lines = moments()[0]?.lines ?? [];
+  const isLoss = lines[0]?.role === 'restored';
+  const offered = lines.filter(({ role }, at) => at === 0 || (isLoss && role === 'saved'));
+  return offered
+    .flatMap(({ places }) => places[0] ?? [])
+    .map((place) =>
+      button({
+        part: 'own-line',
+        label: OWN.lines.open(`${place.file}:${place.line}`, place.function),
+        press: () => goTo(place),
+      }),
+    );
 }

@@ -30,12 +30,13 @@ export function summary(shown: Shown, verdicts: Verdicts, further: Further, isSe
   const { ui, run, compiled } = shown;
   const hasFailed = verdicts.violations.length > 0 || run.problem !== undefined;
   if (!hasFailed && run.hasProblem) return advised(OWN.verdict.failsLater, OWN.verdict.failsLaterAdvice, 'bad');
-  if (!hasFailed)
-    return html`${noFailure(compiled, isSearching)}${gaps(ui, compiled)}${savesNote(compiled)}${shiftNote(shown)}`;
+  if (!hasFailed) return html`${noFailure(compiled, isSearching)}${gaps(ui, compiled)}${codeNotes(shown)}`;
   // The finding stays on the stage after a search that has found nothing more, and after an edit that has not helped.
   const { passed, stillFails } = compiled;
   const since = passed ? passedText(compiled, passed) : stillFails && OWN.verdict.stillFails;
-  return html`${finding(shown, verdicts, further)}${unreadNote(compiled)}${savesNote(compiled)}${shiftNote(shown)}${since ? html`<p class="quiet" role="status">${since}</p>` : nothing}`;
+  // Code that accepts no commands yet has no log to read.
+  const unread = compiled.trial.accepts ? unreadText(compiled) : undefined;
+  return html`${finding(shown, verdicts, further)}${codeNotes(shown, unread)}${since ? html`<p class="quiet" role="status">${since}</p>` : nothing}`;
 }
 
 /** What the page cannot read of the state, so that its picture lacks it too. */
@@ -44,21 +45,13 @@ function unreadText({ trial: { layout }, doubted }: Compiled): string | undefine
   return layout !== 'method' && (!layout.vote || doubted.includes('vote')) ? OWN.notes.noVote : undefined;
 }
 
-function unreadNote(compiled: Compiled): TemplateResult | undefined {
-  // Code that accepts no commands yet has no log to read.
-  const text = compiled.trial.accepts ? unreadText(compiled) : undefined;
-  return text ? html`<p class="own-gaps">${text}</p>` : undefined;
-}
-
-/** A lost vote has a finding of its own. */
-function savesNote({ trial: { abilities } }: Compiled): TemplateResult | undefined {
-  const isNeeded = abilities.restoresLess && !abilities.voteReset;
-  return isNeeded ? html`<p class="own-gaps">${OWN.notes.restoresLess}</p>` : undefined;
-}
-
-function shiftNote({ compiled, saved }: Shown): TemplateResult | undefined {
-  const shift = indexShift(buildOf(compiled.binary, compiled.trial, saved().leaves_out));
-  return shift > 0 ? html`<p class="own-gaps">${OWN.notes.shiftedIndexes(shift)}</p>` : undefined;
+/** What the trial runs have shown about the code, after `first`. */
+function codeNotes({ compiled: { binary, trial }, saved }: Shown, first?: string): TemplateResult[] {
+  // A lost vote has a finding of its own.
+  const losesState = trial.abilities.restoresLess && !trial.abilities.voteReset;
+  const shift = indexShift(buildOf(binary, trial, saved().leaves_out));
+  const texts = [first, losesState && OWN.notes.restoresLess, shift > 0 && OWN.notes.shiftedIndexes(shift)];
+  return texts.filter(Boolean).map((text) => html`<p class="own-gaps">${text}</p>`);
 }
 
 export function searchStatus(search: BugSearch): TemplateResult {

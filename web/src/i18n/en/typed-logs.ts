@@ -27,7 +27,7 @@ export const PROOFS = {
     `By then ${count} other ${count === 1 ? 'server' : 'servers'} held a more up-to-date log: ${logs}.`,
   left: (votes: number) => `So it could get at most ${votes}.`,
   uncommitted: (server: number, index: number) =>
-    `The logs are possible, but entry ${index} of S${server} cannot be committed. In no history does a majority store it together with an entry of the leader’s own term.`,
+    `These logs can arise, but not with entry ${index} of S${server} committed. In no history does a majority store it together with an entry of the leader’s own term.`,
   learnedThrough: (servers: string, server: number) =>
     `${servers} can have learned of the commit only through S${server}.`,
   committedLater: (server: number, index: number) =>

@@ -57,22 +57,22 @@ export const VIOLATIONS = spoken<ViolationTexts>('violations', {
   entry_not_from_leader: (v) =>
     `S${v.server} has entry ${v.index} of term ${v.term}, although S${v.leader} wrote no entry after index ${v.last} while it led that term.`,
   term_not_saved: (v) =>
-    `S${v.server} sent a message of term ${v.term} without saving that term. Its disk has term ${v.saved_term}.`,
+    `S${v.server} sent a message of term ${v.term} without saving that term. Its disk has no term above ${v.saved_term}.`,
   vote_not_saved: (v) => `S${v.server} sent its vote for S${v.candidate} in term ${v.term} without saving it.`,
   entries_not_saved: (v) =>
-    `S${v.server} acknowledged entry ${v.index}, which it never appended or has not saved. The log on its disk ends at index ${v.saved}.`,
+    `S${v.server} acknowledged entry ${v.index}, which it never appended or has not saved. Its disk has no entry after index ${v.saved}.`,
   old_term_committed: (v) =>
     `S${v.leader}, leader of term ${v.term}, committed entry ${v.index} of term ${v.entry_term} without committing an entry of its own term.`,
   committed_without_quorum: (v) =>
-    `S${v.leader}, leader of term ${v.term}, committed entry ${v.index}, which no quorum had on disk. Copies on disk: ${v.copies}, needed: ${v.needed}.`,
+    `S${v.leader}, leader of term ${v.term}, committed entry ${v.index}, which no quorum had on disk. Copies on disk: at most ${v.copies}, needed: ${v.needed}.`,
   committed_without_joint_quorum: (v) =>
-    `S${v.leader}, leader of term ${v.term}, committed entry ${v.index}, which no quorum had on disk. Copies on disk: ${v.copies}, needed: ${v.needed}. Among the old voters: ${v.old_copies}, needed: ${v.old_needed}.`,
+    `S${v.leader}, leader of term ${v.term}, committed entry ${v.index}, which no quorum had on disk. Copies on disk: at most ${v.copies}, needed: ${v.needed}. Among the old voters: at most ${v.old_copies}, needed: ${v.old_needed}.`,
   committed_entry_lost: (v, { servers }) =>
-    `S${v.server} lost committed entry ${v.index} from its disk. Now ${listed(servers.map(s))} could elect a leader without it.`,
+    `S${v.server} lost committed entry ${v.index}. Now ${listed(servers.map(s))} could elect a leader without it.`,
   committed_entry_missing: (v, { servers }) =>
     `S${v.server} committed entry ${v.index}, but the disks of ${listed(servers.map(s))} lack it. They could elect a leader without it.`,
   acknowledged_entry_lost: (v, { servers }) =>
-    `S${v.server} lost entry ${v.index} from its disk, after it was acknowledged to a client. Now ${listed(servers.map(s))} could elect a leader without it.`,
+    `S${v.server} lost entry ${v.index} after it was acknowledged to a client. Now ${listed(servers.map(s))} could elect a leader without it.`,
   acknowledged_uncommitted: (v) =>
     `S${v.server} acknowledged a client’s write at index ${v.index}, although that entry is not committed.`,
   commit_index_decreased: (v) => `S${v.server} lowered its commit index from ${v.from} to ${v.to}.`,

@@ -50,22 +50,22 @@ export const violations: Catalogue['violations'] = {
   entry_not_from_leader: (v) =>
     `S${v.server} 有任期 ${v.term} 的条目 ${v.index}，但 S${v.leader} 担任该任期的领导者期间，没有在索引 ${v.last} 之后写入条目。`,
   term_not_saved: (v) =>
-    `S${v.server} 发出了任期 ${v.term} 的消息，但该任期还没有落盘：磁盘上仍是任期 ${v.saved_term}。`,
+    `S${v.server} 发出了任期 ${v.term} 的消息，但该任期还没有落盘：磁盘上的任期不高于 ${v.saved_term}。`,
   vote_not_saved: (v) => `S${v.server} 在任期 ${v.term} 投票给 S${v.candidate}，但消息发出时选票还没有落盘。`,
   entries_not_saved: (v) =>
-    `S${v.server} 确认了条目 ${v.index}，但该条目从未追加，或者还没有落盘：磁盘上的日志只到索引 ${v.saved}。`,
+    `S${v.server} 确认了条目 ${v.index}，但该条目从未追加，或者还没有落盘：磁盘上没有索引 ${v.saved} 之后的条目。`,
   old_term_committed: (v) =>
     `任期 ${v.term} 的领导者 S${v.leader} 提交了任期 ${v.entry_term} 的条目 ${v.index}，却没有提交本任期的条目。`,
   committed_without_quorum: (v) =>
-    `任期 ${v.term} 的领导者 S${v.leader} 提交了条目 ${v.index}，但落盘的副本只有 ${v.copies} 份，多数派需要 ${v.needed} 份。`,
+    `任期 ${v.term} 的领导者 S${v.leader} 提交了条目 ${v.index}，但落盘的副本至多有 ${v.copies} 份，多数派需要 ${v.needed} 份。`,
   committed_without_joint_quorum: (v) =>
-    `任期 ${v.term} 的领导者 S${v.leader} 提交了条目 ${v.index}，但落盘的副本不够。新投票成员中有 ${v.copies} 份，需要 ${v.needed} 份；旧投票成员中有 ${v.old_copies} 份，需要 ${v.old_needed} 份。`,
+    `任期 ${v.term} 的领导者 S${v.leader} 提交了条目 ${v.index}，但落盘的副本不够。新投票成员中至多有 ${v.copies} 份，需要 ${v.needed} 份；旧投票成员中至多有 ${v.old_copies} 份，需要 ${v.old_needed} 份。`,
   committed_entry_lost: (v, { servers }) =>
-    `S${v.server} 的磁盘上丢失了已提交的条目 ${v.index}。现在 ${listed(servers.map(s))} 可以选出一个缺少该条目的领导者。`,
+    `S${v.server} 丢失了已提交的条目 ${v.index}。现在 ${listed(servers.map(s))} 可以选出一个缺少该条目的领导者。`,
   committed_entry_missing: (v, { servers }) =>
     `S${v.server} 提交了条目 ${v.index}，但 ${listed(servers.map(s))} 的磁盘上没有它。它们可以选出一个缺少该条目的领导者。`,
   acknowledged_entry_lost: (v, { servers }) =>
-    `条目 ${v.index} 已向客户端确认，却从 S${v.server} 的磁盘上丢失了。现在 ${listed(servers.map(s))} 可以选出一个缺少该条目的领导者。`,
+    `条目 ${v.index} 已向客户端确认，却在 S${v.server} 上丢失了。现在 ${listed(servers.map(s))} 可以选出一个缺少该条目的领导者。`,
   acknowledged_uncommitted: (v) => `S${v.server} 向客户端确认了索引 ${v.index} 处的写入，但该条目还没有提交。`,
   commit_index_decreased: (v) => `S${v.server} 把 commitIndex 从 ${v.from} 降到了 ${v.to}。`,
   committed_beyond_log: (v) => `S${v.server} 提交了索引 ${v.index}，但自己的日志没有这么长。`,

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { compileErrors } from '../compile-errors';
+import { finding } from '../finding';
 import { summary } from '../summary';
 
 /** The verdict on a run without a failure, with its classes, after a search that has found nothing. */
@@ -22,6 +23,17 @@ test('code that has failed gets no green verdict from a later search', () => {
 test('a verdict says if a restart loses state', () => {
   assert.match(verdictAfterPass({}, { saves: true, restoresLess: true }), /a restart lost state/);
   assert.doesNotMatch(verdictAfterPass({}, { saves: true }), /a restart lost state/);
+});
+
+test('a finding leads to its first line, and after a loss at a restart also to the save', () => {
+  const offered = (...roles: string[]): string[] => {
+    const lines = roles.map((role) => ({ role, places: [{ file: 'raft.go', line: 1, function: role }] }));
+    const shown = { run: {}, moments: () => [{ lines }] };
+    const view = finding(shown as never, { brief() {} } as never, { onwardButton() {} } as never);
+    return [...new Set(JSON.stringify(view).match(/(?<=raft.go:1, in )\w+/g))];
+  };
+  assert.deepEqual(offered('restored', 'saved'), ['restored', 'saved']);
+  assert.deepEqual(offered('log', 'saved', 'handler'), ['log']);
 });
 
 test('only an error in a file of the editor has a place', () => {

@@ -186,8 +186,7 @@ export const OWN = translatable({
     shiftedIndexes: (shift: number) =>
       `Your log starts at ${shift}, as in the raftstore. Add ${shift} to each index that the page shows.`,
     noSaves: 'Your code saves no state yet, so restarts and durability are not tested.',
-    restoresLess:
-      'In a trial run, a restart lost state. Check both what your code saves and what it restores. The disks may hold less than the page says.',
+    restoresLess: 'In a trial run, a restart lost state. Check both what your code saves and what it restores.',
   },
   blocked: 'blocked',
   refusals: {

@@ -171,8 +171,7 @@ export const OWN: typeof en.OWN = {
     testMore: '让页面读取你的状态',
     shiftedIndexes: (shift) => `你的日志与 raftstore 中一样从 ${shift} 开始。页面显示的每个索引都要加上 ${shift}。`,
     noSaves: '你的代码还没有保存状态，因此不测试重启和持久性。',
-    restoresLess:
-      '试运行中，一次重启丢失了状态。请同时检查代码保存了什么、恢复了什么。磁盘上的内容可能比页面所说的少。',
+    restoresLess: '试运行中，一次重启丢失了状态。请同时检查代码保存了什么、恢复了什么。',
   },
   blocked: '已阻塞',
   refusals: {
