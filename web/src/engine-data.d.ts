@@ -1695,8 +1695,6 @@ export type RowsAnswer = {
   readonly cells: readonly RowCell[];
   /** Whether the rows would be possible with other current terms. */
   readonly due_to_terms: boolean;
-  /** Whether exactly one row of the text has `commit`. That commit index is then drawn for all rows, as in a figure. */
-  readonly has_single_commit: boolean;
 };
 
 // prettier-ignore

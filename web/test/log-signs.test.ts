@@ -69,18 +69,16 @@ function solved(text: string) {
 
 function inSolver(text: string): string {
   const { rows, answer } = solved(text);
-  const hasSingleCommit = answer.has_single_commit;
-  return tableSigns(gridRows({ rows, hasSingleCommit, answer, isPressed: () => false, press: () => undefined }));
+  return tableSigns(gridRows({ rows, answer, isPressed: () => false, press: () => undefined }));
 }
 
 test('the solver tells a commit index of 0 from one that is not stated', () => {
   const remarks = (text: string) => {
-    const { rows, answer } = solved(text);
-    const view = { rows, hasSingleCommit: answer.has_single_commit, isPressed: () => false, press: () => undefined };
+    const view = { rows: solved(text).rows, isPressed: () => false, press: () => undefined };
     return gridRows(view).map(({ remark }) => remark);
   };
   assert.deepEqual(remarks('1 1 commit 2\n1 1\n1 commit 0'), ['commit 2', 'commit not stated', 'commit 0']);
-  assert.deepEqual(remarks('1 1 commit 2\n1 1\n1'), ['commit 2', '', '']);
+  assert.deepEqual(remarks('1 1 commit 2\n1 1\n1'), ['commit 2', 'commit not stated', 'commit not stated']);
 });
 
 function inFigure(logs: string): string {
@@ -172,19 +170,17 @@ for (const [name, [text, expected]] of Object.entries(STATES)) {
   });
 }
 
-test('a single commit holds for every running server, in the solver as in a figure', () => {
+test('the solver draws a commit as known only where it is stated, and none that is impossible', () => {
   const cases = [
-    ['1 3 leader term 3 commit 2 / 1 2 / 1 3', '1!_ 3!_ / 1!_ 2 / 1!_ 3!_'],
-    ['1 1 leader term 1 commit 1 / 1 1 / 1 down', '1!_ 1 / 1!_ 1 / 1_'],
-    ['1 1 commit 2 down / 1 1 / 1', '1_ 1_ / 1!_ 1!_ / 1!_'],
+    ['1 3 leader term 3 commit 2 / 1 2 / 1 3', '1!_ 3!_ / 1_ 2 / 1_ 3_'],
     ['1 1 commit 2 / 1 1 commit 0 / 1', '1!_ 1!_ / 1_ 1_ / 1_'],
+    ['1 1 2 commit 3 / 1 1 / 1', '1 1 2 / 1 1 / 1'],
     ['1 1 / 1 / 1', '1 1 / 1 / 1'],
   ] as const;
   for (const [text, expected] of cases) {
-    const { rows } = solved(text);
     // An edit on the grid writes the rows anew.
-    const rewritten = rowsText(rows);
-    assert.deepEqual([inSolver(text), inSolver(rewritten), inFigure(text)], [expected, expected, expected], text);
+    const rewritten = rowsText(solved(text).rows);
+    assert.deepEqual([inSolver(text), inSolver(rewritten)], [expected, expected], text);
   }
 });
 

@@ -33,8 +33,6 @@ pub struct Answer {
     pub cells: Vec<Cell>,
     /// Whether the rows would be possible with other current terms.
     pub due_to_terms: bool,
-    /// Whether exactly one row of the text has `commit`. That commit index is then drawn for all rows, as in a figure.
-    pub has_single_commit: bool,
 }
 
 /// The answers to one server's vote requests. Servers that are down give none.

@@ -12,8 +12,6 @@ import { SOLVER } from './texts/en';
 
 export interface Grid {
   readonly rows: readonly TypedRow[];
-  /** As in a figure, the only `commit` of a text holds for every running server. */
-  readonly hasSingleCommit?: boolean;
   /** Gives the fates and the possible winners. */
   readonly answer?: RowsAnswer;
   /** The cells of a proof, or a student's mistakes. */
@@ -59,7 +57,7 @@ function entryCell(view: Grid, row: TypedRow, server: number, { entry }: EntryCe
   const cell = { server, index: entry.state.index };
   const fate = view.answer && fateOf(view.answer, cell);
   // A crash erases the commit index.
-  const isKnown = !row.down && (view.hasSingleCommit ? entry.isCommitted : entry.isKnown);
+  const isKnown = !row.down && entry.isKnown;
   return {
     kind: 'entry',
     entry: { ...entry, isKnown },
@@ -74,7 +72,7 @@ function notes(view: Grid, row: TypedRow): string {
   const words = SOLVER.notes;
   const role = term !== null && (leader ? words.leader(term) : words.term(term));
   // Beside stated commit indexes, the row's entries would read as `commit 0`.
-  const isAmongStated = log && !row.down && !view.hasSingleCommit && view.rows.some(statesCommit);
+  const isAmongStated = log && !row.down && view.rows.some(statesCommit);
   const commitNote = statesCommit(row) ? words.commit(commit) : isAmongStated && words.anyCommit;
   return [!log && words.unknown, role, commitNote].filter(Boolean).join(' · ');
 }
@@ -83,7 +81,9 @@ function gridRow(view: Grid, row: TypedRow, server: number): LogRow {
   const { append } = view;
   const name = row.label ?? `S${server}`;
   const flag = view.answer?.winners?.includes(server) ? badge('wins') : undefined;
-  const cells = logCells(row, view.rows).map((cell) => entryCell(view, row, server, cell));
+  // Impossible logs have no cluster in which an entry could be committed.
+  const logged = view.answer?.possible === false ? logCells({ ...row, commit: 0 }, []) : logCells(row, view.rows);
+  const cells = logged.map((cell) => entryCell(view, row, server, cell));
   if (append) {
     const label = withLabels(view.rows, SOLVER.edit.append(server));
     cells.push({ kind: 'vacant', button: { label, press: () => append(server) } });

@@ -100,8 +100,7 @@ export class LogsPanel implements AnswerActions {
     ${selected?.index === 0 ? stepTemplates(rows, selected.server, (text) => this.replaceText(text)) : nothing}`;
     const isInGrid = selected && selected.server <= rows.length && this.field.ui.element.clientWidth <= NARROW_PX;
     const noteBelow = (server: number): unknown => isInGrid && server === selected.server && reason;
-    const hasSingleCommit = answer.has_single_commit;
-    const view = { rows, hasSingleCommit, answer, blamed: answer.cells, isPressed, press, append, noteBelow };
+    const view = { rows, answer, blamed: answer.cells, isPressed, press, append, noteBelow };
     const blamesStart = answer.cells.some(({ index }) => index > 0 && index <= PHONE_COLUMNS);
     return html`${grid({ ...view, showsEnds: !blamesStart })} ${legend(view)} ${isInGrid ? nothing : reason}`;
   }

@@ -41,6 +41,5 @@ export function readingsPanel(
 function picture({ text }: TextReading, result: SolvedText | undefined): TemplateResult {
   if (result?.kind === 'history') return bars({ history: result.answer.history });
   if (result?.kind !== 'solved') return html`<pre>${text}</pre>`;
-  const hasSingleCommit = result.answer.has_single_commit;
-  return grid({ rows: result.rows, hasSingleCommit, choices: [], isPressed: () => false, press: () => undefined });
+  return grid({ rows: result.rows, choices: [], isPressed: () => false, press: () => undefined });
 }

@@ -98,11 +98,7 @@ pub fn format_rows(rows: &[Row]) -> String {
 /// # Errors
 /// Names the first part of the text that is invalid or ambiguous.
 pub fn parse_rows(text: &str) -> Result<Vec<Row>, RowsError> {
-    Ok(parse_typed_rows(text)?.into_iter().map(|typed| typed.row).collect())
-}
-
-pub(super) fn parse_typed_rows(text: &str) -> Result<Vec<Typed>, RowsError> {
-    pasted::read(text, token::tokens)
+    Ok(pasted::read(text, token::tokens)?.into_iter().map(|typed| typed.row).collect())
 }
 
 fn check_length(text: &str) -> Result<(), RowsError> {

@@ -2,9 +2,9 @@
 
 use super::{Doubt, SolvedText};
 use crate::solve::clients::{self, is_history, solve_history};
-use crate::solve::rows::{parse_typed_rows, readings};
+use crate::solve::rows::{parse_rows, readings};
 use crate::solve::server::{StepsProblem, has_steps, solve_steps};
-use crate::solve::{Answer, Meaning, Reading, RowsError, logs_after_each_term, solve};
+use crate::solve::{Meaning, Reading, RowsError, logs_after_each_term, solve};
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Kind {
@@ -37,11 +37,9 @@ impl Kind {
                     readings => SolvedText::Unclear { doubt: Doubt::History { error }, readings },
                 },
             },
-            Self::Logs => match parse_typed_rows(text) {
-                Ok(typed) => {
-                    let has_single_commit = typed.iter().filter(|one| one.row.is_commit_exact).count() == 1;
-                    let rows: Vec<_> = typed.into_iter().map(|one| one.row).collect();
-                    let answer = Box::new(Answer { has_single_commit, ..solve(&rows) });
+            Self::Logs => match parse_rows(text) {
+                Ok(rows) => {
+                    let answer = Box::new(solve(&rows));
                     let logs_by_term = logs_after_each_term(rows.len(), answer.history.as_deref().unwrap_or_default());
                     SolvedText::Solved { rows, answer, logs_by_term }
                 }
