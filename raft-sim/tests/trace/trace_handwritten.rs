@@ -338,8 +338,8 @@ fn committed_is_durable() {
     let breaks = |notes: &[&str], text| breaks(Property::CommittedIsDurable, "\"save\"", TWO_SAVED, notes, text);
     let notes =
         ["1 append from=3 entries=[[1]]", "2 append from=3 entries=[[1]]", "1 save last=[3,1]", "1 commit index=3"];
-    let text =
-        "S1, leader of term 1, committed entry 3, which no quorum had on disk. Copies on disk: at most 1, needed: 2.";
+    let text = "S1, leader of term 1, committed entry 3, which no quorum had stored durably. Durable copies: \
+                at most 1, needed: 2.";
     breaks(&notes, text);
     let text = "S2 lost committed entry 2. Now S2 and S3 could elect a leader without it.";
     breaks(&["2 crash last=[1,1]"], text);

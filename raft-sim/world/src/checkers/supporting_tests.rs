@@ -171,8 +171,8 @@ fn durable_before_sent_a_promise_of_unsaved_state_is_found() {
 fn committed_is_durable_a_leader_that_commits_what_no_quorum_has_on_disk_is_found() {
     let mut checkers = checkers();
     checkers.wrote_noops(S1, Some(Term(4)), Index(2), &[4]).unwrap();
-    let text =
-        "S1, leader of term 4, committed entry 2, which no quorum had on disk. Copies on disk: at most 1, needed: 2.";
+    let text = "S1, leader of term 4, committed entry 2, which no quorum had stored durably. Durable copies: \
+                at most 1, needed: 2.";
     let early = checkers.clone().leader_commits(NOW, S1, Term(4), Index(2), &Upto([2, 1, 1]));
     assert_violated(early, Property::CommittedIsDurable, text);
     checkers.leader_commits(NOW, S1, Term(4), Index(2), &Upto([1, 2, 2])).unwrap();
@@ -202,7 +202,7 @@ fn a_crash_is_not_blamed_for_an_entry_that_was_never_on_a_quorum() {
     let mut checkers = three_committed();
     checkers.wrote_noops(S2, None, Index(4), &[2]).unwrap();
     checkers.commits(NOW, S2, Index(4)).unwrap();
-    let text = "S2 committed entry 4, but the disks of S1 and S3 lack it. They could elect a leader without it.";
+    let text = "S2 committed entry 4, but it is not durable on S1 and S3. They could elect a leader without it.";
     for crashed in [S2, S3] {
         assert_violated(checkers.clone().stopped(NOW, crashed, &Upto([3, 4, 3])), Property::CommittedIsDurable, text);
     }

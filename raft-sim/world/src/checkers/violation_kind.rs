@@ -73,26 +73,28 @@ kinds! {
         VoteNotSaved { server: ServerId, candidate: ServerId, term: Term } =
             "{server} sent its vote for {candidate} in term {term} without saving it.",
         EntriesNotSaved { server: ServerId, index: Index, saved: Index } =
-            "{server} acknowledged entry {index}, which it never appended or has not saved. Its disk has no entry after \
-             index {saved}.",
+            "{server} acknowledged entry {index}, which it never appended or has not saved. Its disk has no entry \
+             after index {saved}.",
         OldTermCommitted { leader: ServerId, term: Term, index: Index, entry_term: Term } =
             "{leader}, leader of term {term}, committed entry {index} of term {entry_term} without committing an \
              entry of its own term.",
         CommittedWithoutQuorum { leader: ServerId, term: Term, index: Index, copies: usize, needed: usize } =
-            "{leader}, leader of term {term}, committed entry {index}, which no quorum had on disk. Copies on disk: \
-             at most {copies}, needed: {needed}.",
+            "{leader}, leader of term {term}, committed entry {index}, which no quorum had stored durably. Durable \
+             copies: at most {copies}, needed: {needed}.",
         CommittedWithoutJointQuorum {
             leader: ServerId, term: Term, index: Index, copies: usize, needed: usize, old_copies: usize, old_needed: usize
         } =
-            "{leader}, leader of term {term}, committed entry {index}, which no quorum had on disk. Copies on disk: \
-             at most {copies}, needed: {needed}. Among the old voters: at most {old_copies}, needed: {old_needed}.",
+            "{leader}, leader of term {term}, committed entry {index}, which no quorum had stored durably. Durable \
+             copies: at most {copies}, needed: {needed}. Among the old voters: at most {old_copies}, needed: \
+             {old_needed}.",
         CommittedEntryLost { index: Index, server: ServerId } =
             "{server} lost committed entry {index}. Now $servers could elect a leader without it.",
         AcknowledgedEntryLost { index: Index, server: ServerId } =
             "{server} lost entry {index} after it was acknowledged to a client. Now $servers could elect \
              a leader without it.",
         CommittedEntryMissing { server: ServerId, index: Index } =
-            "{server} committed entry {index}, but the disks of $servers lack it. They could elect a leader without it.",
+            "{server} committed entry {index}, but it is not durable on $servers. They could elect a leader without \
+             it.",
         AcknowledgedUncommitted { server: ServerId, index: Index } =
             "{server} acknowledged a client's write at index {index}, although that entry is not committed.",
         CommitIndexDecreased { server: ServerId, from: Index, to: Index } =

@@ -64,13 +64,13 @@ export const VIOLATIONS = spoken<ViolationTexts>('violations', {
   old_term_committed: (v) =>
     `S${v.leader}, leader of term ${v.term}, committed entry ${v.index} of term ${v.entry_term} without committing an entry of its own term.`,
   committed_without_quorum: (v) =>
-    `S${v.leader}, leader of term ${v.term}, committed entry ${v.index}, which no quorum had on disk. Copies on disk: at most ${v.copies}, needed: ${v.needed}.`,
+    `S${v.leader}, leader of term ${v.term}, committed entry ${v.index}, which no quorum had stored durably. Durable copies: at most ${v.copies}, needed: ${v.needed}.`,
   committed_without_joint_quorum: (v) =>
-    `S${v.leader}, leader of term ${v.term}, committed entry ${v.index}, which no quorum had on disk. Copies on disk: at most ${v.copies}, needed: ${v.needed}. Among the old voters: at most ${v.old_copies}, needed: ${v.old_needed}.`,
+    `S${v.leader}, leader of term ${v.term}, committed entry ${v.index}, which no quorum had stored durably. Durable copies: at most ${v.copies}, needed: ${v.needed}. Among the old voters: at most ${v.old_copies}, needed: ${v.old_needed}.`,
   committed_entry_lost: (v, { servers }) =>
     `S${v.server} lost committed entry ${v.index}. Now ${listed(servers.map(s))} could elect a leader without it.`,
   committed_entry_missing: (v, { servers }) =>
-    `S${v.server} committed entry ${v.index}, but the disks of ${listed(servers.map(s))} lack it. They could elect a leader without it.`,
+    `S${v.server} committed entry ${v.index}, but it is not durable on ${listed(servers.map(s))}. They could elect a leader without it.`,
   acknowledged_entry_lost: (v, { servers }) =>
     `S${v.server} lost entry ${v.index} after it was acknowledged to a client. Now ${listed(servers.map(s))} could elect a leader without it.`,
   acknowledged_uncommitted: (v) =>

@@ -57,13 +57,13 @@ export const violations: Catalogue['violations'] = {
   old_term_committed: (v) =>
     `任期 ${v.term} 的领导者 S${v.leader} 提交了任期 ${v.entry_term} 的条目 ${v.index}，却没有提交本任期的条目。`,
   committed_without_quorum: (v) =>
-    `任期 ${v.term} 的领导者 S${v.leader} 提交了条目 ${v.index}，但落盘的副本至多有 ${v.copies} 份，多数派需要 ${v.needed} 份。`,
+    `任期 ${v.term} 的领导者 S${v.leader} 提交了条目 ${v.index}，但已持久化的副本至多有 ${v.copies} 份，多数派需要 ${v.needed} 份。`,
   committed_without_joint_quorum: (v) =>
-    `任期 ${v.term} 的领导者 S${v.leader} 提交了条目 ${v.index}，但落盘的副本不够。新投票成员中至多有 ${v.copies} 份，需要 ${v.needed} 份；旧投票成员中至多有 ${v.old_copies} 份，需要 ${v.old_needed} 份。`,
+    `任期 ${v.term} 的领导者 S${v.leader} 提交了条目 ${v.index}，但已持久化的副本不够。新投票成员中至多有 ${v.copies} 份，需要 ${v.needed} 份；旧投票成员中至多有 ${v.old_copies} 份，需要 ${v.old_needed} 份。`,
   committed_entry_lost: (v, { servers }) =>
     `S${v.server} 丢失了已提交的条目 ${v.index}。现在 ${listed(servers.map(s))} 可以选出一个缺少该条目的领导者。`,
   committed_entry_missing: (v, { servers }) =>
-    `S${v.server} 提交了条目 ${v.index}，但 ${listed(servers.map(s))} 的磁盘上没有它。它们可以选出一个缺少该条目的领导者。`,
+    `S${v.server} 提交了条目 ${v.index}，但它在 ${listed(servers.map(s))} 上没有持久化。它们可以选出一个缺少该条目的领导者。`,
   acknowledged_entry_lost: (v, { servers }) =>
     `条目 ${v.index} 已向客户端确认，却在 S${v.server} 上丢失了。现在 ${listed(servers.map(s))} 可以选出一个缺少该条目的领导者。`,
   acknowledged_uncommitted: (v) => `S${v.server} 向客户端确认了索引 ${v.index} 处的写入，但该条目还没有提交。`,

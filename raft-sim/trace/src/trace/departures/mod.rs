@@ -160,7 +160,9 @@ impl fmt::Display for DepartureKind {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match *self {
             Self::NotSaved { part } => write!(f, "changed its {part} and relied on it without saving it."),
-            Self::RestoredDifferently { part } => write!(f, "restarted with another {part} than at its last save."),
+            Self::RestoredDifferently { part } => {
+                write!(f, "restarted with a different {part} from the one at its last save.")
+            }
             Self::DiskLost => {
                 write!(f, "restarted in an earlier term than it had saved. Check its disk, and the code that reads it.")
             }
