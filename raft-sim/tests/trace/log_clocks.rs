@@ -142,6 +142,32 @@ fn unrelated_clocks_do_not_decide_between_two_causes() {
 }
 
 #[test]
+fn a_restart_is_no_cause_if_an_unrelated_clock_puts_it_minutes_before_the_election() {
+    let cause = |win| {
+        let old =
+            consul_win(1, ["00:00", "01:00"], 3) + &consul_line("02:30", "initial configuration: index=1 servers=[]");
+        wins(&load_texts(&[old, consul_win(2, ["00:00", win], 4)], false)).pop().unwrap().outage.unwrap().cause
+    };
+    assert_eq!([cause("02:35"), cause("07:00")], [ChangeCause::Restart, ChangeCause::Unknown]);
+}
+
+#[test]
+fn two_leaders_of_a_term_and_a_clock_that_is_behind_make_no_second_run() {
+    let log = |hour, id: &str, messages: &[&str]| {
+        let start = format!("newRaft {id} [peers: [], term: 0, commit: 0, applied: 0, lastindex: 0, lastterm: 0]");
+        let own = messages.iter().map(|message| message.replace("ME", id));
+        let line = |(second, message)| format!("2026-05-04T{hour}:00:0{second}.000Z INFO: {message}\n");
+        std::iter::once(start).chain(own).enumerate().map(line).collect::<String>()
+    };
+    let leads = ["ME became candidate at term 2", "ME became leader at term 2"];
+    let follows = ["ME became candidate at term 2", "raft.node: ME elected leader a1 at term 2"];
+    let runs =
+        |third: &[&str]| load_texts(&[log(10, "a1", &leads), log(11, "b2", &leads), log(11, "c3", third)], false).runs;
+    // Without a line that names the early leader, the late servers may be a new cluster, and must not be accused.
+    assert_eq!([runs(&follows), runs(&follows[..1])], [1, 2]);
+}
+
+#[test]
 fn one_clock_is_ignored_if_the_terms_contradict_it() {
     let trace = lost_quorum(90, true);
     assert_eq!(wins(&trace).iter().map(|row| row.term.unwrap().0).collect::<Vec<_>>(), [3, 4]);

@@ -119,6 +119,30 @@ fn a_win_without_a_time_follows_the_lower_terms_and_shows_no_time() {
 }
 
 #[test]
+fn another_servers_line_explains_an_election_only_by_a_shared_clock() {
+    let stop = (8, "received signal; shutting down");
+    let old = etcd(&[LEADER[0], LEADER[1], stop]);
+    let new = etcd(&SUCCESSOR[2..]);
+    let explains = |one_clock| {
+        let mut options = Options::default();
+        options.load.one_clock = one_clock;
+        let recorder = open_with(&[&old, &new], options);
+        let recording = recorder.recording();
+        let cause = records(recording, "candidate").pop().unwrap()["cause"].clone();
+        recording.records(0).map(|record| json(&record)).any(|it| it["number"] == cause && it["server"] == 1)
+    };
+    assert_eq!([explains(true), explains(false)], [true, false]);
+}
+
+#[test]
+fn a_violation_has_the_writer_of_its_line() {
+    let second = etcd(&[(5, "bbb2 became candidate at term 2"), (5, "bbb2 became leader at term 2")]);
+    let recorder = open(&[&etcd(&LEADER), &second]);
+    let violated = recorder.recording().records(0).map(|record| json(&record)).find(|it| it["kind"] == "violated");
+    assert_eq!(violated.unwrap()["writer"], 2);
+}
+
+#[test]
 fn a_timeout_without_a_time_shows_no_first_leader() {
     let follows = |node| {
         format!(

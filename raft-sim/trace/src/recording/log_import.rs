@@ -180,8 +180,11 @@ impl Recording {
         // outage, and a later outage does not explain that.
         let has_begun = |outage: &&Outage| event.at.plus(SAME_MOMENT_US) >= outage.start.at_us;
         let outage = outage.iter().chain(unnamed).filter(has_begun).min_by_key(|outage| outage.start.position);
-        let reasons =
-            outage.into_iter().flat_map(|outage| &outage.reasons).map(|reason| reason.place.position as Number);
+        // Unrelated clocks do not show that another server's line came first.
+        let trusts_order = self.leadership_table.as_ref().is_some_and(|table| !table.has_unrelated_clocks);
+        let reasons = outage.into_iter().flat_map(|outage| &outage.reasons);
+        let reasons = reasons.filter(|reason| trusts_order || reason.server == event.server);
+        let reasons = reasons.map(|reason| reason.place.position as Number);
         reasons.filter(|&reason| reason < number && self.event(reason).is_some()).collect()
     }
 

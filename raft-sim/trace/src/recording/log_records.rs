@@ -58,6 +58,9 @@ impl Recording {
         let is_of_line = |next: &Event| next.source == event.source && adds(next);
         fields = fields.truth("line_continues", self.event(number + 1).is_some_and(is_of_line));
         fields = fields.data("reason", &self.reason_kind(number));
+        // A violation has no server, but its line has one.
+        let written = if matches!(event.kind, Kind::Violated(_)) { self.event(event.cause) } else { Some(event) };
+        fields = fields.number("writer", written.map_or(0, |event| event.server.0));
         let Some(logged) = &event.logged else { return fields.value("lanes", ValueTree::List(Vec::new())) };
         let own = Some((event.server, logged.own)).filter(|(_, [before, after])| before != after);
         let lanes = own.iter().chain(&logged.others).map(|&(id, change)| lane(id, change));

@@ -73,12 +73,14 @@ function heldAt(cluster: Run, index: number, servers: readonly number[]): Held[]
 export function evidenceCard(us: number, here: boolean, evidence: Evidence | undefined, chosen: ReadonlySet<number>, ui: UiController): TemplateResult {
   const words = CHECKS.broken;
   const { violation, entries = [], events = [] } = evidence ?? {};
-  const { isRecorded, elapsedText } = ui.running().cluster;
+  const { isRecorded, isLog, elapsedText } = ui.running().cluster;
   const isLater = !here && us >= (ui.stage?.scene.timeUs ?? 0);
+  // The events of a log have the times of their lines. The time since its start may span unrelated clocks.
+  const when = isLog ? '' : (isLater ? words.later : words.at)(us, elapsedText);
   const head = (text: string): TemplateResult => html`<h4 class="head">${text}</h4>`;
   return html`<section class="evidence" aria-labelledby="evidence-head">
     <h3 id="evidence-head"><i aria-hidden="true">✕</i> ${violation ? words.head(propertyName(violation.property)) : words.some} <span class="section">${violation ? sectionText(violation.section) : ''}</span></h3>
-    <p>${violation ? violationText({ ...violation, isRecorded }) : ''}${WORDS.sign.gap}${isLater ? words.later(us, elapsedText) : words.at(us, elapsedText)}</p>
+    <p>${violation ? violationText({ ...violation, isRecorded }) : ''}${WORDS.sign.gap}${when}</p>
     ${here ? nothing : html`<button type="button" data-part="go-to-violation" @click=${() => ui.goToTime(us)}>${words.goThere}</button>`}
     ${violation && violation.servers.length > 0
       ? html`${head(words.servers)}

@@ -7,7 +7,7 @@ export function finishLine(run: RecordedRun, record: EventRecord, item: HTMLLIEl
   const when = item.querySelector('.when');
   if (run.clock && when) {
     item.classList.add('clocked');
-    when.textContent = record['untimed'] ? '?' : run.lineTimeText(record.time_us, Number(record['server']));
+    when.textContent = record['untimed'] ? '?' : run.lineTimeText(record.time_us, Number(record['writer']));
   }
   const source = { file: Number(record['file']), line: Number(record['line']) };
   const line = run.sources?.line(source);

@@ -239,7 +239,8 @@ export class Verdicts {
     const { results } = this;
     if (this.harm?.of !== results && !this.ui.playing) this.harm = { of: results, found: this.run.finalHarm() };
     const found = this.harm?.found;
-    return found ? html`<p data-part="harm"><b>${harmText(found)}</b></p>` : undefined;
+    const repeatsViolation = found?.kind === 'two_leaders' && this.current()?.id === 'election_safety';
+    return found && !repeatsViolation ? html`<p data-part="harm"><b>${harmText(found)}</b></p>` : undefined;
   }
 
   /** The violation that the headline names. */

@@ -5,7 +5,9 @@
 
 use raft_core::ServerId;
 
+use super::bounds::since_us;
 use super::gap::Gap;
+use super::reasons::NEAR_US;
 use super::{ChangeCause, Place};
 use crate::trace::Format;
 
@@ -43,8 +45,10 @@ impl Gap<'_> {
         if cause.kind == ChangeCause::Transfer || self.unordered_end(election.map_or(last, |it| it.line)).is_none() {
             return Some(cause);
         }
-        // Only unrelated clocks have chosen this cause. They are no evidence at all if they are known to differ.
-        (!self.facts.trace.one_clock.is_contradicted()).then_some(Cause { is_stated: false, ..cause })
+        // Only unrelated clocks have chosen this cause. They are no evidence at all if they are known to differ, or if
+        // they put the cause longer before the election than any server would wait.
+        let is_too_early = election.is_some_and(|election| since_us(election.line, cause.line) > NEAR_US);
+        (!self.facts.trace.one_clock.is_contradicted() && !is_too_early).then_some(Cause { is_stated: false, ..cause })
     }
 
     /// Chooses between the trigger of the election and the reason that the old leader logged.

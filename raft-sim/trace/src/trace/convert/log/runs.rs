@@ -182,8 +182,10 @@ fn is_only_clock_ahead(
     format: Format,
 ) -> bool {
     let first_term = details::first_term(format);
-    let (mut terms, mut leaders) = ([BTreeSet::new(), BTreeSet::new()], BTreeMap::new());
-    let (mut shares_leader, mut misses_terms) = (false, false);
+    let mut terms = [BTreeSet::new(), BTreeSet::new()];
+    // The leaders that each side names for a term. Two on one side are a violation, and no sign of another cluster.
+    let mut leaders = BTreeMap::<Term, [BTreeSet<NameId>; 2]>::new();
+    let mut misses_terms = false;
     for ((own, processes), &begun) in servers.iter().zip(processes).zip(begun) {
         let lines = own[begun..].iter().filter_map(|line| Some((line, line.term().filter(|&term| term > first_term)?)));
         let is_late = own.get(begun).is_some_and(|line| line.time_us >= start_us);
@@ -194,12 +196,7 @@ fn is_only_clock_ahead(
                 Some(Statement::LeaderIs(leader, _)) => Some(leader),
                 _ => None,
             };
-            let Some(leader) = leader else { continue };
-            let &mut (known, is_known_late) = leaders.entry(term).or_insert((leader, is_late));
-            if known != leader {
-                return false;
-            }
-            shares_leader |= is_known_late != is_late;
+            leaders.entry(term).or_default()[usize::from(is_late)].extend(leader);
         }
         // A server that starts empty may have missed the terms before its first. A removed one misses the later ones.
         let is_removed = |line: &Line| line.statement() == Some(Statement::Clue(Clue::Removed, None));
@@ -209,6 +206,11 @@ fn is_only_clock_ahead(
             return false;
         }
     }
+    leaders.retain(|_, [early, late]| !early.is_empty() && !late.is_empty());
+    if leaders.values().any(|[early, late]| early.is_disjoint(late)) {
+        return false;
+    }
+    let shares_leader = !leaders.is_empty();
     let is_late = |own: &[Line]| own[0].time_us >= start_us;
     let sides: BTreeMap<NameId, bool> = servers.iter().filter_map(|own| Some((own[0].writer?, is_late(own)))).collect();
     let names_other_side =
