@@ -67,6 +67,14 @@ test('events keep the times of their lines, although the terms put them into ano
   await expect(host.locator('.strip')).toBeHidden();
 });
 
+test('two leaders are stated once, and without a time that spans two clocks', async ({ playground }) => {
+  const { host } = playground;
+  await drop(playground, { 'a.log': election('10T02:00', 1, 4), 'b.log': election('10T02:05', 2, 4) });
+  await expect(host.locator('.recording-bar').getByText('both leader')).toHaveCount(1, { timeout: 60_000 });
+  await host.locator('#tab-checks').click();
+  await expect(host.locator('.evidence > p').first()).toHaveText('S1 and S2 were both leader in term 4.');
+});
+
 test('a panic stands in place of the verdict, as text', async ({ playground }) => {
   await drop(playground, { 'a.log': `${election('10T02:00', 1, 4)}panic: log <b>not</b> found\n` });
   const bar = playground.host.locator('.recording-bar');

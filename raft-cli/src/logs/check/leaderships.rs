@@ -42,7 +42,7 @@ impl<'a> Table<'a> {
             writeln!(out, "--one-clock is ignored, because a lower term would be won after a higher one.")?;
         }
         let advice = if self.table.one_clock.is_contradicted() {
-            "The terms show that the clocks differ."
+            "The terms show only that the clocks differ."
         } else {
             "If the clocks agree, pass --one-clock."
         };

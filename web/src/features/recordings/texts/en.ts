@@ -87,7 +87,7 @@ export const LOG_TABLE = translatable({
     unrelatedClocks: 'No lines show how all clocks compare, so some lengths are left out.',
     oneClock: {
       assumed: 'All servers are assumed to share one clock.',
-      contradicted: 'The terms show that the clocks differ.',
+      contradicted: 'The terms show only that the clocks differ.',
       ignored: 'One clock cannot be assumed, because a lower term would be won after a higher one.',
     },
     shifted: (servers: string) =>

@@ -77,7 +77,7 @@ export const LOG_TABLE: typeof en.LOG_TABLE = {
     unrelatedClocks: '日志无法确定各时钟之间的偏差，因此省略了部分时长。',
     oneClock: {
       assumed: '已假定所有服务器共用一个时钟。',
-      contradicted: '任期的顺序表明各时钟不一致。',
+      contradicted: '任期的顺序只表明各时钟不一致。',
       ignored: '不能假定共用一个时钟，否则较低任期的当选会晚于较高任期。',
     },
     shifted: (servers) => `为使原因先于结果，时间轴和时空图平移了 ${servers} 的时间。`,
