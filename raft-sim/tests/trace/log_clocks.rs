@@ -153,18 +153,23 @@ fn a_restart_is_no_cause_if_an_unrelated_clock_puts_it_minutes_before_the_electi
 
 #[test]
 fn two_leaders_of_a_term_and_a_clock_that_is_behind_make_no_second_run() {
-    let log = |hour, id: &str, messages: &[&str]| {
+    let log = |hour, id: &str, messages: &[String]| {
         let start = format!("newRaft {id} [peers: [], term: 0, commit: 0, applied: 0, lastindex: 0, lastterm: 0]");
         let own = messages.iter().map(|message| message.replace("ME", id));
         let line = |(second, message)| format!("2026-05-04T{hour}:00:0{second}.000Z INFO: {message}\n");
         std::iter::once(start).chain(own).enumerate().map(line).collect::<String>()
     };
-    let leads = ["ME became candidate at term 2", "ME became leader at term 2"];
-    let follows = ["ME became candidate at term 2", "raft.node: ME elected leader a1 at term 2"];
-    let runs =
-        |third: &[&str]| load_texts(&[log(10, "a1", &leads), log(11, "b2", &leads), log(11, "c3", third)], false).runs;
-    // Without a line that names the early leader, the late servers may be a new cluster, and must not be accused.
-    assert_eq!([runs(&follows), runs(&follows[..1])], [1, 2]);
+    let leads = |term| [format!("ME became candidate at term {term}"), format!("ME became leader at term {term}")];
+    let follows = |term| {
+        [format!("ME became candidate at term {term}"), format!("raft.node: ME elected leader a1 at term {term}")]
+    };
+    let runs = |third: &[String]| {
+        let first = [leads(2), leads(3)].concat();
+        load_texts(&[log(10, "a1", &first), log(11, "b2", &leads(2)), log(11, "c3", third)], false).runs
+    };
+    assert_eq!(runs(&[follows(2), follows(3)].concat()), 1);
+    // With less agreement, the late servers may be a new cluster, which must not be accused.
+    assert_eq!([runs(&follows(2)), runs(&[&follows(2)[..1], &follows(3)].concat())], [2, 2]);
 }
 
 #[test]

@@ -183,7 +183,7 @@ fn is_only_clock_ahead(
 ) -> bool {
     let first_term = details::first_term(format);
     let mut terms = [BTreeSet::new(), BTreeSet::new()];
-    // The leaders that each side names for a term. Two on one side are a violation, and no sign of another cluster.
+    // The leaders that each side names for a term.
     let mut leaders = BTreeMap::<Term, [BTreeSet<NameId>; 2]>::new();
     let mut misses_terms = false;
     for ((own, processes), &begun) in servers.iter().zip(processes).zip(begun) {
@@ -206,11 +206,12 @@ fn is_only_clock_ahead(
             return false;
         }
     }
-    leaders.retain(|_, [early, late]| !early.is_empty() && !late.is_empty());
-    if leaders.values().any(|[early, late]| early.is_disjoint(late)) {
+    // Two leaders of a term mean two clusters, unless the sides agree on one of them and on another term's leader.
+    let shares_leader = leaders.values().any(|[early, late]| early.len() == 1 && early == late);
+    let mut contested = leaders.values().filter(|[early, late]| early.union(late).count() > 1);
+    if contested.any(|[early, late]| !shares_leader || early.is_disjoint(late)) {
         return false;
     }
-    let shares_leader = !leaders.is_empty();
     let is_late = |own: &[Line]| own[0].time_us >= start_us;
     let sides: BTreeMap<NameId, bool> = servers.iter().filter_map(|own| Some((own[0].writer?, is_late(own)))).collect();
     let names_other_side =
