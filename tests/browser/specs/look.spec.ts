@@ -9,7 +9,7 @@ test('in the solver, a crown means leader, and the fill and the line have the pl
   page,
 }) => {
   await page.goto('./#logs=v1;1');
-  await page.locator('#solver-text').fill('1 1 term 1 leader commit 1\n1 1\n1');
+  await page.locator('#solver-text').fill('1 1 term 1 leader commit 1\n1 1\n1 commit 1');
   const cell = (server: number, index: number): Locator => page.locator(`[data-cell="${server},${index}"]`);
   await expect(cell(2, 0).locator('[data-badge="wins"]')).toBeVisible();
   await expect(cell(1, 0).locator('.log-crown')).toBeVisible();
