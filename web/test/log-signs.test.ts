@@ -170,9 +170,22 @@ for (const [name, [text, expected]] of Object.entries(STATES)) {
   });
 }
 
+test('in a figure, a single commit holds for every running server', () => {
+  const cases = [
+    ['1 3 leader term 3 commit 2 / 1 2 / 1 3', '1!_ 3!_ / 1!_ 2 / 1!_ 3!_'],
+    ['1 1 leader term 1 commit 1 / 1 1 / 1 down', '1!_ 1 / 1!_ 1 / 1_'],
+    ['1 1 commit 2 down / 1 1 / 1', '1_ 1_ / 1!_ 1!_ / 1!_'],
+    ['1 1 commit 2 / 1 1 commit 0 / 1', '1!_ 1!_ / 1_ 1_ / 1_'],
+    ['1 1 / 1 / 1', '1 1 / 1 / 1'],
+  ] as const;
+  for (const [text, expected] of cases) assert.equal(inFigure(text), expected, text);
+});
+
 test('the solver draws a commit as known only where it is stated, and none that is impossible', () => {
   const cases = [
     ['1 3 leader term 3 commit 2 / 1 2 / 1 3', '1!_ 3!_ / 1_ 2 / 1_ 3_'],
+    ['1 1 leader term 1 commit 1 / 1 1 / 1 down', '1!_ 1 / 1_ 1 / 1_'],
+    ['1 1 commit 2 down / 1 1 / 1', '1_ 1_ / 1_ 1_ / 1_'],
     ['1 1 commit 2 / 1 1 commit 0 / 1', '1!_ 1!_ / 1_ 1_ / 1_'],
     ['1 1 2 commit 3 / 1 1 / 1', '1 1 2 / 1 1 / 1'],
     ['1 1 / 1 / 1', '1 1 / 1 / 1'],
