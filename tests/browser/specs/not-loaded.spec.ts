@@ -153,10 +153,28 @@ test('while the panels are on their way, an action shows that it waits, and a ca
   await page.mouse.click((server?.x ?? 0) + 20, (server?.y ?? 0) + 20, { button: 'right' });
   await expect(page.locator('.pending-sheet')).toBeVisible();
   await page.keyboard.press('Escape');
+  await expect(page.locator('.pending-sheet')).toHaveCount(0);
   panels.resolve();
   await new Playground(page).settled();
   await expect(page.getByText('Loading …')).toHaveCount(0);
   await expect(page.getByRole('menu')).toHaveCount(0);
+});
+
+test('Setup shows that it waits for the panels, leaves no sign after Escape, and fills when they arrive', async ({
+  page,
+}) => {
+  const panels = Promise.withResolvers<void>();
+  await page.route('**/panels-*.js', (route) => panels.promise.then(() => route.continue()));
+  await page.goto('./', { waitUntil: 'commit' });
+  const [button, setup] = [page.locator('[popovertarget="rules"]'), page.locator('#rules')];
+  await button.click();
+  await expect(setup.getByText('Loading …')).toBeVisible();
+  await page.keyboard.press('Escape');
+  await expect(setup).toBeHidden();
+  await expect(page.locator('.pending-sheet')).toHaveCount(0);
+  await button.click();
+  panels.resolve();
+  await expect(setup.locator('[data-part="servers"]').first()).toBeVisible();
 });
 
 test('Escape closes the message about a missing part', ({ page }) =>

@@ -30,7 +30,7 @@ export const moreButton = (ui: UiController): TemplateResult =>
 export const popoverButton = (id: string, look: string, text: unknown, about: string): TemplateResult =>
   html`<button type="button" class=${look} data-part=${id} popovertarget=${id} title=${about}>${text}</button>`;
 
-/** A popover that is empty until `load` has fetched its content. It closes if that fails. */
+/** A popover whose content `load` fetches when it opens. It closes if that fails. */
 export function lazyPopover(id: string, name: string, widthPx: number, content: unknown, load: () => Promise<boolean>): TemplateResult {
   const toggle = (event: ToggleEvent): void => {
     const popover = event.currentTarget as HTMLElement;

@@ -34,7 +34,7 @@ export interface UiEvents {
   compareBranches: [branches?: readonly [number, number]];
   /** Pause, and open the card of a message. 1 and -1 are the next and the previous one in flight. */
   readMessage: [message: MessageRef | 1 | -1];
-  /** Close a message that lies over a working run. */
+  /** Escape: close a message that lies over a working run, and cancel what still waits. */
   closeAlert: [];
   /** The selection was cleared. */
   choseNothing: [];

@@ -8,6 +8,7 @@ import type { PanelHost, Panels } from './panels';
 
 type Script = typeof import('./panels');
 type Loaded = { script: Script; panels: Panels };
+type Work = (panels: Panels, script: Script) => unknown;
 type PanelEvent = keyof Panels['listeners'];
 
 /** A record, so that the compiler reports a missing event. */
@@ -31,8 +32,8 @@ export class SecondScript {
   private readonly loaded: Lazy<Loaded>;
   /** Why it could not be loaded. Only an action of the user then tries again. */
   failure: Error | undefined;
-  /** The number of the user's actions that wait for it. */
-  private waiting = 0;
+  /** The user's actions that wait for it. Escape cancels them. */
+  private readonly waiting = new Set<Work>();
 
   constructor(
     private readonly ui: UiController,
@@ -57,6 +58,7 @@ export class SecondScript {
     );
     ui.subscribe({
       readMessage: () => ui.pause(),
+      closeAlert: () => this.waiting.clear(),
       copyLink: () => copyLater((copy) => this.use((panels) => panels.dialogs.share().copyLink(copy))),
     });
     for (const name of Object.keys(PANEL_EVENTS) as PanelEvent[]) {
@@ -80,26 +82,24 @@ export class SecondScript {
   }
 
   get isAwaited(): boolean {
-    return this.waiting > 0;
+    return this.waiting.size > 0;
   }
 
   prefetch(): Promise<Loaded | undefined> | undefined {
     return this.failure ? undefined : this.loaded.want();
   }
 
-  private async waitInView(): Promise<Loaded | undefined> {
-    this.waiting += 1;
-    this.ui.invalidate();
-    const loaded = await this.loaded.want();
-    this.waiting -= 1;
-    return loaded;
-  }
-
-  /** Does the work when the panels are there. Resolves with whether it was done. */
-  async use(work: (panels: Panels, script: Script) => unknown, need: 'asked' | 'unasked' = 'asked'): Promise<boolean> {
-    const isWaiting = need === 'asked' && !this.loaded.part;
-    const loaded = await (isWaiting ? this.waitInView() : (this.loaded.part ?? this.prefetch()));
+  /** Does the work when the panels are there, unless the user has cancelled it. Resolves with whether they are there. */
+  async use(work: Work, need: 'asked' | 'unasked' = 'asked'): Promise<boolean> {
+    const mustWait = need === 'asked' && !this.loaded.part;
+    if (mustWait) {
+      this.waiting.add(work);
+      this.ui.invalidate();
+    }
+    const loaded = await (mustWait ? this.loaded.want() : (this.loaded.part ?? this.prefetch()));
+    const isCancelled = mustWait && !this.waiting.delete(work);
     if (!loaded || this.ui.disposed) return false;
+    if (isCancelled) return true;
     const result = work(loaded.panels, loaded.script);
     if (need === 'asked') this.ui.invalidate();
     await result;

@@ -371,13 +371,15 @@ export class Shell {
 
   private popovers(): TemplateResult[] {
     const { second } = this;
-    const content = second.panels?.popovers(this.timeline.view);
-    const loadSetup = (): Promise<boolean> => second.use((panels) => panels.prepareSetup());
-    const loadMenus = (): Promise<boolean> => second.use((panels) => panels.preparePageMenus());
+    const waiting = html`<p class="pending-popover">${WORDS.arriving}</p>`;
+    const content = second.panels?.popovers(this.timeline.view) ?? { rules: waiting, menu: waiting, 'go-to': waiting };
+    // A popover shows by itself that it waits, so that closing it leaves no sign behind.
+    const loadSetup = async (): Promise<boolean> => !!(await second.load()) && second.use((panels) => panels.prepareSetup());
+    const loadMenus = async (): Promise<boolean> => !!(await second.load()) && second.use((panels) => panels.preparePageMenus());
     return [
-      lazyPopover('rules', WORDS.rules.head, 500, content?.rules, loadSetup),
-      lazyPopover('menu', WORDS.controls.menu, 260, content?.menu, loadMenus),
-      lazyPopover('go-to', WORDS.controls.goTo, 480, content?.['go-to'], loadMenus),
+      lazyPopover('rules', WORDS.rules.head, 500, content.rules, loadSetup),
+      lazyPopover('menu', WORDS.controls.menu, 260, content.menu, loadMenus),
+      lazyPopover('go-to', WORDS.controls.goTo, 480, content['go-to'], loadMenus),
     ];
   }
 
