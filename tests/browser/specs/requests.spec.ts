@@ -51,6 +51,13 @@ test.describe('a visit in Chinese', () => {
   }
 });
 
+test('a frame in view requests its engine before its first script has arrived', async ({ page }) => {
+  const names = recordRequests(page);
+  await page.route('**/chunk-*.js', () => undefined);
+  await page.goto('./embed.html?scenario=figure-8', { waitUntil: 'commit' });
+  await expect.poll(() => names.filter((name) => ENGINE.test(name))).toHaveLength(1);
+});
+
 for (const [address, engine] of [
   ['', 'raft_wasm_bg'],
   ['?scene=figure-8', 'raft_wasm_bg'],
@@ -58,6 +65,7 @@ for (const [address, engine] of [
   ['?lesson=terms', 'raft_wasm_lesson_bg'],
   ['?question=two-leaders', 'raft_wasm_lesson_bg'],
   ['?learn=laboratory', 'raft_wasm_lesson_bg'],
+  ['embed.html?scenario=figure-8', 'raft_wasm_bg'],
   ['embed.html?lesson=terms', 'raft_wasm_lesson_bg'],
 ]) {
   test(`./${address} downloads one engine`, async ({ page }) => {

@@ -8,13 +8,14 @@ import type { FrameScope } from '../storage/named-file';
 import { FrameFiles } from './frame-files';
 import { restrictToOwnOrigin } from './frame-policy';
 import { type Driven, Messages, VERSION } from './messages';
-import { preloadAddress } from './preload-address';
+import { preloadEngineIfInView, preloadScripts } from './preload-address';
 import { isParameter } from './url-parameters';
 import './reveal-js';
 
 restrictToOwnOrigin();
 
-preloadAddress(null, 'when near');
+preloadScripts(null);
+preloadEngineIfInView();
 
 const element = document.querySelector('raft-playground');
 const parameters = new URLSearchParams(location.search);

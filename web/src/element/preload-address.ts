@@ -5,13 +5,24 @@ import { FEATURES } from '../features/index';
 import { firstOf } from '../i18n/languages';
 import { preloadEngine, preloadPart } from '../ui/preload';
 
-/** A frame that is out of view needs no engine, so `engine` says whether the element starts at once. */
-export function preloadAddress(storedLanguage: string | null, engine: 'now' | 'when near'): void {
+export function preloadScripts(storedLanguage: string | null): void {
   const parameters = new URLSearchParams(location.search);
   const { tag } = firstOf([parameters.get('lang'), storedLanguage, ...navigator.languages]);
   const feature = featureOfAddress(FEATURES, location);
-  if (engine === 'now') preloadEngine(featureWithEngine(FEATURES, feature, location.search)?.name ?? 'first');
   preloadPart('first', tag);
   if (feature || ['scene', 'present'].some((name) => parameters.has(name))) preloadPart('panels', tag);
   if (feature) preloadPart(feature.name, tag);
+}
+
+export function preloadEngineOfAddress(): void {
+  preloadEngine(featureWithEngine(FEATURES, featureOfAddress(FEATURES, location), location.search)?.name ?? 'first');
+}
+
+/** A frame that is out of view needs no engine. Once the element is defined, it fetches the engine itself. */
+export function preloadEngineIfInView(): void {
+  const sight = new IntersectionObserver(([entry]) => {
+    sight.disconnect();
+    if (entry?.isIntersecting && !customElements.get('raft-playground')) preloadEngineOfAddress();
+  });
+  sight.observe(document.documentElement);
 }
