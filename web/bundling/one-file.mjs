@@ -7,12 +7,10 @@
 //
 // Its security policy allows no workers, so the search for violations is left out.
 import { createHash } from 'node:crypto';
-import { readFile } from 'node:fs/promises';
-import { join } from 'node:path';
 import { slottedHeader, themeScript } from '../site/header.mjs';
 import { importInNode } from './in-memory.mjs';
 import { commentText } from './notices/bundled.mjs';
-import { bundled, web } from './settings.mjs';
+import { bundled, filledPage } from './settings.mjs';
 import { compress } from './compress.mjs';
 
 const hash = (text) => `'sha256-${createHash('sha256').update(text).digest('base64')}'`;
@@ -35,7 +33,6 @@ export async function oneFile({ script, notices }, sections) {
   const loader = await bundled('entries/single-file/loader.ts', { format: 'iife' });
   const { encodeBase85 } = await importInNode(new URL('../src/entries/single-file/base85.ts', import.meta.url));
   const style = await bundled('page.css');
-  const page = await readFile(join(web, 'src/entries/single-file/page.html'), 'utf8');
   const parts = { policy: policy([themeScript, loader, script], style), theme: themeScript, header: slottedHeader('', sections), style, packed: encodeBase85(await compress(script)), loader, notices: commentText(notices) };
-  return page.replace(/\{\{(\w+)\}\}/g, (_, name) => parts[name]);
+  return filledPage('src/entries/single-file/page.html', parts);
 }

@@ -4,6 +4,9 @@ import { FIRST, languageOf, SECOND } from './late-modules.mjs';
 
 /** @typedef {import('esbuild').Metafile['outputs']} Outputs */
 
+/** Only the script that users name has no hash. */
+const isHashed = (/** @type {string} */ path) => basename(path) !== 'raft-playground.js';
+
 /** The module with which a script begins, by its path in src/. @param {Outputs[string] | undefined} output */
 const sourceOf = (output) => output?.entryPoint?.replace(/^(late:|.*\bsrc\/)/, '') ?? '';
 
@@ -32,6 +35,16 @@ function partOf(outputs, isOwn, earlier) {
   return { all, ...Object.fromEntries(ofLanguages) };
 }
 
+/**
+ * The script from which raft-playground.js exports the element. After an update, a browser may still hold the earlier
+ * raft-playground.js, but a name with a hash belongs to this build.
+ * @param {Outputs} outputs
+ */
+export function firstScript(outputs) {
+  const holdsElement = (/** @type {string} */ path) => Object.keys(outputs[path]?.inputs ?? {}).some((input) => input.endsWith('src/main.ts'));
+  return basename(Object.keys(outputs).find((path) => holdsElement(path) && isHashed(path)) ?? '');
+}
+
 /** @param {Outputs} outputs The site's. */
 export function preloadTable(outputs) {
   const first = partOf(outputs, (source) => source === FIRST, []);
@@ -41,7 +54,7 @@ export function preloadTable(outputs) {
   /** @type {Record<string, Record<string, string[]>>} */
   const parts = { first, panels };
   for (const name of features) parts[name] = partOf(outputs, (source) => source.startsWith(`features/${name}/`), earlier);
-  for (const part of Object.values(parts)) for (const tag in part) part[tag] = part[tag]?.map((path) => basename(path)) ?? [];
+  for (const part of Object.values(parts)) for (const tag in part) part[tag] = part[tag]?.filter(isHashed).map((path) => basename(path)) ?? [];
 
   const engine = (/** @type {string} */ start) => Object.keys(outputs).map((path) => basename(path)).find((name) => name.startsWith(start));
   return { parts, engines: { first: engine('raft_wasm_bg-'), lessons: engine('raft_wasm_lesson_bg-') } };

@@ -89,3 +89,10 @@ export async function scenes() {
   names.sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
   return Object.fromEntries(await Promise.all(names.map(async (name) => [name, JSON.parse(await readFile(join(folder, `${name}.json`), 'utf8'))])));
 }
+
+/**
+ * A page of web/, with its `{{NAME}}` marks replaced.
+ * @param {string} path @param {Record<string, string>} parts
+ */
+export const filledPage = async (path, parts) =>
+  (await readFile(join(web, path), 'utf8')).replace(/\{\{(\w+)\}\}/g, (mark, name) => parts[name] ?? mark);

@@ -1,6 +1,6 @@
 // The playground's own pages, index.html and embed.html, with their scripts as ES modules.
 import { readFile, writeFile } from 'node:fs/promises';
-import { basename, join } from 'node:path';
+import { join } from 'node:path';
 import { withCatalogue } from '../site/catalogue.mjs';
 import { buildHeader, slottedHeader } from '../site/header.mjs';
 import { withSearchSources } from '../site/search.mjs';
@@ -8,8 +8,8 @@ import { enginePlugin } from './engine-plugin.mjs';
 import { lateModules } from './late-modules.mjs';
 import { withLessons } from './lessons.mjs';
 import { build } from './notices/bundled.mjs';
-import { preloadTable } from './preloads.mjs';
-import { exampleTexts, featureConstants, main, scenes, shared, styleTexts, web, workers } from './settings.mjs';
+import { firstScript, preloadTable } from './preloads.mjs';
+import { exampleTexts, featureConstants, filledPage, main, scenes, shared, styleTexts, web, workers } from './settings.mjs';
 
 /**
  * The scripts in the head of the pages read the names of features and languages, and load none of their code.
@@ -31,15 +31,6 @@ async function hintEagerCompilation(script) {
   await writeFile(script, `//# allFunctionsCalledOnLoad\n${await readFile(script, 'utf8')}`);
   // In a source map, a semicolon skips a line.
   await writeFile(`${script}.map`, (await readFile(`${script}.map`, 'utf8')).replace('\n  "mappings": "', '$&;'));
-}
-
-/**
- * Copies a page, and replaces its `{{NAME}}` marks.
- * @param {string} name @param {string} out @param {Record<string, string>} parts
- */
-async function writePage(name, out, parts) {
-  const page = await readFile(join(web, name), 'utf8');
-  await writeFile(join(out, name), page.replace(/\{\{(\w+)\}\}/g, (mark, part) => parts[part] ?? mark));
 }
 
 /**
@@ -77,20 +68,15 @@ export async function buildSite(pkg, out, late) {
   });
 
   const { outputs } = metafile;
-  // raft-playground.js only exports the element from this script. After an update, a browser may still hold the earlier
-  // raft-playground.js, but a name with a hash belongs to this build.
-  const holdsMain = (/** @type {string} */ path) => Object.keys(outputs[path]?.inputs ?? {}).some((input) => input.endsWith('src/main.ts'));
-  const first = basename(Object.keys(outputs).find((path) => holdsMain(path) && basename(path).startsWith('chunk-')) ?? '');
+  const first = firstScript(outputs);
   await hintEagerCompilation(join(out, first));
 
   const table = preloadTable(outputs);
-  const ofFirst = table.parts['first'] ?? {};
-  ofFirst['all'] = ofFirst['all']?.filter((name) => name !== 'raft-playground.js') ?? [];
-  const links = ofFirst['all'].map((name) => `<link rel="modulepreload" href="${name}">`);
+  const links = table.parts['first']?.['all']?.map((name) => `<link rel="modulepreload" href="${name}">`) ?? [];
   const files = JSON.stringify(table);
   await buildHeader(out);
-  await writePage('index.html', out, { first, files, links: links.join('\n    '), header: slottedHeader('./') });
-  await writePage('embed.html', out, { files });
+  const parts = { first, files, links: links.join('\n    '), header: slottedHeader('./') };
+  for (const page of ['index.html', 'embed.html']) await writeFile(join(out, page), await filledPage(page, parts));
   // One file, fetched when somebody opens the list of scenes or names one.
   await writeFile(join(out, 'scenes.json'), JSON.stringify(await scenes()));
   return outputs;

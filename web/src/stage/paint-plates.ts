@@ -3,16 +3,8 @@
 import { type Colours, FONT } from '../ui/theme';
 import type { Layout } from './geometry';
 import type { Scene } from './scene';
-import type { Stage } from './stage';
 
-type Plates = ReadonlyMap<number, string>;
-
-/** Replaces one kind of plates on a stage. At a server that has both kinds, the explanation's is shown. */
-export function setPlates(stage: Stage, kind: 'explained' | 'plates', plates: Plates): void {
-  stage[kind] = plates;
-  const all = new Map([...(stage.plates ?? []), ...(stage.explained ?? [])]);
-  stage.paintPlates = (ctx, colours) => paintPlates(ctx, stage.scene, stage.layout, colours, all);
-}
+export type Plates = ReadonlyMap<number, string>;
 
 export function paintPlates(
   ctx: CanvasRenderingContext2D,

@@ -13,6 +13,7 @@ import { messageAt } from './message-at';
 import { MessageLabels } from './message-labels';
 import { Overlay } from './overlay';
 import { type Marks, paint } from './paint';
+import { type Plates, paintPlates } from './paint-plates';
 import { Scene } from './scene';
 import { StoreValues } from './store-values';
 
@@ -71,11 +72,9 @@ export class Stage {
   painter: Painter = paint;
   evidence: ReadonlySet<number> = new Set();
   /** The steps of an explanation that happened at each server, by their places in it. */
-  declare explained?: ReadonlyMap<number, string>;
-  /** Plates beside servers that something else is said of. */
-  declare plates?: ReadonlyMap<number, string>;
-  /** Paints both. `setPlates` sets all three, so that the first script does without them. */
-  declare paintPlates?: (ctx: CanvasRenderingContext2D, colours: Colours) => void;
+  explained: Plates = new Map();
+  /** Plates beside servers that something else is said of. Where a server has both, the explanation's is shown. */
+  plates: Plates = new Map();
   /** Set with the first gesture or cut. */
   declare partition?: StagePartition;
   readonly labels = new MessageLabels();
@@ -208,7 +207,7 @@ export class Stage {
     };
     this.painter(ctx, this.scene, this.layout, colours, marks);
     this.client.paint(ctx, this.scene, this.layout, colours, this.partition?.regions);
-    this.paintPlates?.(ctx, colours);
+    paintPlates(ctx, this.scene, this.layout, colours, new Map([...this.plates, ...this.explained]));
   }
 
   /** The servers that the pointer means: by their row, their disc, or a message between them. */

@@ -1,7 +1,6 @@
 /** Two branches of the run on two stages, in step, each with the first event that the other does not have. */
 
 import { html, render, type TemplateResult } from 'lit';
-import { setPlates } from '../../stage/paint-plates';
 import type { Run } from '../../engine/run';
 import type { Difference, EventRecord, Scenario } from '../../engine/types';
 import { BRANCHES } from '../../i18n/en/branches';
@@ -70,7 +69,7 @@ export class BranchComparison {
   close(): void {
     this.twin?.dispose();
     this.twin = undefined;
-    if (this.ui.stage) setPlates(this.ui.stage, 'plates', new Map());
+    if (this.ui.stage) this.ui.stage.plates = new Map();
     this.ui.invalidate();
   }
 
@@ -141,7 +140,7 @@ export class BranchComparison {
     const here = stage?.scene;
     if (here) this.look(live, twin, here, there);
     const plates = new Map([...this.apart.keys()].map((id) => [id, '≠']));
-    if (stage) setPlates(stage, 'plates', plates);
+    if (stage) stage.plates = plates;
     this.say();
     const broken = (property: string): string => TWIN.broken(propertyName(property));
     const caption = (at: 0 | 1, scene: Scene | undefined, property: string | undefined): Caption => ({

@@ -1,7 +1,6 @@
 import type { TemplateResult } from 'lit';
 import styles from '../../styles/explanation.css';
 import { adopt } from '../../ui/adopt-styles';
-import { setPlates } from '../../stage/paint-plates';
 import type { Reason, Question } from '../../engine/types';
 import { placesByServer, stepsOf } from './cause-chain';
 import { explanationPanel } from './explanation-panel';
@@ -43,7 +42,7 @@ export class Explanation {
     if (asked === this.asked) return;
     this.asked = asked;
     this.ui.reasons = asked?.reasons ?? null;
-    if (this.ui.stage) setPlates(this.ui.stage, 'explained', asked?.reasons ? placesByServer(stepsOf(asked.reasons)) : new Map());
+    if (this.ui.stage) this.ui.stage.explained = asked?.reasons ? placesByServer(stepsOf(asked.reasons)) : new Map();
     this.ui.invalidate();
   }
 
