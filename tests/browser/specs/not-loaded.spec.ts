@@ -31,7 +31,7 @@ async function openWithoutPanels(page: Page, host: FaultyHost, fault: 'unavailab
 }
 
 async function expectCause(page: Page, cause: string): Promise<void> {
-  await expect(failedDownloads(page).last()).toContainText(cause);
+  await expect(failedDownloads(page)).toContainText(cause);
   await expect(page.getByText(RAW_ERROR)).toHaveCount(0);
   await expect(page.getByText(/^Loading/).filter({ visible: true })).toHaveCount(0);
 }
@@ -142,39 +142,65 @@ test('with a silent host, Share shows that it waits, until Escape', ({ page }) =
     await expect(page.locator('.pending-sheet')).toHaveCount(0);
   }));
 
-test('while the panels are on their way, an action shows that it waits, and a cancelled menu stays closed', async ({
-  page,
-}) => {
-  const panels = Promise.withResolvers<void>();
-  await page.route('**/panels-*.js', (route) => panels.promise.then(() => route.continue()));
-  await page.goto('./', { waitUntil: 'commit' });
-  await expect(page.locator('#tab-panel')).toHaveText('Loading …');
-  const server = await page.locator('.hit-server').first().boundingBox();
-  await page.mouse.click((server?.x ?? 0) + 20, (server?.y ?? 0) + 20, { button: 'right' });
-  await expect(page.locator('.pending-sheet')).toBeVisible();
-  await page.keyboard.press('Escape');
-  await expect(page.locator('.pending-sheet')).toHaveCount(0);
-  panels.resolve();
-  await new Playground(page).settled();
-  await expect(page.getByText('Loading …')).toHaveCount(0);
-  await expect(page.getByRole('menu')).toHaveCount(0);
-});
+test.describe('while the panels are on their way', () => {
+  let panels: PromiseWithResolvers<void>;
 
-test('Setup shows that it waits for the panels, leaves no sign after Escape, and fills when they arrive', async ({
-  page,
-}) => {
-  const panels = Promise.withResolvers<void>();
-  await page.route('**/panels-*.js', (route) => panels.promise.then(() => route.continue()));
-  await page.goto('./', { waitUntil: 'commit' });
-  const [button, setup] = [page.locator('[popovertarget="rules"]'), page.locator('#rules')];
-  await button.click();
-  await expect(setup.getByText('Loading …')).toBeVisible();
-  await page.keyboard.press('Escape');
-  await expect(setup).toBeHidden();
-  await expect(page.locator('.pending-sheet')).toHaveCount(0);
-  await button.click();
-  panels.resolve();
-  await expect(setup.locator('[data-part="servers"]').first()).toBeVisible();
+  test.beforeEach(async ({ page }) => {
+    panels = Promise.withResolvers<void>();
+    await page.route('**/panels-*.js', (route) => panels.promise.then(() => route.continue()));
+    await page.goto('./', { waitUntil: 'commit' });
+    await expect(page.locator('#tab-panel')).toHaveText('Loading …');
+  });
+
+  async function askForMenu(page: Page): Promise<void> {
+    const server = await page.locator('.hit-server').first().boundingBox();
+    const { x = 0, y = 0, width = 0, height = 0 } = server ?? {};
+    await page.mouse.click(x + width / 2, y + height / 2, { button: 'right' });
+    await expect(page.locator('.pending-sheet')).toBeVisible();
+  }
+
+  async function letArrive(page: Page): Promise<void> {
+    panels.resolve();
+    await new Playground(page).settled();
+    await expect(page.getByText('Loading …')).toHaveCount(0);
+  }
+
+  test('Escape cancels a menu', async ({ page }) => {
+    await askForMenu(page);
+    await page.keyboard.press('Escape');
+    await expect(page.locator('.pending-sheet')).toHaveCount(0);
+    await letArrive(page);
+    await expect(page.getByRole('menu')).toHaveCount(0);
+  });
+
+  test('Crash acts on the server whose menu was asked for, and cancels the menu', async ({ page }) => {
+    await askForMenu(page);
+    await page.locator('.deck [data-action="crash"]').click();
+    await expect(page.locator('.deck [data-action="restart"]')).toBeVisible();
+    await expect(page.locator('.pending-sheet')).toHaveCount(0);
+    await letArrive(page);
+    await expect(page.getByRole('menu')).toHaveCount(0);
+  });
+
+  test('Setup shows that it waits, leaves no sign after Escape, and replaces an earlier Share', async ({ page }) => {
+    const [button, setup] = [page.locator('[popovertarget="rules"]'), page.locator('#rules')];
+    await button.click();
+    await expect(setup.getByText('Loading …')).toBeVisible();
+    await page.keyboard.press('Escape');
+    await expect(setup).toBeHidden();
+    await expect(page.locator('.pending-sheet')).toHaveCount(0);
+    await page.locator('[data-action="share"]').click();
+    await button.click();
+    await letArrive(page);
+    await expect(setup.locator('[data-part="servers"]').first()).toBeVisible();
+    await expect(page.getByRole('dialog')).toHaveCount(0);
+  });
+
+  test('a double click opens Share', async ({ page }) => {
+    await page.locator('[data-action="share"]').dblclick();
+    await letArrive(page);
+    await expect(page.getByRole('dialog')).toBeVisible();
+  });
 });
 
 test('Escape closes the message about a missing part', ({ page }) =>

@@ -78,6 +78,7 @@ export class RaftPlaygroundElement extends PublicApi {
       if (this.getAttribute('keys') !== 'page') handleKey(this.ui, event);
     });
     keepOwnInput(this);
+    this.addEventListener('pointerdown', () => this.shell.dropUnopened(), { capture: true });
     this.addEventListener('click', (event) => followLink(this.ui, event));
     for (const type of ['dragover', 'drop'] as const) {
       this.addEventListener(type, (event) => {

@@ -8,7 +8,7 @@ import type { PanelHost, Panels } from './panels';
 
 type Script = typeof import('./panels');
 type Loaded = { script: Script; panels: Panels };
-type Work = (panels: Panels, script: Script) => unknown;
+export type Work = (panels: Panels, script: Script) => unknown;
 type PanelEvent = keyof Panels['listeners'];
 
 /** A record, so that the compiler reports a missing event. */
@@ -83,6 +83,10 @@ export class SecondScript {
 
   get isAwaited(): boolean {
     return this.waiting.size > 0;
+  }
+
+  cancel(work: Work | undefined): void {
+    if (work && this.waiting.delete(work)) this.ui.invalidate();
   }
 
   prefetch(): Promise<Loaded | undefined> | undefined {

@@ -16,7 +16,9 @@ export function selectionBar(ui: UiController): TemplateResult {
   const [first] = ui.targets;
   const one = ui.targets.length === 1 ? first : undefined;
   const names = serverNames(ui.targets.map((server) => server.id));
-  return html`<div class="deck${first ? ' selected' : ''}" part="deck" role="group" aria-label=${first ? names : WORDS.deck.nobody}>
+  // The bar also serves a server that only has the focus, and a press on the bar takes the focus away.
+  const keepTarget = (): unknown => first && ui.chosen.size === 0 && ui.choose(first.id, false, true);
+  return html`<div class="deck${first ? ' selected' : ''}" part="deck" role="group" aria-label=${first ? names : WORDS.deck.nobody} @pointerdown=${keepTarget}>
     ${first ? html`<p class="who"><b>${names}</b>${one ? html`<span title=${state(one)}>${state(one)}</span>` : html`<span>${WORDS.deck.servers(ui.targets.length)}</span>`}</p>` : nothing}
     ${writeForm(ui, answer ? answerText(answer) : nothing)}
     ${first ? serverButtons(ui) : [actionButton(ui, 'crash-leader'), ui.layoutMode === 'auto' ? nothing : cutButton(ui)]}

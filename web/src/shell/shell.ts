@@ -30,11 +30,10 @@ import { controlBar, jumpButtons, markSection, topBar } from './controls';
 import { failure, missingPart, pendingSheet } from './error-dialog';
 import { MessageLegend } from './message-legend';
 import { type PageFacts, type PageLayout, pageLayout } from './page-layout';
-import type { Panels } from './panels';
 import { PictureLayout } from './picture-layout';
 import { FrontPage } from './scenes/front-page';
 import { Scenes } from './scenes/scenes';
-import { SecondScript } from './second-script';
+import { SecondScript, type Work } from './second-script';
 import { selectionBar } from './selection-bar';
 import { setupButton } from './setup-button';
 import { SidePanel } from './side-panel';
@@ -59,8 +58,8 @@ export class Shell {
   private regions: PictureLayout | undefined;
   /** Set if the element is the whole page, which is then stored for offline use. */
   private interest: Promise<void> | undefined;
-  /** The latest press on the stage. An earlier one that still waits for the menus is dropped. */
-  private press: Event | undefined;
+  /** Passes the latest press on the stage to the menus. An earlier one that still waits for them is dropped. */
+  private press: Work | undefined;
   /** As in the latest render. */
   private presented = false;
   private calm = false;
@@ -395,9 +394,16 @@ export class Shell {
     const { target, type } = event;
     if (type === 'contextmenu') event.preventDefault();
     const need = type === 'contextmenu' ? 'asked' : 'unasked';
-    this.press = event;
-    const open = (panels: Panels): unknown => this.press === event && panels.menus().on(event as PointerEvent, target as HTMLElement);
-    void this.second.use(open, need);
+    const press: Work = (panels) => this.press === press && panels.menus().on(event as PointerEvent, target as HTMLElement);
+    this.press = press;
+    void this.second.use(press, need);
+  }
+
+  /** Call it at every press. A menu or a sheet that has not opened yet must not open over what the user does next. */
+  dropUnopened(): void {
+    const { ui } = this;
+    this.second.cancel(this.press);
+    if (ui.sheet && !ui.renderRoot.querySelector('dialog')) ui.toggle(ui.sheet);
   }
 
   /** The pressed button goes with its card. A bare stage has no Play, so a server takes the focus. */

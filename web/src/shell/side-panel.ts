@@ -49,9 +49,11 @@ export class SidePanel {
     </div>`;
   }
 
-  private placeholder(): TemplateResult {
+  private placeholder(): TemplateResult | undefined {
     const { failure } = this.second();
-    return failure ? notLoaded(failure) : html`<p class="quiet">${WORDS.arriving}</p>`;
+    if (!failure) return html`<p class="quiet">${WORDS.arriving}</p>`;
+    // While the page's own message is open, that says it.
+    return this.ui.failedDownload ? undefined : notLoaded(failure);
   }
 
   private turnTo(tab: Tab): void {
