@@ -10,14 +10,12 @@ interface PreloadTable {
   readonly engines: Readonly<Record<string, string>>;
 }
 
-function readTable(): PreloadTable | undefined {
+function table(): PreloadTable | undefined {
   // A browser fetches no modules for a page without an origin, and complains of each.
-  if (typeof document === 'undefined' || origin === 'null') return undefined;
-  const text = document.querySelector<HTMLElement>('[data-raft-files]')?.dataset['raftFiles'];
+  const text =
+    origin === 'null' ? undefined : document.querySelector<HTMLElement>('[data-raft-files]')?.dataset['raftFiles'];
   return text ? (JSON.parse(text) as PreloadTable) : undefined;
 }
-
-const table = readTable();
 
 function addLink(properties: Pick<HTMLLinkElement, 'rel' | 'href'> & Partial<HTMLLinkElement>): void {
   if (document.head.querySelector(`link[href="${properties.href}"]`)) return;
@@ -25,11 +23,12 @@ function addLink(properties: Pick<HTMLLinkElement, 'rel' | 'href'> & Partial<HTM
 }
 
 export function preloadPart(name: string, language = spokenLanguage().tag): void {
-  const part = table?.parts[name] ?? {};
+  if (typeof document === 'undefined') return;
+  const part = table()?.parts[name] ?? {};
   for (const href of [...(part['all'] ?? []), ...(part[language] ?? [])]) addLink({ rel: 'modulepreload', href });
 }
 
 export function preloadEngine(name: string): void {
-  const href = table?.engines[name];
+  const href = table()?.engines[name];
   if (href) addLink({ rel: 'preload', href, as: 'fetch', type: 'application/wasm', crossOrigin: 'anonymous' });
 }
