@@ -58,6 +58,16 @@ test('a frame in view requests its engine before its first script has arrived', 
   await expect.poll(() => names.filter((name) => ENGINE.test(name))).toHaveLength(1);
 });
 
+test('page-preload.js requests no engine if it arrives after the playground has started', async ({ page }) => {
+  const started = Promise.withResolvers<void>();
+  await page.route('**/page-preload.js', (route) => started.promise.then(() => route.continue()));
+  await page.goto('./', { waitUntil: 'commit' });
+  await page.locator('.hit-server').first().waitFor();
+  started.resolve();
+  await page.waitForLoadState('load');
+  await expect(page.locator('link[as="fetch"]')).toHaveCount(0);
+});
+
 for (const [address, engine] of [
   ['', 'raft_wasm_bg'],
   ['?scene=figure-8', 'raft_wasm_bg'],

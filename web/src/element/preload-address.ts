@@ -14,15 +14,17 @@ export function preloadScripts(storedLanguage: string | null): void {
   if (feature) preloadPart(feature.name, tag);
 }
 
+/** The element may be quicker. It then fetches the engine itself, and a preload would fetch it again. */
 export function preloadEngineOfAddress(): void {
+  if (customElements.get('raft-playground')) return;
   preloadEngine(featureWithEngine(FEATURES, featureOfAddress(FEATURES, location), location.search)?.name ?? 'first');
 }
 
-/** A frame that is out of view needs no engine. Once the element is defined, it fetches the engine itself. */
+/** A frame that is out of view needs no engine. */
 export function preloadEngineIfInView(): void {
   const sight = new IntersectionObserver(([entry]) => {
     sight.disconnect();
-    if (entry?.isIntersecting && !customElements.get('raft-playground')) preloadEngineOfAddress();
+    if (entry?.isIntersecting) preloadEngineOfAddress();
   });
   sight.observe(document.documentElement);
 }
