@@ -65,9 +65,9 @@ test.describe('on a phone', () => {
   });
 });
 
-for (const [name, path, engine] of [
-  ['the page', './', true],
-  ['a frame', 'embed.html', false],
+for (const [name, path] of [
+  ['the page', './'],
+  ['a frame', 'embed.html'],
 ] as const) {
   test(`${name} names what it opens with, and nothing is fetched twice`, async ({ page }) => {
     const asked: string[] = [];
@@ -75,7 +75,6 @@ for (const [name, path, engine] of [
     await page.goto(path);
     await isThere(page);
     const named = await page.evaluate(() => [...document.querySelectorAll<HTMLLinkElement>('link[rel$="preload"]')].map(({ href }) => href));
-    expect(named.some((address) => address.endsWith('.wasm'))).toBe(engine);
     expect(named.some((address) => address.endsWith('.js'))).toBe(true);
     for (const address of named) expect(asked.filter((it) => it === address)).toHaveLength(1);
     // The browser would complain later of a preload that nothing uses. The element is ready, so it has used the engine's.

@@ -51,11 +51,29 @@ test.describe('a visit in Chinese', () => {
   }
 });
 
-test('a frame in view requests its engine before its first script has arrived', async ({ page }) => {
+for (const address of ['', 'embed.html?scenario=figure-8']) {
+  test(`./${address} requests its engine before its first script has arrived`, async ({ page }) => {
+    const names = recordRequests(page);
+    await page.route('**/chunk-*.js', () => undefined);
+    await page.goto(`./${address}`, { waitUntil: 'commit' });
+    await expect.poll(() => names.filter((name) => ENGINE.test(name))).toHaveLength(1);
+  });
+}
+
+test('a frame out of view requests no engine', async ({ page }) => {
   const names = recordRequests(page);
   await page.route('**/chunk-*.js', () => undefined);
-  await page.goto('./embed.html?scenario=figure-8', { waitUntil: 'commit' });
-  await expect.poll(() => names.filter((name) => ENGINE.test(name))).toHaveLength(1);
+  const body = '<div style="height: 1000vh"></div><iframe src="embed.html"></iframe>';
+  await page.route('**/notes.html', (route) => route.fulfill({ contentType: 'text/html', body }));
+  await page.goto('./notes.html', { waitUntil: 'commit' });
+  const frame = page.frameLocator('iframe');
+  await frame.locator('link[rel="modulepreload"]').first().waitFor({ state: 'attached' });
+  // Observers are told in the order of their creation, so the frame's own has reported by then.
+  await frame
+    .locator('html')
+    .evaluate((root) => new Promise((told) => new IntersectionObserver(() => told(true)).observe(root)));
+  await expect(frame.locator('link[as="fetch"]')).toHaveCount(0);
+  expect(names.filter((name) => ENGINE.test(name))).toEqual([]);
 });
 
 test('page-preload.js requests no engine if it arrives after the playground has started', async ({ page }) => {
